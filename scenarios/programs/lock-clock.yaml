@@ -12,4 +12,4 @@ duration: 4s
 seed: 1
 faults:
   - { at: 100ms, clock-step: { nodes: [redis-1, redis-2], by: 1s } }
-expect: violates
+expect: { always/at-most-one-worker-holds-the-lock: violates }

@@ -12,4 +12,4 @@ duration: 4s
 seed: 1
 faults:
   - { at: 100ms, pause: [worker-1], for: 1500ms }
-expect: violates
+expect: { always/at-most-one-worker-holds-the-lock: violates }

@@ -14,4 +14,4 @@ faults:
   - { at: 0ms, partition: [[worker-1], [redis-3]], for: 900ms }
   - { at: 0ms, pause: worker-2, for: 130ms }
   - { at: 100ms, crash: redis-1, for: 20ms }
-expect: violates
+expect: { always/at-most-one-worker-holds-the-lock: violates }

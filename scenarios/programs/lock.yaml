@@ -14,4 +14,4 @@ seed: 1
 faults:
   - { at: 300ms, crash: redis-1, for: 20ms }
   - { at: 310ms, crash: redis-2, for: 20ms }
-expect: violates
+expect: { always/at-most-one-worker-holds-the-lock: violates }
