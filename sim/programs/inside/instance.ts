@@ -6,7 +6,7 @@ import type { NodeId, Plain } from '../../engine/index.ts';
 import type { DiskImage } from '../disk-image.ts';
 import { turn } from '../turn.ts';
 import { createBuiltins, type Builtins } from './builtins.ts';
-import { writtenImage } from './fs/tree.ts';
+import { writtenImage, type Tree } from './fs/tree.ts';
 import { find } from './modules/index.ts';
 import { isWaiting, type Holding } from './idle.ts';
 import { Machine } from './machine.ts';
@@ -60,6 +60,8 @@ export class Instance extends Machine {
   /** Once it has ended: all that its machine has still to write to the disk. */
   written: DiskImage | null = null;
   isDiskFull = false;
+  /** What its disk answers at this moment; null: it works. */
+  diskError: 'ENOSPC' | 'EIO' | null = null;
   readonly timers = new Timers(this);
   immediates: Immediate[] = [];
   /** Calls of process.nextTick: functions and their arguments in turn. */
@@ -262,6 +264,11 @@ export class Instance extends Machine {
   /** A signal ends a process that does not listen for it. */
   signal(name: string): void {
     if (!this.own.events.emit(name, name)) this.hangUp({ code: name === 'SIGINT' ? 130 : 143 });
+  }
+
+  /** All that it has written so far, synced or not; null: it has not touched its disk. */
+  get cached(): DiskImage | null {
+    return this.written ?? (this.own.modules.get('disk') as Tree | undefined)?.image(true) ?? null;
   }
 
   /** Syncs end in the order in which they began. */
