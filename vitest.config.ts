@@ -7,9 +7,10 @@ import manifest from './package.json' with { type: 'json' };
 const own = Object.entries(manifest.exports).flatMap(([name, target]) => {
   if (typeof target === 'string') return [];
   const source = target.default.replace('./dist/', './').replace(/\.js$/, '.ts');
-  const replacement = fileURLToPath(new URL(source, import.meta.url));
+  const replacement = fileURLToPath(new URL(source, import.meta.url)).replace('*', '$1');
+  const pattern = name.replace('.', manifest.name).replace('*', '(.+)');
   // As text it would also stand for whatever begins with it.
-  return [{ find: new RegExp(`^${name.replace('.', manifest.name)}$`), replacement }];
+  return [{ find: new RegExp(`^${pattern}$`), replacement }];
 });
 
 export default defineConfig({

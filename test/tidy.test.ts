@@ -15,6 +15,8 @@ const files = folders
     ),
   )
   .filter((path) => /\.(?:tsx?|mjs)$/.test(path))
+  // A user's project, written as users write.
+  .filter((path) => !path.startsWith('test/outside/packages/project/'))
   .toSorted((a, b) => (a < b ? -1 : 1))
   .map((path) => ({ path, text: readFileSync(`${root}${path}`, 'utf8') }));
 

@@ -6,13 +6,20 @@ import type { Io } from './io.ts';
  * `--no`, npx would fetch whatever has our name in the public registry where we are not installed.
  */
 export function callName({ env }: Pick<Io, 'env'>, script: string): string {
-  if (env['npm_lifecycle_event'] === 'sim' || script.endsWith('.ts')) return 'npm run sim --';
-  const isLocal = env['npm_command'] === 'exec' || /[\\/]node_modules[\\/]\.bin[\\/]/.test(script);
+  if (env['npm_lifecycle_event'] === 'sim' || /\.ts$|[\\/]sim\.mjs$/.test(script))
+    return 'npm run sim --';
+  const isLocal =
+    env['npm_config_user_agent'] !== undefined ||
+    env['npm_command'] === 'exec' ||
+    /[\\/]node_modules[\\/]\.bin[\\/]/.test(script);
   return isLocal ? 'npx --no schism' : 'schism';
 }
 
-/** An argument as a shell wants it. */
+/** An argument as a shell wants it; cmd.exe knows no single quotes. */
 export function quoted(argument: string): string {
+  if (process.platform === 'win32') {
+    return /^[\w./\\:+-]+$/.test(argument) ? argument : `"${argument.replaceAll('"', '""')}"`;
+  }
   if (/^[\w./:@%+,=-]+$/.test(argument)) return argument;
   return `'${argument.replaceAll("'", String.raw`'\''`)}'`;
 }

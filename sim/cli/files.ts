@@ -23,6 +23,18 @@ export function readBytes(path: string, io: Io, ext: string, atMost = Infinity):
   throw new UsageError(`${name} is too large: expected at most ${atMost / 1_000_000} MB`);
 }
 
+/**
+ * The text of a file: UTF-16 by its mark or by the zero beside its first character, else UTF-8;
+ * every line ends with \n. Bytes that are no text become U+FFFD, or throw if that is `fatal`.
+ */
+export function decodeText(bytes: Uint8Array, { fatal = false } = {}): string {
+  const [first, second] = bytes;
+  const isLittle = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);
+  const isBig = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0);
+  const encoding = isLittle ? 'utf-16le' : isBig ? 'utf-16be' : 'utf-8';
+  return new TextDecoder(encoding, { fatal }).decode(bytes).replaceAll(/\r\n?/g, '\n');
+}
+
 /** What is left to read of an open file or pipe; beyond `atMost` bytes the rest stays there. */
 export function readOpen(file: number, atMost: number): Uint8Array {
   const chunks: Uint8Array[] = [];

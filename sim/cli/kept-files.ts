@@ -3,11 +3,14 @@ import { dirname, join } from 'node:path';
 import type { Kept } from '../property/keep.ts';
 import { quoted } from './call.ts';
 import { movedText } from '../registry/user-modules.ts';
+import type { Catalogue } from '../scenario/index.ts';
 import { UsageError } from './exit.ts';
 import { isFolder } from './files.ts';
 import { discard, openOutput, writeWhole } from './output-file.ts';
 import { writePageBeside } from './page-beside.ts';
+import { retold } from './retold.ts';
 import type { Session } from './session.ts';
+import type { Tale } from './story.ts';
 
 export interface KeptPaths {
   /** Null when no scenario alone leads to the violation. */
@@ -15,6 +18,12 @@ export interface KeptPaths {
   readonly trace: string;
   /** Null when the viewer is not built. */
   readonly page: string | null;
+}
+
+interface KeptRun extends Pick<Kept, 'text' | 'hasSchedule' | 'bytes'> {
+  /** For the page. Left out, it comes of a replay: with `catalogue` for code of the user's. */
+  readonly tale?: Tale;
+  readonly catalogue?: Catalogue;
 }
 
 export interface Place {
@@ -25,7 +34,7 @@ export interface Place {
 }
 
 function keptPaths({ name, out }: Place) {
-  const file = name.replaceAll(/[^\w.-]+/g, '-');
+  const file = name.replaceAll(/[^\p{L}\p{M}\p{N}_.-]+/gu, '-');
   const isFile = out !== undefined && !/[/\\]$/.test(out) && !isFolder(out);
   const base = isFile ? out.replace(/\.msgpack$/, '') : join(out ?? 'out', file);
   return { scenario: `${base}.yaml`, trace: `${base}.msgpack` };
@@ -41,7 +50,7 @@ export function checkPlace(place: Place, input: string): void {
  * no place any more, which is said: what was found is reported all the same.
  */
 export function writeKept(
-  { text, hasSchedule, bytes }: Pick<Kept, 'text' | 'hasSchedule' | 'bytes'>,
+  { text, hasSchedule, bytes, tale, catalogue }: KeptRun,
   place: Place,
   session: Session,
 ): KeptPaths | null {
@@ -55,7 +64,8 @@ export function writeKept(
     session.io.note(`${error.message}\n`);
     return null;
   }
-  return { scenario, trace, page: writePageBeside(trace, session) };
+  const page = writePageBeside(trace, tale ?? retold(bytes, catalogue), session);
+  return { scenario, trace, page };
 }
 
 /** Where everything is, and what can be done with it: commands that are ready to be copied. */

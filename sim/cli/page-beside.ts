@@ -5,15 +5,22 @@ import { quoted } from './call.ts';
 import { UsageError } from './exit.ts';
 import { writeWhole } from './output-file.ts';
 import type { Session } from './session.ts';
+import type { Tale } from './story.ts';
+import { taleLines } from './tale.ts';
 
 /** Once `trace` is written. Returns where the page is; null when there is none, and says why. */
-export function writePageBeside(trace: string, { io, call }: Session): string | null {
+export function writePageBeside(
+  trace: string,
+  tale: Tale | null,
+  { io, call }: Session,
+): string | null {
   // Without the development packages the page may not have been built; the trace is there.
   if (!isBuilt()) return null;
   const path = `${trace.replace(/\.msgpack$/, '')}.html`;
   try {
     const traces = [embedded(trace, readFileSync(trace))];
-    writeWhole(path, pageOf({ traces, replay: `${call} replay ${quoted(trace)}` }));
+    const story = tale && taleLines(tale);
+    writeWhole(path, pageOf({ traces, story, replay: `${call} replay ${quoted(trace)}` }));
     return path;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;

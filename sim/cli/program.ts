@@ -1,6 +1,7 @@
 /** The command line: all commands, and what becomes of their mistakes. */
 import { Command, CommanderError } from 'commander';
 import { annotate } from './annotations.ts';
+import { withExamplesFound } from './examples.ts';
 import { registerAdvise } from './advise.ts';
 import { registerCheck } from './check.ts';
 import { registerCompletion } from './completion.ts';
@@ -39,7 +40,10 @@ export function createProgram(io: Io): Command {
     .description('A deterministic simulator for distributed protocols.')
     .usage('[command] [options] [files...]')
     .exitOverride()
-    .configureOutput({ writeOut: (text) => io.print(text), writeErr: (text) => io.note(text) })
+    .configureOutput({
+      writeOut: (text) => io.print(withExamplesFound(text)),
+      writeErr: (text) => io.note(text),
+    })
     .configureHelp({ showGlobalOptions: true, sortSubcommands: false })
     .showHelpAfterError('(--help shows what there is)')
     .option('-V, --version', 'print the version of the package and of its trace format')
@@ -119,7 +123,7 @@ const examples = `Examples:
   schism replay out/split-brain-42.msgpack      run it again, event by event
   schism search scenarios/split-brain.yaml      look for a schedule that breaks it
   schism list                                   protocols, scenarios, invariants, faults, mutants
-In the repository write npm run sim -- for schism.
+For schism write npx --no schism in your project, npm run sim -- in the repository.
 `;
 
 const footer = `

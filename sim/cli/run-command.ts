@@ -6,7 +6,7 @@ import type { Problem } from '../scenario/index.ts';
 import { annotate } from './annotations.ts';
 import { attempts } from './attempts.ts';
 import { ExitCode, UsageError, type UserProblem } from './exit.ts';
-import { isFile, isFolder, readBytes } from './files.ts';
+import { decodeText, isFile, isFolder, readBytes } from './files.ts';
 import { caseNotRun, caseOf, junitText, type TestCase } from './junit.ts';
 import { MOST_RUNS, runMany } from './many-seeds.ts';
 import { wholeNumber } from './numbers.ts';
@@ -104,8 +104,9 @@ async function many(
 }
 
 /** Only a file can be read again; a trace that went into a pipe has no place beside it. */
-function keepPage({ plan: { trace } }: Outcome, session: Session): void {
-  const page = trace !== null && isFile(trace.path) ? writePageBeside(trace.path, session) : null;
+function keepPage({ plan: { trace }, tale }: Outcome, session: Session): void {
+  const page =
+    trace !== null && isFile(trace.path) ? writePageBeside(trace.path, tale, session) : null;
   if (page !== null) session.io.note(`page: ${page}\n`);
 }
 
@@ -170,7 +171,7 @@ export function scenarioText(file: string, { io, call }: Session): string {
       `${file} is a trace, not a scenario; to run it again: ${call} replay ${file}`,
     );
   }
-  return new TextDecoder().decode(bytes);
+  return decodeText(bytes);
 }
 
 /** Opens all files before anything runs, so that a path that cannot be written is told at once. */
@@ -216,7 +217,7 @@ function planAll(
  */
 function traceNames(files: readonly string[], seeds: readonly string[]): string[] {
   const bases = files.map((file) =>
-    file === '-' ? 'stdin' : basename(file).replace(/\.ya?ml$/, ''),
+    file === '-' ? 'stdin' : basename(file).replace(/\.ya?ml$/i, ''),
   );
   const taken = new Set<string>();
   return files.map((file, i) => {

@@ -108,7 +108,8 @@ function report(
 ): void {
   const { io } = session;
   const kept: Kept | null = keep(caught.subject, shrunk, caught.seed);
-  const paths: KeptPaths | null = kept && writeKept(kept, placeOf(path, flags), session);
+  const { catalogue } = caught.subject;
+  const paths = kept && writeKept({ ...kept, catalogue }, placeOf(path, flags), session);
   if (flags.json === true) {
     io.print(`${JSON.stringify(jsonOf(path, shrunk, lengths, paths))}\n`);
     return;

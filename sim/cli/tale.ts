@@ -1,4 +1,5 @@
 /** A story as text: times on the left, what happened on the right, at most a page. */
+import type { StoryLine } from '../viewer/model/source.ts';
 import type { Session } from './session.ts';
 import type { Moment, Tale } from './story.ts';
 import { capital } from './story/words.ts';
@@ -7,15 +8,19 @@ import { capital } from './story/words.ts';
 const PAGE = 45;
 const HEAD = 30;
 
-export function taleText(
-  { moments, ending, nodeIds, head = HEAD }: Tale,
-  { paint }: Session,
-): string {
+/** All of its sentences, as terminal and page have them. */
+export function taleLines({ moments, ending, nodeIds }: Tale): StoryLine[] {
   const all = [...moments, { ...ending, text: `the end: ${ending.text}` }];
+  return all.map((moment) => ({ ...moment, text: capital(moment.text, nodeIds) }));
+}
+
+export function taleText(tale: Tale, { paint }: Session): string {
+  const { head = HEAD } = tale;
+  const all = taleLines(tale);
   const width = Math.max(...all.map(({ at }) => time(at).length));
   const text = ({ at, text: words, details }: Moment) => {
     const margin = ' '.repeat(width + 4);
-    const first = `  ${paint.dim(time(at).padStart(width))}  ${capital(words, nodeIds)}`;
+    const first = `  ${paint.dim(time(at).padStart(width))}  ${words}`;
     return [first, ...details.map((line) => `${margin}${line}`)]
       .map((line) => `${line}\n`)
       .join('');

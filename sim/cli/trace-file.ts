@@ -15,7 +15,7 @@ export function readTraceFile(path: string, { io, call }: Session): TraceFile {
   const bytes = readBytes(path, io, '.msgpack');
   const { trace, problem } = readTrace(bytes);
   if (trace === null) {
-    const hint = /\.ya?ml$/.test(path) ? `; to run a scenario: ${call} ${path}` : '';
+    const hint = /\.ya?ml$/i.test(path) ? `; to run a scenario: ${call} ${path}` : '';
     throw new UsageError(`${path}: ${problem ?? 'it is empty'}${hint}`);
   }
   if (problem !== null) io.note(`${path}: ${problem}\n`);

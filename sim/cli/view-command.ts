@@ -4,9 +4,11 @@ import { embedded, isBuilt, pageOf } from '../viewer/html.ts';
 import { openStore } from '../viewer/model/store.ts';
 import { quoted } from './call.ts';
 import { ExitCode, UsageError } from './exit.ts';
-import { readBytes } from './files.ts';
+import { isFile, readBytes } from './files.ts';
 import { writeWhole } from './output-file.ts';
+import { catalogueOf, retold } from './retold.ts';
 import type { Session } from './session.ts';
+import { taleLines } from './tale.ts';
 import type { ViewFlags } from './view.ts';
 
 /** Returns the exit code, when the page is written or the server has been stopped. */
@@ -36,14 +38,26 @@ export async function viewCommand(
     session,
   );
   const source = { replay: replayCommand(paths, session), ...own };
+  const story = await storyOf(paths, flags, session);
   if (flags.html === undefined) {
     const { serve } = await import('./view-server.ts');
-    return serve(paths, source, flags, session);
+    return serve(paths, { ...source, story }, flags, session);
   }
   const traces = paths.map((path) => embedded(path, readBytes(path, session.io, '.msgpack')));
-  writeWhole(flags.html, pageOf({ traces, ...source }), paths);
+  writeWhole(flags.html, pageOf({ traces, ...source, story: story() }), paths);
   session.io.print(`${flags.html}\n`);
   return ExitCode.ok;
+}
+
+/** Tells one trace as it is when asked. Code that it names runs only with `--story`. */
+async function storyOf(paths: readonly string[], flags: ViewFlags, { io }: Session) {
+  const [path = ''] = paths;
+  const bytes = () => readBytes(path, io, '.msgpack');
+  const catalogue = flags.story === true ? await catalogueOf(bytes()) : undefined;
+  return () => {
+    const tale = paths.length === 1 && isFile(path) ? retold(bytes(), catalogue) : null;
+    return tale && taleLines(tale);
+  };
 }
 
 /** Options that say nothing about what is asked for would be forgotten without a word. */
@@ -72,7 +86,7 @@ export function requirePage(): void {
 function check(path: string, { io, call }: Session): string {
   const { store, problem } = openStore(readBytes(path, io, '.msgpack'));
   if (store === null) {
-    const hint = /\.ya?ml$/.test(path) ? `; to run a scenario: ${call} ${path}` : '';
+    const hint = /\.ya?ml$/i.test(path) ? `; to run a scenario: ${call} ${path}` : '';
     throw new UsageError(`${path}: ${problem ?? 'it is empty'}${hint}`);
   }
   if (problem !== null) io.note(`${path}: ${problem}\n`);

@@ -16,7 +16,7 @@ const LOOK = 500;
 /** Serves until it is interrupted; `about` is what the page is told beside its traces. */
 export function serve(
   paths: readonly string[],
-  about: Omit<PageSource, 'traces'>,
+  { story, ...about }: Omit<PageSource, 'traces' | 'story'> & { story: () => PageSource['story'] },
   flags: ViewFlags,
   session: Session,
 ): Promise<ExitCode> {
@@ -30,7 +30,9 @@ export function serve(
     });
   }
   return listen(flags, session, (request, response) => {
-    answer(request, response, paths, source, listeners);
+    if (request.url !== '/story') return answer(request, response, paths, source, listeners);
+    response.writeHead(200, { 'content-type': 'application/json' });
+    response.end(JSON.stringify(story()));
   }).finally(() => {
     for (const path of paths) unwatchFile(path);
     for (const listener of listeners) listener.end();

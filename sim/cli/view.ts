@@ -5,6 +5,7 @@ import { sessionOf, type GlobalOptions } from './session.ts';
 
 export interface ViewFlags extends GlobalOptions {
   /** Write a page instead of serving one. */
+  readonly story?: boolean;
   readonly html?: string;
   /** False with --no-open. */
   readonly open: boolean;
@@ -26,6 +27,7 @@ export function registerView(program: Command, io: Io): void {
     .argument('[traces...]', 'one or two traces (.msgpack)')
     .option('--html <path>', 'write a self-contained page and end')
     .option('--port <number>', 'serve on this port (default: a free one)')
+    .option('--story', 'tell the story of your own protocol or programs, too: this runs their code')
     .option('--no-open', 'do not open the browser')
     .option('--lessons [id]', 'list the lessons; with an id: play one')
     .addHelpText('after', help)

@@ -70,7 +70,7 @@ function named({ name, ...rest }: SubjectInput): ScenarioInput {
 
 function withModule(source: SubjectInput | string, module: ProtocolModule): Catalogue {
   const name = typeof source === 'string' ? protocolIn(source) : source.protocol;
-  const entry = entryOf(name, module);
+  const entry = entryOf(name, module, catalogue);
   if (typeof entry === 'string') throw new Error(entry);
   return withEntry(catalogue, entry);
 }

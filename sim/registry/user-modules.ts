@@ -27,12 +27,12 @@ export async function catalogueFor(
   if (cluster !== null) return withPrograms(cluster, dirname(file), catalogue);
   const name = moduleNamedIn(text);
   if (name === null) return catalogue;
-  const found = await loadEntry(name, resolve(dirname(file), name));
+  const found = await loadEntry(name, resolve(dirname(file), name), catalogue);
   if (typeof found === 'string') return { ...catalogue, failures: new Map([[name, found]]) };
   return withEntry(catalogue, found);
 }
 
-/** With a protocol of a user's own: when an invariant can make nothing of it, that is said of it. */
+/** With a protocol of a user's own: when an invariant can make nothing of it, that is said. */
 export function withEntry(catalogue: Catalogue, entry: ProtocolEntry): Catalogue {
   return {
     ...catalogue,
@@ -97,7 +97,7 @@ async function loadRules(name: string, module: string, path: string): Promise<Ru
   }
 }
 
-/** A scenario's text for another folder: modules and programs that it names are named from there. */
+/** A scenario's text for another folder: its modules and programs are named from there. */
 export function movedText(text: string, from: string, to: string): string {
   const moved = (path: string) => {
     const seen = relative(to, resolve(from, path)).replaceAll('\\', '/');
@@ -129,7 +129,11 @@ function filesIn(text: string): { path: string[]; value: string | string[] }[] {
   return [...named, ...rules].filter(({ value }) => isRelative(value));
 }
 
-async function loadEntry(name: string, path: string): Promise<ProtocolEntry | string> {
+async function loadEntry(
+  name: string,
+  path: string,
+  known: Catalogue,
+): Promise<ProtocolEntry | string> {
   let module: Module;
   try {
     module = await importModule(path);
@@ -137,11 +141,11 @@ async function loadEntry(name: string, path: string): Promise<ProtocolEntry | st
     return `the module ${name} cannot be loaded: ${adviceFor(error, path)}`;
   }
   watchCalls(name);
-  return entryOf(name, module);
+  return entryOf(name, module, known);
 }
 
 /** What a module exports as an entry of the catalogue; a sentence when it exports none. */
-export function entryOf(name: string, module: Module): ProtocolEntry | string {
+export function entryOf(name: string, module: Module, known: Catalogue): ProtocolEntry | string {
   const { entry, protocol } = module;
   if (isObject(entry) && 'create' in entry && 'options' in entry) {
     const missing = lacking(entry, entryParts);
@@ -155,7 +159,8 @@ export function entryOf(name: string, module: Module): ProtocolEntry | string {
     const isWrong = !Array.isArray(invariants) || invariants.some((one) => !isInvariant(one));
     if (isWrong)
       return `the module ${name}: "invariants" has to be a list of { id, title, create }`;
-    return wrap(name, protocol as unknown as AnyProtocol, invariants as Invariant[], module);
+    const own = wrap(name, protocol as unknown as AnyProtocol, invariants as Invariant[], module);
+    return 'defaultOptions' in module ? own : inheriting(own, known);
   }
   return `the module ${name} exports neither "protocol" (a Protocol) nor "entry" (a ProtocolEntry)`;
 }
@@ -215,6 +220,21 @@ function wrap(
     invariants: guardedInvariants(name, invariants),
     mutants: [],
   };
+}
+
+/**
+ * One of our protocols with other rules keeps its options, clients and invariants. Not its mutants,
+ * which are made of the paper's rules, nor what exhaustive search may assume of those.
+ */
+function inheriting(own: ProtocolEntry, known: Catalogue): ProtocolEntry {
+  const protocol = own.create([]);
+  const original = known.protocols.get(protocol.name);
+  if (original === undefined || original.create([]).paper !== protocol.paper) return own;
+  const kept = original.invariants.filter(({ id }) => !own.invariants.some((one) => one.id === id));
+  const invariants = [...guardedInvariants(own.name, kept), ...own.invariants];
+  const entry = { ...original, name: own.name, create: () => protocol, invariants, mutants: [] };
+  delete entry.exhaustion;
+  return entry;
 }
 
 /** What may stand for a default: another of its kind; anything for a list, an object or null. */

@@ -148,6 +148,7 @@ function bound(
 ): string {
   const side = inclusive === false ? words.replace('at least', 'more than') : words;
   if (issue.origin === 'string') {
+    if (limit === 1 && value === '') return 'expected text, found an empty one';
     return `expected ${side} ${limit} characters, found ${(value as string).length}`;
   }
   if (issue.origin === 'array') {
@@ -157,7 +158,7 @@ function bound(
   return `expected ${side} ${limit}, found ${show(value)}`;
 }
 
-function valueAt(value: unknown, path: Path): unknown {
+export function valueAt(value: unknown, path: Path): unknown {
   let here = value;
   for (const key of path) {
     if (typeof here !== 'object' || here === null) return undefined;

@@ -1,4 +1,5 @@
 /** From YAML text to a scenario, or to everything that is wrong with it, in one go. */
+import { takeAsMeant, wordMeant } from './as-meant.ts';
 import type { Catalogue } from './catalogue.ts';
 import { checkMeaning } from './check.ts';
 import { shapeProblems, type Located } from './issues.ts';
@@ -37,6 +38,7 @@ export function loadScenario(text: string, { file, catalogue }: LoadOptions): Lo
     const problem = source.locate({ path: [], at: 'value', message });
     return { ok: false, problems: [problem] };
   }
+  mendSpelling(data as Record<string, unknown>, catalogue);
   const located = [...shapeProblems(scenarioSchema, data), ...meaningProblems(data, catalogue)];
   if (located.length > 0) {
     return { ok: false, problems: sortProblems(located.map((problem) => source.locate(problem))) };
@@ -50,6 +52,16 @@ export function moduleNamedIn(text: string): string | null {
   if (typeof data !== 'object' || data === null || !Object.hasOwn(data, 'protocol')) return null;
   const { protocol } = data as { protocol: unknown };
   return typeof protocol === 'string' && /^\.{1,2}\//.test(protocol) ? protocol : null;
+}
+
+function mendSpelling(data: Record<string, unknown>, { protocols }: Catalogue): void {
+  takeAsMeant(scenarioSchema, data);
+  const { protocol, options } = data;
+  if (typeof protocol !== 'string') return;
+  const name = wordMeant(protocol, [...protocols.keys()]) ?? protocol;
+  data['protocol'] = name;
+  const entry = protocols.get(name);
+  if (entry !== undefined && options !== undefined) takeAsMeant(entry.optionsSchema, options);
 }
 
 /** Checks what can be checked: each section, entry and step whose own shape is right. */

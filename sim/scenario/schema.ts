@@ -22,10 +22,7 @@ const outcome = z
 
 export const scenarioSchema = z
   .strictObject({
-    name: z
-      .string()
-      .min(10)
-      .describe('A sentence of at least ten characters: what happens. It names the test.'),
+    name: z.string().min(1).describe('What happens, best as a sentence. It names the test.'),
     description: prose.optional().describe('What to watch, and why it happens.'),
     protocol: z
       .string()

@@ -13,6 +13,7 @@ import {
 import type { Located } from './issues.ts';
 import type { Problem } from './problems.ts';
 import { printable } from './show.ts';
+import { typographyIn } from './typography.ts';
 
 /** A text of a scenario is not longer than this many characters. */
 const LONGEST = 4_000_000;
@@ -46,7 +47,8 @@ export function readSource(text: string, file: string): Source {
   const junk = firstJunk(lines);
   if (junk !== null)
     return only(
-      'expected text in UTF-8, found a control character or a damaged one: is this a YAML file?',
+      'expected YAML in UTF-8 or UTF-16, found a control character or another encoding: ' +
+        'save the file as UTF-8',
       ...junk,
     );
   const abyss = firstAbyss(lines);
@@ -75,8 +77,8 @@ export function readSource(text: string, file: string): Source {
 type At = (from: number, to: number, message: string) => Problem;
 
 function syntaxProblems(document: Document.Parsed, text: string, at: At): Problem[] {
-  const problems: Problem[] = [];
-  let lastLine = -1;
+  const problems = typographyIn(document, text).map(([from, message]) => at(from, from, message));
+  const told = new Set(problems.map(({ line }) => line));
   for (const { code, message, pos } of [...document.errors, ...document.warnings]) {
     const problem = at(
       pos[0],
@@ -84,8 +86,8 @@ function syntaxProblems(document: Document.Parsed, text: string, at: At): Proble
       syntaxMessage(code, message, text.slice(pos[0], pos[0] + 100)),
     );
     // One slip makes a parser stumble over the rest of the line.
-    if (problem.line === lastLine) continue;
-    lastLine = problem.line;
+    if (told.has(problem.line)) continue;
+    told.add(problem.line);
     problems.push(problem);
     if (code === 'MULTIPLE_DOCS') break;
   }

@@ -1,5 +1,6 @@
 /** A scenario of ordinary programs says neither its protocol nor how many nodes it has. */
 import { z } from 'zod';
+import { takeAsMeant } from './as-meant.ts';
 import { hostNames, programs as schema, rulesModule } from './schema-programs.ts';
 import { consistencyRequirement } from './schema-cluster.ts';
 import { readSource } from './source.ts';
@@ -17,6 +18,7 @@ export function withPrograms(data: unknown): unknown {
     typeof program === 'string' ? { programs: { program: { run: program } }, ...rest } : data;
   const { programs } = whole as Data;
   if (programs === undefined) return data;
+  takeAsMeant(section, whole);
   const known = schema.safeParse(programs);
   const nodes = known.success ? hostNames(known.data).length : 1;
   const { cluster_config: cluster = {} } = whole as Data;

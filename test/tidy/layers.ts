@@ -55,6 +55,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/registry',
     may: ['sim/scenario', 'sim/search', 'sim/faults', 'sim/history', 'sim/engine'].concat([
       'sim/programs',
+      'sim/trace',
       'protocols',
       'invariants',
     ]),
@@ -77,7 +78,8 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/campaign',
-    may: ['sim/registry', 'sim/scenario', 'sim/search', 'sim/shrink', 'sim/trace', 'sim/engine'],
+    may: ['sim/scenario'],
+    packages: ['bullmq', 'esbuild', 'ioredis', 'zod'],
   },
   {
     folder: 'sim/viewer',
@@ -91,7 +93,8 @@ export const layers: readonly Layer[] = [
   },
   { folder: 'sim/simulate', may: everything, packages: ['zod'] },
   // What the package exports under its own name.
-  { folder: 'sim/index.ts', may: ['sim/simulate', 'sim/programs', 'invariants'] },
+  { folder: 'sim/doors', may: everything },
+  { folder: 'sim/index.ts', may: ['sim/doors', 'sim/simulate', 'sim/programs', 'invariants'] },
 ];
 
 /** Folders whose files may import anything: they are not part of what users install. */

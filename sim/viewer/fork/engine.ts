@@ -29,7 +29,7 @@ function catalogueIn(text: string): Catalogue | string {
       'changed. "schism view", where the module is, builds a page with it if esbuild is installed'
     );
   }
-  const entry = entryOf(name, module.exported);
+  const entry = entryOf(name, module.exported, catalogue);
   if (typeof entry === 'string') return entry;
   return { ...catalogue, protocols: new Map([...catalogue.protocols, [name, entry]]) };
 }

@@ -12,8 +12,20 @@ export interface PageTrace {
   readonly url?: string;
 }
 
+/** A sentence of the story that the terminal tells. */
+export interface StoryLine {
+  /** Microseconds. */
+  readonly at: number;
+  /** The index of its event; absent: the last one until then. */
+  readonly event?: number;
+  readonly text: string;
+  readonly details: readonly string[];
+}
+
 export interface PageSource {
   readonly traces: readonly PageTrace[];
+  /** Of the first trace; a page with a server asks for it at `story`. */
+  readonly story?: readonly StoryLine[] | null;
   /** The command that runs the first trace again. */
   readonly replay?: string;
   /** Where the server tells of changed files. */

@@ -21,6 +21,7 @@ import { isAsking, isTelling, readingMs } from './lesson-state.ts';
 import { Overview } from './overview.tsx';
 import type { Side } from './side.ts';
 import { SpaceTime } from './space-time.tsx';
+import { Story } from './story.tsx';
 import { Toolbar } from './toolbar.tsx';
 
 export function App() {
@@ -91,6 +92,7 @@ function Runs({ side: own }: { side: Side }) {
   return (
     <div class="runs">
       <LessonBar />
+      <Story side={own} />
       <Banners side={own} />
       {!isTelling.value && <Overview side={own} />}
       <div class="pair">

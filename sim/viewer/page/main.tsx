@@ -6,6 +6,7 @@ import { openSide, problem, readAddress, show, sides, source } from './app-state
 import { writeAddress } from './app-state.ts';
 import { begin } from './lesson-state.ts';
 import type { Side } from './side.ts';
+import { story } from './story.tsx';
 import { watchSystem } from './theme.ts';
 
 function readSource(): PageSource {
@@ -52,7 +53,16 @@ async function load(given: PageSource): Promise<void> {
   const [first] = opened;
   // A run that was made again is looked at where the old one was.
   if (before !== undefined && first !== undefined) first.go(before.step.value);
-  if (first !== undefined) document.title = `${first.name} · Schism`;
+  if (first === undefined) return;
+  document.title = `${first.name} · Schism`;
+  void tell(first, given);
+}
+
+/** A server has to replay the trace for its story: the page does not wait for that. */
+async function tell(side: Side, given: PageSource): Promise<void> {
+  const answer = given.events === undefined ? null : await fetch('story', { cache: 'no-store' });
+  const lines = answer === null ? given.story : ((await answer.json()) as PageSource['story']);
+  story.value = lines ? { side, lines } : null;
 }
 
 const given = readSource();

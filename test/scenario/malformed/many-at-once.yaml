@@ -1,4 +1,4 @@
-name: bad
+name: ''
 protocol: rafft
 cluster_config: { nodes: 2, failure_tolerance: 1 }
 network_assumptions: { latncy_ms: 10 }

@@ -1,3 +1,3 @@
-name: short
+name: ''
 protocol: raft
 cluster_config: { nodes: 3 }

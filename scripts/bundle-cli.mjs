@@ -1,0 +1,66 @@
+// Bundles the command line for its quick start (sim/cli/quick.ts).
+
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { build } from 'esbuild';
+
+const root = join(import.meta.dirname, '..');
+
+/** Commands that never start quickly, and the runtime of programs: the bundle does without. */
+const elsewhere = /(?:-command|\/index)\.ts$/;
+const needed = /\/(?:run|validate)-command\.ts$/;
+
+/** @type {import('esbuild').Plugin} */
+const onlyQuickCommands = {
+  name: 'only-quick-commands',
+  setup(bundler) {
+    bundler.onResolve({ filter: elsewhere }, ({ kind, path }) => {
+      const isCommand = path.endsWith('-command.ts') && !needed.test(path);
+      const isLeftOut = isCommand || /\/(?:programs|campaign)\//.test(path);
+      return kind === 'dynamic-import' && isLeftOut ? { path, external: true } : null;
+    });
+  },
+};
+
+/**
+ * Writes bundle.cjs, and the licences of the packages in it.
+ * @param {string} folder two or three levels below the root, so that it finds package.json
+ */
+export async function bundleCli(folder) {
+  const { metafile } = await build({
+    absWorkingDir: root,
+    entryPoints: ['sim/cli/start.ts'],
+    outfile: join(folder, 'bundle.cjs'),
+    bundle: true,
+    platform: 'node',
+    format: 'cjs',
+    target: 'node20',
+    mainFields: ['module', 'main'],
+    external: ['esbuild', 'fast-check', 'tsx'],
+    plugins: [onlyQuickCommands],
+    supported: { 'dynamic-import': false },
+    define: { 'import.meta.url': 'bundleUrl' },
+    banner: {
+      js: `'use strict';const bundleUrl = require('node:url').pathToFileURL(__filename).href;`,
+    },
+    minifyWhitespace: true,
+    lineLimit: 500,
+    metafile: true,
+    logLevel: 'error',
+  });
+  const packages = Object.keys(metafile.inputs).flatMap(
+    (path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? [],
+  );
+  writeFileSync(
+    join(folder, 'bundle.licences.txt'),
+    [...new Set(packages)].map(licenceOf).join('\n'),
+  );
+}
+
+/** @param {string} path of a package, whose licence is a file or the end of its README */
+function licenceOf(path) {
+  const file = readdirSync(join(root, path)).find((name) => /^licen[cs]e/i.test(name));
+  const text = readFileSync(join(root, path, file ?? 'README.md'), 'utf8');
+  const from = file === undefined ? text.search(/^\W*licen[cs]e/im) : 0;
+  return `== ${path.replace(/^.*node_modules\//, '')}\n\n${text.slice(from)}`;
+}

@@ -1,0 +1,79 @@
+/**
+ * The quick start: the command line from one bundle, with what V8 compiled of it last time. Loading
+ * hundreds of modules costs more than a small run. Only for commands that load no code of the
+ * user's: that may import this package, and would bring a second engine into the process.
+ */
+import type * as Start from './start.ts';
+
+// An import of node:fs would also load its streams and promises.
+const fs = process.getBuiltinModule('node:fs');
+const { createRequire } = process.getBuiltinModule('node:module');
+const { Script } = process.getBuiltinModule('node:vm');
+
+/** A larger scenario is not read twice. */
+const MOST_BYTES = 100_000;
+const SCENARIO = /\.ya?ml$/i;
+
+/** What the bundle exports, if it may serve the arguments of this process. */
+export function quickStart(bundle: string): typeof Start | null {
+  const kind = quickKind(process.argv.slice(2));
+  if (kind === null || !fs.existsSync(bundle)) return null;
+  // V8 knows its cache by the length of the source alone.
+  const cache = `${bundle}.${kind}-${process.version}-${fs.statSync(bundle).mtimeMs}.cache`;
+  const cachedData = attempt(() => fs.readFileSync(cache));
+  const source = `(function (module, require, __filename) {${fs.readFileSync(bundle, 'utf8')}\n})`;
+  const script = new Script(source, { filename: bundle, cachedData });
+  if (script.cachedDataRejected !== false) {
+    // At the end, when V8 has also compiled the functions that were called.
+    process.once('exit', (code) => {
+      if (code === 0) attempt(() => keep(cache, script.createCachedData()));
+    });
+  }
+  const module = { exports: {} };
+  (script.runInThisContext() as (...given: unknown[]) => void)(
+    module,
+    createRequire(bundle),
+    bundle,
+  );
+  return module.exports as typeof Start;
+}
+
+/** Which work the arguments ask for, if it is sure to load no code of the user's. */
+export function quickKind(args: readonly string[]): 'help' | 'validate' | 'run' | null {
+  const [first = '', ...rest] = args;
+  const isHelp = /^(?:--help|-h|--version|-V)$/;
+  if (rest.length === 0 && isHelp.test(first)) return 'help';
+  if (rest.length === 1 && rest[0] === '--help') return 'help';
+  if (first !== 'run' && first !== 'validate' && !SCENARIO.test(first)) return null;
+  if (!args.every((argument) => attempt(() => namesNoCode(argument)) === true)) return null;
+  return first === 'validate' ? first : 'run';
+}
+
+/** Errs towards no: the ordinary start does everything. */
+function namesNoCode(argument: string): boolean {
+  const stats = fs.statSync(argument, { throwIfNoEntry: false });
+  if (stats === undefined || stats.isDirectory()) return argument !== '-';
+  if (!stats.isFile() || stats.size > MOST_BYTES || !SCENARIO.test(argument)) return false;
+  const text = fs.readFileSync(argument, 'latin1').replaceAll(/^#.*/gm, '');
+  return ['./', '\\', '\0', 'program'].every((sign) => !text.includes(sign));
+}
+
+/** Under another name first: a process that starts meanwhile finds all of it or nothing. */
+function keep(path: string, bytes: Uint8Array): void {
+  const unfinished = `${path}.${process.pid}`;
+  try {
+    fs.writeFileSync(unfinished, bytes);
+    fs.renameSync(unfinished, path);
+  } finally {
+    fs.rmSync(unfinished, { force: true });
+  }
+}
+
+/** A file that is missing or closed to us costs time and nothing else. */
+function attempt<Result>(action: () => Result): Result | undefined {
+  try {
+    return action();
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,6 @@
+/** Consistent cuts, with the rules to override. */
+export {
+  consistentCut,
+  paperRules,
+  type CutRules,
+} from '../../../protocols/consistent-cut/index.ts';

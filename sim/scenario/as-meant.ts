@@ -1,0 +1,45 @@
+/** What can mean only one thing is taken as meant: `"5"` for a number, `Causal` for `causal`. */
+import type { z } from 'zod';
+import { valueAt, type Path } from './issues.ts';
+
+/** Without leading zeros or groups of three behind a point, which people read in several ways. */
+const NUMBER = /^(?![1-9]\d{0,2}\.\d{3}$)-?(?:0|[1-9]\d{0,14})(?:\.\d+)?$/;
+
+/** Mends, in place, the texts in `data` that `schema` refuses only for their spelling. */
+export function takeAsMeant(schema: z.ZodType, data: unknown): void {
+  // A mended word may decide which fields the schema looks at next.
+  while (mend(schema.safeParse(data).error?.issues ?? [], data, []));
+}
+
+/** The known word that differs from `word` in capitals and blanks around it alone. */
+export function wordMeant<Word>(word: string, known: readonly Word[]): Word | undefined {
+  const plain = word.trim().toLowerCase();
+  const same = known.filter((one) => String(one).toLowerCase() === plain);
+  return same.length === 1 ? same[0] : undefined;
+}
+
+/** Whether anything has changed. */
+function mend(issues: readonly z.core.$ZodIssue[], data: unknown, root: Path): boolean {
+  const changes = issues.map((issue) => {
+    const path = [...root, ...(issue.path as Path)];
+    if (issue.code === 'invalid_union' && issue.errors.length > 0) {
+      return issue.errors.some((branch) => mend(branch, data, path));
+    }
+    const key = path.at(-1);
+    const text = valueAt(data, path);
+    const value = typeof text === 'string' ? meant(issue, text) : undefined;
+    if (key === undefined || value === undefined || value === text) return false;
+    return Reflect.set(valueAt(data, path.slice(0, -1)) as object, key, value);
+  });
+  return changes.includes(true);
+}
+
+function meant(issue: z.core.$ZodIssue, text: string): unknown {
+  if (issue.code === 'invalid_value') return wordMeant(text, issue.values);
+  // The word that tells the kinds of a union apart.
+  if ('options' in issue) return wordMeant(text, issue.options ?? []);
+  if (issue.code !== 'invalid_type') return undefined;
+  if (issue.expected === 'boolean') return wordMeant(text, [true, false]);
+  const wantsNumber = issue.expected === 'number' || issue.expected === 'int';
+  return wantsNumber && NUMBER.test(text.trim()) ? Number(text) : undefined;
+}

@@ -1,0 +1,50 @@
+/** What happened, in the terminal's words: each sentence leads to its moment. */
+import { signal } from '@preact/signals';
+import type { StoryLine } from '../model/source.ts';
+import type { Store } from '../model/store.ts';
+import { go, sides } from './app-state.ts';
+import type { Side } from './side.ts';
+
+/** With the run that it is about: a fork has another story. */
+export const story = signal<{ side: Side; lines: readonly StoryLine[] } | null>(null);
+
+export function Story({ side }: { side: Side }) {
+  if (story.value?.side !== side || sides.value.length > 1) return null;
+  const { store } = side;
+  const { lines } = story.value;
+  const since = store.first === 0 ? 0 : store.event(store.first).at;
+  return (
+    <details class="banner story" open>
+      <summary>What happened</summary>
+      <ol>
+        {lines.map(({ at, event, text, details }, i) => (
+          <li key={i}>
+            <span class="quiet">{Math.round(at / 1000)} ms</span>
+            <div>
+              <button
+                type="button"
+                class="link"
+                disabled={at < since}
+                onClick={() => go(event ?? lastUntil(store, at))}
+              >
+                {text}
+              </button>
+              {details.length > 0 && <p class="quiet">{details.join('\n')}</p>}
+            </div>
+          </li>
+        ))}
+      </ol>
+    </details>
+  );
+}
+
+/** The last event until a time, by bisection: a long trace may not have been scanned yet. */
+function lastUntil(store: Store, at: number): number {
+  let [low, high] = [store.first, store.count];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (store.event(middle).at <= at) low = middle + 1;
+    else high = middle;
+  }
+  return low - 1;
+}

@@ -1,0 +1,53 @@
+/** What is imported by the package's name: protocols with other rules, and `search`. */
+import { join } from 'node:path';
+import { search } from 'schism';
+import { paperRules, raft } from 'schism/protocols/raft';
+import { expect, test } from 'vitest';
+import { subject, type ProtocolModule } from '../../sim/property/index.ts';
+import { catalogue } from '../../sim/registry/index.ts';
+import { runScenario } from '../../sim/trace/run-scenario.ts';
+import { temporaryFolder } from '../cli/harness.ts';
+
+const out = temporaryFolder();
+
+function ran(protocol: string, module?: ProtocolModule, more = {}) {
+  const operations = catalogue.protocols.get(protocol.replace('./', ''))?.operations ?? 'register';
+  const workload = { clients: 1, operations };
+  const scenario = { protocol, cluster_config: { nodes: 4 }, workload, duration: '600ms', ...more };
+  return runScenario(subject(scenario, module).prepare('1'));
+}
+
+test.each([...catalogue.protocols.keys()])(
+  "a module of schism/protocols/%s with the paper's rules runs and is judged as the original",
+  async (name) => {
+    const door = (await import(`../../sim/doors/protocols/${name}.ts`)) as ProtocolModule;
+    const make = door[name.replaceAll(/-(.)/g, (_all, first: string) => first.toUpperCase())];
+    const protocol = (make as (rules: unknown) => unknown)(door['paperRules']);
+    const { hash, verdicts } = ran(name);
+    expect(ran(`./${name}`, { protocol })).toMatchObject({ hash, verdicts });
+  },
+);
+
+test("Raft with one rule changed is caught by Raft's invariants", () => {
+  const protocol = raft({ ...paperRules, quorum: () => 1 });
+  const faults = [{ at: '0ms', isolate: 'n1' }];
+  expect(ran('./raft', { protocol }, { faults }).violation?.invariant).toMatch(/^raft\//);
+});
+
+test('a search that finds nothing says how far it went', async () => {
+  const result = await search('../../scenarios/raft/basic-election.yaml', { runs: 10, seed: 4 });
+  expect(result).toMatchObject({ runs: 10, seed: '4', found: null });
+});
+
+test('a search that finds a violation rejects with story, page and replay command', async () => {
+  const said = await search('../../scenarios/raft/hidden-error.yaml', { out }).catch(String);
+  expect(said).toContain('raft/leader-completeness is violated (seed 3)');
+  expect(said).toContain('becomes leader of term');
+  expect(said).toContain(join(out, 'hidden-error-3.html'));
+  expect(said).toContain(`npx --no schism replay ${join(out, 'hidden-error-3.msgpack')}`);
+});
+
+test('a search names what is wrong with its arguments', async () => {
+  await expect(search('./none.yaml', { runs: 0 })).rejects.toThrow(/runs[^]*there is no file/);
+  await expect(search('./none.yaml', { run: 1 } as object)).rejects.toThrow('did you mean runs?');
+});
