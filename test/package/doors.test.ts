@@ -12,7 +12,7 @@ const out = temporaryFolder();
 
 function ran(protocol: string, module?: ProtocolModule, more = {}) {
   const operations = catalogue.protocols.get(protocol.replace('./', ''))?.operations ?? 'register';
-  const workload = { clients: 1, operations };
+  const workload = { clients: 1, operations } as const;
   const scenario = { protocol, cluster_config: { nodes: 4 }, workload, duration: '600ms', ...more };
   return runScenario(subject(scenario, module).prepare('1'));
 }
