@@ -11,6 +11,7 @@ import { makeReady, type Ready } from './host.ts';
 import { always, eventually, type Rules } from './judges.ts';
 import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
 import { hostsOf, programsProtocol, type Seat } from './protocol.ts';
+import { alonePackages } from './sharing.ts';
 import { standIns } from './stand-ins/index.ts';
 
 export interface Cluster {
@@ -50,6 +51,16 @@ function runnable({ run, args, options }: ProgramConfig, folder: string): Runnab
 
 const isFile = (run: string) => /^\.{0,2}\//.test(run);
 
+const services = new Map<string, Promise<Ready>>();
+
+/** Stand-ins do not change, and some take seconds to load: once for all scenarios of a process. */
+function standInReady(file: string): Promise<Ready> {
+  const key = [file, ...alonePackages()].join('\n');
+  const ready = services.get(key) ?? makeReady(file);
+  services.set(key, ready);
+  return ready;
+}
+
 /** Services come with a supervisor: that one ends, on a full disk, is no fault of the user's. */
 function restartOf({ run, restart }: ProgramConfig): number | null {
   if (restart !== undefined) return restart / 1000;
@@ -68,7 +79,8 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     const { file, args } = runnable(config, folder);
     const versions: Ready[] = [];
     for (const version of [file, ...config.next.map((one) => resolve(folder, one))]) {
-      const made = ready.get(version) ?? (await makeReady(version));
+      const made =
+        ready.get(version) ?? (await (isFile(config.run) ? makeReady : standInReady)(version));
       ready.set(version, made);
       versions.push(made);
     }

@@ -4,9 +4,12 @@ import type { AddressInfo } from 'node:net';
 import { Pool, type PoolClient, type QueryConfig } from 'pg';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { start } from '../../../sim/programs/stand-ins/postgres/start.ts';
+import { temporaryFolder } from '../../cli/harness.ts';
 import { isInstalled, startRealPostgres } from './real-postgres.ts';
 
 if (!isInstalled) console.warn('No Postgres here: apt-get install postgresql. Not compared.');
+
+const directory = temporaryFolder();
 
 const questions: readonly (string | QueryConfig)[] = [
   'CREATE TABLE accounts (id serial PRIMARY KEY, name text UNIQUE, cents int CHECK (cents >= 0))',
@@ -67,7 +70,7 @@ describe('the stand-in for Postgres', () => {
   let ours: Pool;
 
   beforeAll(async () => {
-    const standIn = await start({ port: 0, directory: null, schema: '' });
+    const standIn = await start({ port: 0, directory, schema: '' });
     if (!standIn.listening) await once(standIn, 'listening');
     stopping.push(() => standIn.close());
     ours = poolOf((standIn.address() as AddressInfo).port);

@@ -1,5 +1,6 @@
 /** Answers requests from a table. What is not in it is a misuse of the service, and said aloud. */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { misused } from '../misuse.ts';
 import type { HttpSettings } from './options.ts';
 
 type Route = HttpSettings['routes'][number];
@@ -57,6 +58,6 @@ const lowerCase = (headers: Readonly<Record<string, string>>) =>
 
 function refuse({ method, url }: IncomingMessage, response: ServerResponse): void {
   const sentence = `${method} ${url} is not in the table of this service`;
-  console.error(sentence);
+  misused(sentence);
   send(response, { status: 501, headers: {}, body: sentence, delay_ms: 0 });
 }

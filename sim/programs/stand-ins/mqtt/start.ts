@@ -2,8 +2,12 @@
 import { createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { Aedes } from 'aedes';
+import { misused } from '../misuse.ts';
 import { keepSessions, type Persistence } from './sessions.ts';
 import type { MqttSettings } from './options.ts';
+
+/** Other errors, such as a keep-alive that is late, are the network's. */
+const BAD_PACKET = /invalid|malformed|cannot parse|not supported|not allowed|unacceptable/i;
 
 /** Answers when the sessions of before are back; then it listens. */
 export async function start({ port, sessions, directory }: MqttSettings): Promise<Server> {
@@ -13,9 +17,8 @@ export async function start({ port, sessions, directory }: MqttSettings): Promis
     await keepSessions(persistence, join(directory, 'sessions.jsonl'));
   }
   const complain = (client: { id: string | null }, error: Error) => {
-    // An error with a code is the network's, any other one the client's.
-    if ('code' in error) return;
-    console.error(`${client.id ?? 'a client'} does not speak MQTT as it should: ${error.message}`);
+    if (!BAD_PACKET.test(error.message)) return;
+    misused(`${client.id ?? 'a client'} does not speak MQTT as it should: ${error.message}`);
   };
   broker.on('clientError', complain);
   broker.on('connectionError', complain);

@@ -3,20 +3,16 @@
  * until its end, so that transactions run one after the other. That satisfies every level of
  * isolation. What belongs to one connection only, and could be seen by others here, is refused.
  */
+import type { Database } from './database.ts';
 import { decode, encode, textAt, type Message } from './messages.ts';
-
-/** The part of PGlite that answers at once, without a promise. */
-export interface Database {
-  readonly execProtocolRawSync: (bytes: Uint8Array) => Uint8Array;
-}
 
 export interface Connection {
   readonly id: number;
   readonly send: (bytes: Buffer) => void;
+  readonly end: () => void;
   /** What the connection has set for itself, to be set again when its turn comes. */
   readonly settings: string[];
   readonly channels: Set<string>;
-  readonly statements: Set<string>;
 }
 
 const refusals: readonly (readonly [RegExp, string])[] = [
@@ -30,7 +26,13 @@ const refusals: readonly (readonly [RegExp, string])[] = [
     'this stand-in has one session for all connections: temporary tables have to be dropped on ' +
       'commit',
   ],
+  [/\bcopy\b[^;]*\bfrom\s+stdin\b/i, 'this stand-in has no COPY FROM STDIN: use INSERT'],
 ];
+
+const TURNS =
+  'this stand-in has one session for all connections: transactions take turns, so locks and ' +
+  'isolation between them are not tested';
+const PATIENCE_MS = 1000;
 
 export class Session {
   private readonly database: Database;
@@ -39,7 +41,8 @@ export class Session {
   /** Who has the turn, and whose settings are in force. */
   private holder: Connection | undefined;
   private last: Connection | undefined;
-  private isOver = false;
+  private patience: ReturnType<typeof setTimeout> | undefined;
+  private hasWarned = false;
 
   constructor(database: Database) {
     this.database = database;
@@ -49,26 +52,32 @@ export class Session {
     this.connections.add(connection);
   }
 
-  /** The database is about to close, and connections that end later have nothing to undo. */
-  end(): void {
-    this.isOver = true;
+  /** After a restart nothing is left of the connections of before. */
+  recover(): void {
+    this.rollBack();
+    this.run('DISCARD ALL');
+  }
+
+  /** A Sync would commit what has not failed, and after a failure nothing is heard before one. */
+  private rollBack(): void {
+    const rollback = encode('Q', 'ROLLBACK');
+    for (const one of [rollback, encode('S'), rollback]) this.database.answer(one);
   }
 
   /** An open transaction is undone, and others go on. */
   leave(connection: Connection): void {
-    if (this.isOver) return;
-    this.connections.delete(connection);
+    if (!this.connections.delete(connection)) return;
     const kept = this.waiting.filter((one) => one.connection !== connection);
     this.waiting.splice(0, this.waiting.length, ...kept);
-    if (this.holder === connection) this.run('ROLLBACK');
-    for (const name of connection.statements) this.run(`DEALLOCATE "${name}"`);
     if (this.holder !== connection) return;
+    this.rollBack();
     this.holder = undefined;
     this.goOn();
   }
 
   /** Messages that ask for an answer together. They wait if it is another connection's turn. */
   ask(connection: Connection, messages: readonly Message[]): void {
+    if (!this.connections.has(connection)) return;
     this.waiting.push({ connection, messages });
     this.goOn();
   }
@@ -80,14 +89,30 @@ export class Session {
         ({ connection }) => holder === undefined || connection === holder,
       );
       const [next] = index === -1 ? [] : this.waiting.splice(index, 1);
-      if (next === undefined) return;
+      if (next === undefined) break;
+      clearTimeout(this.patience);
+      this.patience = undefined;
       this.answer(next.connection, next.messages);
     }
+    if (this.waiting.length === 0) return;
+    if (!this.hasWarned) console.error(TURNS);
+    this.hasWarned = true;
+    this.patience ??= setTimeout(() => this.evict(), PATIENCE_MS);
   }
 
-  private run(sql: string): Message[] {
-    const answer = this.database.execProtocolRawSync(encode('Q', sql));
-    return decode(Buffer.from(answer)).messages;
+  /** Else a client that has vanished within a transaction would hold up all others for ever. */
+  private evict(): void {
+    const { holder } = this;
+    this.patience = undefined;
+    if (holder === undefined || this.waiting.length === 0) return;
+    const why = `${TURNS}; this one was idle for ${PATIENCE_MS} ms while others waited`;
+    holder.send(encode('E', 'SFATAL', 'VFATAL', 'C25P03', `M${why}`, ''));
+    holder.end();
+    this.leave(holder);
+  }
+
+  run(sql: string): Message[] {
+    return decode(this.database.answer(encode('Q', sql))).messages;
   }
 
   private answer(connection: Connection, messages: readonly Message[]): void {
@@ -101,7 +126,7 @@ export class Session {
     const refusal = messages.map(refusalOf).find((reason) => reason !== undefined);
     const answers =
       refusal === undefined
-        ? decode(Buffer.from(this.database.execProtocolRawSync(bytes))).messages
+        ? decode(this.database.answer(bytes)).messages
         : this.run(`DO $$ BEGIN RAISE feature_not_supported USING MESSAGE = '${refusal}'; END $$`);
     const own = answers.filter((message) => message.type !== 'A');
     connection.send(Buffer.concat(own.map(({ type, body }) => encode(type, body))));
@@ -128,7 +153,6 @@ export class Session {
     }
     if (type === 'P') {
       const { text, end } = textAt(body);
-      if (text !== '') connection.statements.add(own(text));
       return encode(type, own(text), body.subarray(end));
     }
     if (type === 'B') {

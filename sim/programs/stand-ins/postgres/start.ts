@@ -1,6 +1,8 @@
 /** PGlite behind the protocol of Postgres: greetings are answered here, everything else there. */
-import { PGlite } from '@electric-sql/pglite';
 import { createServer, type Server, type Socket } from 'node:net';
+import { misused } from '../misuse.ts';
+import { openBackend } from './backend.ts';
+import { Database } from './database.ts';
 import { decode, encode, int32, type Message } from './messages.ts';
 import type { PostgresSettings } from './options.ts';
 import { Session, type Connection } from './session.ts';
@@ -8,26 +10,33 @@ import { Session, type Connection } from './session.ts';
 /** Numbers in the place of a version, for other wishes. */
 const [sslRequest, gssRequest, cancelRequest] = [80_877_103, 80_877_104, 80_877_102];
 const protocolMajor = 3;
+/** In a row, behind the number of its values and the length of the first. */
+const FIRST_VALUE = 6;
 const maxGreeting = 10_000;
 /** What a client may say after its greeting. */
 const known = new Set('QPBECDSHFXdcf');
 /** After these the client waits for an answer. */
 const endsRequest = new Set(['Q', 'S', 'H', 'F', 'c', 'f']);
 
+/** Made when this module is loaded, which a simulation does once for all servers and runs. */
+const backend = openBackend();
+
 /** Answers when the database is ready; then it listens. */
 export async function start({ port, directory, schema }: PostgresSettings): Promise<Server> {
-  const database = await (directory === null ? PGlite.create() : PGlite.create(directory));
-  if (schema !== '') await database.exec(schema);
-  const version = await database.query<{ server_version: string }>('SHOW server_version');
+  const database = new Database(await backend, directory);
   const session = new Session(database);
-  const greeting = greetingOf(version.rows[0]?.server_version ?? '');
+  if (database.isNew) {
+    const error = session.run(schema).find(({ type }) => type === 'E');
+    const words = error?.body
+      .toString()
+      .split('\0')
+      .find((field) => field.startsWith('M'));
+    if (words !== undefined) misused(`the schema fails: ${words.slice(1)}`);
+  } else session.recover();
+  const version = session.run('SHOW server_version').find(({ type }) => type === 'D');
+  const greeting = greetingOf(version?.body.toString('utf8', FIRST_VALUE) ?? '');
   let count = 0;
-  const server = createServer((socket) => serve(session, socket, ++count, greeting));
-  server.on('close', () => {
-    session.end();
-    void database.close();
-  });
-  return server.listen(port);
+  return createServer((socket) => serve(session, socket, ++count, greeting)).listen(port);
 }
 
 const greetingOf = (version: string): Buffer =>
@@ -50,9 +59,9 @@ function serve(session: Session, socket: Socket, id: number, greeting: Buffer): 
   const connection: Connection = {
     id,
     send: (bytes) => void socket.write(bytes),
+    end: () => void socket.end(),
     settings: [],
     channels: new Set(),
-    statements: new Set(),
   };
   let rest: Buffer = Buffer.alloc(0);
   let isGreeted = false;
@@ -90,6 +99,6 @@ function serve(session: Session, socket: Socket, id: number, greeting: Buffer): 
 }
 
 function refuse(socket: Socket, code: number): void {
-  if (code !== cancelRequest) console.error('a client does not speak the protocol of Postgres');
+  if (code !== cancelRequest) misused('a client does not speak the protocol of Postgres');
   socket.destroy();
 }

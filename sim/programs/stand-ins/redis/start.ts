@@ -1,5 +1,6 @@
 /** Listens for clients, and turns what they send into commands. */
 import { createServer, type Server as Listening, type Socket } from 'node:net';
+import { misused } from '../misuse.ts';
 import { AppendOnlyFile } from './append-only-file.ts';
 import { commands } from './commands/index.ts';
 import { follow } from './commands/replication.ts';
@@ -42,7 +43,7 @@ function serve(server: Server, socket: Socket): void {
       }
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
-      console.error(`${address} does not speak Redis: ${error.message}`);
+      misused(`${address} does not speak Redis: ${error.message}`);
       client.send(errorReply(`ERR Protocol error: ${error.message}`));
       client.close();
     }

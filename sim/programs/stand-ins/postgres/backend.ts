@@ -1,0 +1,94 @@
+/**
+ * PGlite as a function of what it is asked: each request brings its own time and chance, and all of
+ * them can be undone. Starting it takes seconds and undoing milliseconds, so a process has one.
+ */
+import { PGlite, type Extension } from '@electric-sql/pglite';
+import { createHash } from 'node:crypto';
+import { Snapshot, type Emscripten } from './snapshot.ts';
+
+export interface Request {
+  /** Milliseconds since 1970. */
+  readonly at: number;
+  readonly seed: number;
+  readonly bytes: Uint8Array;
+}
+
+export interface Backend {
+  /** `hasWritten`: to its log or its tables, as a commit does. */
+  answer(request: Request): { readonly bytes: Buffer; readonly hasWritten: boolean };
+  /** An empty database again. */
+  reset(): void;
+}
+
+/** What is allocated is copied by each reset. */
+const SMALL = ['shared_buffers=2MB', 'wal_buffers=64kB', 'max_connections=2'];
+/** A library that was loaded later would not survive a reset. */
+const LIBRARIES = "LOAD 'plpgsql'; LOAD 'dict_snowball'";
+
+export async function openBackend(): Promise<Backend> {
+  let chance = bytesOf(0);
+  let isSealed = false;
+  let breakAddress = () => 0;
+  const setup: Extension['setup'] = (_database, options: Loading) => {
+    const instantiateWasm: Loading['instantiateWasm'] = (imports, done) => {
+      const { env } = imports;
+      const { _dlopen_js: load } = env;
+      env._dlopen_js = (handle) => (isSealed ? 0 : load(handle));
+      // Statements take no time, so that none runs out of it.
+      env._setitimer_js = () => 0;
+      return options.instantiateWasm(imports, (instance, compiled) => {
+        breakAddress = instance.exports.emscripten_get_sbrk_ptr;
+        done(instance, compiled);
+      });
+    };
+    return Promise.resolve({ emscriptenOpts: { ...options, instantiateWasm } });
+  };
+  const database = await PGlite.create({
+    startParams: [...PGlite.defaultStartParams, ...SMALL.flatMap((one) => ['-c', one])],
+    extensions: { sealed: { name: 'sealed', setup } },
+  });
+  await database.exec(LIBRARIES);
+  isSealed = true;
+  const module = database.Module as unknown as Emscripten;
+  module.FS.unlink('/dev/urandom');
+  module.FS.createDevice('/dev', 'urandom', () => chance.next().value);
+  const usedBytes = () => new DataView(module.HEAPU8.buffer).getUint32(breakAddress(), true);
+  const empty = new Snapshot(module, usedBytes);
+  return {
+    reset: () => empty.restore(),
+    answer({ at, seed, bytes }) {
+      const parts: Uint8Array[] = [];
+      const { writes } = empty;
+      chance = bytesOf(seed);
+      const onRawData = (part: Uint8Array) => void parts.push(part.slice());
+      // Without a sync it has done all its work when it returns its promise.
+      atTime(at, () => void database.execProtocolRawStream(bytes, { syncToFs: false, onRawData }));
+      return { bytes: Buffer.concat(parts), hasWritten: empty.writes > writes };
+    },
+  };
+}
+
+/** How Emscripten lets others load its WebAssembly. */
+interface Loading {
+  readonly instantiateWasm: (
+    imports: { env: { _dlopen_js: (handle: number) => number; _setitimer_js: () => number } },
+    done: (instance: { exports: { emscripten_get_sbrk_ptr: () => number } }, of: unknown) => void,
+  ) => unknown;
+}
+
+function* bytesOf(seed: number): Generator<number, never> {
+  for (let block = 0; ; block++) yield* createHash('sha256').update(`${seed} ${block}`).digest();
+}
+
+/** Each look at the clocks takes a little, so that `pg_sleep` comes to an end. */
+function atTime(at: number, work: () => void): void {
+  const clocks: { now: () => number }[] = [Date, performance];
+  const own = clocks.map(({ now }) => now);
+  let looks = 0;
+  for (const clock of clocks) clock.now = () => at + looks++ / 128;
+  try {
+    work();
+  } finally {
+    clocks.forEach((clock, i) => Object.assign(clock, { now: own[i] }));
+  }
+}

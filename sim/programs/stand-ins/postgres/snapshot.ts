@@ -1,0 +1,75 @@
+/**
+ * The state of a program that Emscripten has compiled, to come back to: its memory and its files.
+ */
+
+interface FileNode {
+  /** The bytes of a file, or the entries of a directory. */
+  readonly contents?: Uint8Array | Record<string, FileNode>;
+}
+interface Stream {
+  readonly node: FileNode;
+  readonly shared: { readonly position: number };
+}
+type Write = (to: Stream, bytes: unknown, offset: number, length: number, at?: number) => number;
+
+export interface Emscripten {
+  readonly HEAPU8: Uint8Array;
+  readonly FS: {
+    readonly root: FileNode;
+    readonly streams: (Stream | null)[];
+    readonly nameTable: unknown[];
+    write: Write;
+    unlink(path: string): void;
+    createDevice(folder: string, name: string, read: () => number): void;
+  };
+}
+
+export class Snapshot {
+  /** How often a file has been written. */
+  writes = 0;
+  private readonly module: Emscripten;
+  private readonly usedBytes: () => number;
+  private readonly memory: Uint8Array;
+  /** Each object of the file system, with the fields that it had. */
+  private readonly objects: (readonly [object, object])[];
+  /** Files are too large to be copied back whole: what was overwritten in them, in order. */
+  private overwritten: (readonly [place: Uint8Array, was: Uint8Array])[] = [];
+
+  constructor(module: Emscripten, usedBytes: () => number) {
+    const { FS: files } = module;
+    this.module = module;
+    this.usedBytes = usedBytes;
+    this.memory = module.HEAPU8.slice(0, usedBytes());
+    const open = files.streams.flatMap((one) => (one === null ? [] : [one, one.shared]));
+    const objects = [files.streams, files.nameTable, ...open, ...below(files.root)];
+    this.objects = objects.map((one) => [one, { ...one }]);
+    const { write } = files;
+    files.write = (to, bytes, offset, length, at) => {
+      this.writes++;
+      const { contents } = to.node;
+      if (ArrayBuffer.isView(contents)) {
+        const place = contents.subarray(at ?? to.shared.position).subarray(0, length);
+        this.overwritten.push([place, new Uint8Array(place)]);
+      }
+      return write(to, bytes, offset, length, at);
+    };
+  }
+
+  restore(): void {
+    this.module.HEAPU8.fill(0, this.memory.length, this.usedBytes()).set(this.memory);
+    for (const [place, was] of this.overwritten.toReversed()) place.set(was);
+    this.overwritten = [];
+    for (const [object, fields] of this.objects) {
+      for (const key of Object.keys(object)) {
+        if (!(key in fields)) Reflect.deleteProperty(object, key);
+      }
+      Object.assign(object, fields);
+    }
+  }
+}
+
+function below(node: FileNode): object[] {
+  const { contents } = node;
+  if (contents === undefined || ArrayBuffer.isView(contents)) return [node];
+  return [node, contents, ...Object.values(contents).flatMap(below)];
+}
