@@ -4,6 +4,7 @@
  */
 import { clone, isForkable } from './clone.ts';
 import type { Payload } from './event.ts';
+import type { DiskRefusal } from './protocol.ts';
 
 export interface DiskConfig {
   /** How long a sync takes, in microseconds; 0: every write is durable at once. */
@@ -33,6 +34,8 @@ export interface DiskFaults {
   lyingFsync: boolean;
   /** No sync begins until there is space again. */
   full: boolean;
+  /** The same, for the device reports errors; absent on a healthy disk. */
+  failing?: true;
   /** Added to every sync, in microseconds. */
   slowUs: number;
   /** The next crash leaves the last unsynced write half done. */
@@ -65,6 +68,12 @@ export class Disk {
     const { writes } = this;
     for (let i = writes.length - 1; i >= 0; i--) if ((writes[i] as Write).barrier) return true;
     return false;
+  }
+
+  /** Why no sync can begin; null: one can. */
+  get refusal(): DiskRefusal | null {
+    if (this.faults.failing === true) return 'failing';
+    return this.faults.full ? 'full' : null;
   }
 
   /** Holds something back until every barrier write so far is durable. */
@@ -108,21 +117,23 @@ export class Disk {
   }
 
   /**
-   * The process is gone and its machine is not: all that was written reaches the disk, unless there
-   * is no space. What waited for a write was never sent.
+   * The process is gone and its machine is not: all that was written reaches the disk, unless the
+   * disk refuses it. What waited for a write was never sent.
    */
-  writeBack(): void {
-    const { writes, syncing, faults } = this;
-    const last = writes[(faults.full ? syncing : writes.length) - 1];
+  writeBack(isRefused = this.refusal !== null): void {
+    const { writes, syncing } = this;
+    const last = writes[(isRefused ? syncing : writes.length) - 1];
     this.writes = [];
     this.syncing = 0;
     if (last !== undefined) this.settle(last.fields);
   }
 
-  /** What the disk holds after a crash; `choose` picks what a torn write or damage leaves. */
-  crash(choose: (bound: number) => number): void {
-    const last = this.writes[this.writes.length - 1];
-    if (this.faults.tornWrite && last !== undefined) this.durable = this.torn(last, choose);
+  /**
+   * What the disk holds after a crash; `choose` picks what a torn write or damage leaves, and
+   * `tear` is for a protocol that knows better how its writes tear.
+   */
+  crash(choose: (bound: number) => number, tear?: () => object | undefined): void {
+    if (this.faults.tornWrite) this.durable = tear?.() ?? this.torn(choose);
     if (this.faults.corruptEntry) this.damage(choose);
     this.faults.tornWrite = false;
     this.faults.corruptEntry = false;
@@ -163,7 +174,9 @@ export class Disk {
     return copy;
   }
 
-  private torn(write: Write, choose: (bound: number) => number): object {
+  private torn(choose: (bound: number) => number): object | null {
+    const write = this.writes.at(-1);
+    if (write === undefined) return this.durable;
     const result: Record<string, unknown> = { ...this.durable };
     const written = write.fields as Record<string, unknown>;
     for (const field of Object.keys(written)) {

@@ -7,6 +7,7 @@ import { kill } from './lifecycle.ts';
 import { disarm, type NodeRuntime } from './node.ts';
 import type {
   AnyMessage,
+  DiskRefusal,
   Effects,
   LogEvent,
   NodeId,
@@ -59,7 +60,8 @@ export class NodeActions implements Effects<AnyMessage, string> {
   kill(node: NodeRuntime): void {
     node.disk.writeBack();
     this.world.protocol.onKill?.(node.state as object, this.of(node));
-    node.disk.writeBack();
+    // What is in the machine's cache was accepted before the disk began to refuse.
+    node.disk.writeBack(false);
     this.written = [];
     this.exits = false;
   }
@@ -90,8 +92,8 @@ export class NodeActions implements Effects<AnyMessage, string> {
     this.exits = true;
   }
 
-  isDiskFull(): boolean {
-    return this.node.disk.faults.full;
+  diskRefusal(): DiskRefusal | null {
+    return this.node.disk.refusal;
   }
 
   send(to: NodeId, message: AnyMessage): void {
@@ -211,13 +213,13 @@ export class NodeActions implements Effects<AnyMessage, string> {
 /** Begins the next sync when one is needed and possible. */
 export function startSync(world: World, node: NodeRuntime): void {
   const { disk } = node;
-  if (disk.syncing > 0 || disk.writes.length === 0 || disk.faults.full) return;
+  if (disk.syncing > 0 || disk.writes.length === 0 || disk.refusal !== null) return;
   disk.syncing = disk.writes.length;
   const at = world.now + Math.max(1, syncTime(world, disk));
   world.schedule.add(EventKind.disk, at, node.index, -1, null, '', '', world.eventIndex);
 }
 
 function syncTime(world: World, disk: Disk): number {
-  if (disk.faults.full) return Infinity;
+  if (disk.refusal !== null) return Infinity;
   return world.config.disk.syncUs + disk.faults.slowUs;
 }

@@ -42,7 +42,9 @@ export function crash(world: World, index: number): boolean {
   // What it had not got through a cut goes with it.
   world.heldParts = world.heldParts.filter(({ from }) => from !== index);
   const stream = world.draws.streams.actor(index);
-  node.disk.crash((bound) => world.draws.draw(stream, world.now, bound));
+  const choose = (bound: number) => world.draws.draw(stream, world.now, bound);
+  const { disk, state } = node;
+  disk.crash(choose, () => world.protocol.tear?.(state as object, disk.durable, choose));
   stop(world, node);
   return true;
 }

@@ -1,4 +1,7 @@
 /** The contract between the engine and a protocol. Types only: nothing here runs. */
+import type { AnyMessage } from './message.ts';
+
+export type { AnyMessage, StreamPart } from './message.ts';
 
 export type NodeId = string;
 export type ClientId = string;
@@ -38,6 +41,9 @@ export interface Command {
   readonly type: string;
   readonly [field: string]: Plain | undefined;
 }
+
+/** A disk has no space left, or its device reports errors. */
+export type DiskRefusal = 'full' | 'failing';
 
 /** Names one request for ever: a retry carries the same id. */
 export interface RequestId {
@@ -113,8 +119,8 @@ export interface Effects<Message, Timer extends string> {
   monotonic?(): number;
   /** The version of the program that this node runs: 0 at first, see `Protocol.versions`. */
   readonly version?: number;
-  /** Whether this node's disk has no space left. */
-  isDiskFull?(): boolean;
+  /** Why this node's disk takes no writes at the moment; null: it does. */
+  diskRefusal?(): DiskRefusal | null;
   /** The process ends itself when this event is over; its machine does what `onKill` says. */
   exit?(): void;
   /** Sends a message; with `stream` it is part of a connection, see `AnyMessage`. */
@@ -206,6 +212,15 @@ export interface Protocol<State, Message extends { type: string }, Timer extends
    * it ends at once.
    */
   onStop?(state: State, effects: Effects<Message, Timer>): void;
+  /**
+   * The durable fields after a crash that tears what was not synced. Left out: each field of the
+   * last write is old or new.
+   */
+  tear?(
+    state: State,
+    durable: Partial<State> | null,
+    choose: (bound: number) => number,
+  ): Partial<State>;
   /** How many versions of its program there are, for updates while it runs. Left out: one. */
   readonly versions?: number;
   /**
@@ -285,24 +300,6 @@ export interface ClientProtocol<State = Plain> {
 
 /** A protocol whose own types are forgotten: what the engine handles. */
 export type AnyProtocol = Protocol<object, AnyMessage, string, unknown>;
-
-/**
- * With `stream` a message is part of a connection. Parts of one direction arrive once and in order:
- * what was sent earlier and has not arrived comes along in the same event, one handler call each.
- * A cut holds them up until it ends; lost by chance, they come 200 ms later. Who is down and has
- * not lost power refuses them: the engine answers `{ type: 'Reset', stream: … }`, with `reset`, so
- * a protocol that speaks over streams has a handler for `Reset`.
- */
-export type AnyMessage = { readonly type: string; readonly stream?: StreamPart };
-
-export type StreamPart = {
-  /** Names the connection, for ever. */
-  readonly key: string;
-  /** Whether it comes from the end that connected. */
-  readonly up: boolean;
-  /** It ends the connection in both directions. */
-  readonly reset?: boolean;
-};
 
 /** One end of a connection. */
 export interface OpenStream {

@@ -4,7 +4,9 @@ import type { Finding, Violation, Watcher } from './monitor.ts';
 import type { NodeView } from './view.ts';
 import type { World } from './world.ts';
 
-/** Asks the monitors about what an event may have changed, which happened to `actor`; -1: to all. */
+/**
+ * Asks the monitors about what an event may have changed, which happened to `actor`; -1: to all.
+ */
 export function judgeEvent(world: World, { kind }: PendingEvent, actor: number): void {
   if (kind === EventKind.fault) judgeAll(world, actor);
   else if (actor < world.nodes.length) judgeNode(world, actor, actor);

@@ -284,7 +284,7 @@ export class World implements WorldView {
     } catch (error) {
       // Where nodes lie, what a protocol asserts of itself may be untrue for that reason.
       if (error instanceof AssertionError && this.adversary === null) throw error;
-      // A mistake beside the handlers is nothing that a node did; to start again is a reaction, too.
+      // A mistake beside the handlers is no deed of a node; to start again is a reaction, too.
       if (error instanceof ModuleError && error.what !== 'start') throw error;
       if (error instanceof EndlessError) throw error;
       // A liar that breaks down breaks nothing else.

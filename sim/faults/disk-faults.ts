@@ -1,4 +1,4 @@
-/** Disks that lie, tear, forget, rot, slow down or fill up. */
+/** Disks that lie, tear, forget, rot, slow down, fill up or fail. */
 import { crash } from '../engine/index.ts';
 import { startSync } from '../engine/effects.ts';
 import type { World } from '../engine/index.ts';
@@ -60,6 +60,9 @@ function begin(
     case 'full':
       disk.faults.full = true;
       break;
+    case 'failing':
+      disk.faults.failing = true;
+      break;
   }
 }
 
@@ -89,6 +92,11 @@ function end(world: World, index: number, problem: DiskFault['problem'] | null):
   }
   if (wanted('full', faults.full)) {
     faults.full = false;
+    startSync(world, node);
+    ended = true;
+  }
+  if (wanted('failing', faults.failing === true)) {
+    delete faults.failing;
     startSync(world, node);
     ended = true;
   }

@@ -144,6 +144,8 @@ function diskText(problem: string, nodes: string, byUs: number): string {
       return `the next crash of ${nodes} will damage its log`;
     case 'slow':
       return `the disk of ${nodes} takes ${ms(byUs)} longer for every write`;
+    case 'failing':
+      return `the disk of ${nodes} fails with I/O errors`;
     default:
       return `the disk of ${nodes} is full`;
   }

@@ -127,7 +127,9 @@ export type DiskFault = {
     /** Every sync that begins takes byUs longer. */
     | 'slow'
     /** No sync begins; what waits for a write waits on. */
-    | 'full';
+    | 'full'
+    /** The same; programs get EIO, also when they read. */
+    | 'failing';
   readonly byUs?: number;
   /** For `lose-unsynced`: see NodeFault. */
   readonly limit?: number;

@@ -36,5 +36,5 @@ export function isHarmed(world: World): boolean {
 
 /** Lies, tears and rot on a disk do not slow anybody down: they show after a crash. */
 function isHealthy({ clock, disk }: NodeRuntime): boolean {
-  return clock.driftPpm === 0 && !disk.faults.full && disk.faults.slowUs === 0;
+  return clock.driftPpm === 0 && disk.refusal === null && disk.faults.slowUs === 0;
 }

@@ -119,15 +119,15 @@ export const planParts: readonly PlanPart[] = ['crashes', 'pauses', 'clocks', 'm
 export const processParts: readonly PlanPart[] = ['kills', 'connections', 'upgrades'];
 
 /**
- * Faults that a protocol for crash failures has to survive: a minority at most is stopped at one
- * time, disks keep what they have synced. Each comes about once in `everySeconds`.
+ * Faults that a protocol for crash failures has to survive: at most `limit` nodes, a minority, are
+ * stopped at one time, disks keep what they have synced. Each comes about once in `everySeconds`.
  */
 export function ordinaryFaults(
   nodes: number,
   parts: readonly PlanPart[],
   everySeconds: number,
+  limit = Math.floor((nodes - 1) / 2),
 ): PlannedFault[] {
-  const limit = Math.floor((nodes - 1) / 2);
   const any = { nodes: ['{any}'] } as const;
   const perSecondPpm = Math.min(1_000_000, Math.floor(1_000_000 / everySeconds));
   const lasting = (fault: Fault, leastUs: number, mostUs: number): PlannedFault => ({

@@ -1,8 +1,8 @@
 /** A scenario's timeline: faults at given times, or once a condition holds. */
 import { EventKind, mix } from '../engine/index.ts';
-import type { Director, PendingEvent, World } from '../engine/index.ts';
+import type { Director, FaultAction, PendingEvent, World } from '../engine/index.ts';
 import { awaitCondition, holds, type Wait } from './condition.ts';
-import type { TimelineEntry } from './fault.ts';
+import type { Fault, TimelineEntry } from './fault.ts';
 import { isHarmed } from './harm.ts';
 
 /** Where an entry stands. */
@@ -110,9 +110,15 @@ export class Timeline implements Director {
 
   private scheduleEntry(world: World, i: number, at: number): void {
     const { fault, forUs } = this.entries[i] as TimelineEntry;
-    const action = forUs === undefined ? fault : { ...fault, forUs };
+    const action = forUs === undefined ? fault : lasting(fault, forUs);
     this.stages[i] = { type: 'scheduled', event: world.scheduleFault(at, action) };
   }
+}
+
+/** A process that is still there when it is to start again has had its time. */
+function lasting(fault: Fault, forUs: number): FaultAction {
+  if (fault.kind !== 'stop') return { ...fault, forUs };
+  return { ...fault, graceUs: Math.min(fault.graceUs, forUs), forUs };
 }
 
 function countFaults(world: World): number {

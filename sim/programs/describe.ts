@@ -1,6 +1,7 @@
 /** What a part of a connection says, in words: the name of its event, and what stands behind. */
 import type { Item, Part } from './inside/part.ts';
 import { readSayings, unknownSaying, type Saying } from './words/index.ts';
+import { redisName } from './words/redis.ts';
 
 export type { Item };
 
@@ -10,7 +11,8 @@ type Said = Pick<Part, 'items' | 'up' | 'reset'>;
 export function nameOfPart({ items, up, reset }: Said): string {
   if (reset === true) return 'Reset';
   const data = items.findLast((item) => typeof item === 'string');
-  if (data !== undefined) return readSayings(data, up, 1)?.[0]?.name ?? 'Data';
+  if (data !== undefined)
+    return redisName(data, up) ?? readSayings(data, up, 1)?.[0]?.name ?? 'Data';
   const last = items.at(-1);
   if (last === undefined) return 'Window';
   if (last === null) return 'End';

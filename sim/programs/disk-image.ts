@@ -9,6 +9,8 @@ export interface ImageEntry {
   readonly changed: number;
   readonly target?: string;
   readonly bytes?: Uint8Array;
+  /** Of a file that is not synced: the synced bytes that its writes lie over. */
+  readonly beneath?: Uint8Array;
 }
 /** By absolute path; a directory comes before what is in it. */
 export type DiskImage = ReadonlyMap<string, ImageEntry>;
@@ -48,6 +50,21 @@ export class StoredDisk implements Forkable {
     return Object.fromEntries(
       files.map(([path, { bytes }]) => [path, `${bytes?.length ?? 0} bytes`]),
     );
+  }
+  /** The power fails while the cache is written: its names are there, each file only in part. */
+  torn(cache: DiskImage, choose: (bound: number) => number): StoredDisk {
+    const image = new Map(cache);
+    for (const [path, { beneath, ...entry }] of cache) {
+      const { bytes } = entry;
+      if (bytes === undefined || beneath === undefined) continue;
+      const first = bytes.findIndex((byte, i) => byte !== beneath[i]);
+      const cut = first < 0 ? bytes.length : first + choose(bytes.length - first);
+      image.set(path, {
+        ...entry,
+        bytes: Buffer.concat([bytes.subarray(0, cut), beneath.subarray(cut)]),
+      });
+    }
+    return new StoredDisk(image, this.version + 1);
   }
   /** A sector goes bad: some bytes of one file are others. */
   damage(choose: (bound: number) => number): void {

@@ -38,6 +38,9 @@ export function takeStepsInTime(step: () => boolean, explain: () => string): voi
     return;
   }
   isLimited = true;
+  // The caller's ticks are put off once for all steps, not anew after each turn.
+  const { settling } = turn;
+  turn.settling = true;
   try {
     let isOver = false;
     const slice = () => {
@@ -51,6 +54,8 @@ export function takeStepsInTime(step: () => boolean, explain: () => string): voi
     }
   } finally {
     isLimited = false;
+    turn.settling = settling;
+    if (!settling) turn.settled();
   }
 }
 

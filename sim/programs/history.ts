@@ -3,6 +3,7 @@
  * alike share these entries: who gives a known history a known input is told what is known to
  * follow, and no program runs.
  */
+import { isDeepStrictEqual } from 'node:util';
 import type { NodeId, Plain } from '../engine/index.ts';
 import type { DiskImage } from './disk-image.ts';
 import { nameOfPart } from './describe.ts';
@@ -21,8 +22,7 @@ export type Input =
 export interface Moment {
   readonly wall: number;
   readonly steady: number;
-  /** Whether the disk has no space left. */
-  readonly isFull: boolean;
+  readonly diskError: Instance['diskError'];
 }
 
 /** A part of a connection as the engine delivers it. */
@@ -52,8 +52,10 @@ export class Deeds implements World {
   /** The turn never ends: where it is, in a sentence. */
   endless: string | null = null;
 
-  send(to: NodeId, { items, got, ...stream }: Part): void {
-    const type = nameOfPart({ ...stream, items });
+  send(to: NodeId, part: Part): void {
+    const { key, up, reset, items, got } = part;
+    const stream = reset === true ? { key, up, reset } : { key, up };
+    const type = nameOfPart(part);
     this.acts.push({ kind: 'part', to, message: { type, stream, items, got } });
   }
   sendDatagram(to: NodeId, datagram: Datagram): void {
@@ -94,7 +96,7 @@ export interface Entry {
   lanes: readonly [number, number] | null;
 }
 
-const NEVER: Moment = { wall: 0, steady: 0, isFull: false };
+const NEVER: Moment = { wall: 0, steady: 0, diskError: null };
 
 export function entryOf(before: Entry | null, input: Input, moment: Moment, deeds: Deeds): Entry {
   const number = before === null ? 0 : before.number + 1;
@@ -104,9 +106,9 @@ export function entryOf(before: Entry | null, input: Input, moment: Moment, deed
 /** What is known to follow when this is given at this moment, or null. */
 export function known({ next }: Entry, input: Input, moment: Moment): Entry | null {
   for (const entry of next) {
-    const { wall, steady, isFull } = entry.moment;
-    const isThen = steady === moment.steady && wall === moment.wall && isFull === moment.isFull;
-    if (isThen && isSame(entry.input, input)) return entry;
+    const { wall, steady, diskError } = entry.moment;
+    const isThen = steady === moment.steady && wall === moment.wall;
+    if (isThen && diskError === moment.diskError && isSame(entry.input, input)) return entry;
   }
   return null;
 }
@@ -192,10 +194,7 @@ export function isSameDisk(a: DiskImage, b: DiskImage): boolean {
   if (a.size !== b.size) return false;
   for (const [path, one] of a) {
     const other = b.get(path);
-    if (other === undefined || !isSame({ ...one, bytes: 0 }, { ...other, bytes: 0 })) return false;
-    const [bytes = nothing, others = nothing] = [one.bytes, other.bytes];
-    if (bytes !== others && Buffer.compare(bytes, others) !== 0) return false;
+    if (!isDeepStrictEqual(one, other)) return false;
   }
   return true;
 }
-const nothing = new Uint8Array();

@@ -18,8 +18,8 @@ export interface Inspection {
 }
 
 /**
- * Waits for a debugger; Node.js itself prints where. To be called before programs are compiled: from
- * then on they bring their source maps.
+ * Waits for a debugger; Node.js itself prints where. To be called before programs are compiled:
+ * from then on they bring their source maps.
  */
 export function inspectPrograms(port = PORT): Inspection {
   inspector.open(port, LOOPBACK);

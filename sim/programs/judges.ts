@@ -24,7 +24,7 @@ function ask(rule: Rule, programs: Programs): boolean | string {
 const stateOf = ({ state }: NodeView) => state as ProgramState | null;
 /** Who is done still shows what it came to. */
 const isRunning = (state: ProgramState | null): state is ProgramState =>
-  state !== null && (state.ended === null || state.ended.isDone === true);
+  state !== null && (state.ended === null || state.ended.code === 0);
 
 function seen(world: WorldView, names: readonly string[]): Programs {
   const programs = new Map<string, Shown[]>(names.map((name) => [name, []]));
@@ -162,22 +162,21 @@ const PATIENCE_US = 1_000_000;
 const slug = (title: string) =>
   title
     .toLowerCase()
-    .replaceAll(/[^a-z\d]+/g, '-')
+    .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
     .replace(/^-|-$/g, '');
 
-export function always(rules: Rules, names: readonly string[]): Invariant[] {
-  return Object.entries(rules).map(([title, rule]) => ({
-    id: `always/${slug(title)}`,
-    title,
-    source: SOURCE,
-    create: () => new Always(title, rule, names),
-  }));
+/** Titles that differ only in their signs, `a < b` and `a > b`, get a number behind their ids. */
+function invariantsOf(kind: string, Judge: typeof Always | typeof Eventually) {
+  return (rules: Rules, names: readonly string[]): Invariant[] => {
+    const taken = new Set<string>();
+    return Object.entries(rules).map(([title, rule]) => {
+      const first = `${kind}/${slug(title) || 'rule'}`;
+      let id = first;
+      for (let n = 2; taken.has(id); n++) id = `${first}-${n}`;
+      taken.add(id);
+      return { id, title, source: SOURCE, create: () => new Judge(title, rule, names) };
+    });
+  };
 }
-export function eventually(rules: Rules, names: readonly string[]): Invariant[] {
-  return Object.entries(rules).map(([title, rule]) => ({
-    id: `eventually/${slug(title)}`,
-    title,
-    source: SOURCE,
-    create: () => new Eventually(title, rule, names),
-  }));
-}
+export const always = invariantsOf('always', Always);
+export const eventually = invariantsOf('eventually', Eventually);

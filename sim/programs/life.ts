@@ -76,9 +76,9 @@ export class Life implements Forkable {
     return deeds;
   }
 
-  /** All that it has written to its disk; null: nothing. */
-  written(): DiskImage | null {
-    return this.look(({ written }) => written);
+  /** Its disk with all that has been written, synced or not. */
+  written(): DiskImage {
+    return this.look(({ cached }) => cached) ?? this.origin.birth.disk;
   }
 
   /** The connections that it has open. */
@@ -161,48 +161,33 @@ function since(from: Entry | null, to: Entry): Entry[] {
 }
 
 function play({ realm }: Origin, it: Instance, input: Input, moment: Moment): Deeds {
-  const { doors } = realm;
   const deeds = new Deeds();
-  const { wall, steady } = moment;
   it.world = deeds;
-  it.isDiskFull = moment.isFull;
-  const run = (act: () => void) => realm.run(it, EPOCH + wall, steady, act);
-  switch (input.kind) {
-    case 'start':
-      run(() => it.start());
-      break;
-    case 'wake':
-      fire(it, run, steady);
-      break;
-    case 'part':
-      run(() => doors.receive(input.from, input.part));
-      break;
-    case 'datagram':
-      run(() => doors.receiveDatagram(input.from, input.datagram));
-      break;
-    case 'synced':
-      run(() => it.synced());
-      break;
-    case 'signal':
-      run(() => it.signal(input.name));
-      break;
-    case 'hang up':
-      run(() => it.kill());
-      break;
-  }
+  it.diskError = moment.diskError;
+  if (input.kind === 'wake') fire(realm, it, moment);
+  else realm.run(it, EPOCH + moment.wall, moment.steady, () => give(realm, it, input));
   it.plan();
   it.world = silent;
   return deeds;
 }
 
+function give({ doors }: Realm, it: Instance, input: Input): void {
+  if (input.kind === 'part') doors.receive(input.from, input.part);
+  else if (input.kind === 'datagram') doors.receiveDatagram(input.from, input.datagram);
+  else if (input.kind === 'signal') it.signal(input.name);
+  else if (input.kind === 'synced') it.synced();
+  else if (input.kind === 'start') it.start();
+  else it.kill();
+}
+
 /** All timers that are due, in order, each with what follows from it. */
-function fire(it: Instance, run: (act: () => void) => void, steady: number): void {
+function fire(realm: Realm, it: Instance, { wall, steady }: Moment): void {
   it.woke();
   // The engine counts in microseconds, and rounds.
   const now = steady + 0.002;
   for (let timer = it.timers.take(now); timer !== null; timer = it.timers.take(now)) {
     const due = timer;
-    run(() => {
+    realm.run(it, EPOCH + wall, steady, () => {
       if (due.isRepeated) it.timers.add(due);
       due.call(...due.args);
     });

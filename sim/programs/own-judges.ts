@@ -1,5 +1,6 @@
 /** What is asked of programs without a line of the user's. */
-import type { Finding, Invariant, NodeView, WorldView } from '../engine/index.ts';
+import type { Finding, Invariant, Monitor, NodeView, WorldView } from '../engine/index.ts';
+import type { End } from './inside/part.ts';
 import type { ProgramState } from './protocol.ts';
 
 const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
@@ -59,31 +60,63 @@ export const misusesNothing = atNode(
 /** So long a program has after the last fault, at least. */
 const PATIENCE_US = 1_000_000;
 
+/** The lives of a node that have failed since the last fault. */
+interface Failures {
+  readonly count: number;
+  readonly last: End;
+  readonly lastAt: number;
+  /** The longest time from one of them to the next. */
+  readonly longestUs: number;
+}
+
+/** The first failure may be the fault's, and one more bad luck. */
+const LOOP = 3;
+
+/** A node is in a crash loop until it lasts twice as long as it did between two failures. */
+class CrashLoops implements Monitor {
+  judged = false;
+  private failures: ReadonlyMap<number, Failures> = new Map();
+
+  afterEvent({ nodes, now, lastFaultAt }: WorldView, node: number): null {
+    const last = stateOf(nodes[node])?.ended ?? null;
+    if (last === null || last.code === 0) return null;
+    const before = this.failures.get(node);
+    const restartUs = 1000 * (stateOf(nodes[node])?.restartMs ?? Infinity);
+    // What arrives while it waits for its supervisor finds the same end.
+    if (before !== undefined && now - before.lastAt < Math.max(restartUs, 1)) return null;
+    const goesOn = before !== undefined && before.lastAt >= lastFaultAt;
+    const count = goesOn ? before.count + 1 : 1;
+    const longestUs = goesOn ? Math.max(before.longestUs, now - before.lastAt) : 0;
+    this.failures = new Map(this.failures).set(node, { count, last, lastAt: now, longestUs });
+    return null;
+  }
+
+  atEnd({ nodes, now, lastFaultAt, faultsPending }: WorldView): Finding | null {
+    if (faultsPending > 0 || now < lastFaultAt + PATIENCE_US) return null;
+    this.judged = nodes.every((one) => (stateOf(one)?.ended?.code ?? 0) === 0);
+    for (const [node, { count, last, lastAt, longestUs }] of this.failures) {
+      const isBack = now - lastAt > 2 * longestUs || stateOf(nodes[node])?.ended?.code === 0;
+      if (count < LOOP || lastAt < lastFaultAt || isBack) continue;
+      const { id } = nodes[node] as NodeView;
+      const when = lastFaultAt > 0 ? ' since the last fault' : '';
+      this.judged = true;
+      return {
+        message: `${id} does not come back: it has failed ${count} times${when}`,
+        facts: [{ text: last.error ?? `exit code ${last.code}`, node: id }],
+      };
+    }
+    return null;
+  }
+
+  fork(): CrashLoops {
+    return Object.assign(new CrashLoops(), this);
+  }
+}
+
 /** Asked at the end: a supervisor that starts a program again and again helps nobody. */
 export const comesBack: Invariant = {
   id: 'programs/comes-back',
   title: 'a program that a supervisor starts again runs when faults are over',
   source: 'the rules of supervisors',
-  create: () => {
-    let judged = false;
-    const monitor = {
-      afterEvent: () => null,
-      get judged() {
-        return judged;
-      },
-      atEnd(world: WorldView): Finding | null {
-        const isTold = world.faultsPending === 0 && world.now >= world.lastFaultAt + PATIENCE_US;
-        if (!isTold) return null;
-        judged = true;
-        const node = world.nodes.find((one) => (stateOf(one)?.ended?.code ?? 0) !== 0);
-        const ended = stateOf(node)?.ended;
-        if (node === undefined || !ended) return null;
-        const text = ended.error ?? `exit code ${ended.code}`;
-        const message = `${node.id} does not come back: it ends each time that it is started`;
-        return { message, facts: [{ text, node: node.id }] };
-      },
-      fork: () => monitor,
-    };
-    return monitor;
-  },
+  create: () => new CrashLoops(),
 };

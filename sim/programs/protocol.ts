@@ -49,6 +49,8 @@ export interface ProgramState {
   /** What it did as a client of others. */
   readonly operations: Operations;
   ended: End | null;
+  /** It has been asked to end: when it does, its node is down. */
+  isStopping?: true;
 }
 
 /**
@@ -62,6 +64,7 @@ type Message = AnyMessage & {
 type Actions = Effects<Message, 'wake' | 'restart'>;
 
 const LONGEST_MS = 7_200_000;
+const diskErrors = { full: 'ENOSPC', failing: 'EIO' } as const;
 const NOTHING = Object.freeze({});
 
 export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
@@ -96,8 +99,7 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       wake: (state: ProgramState, effects: Actions) => take(state, { kind: 'wake' }, effects),
       restart(state: ProgramState, effects: Actions): void {
         const seat = byId.get(effects.self) as Seat;
-        const image = state.life.written() ?? state.disk.image;
-        state.life = begin(seat, image, effects, memory);
+        state.life = begin(seat, state.life.written(), effects, memory);
         state.ended = null;
         state.shown = NOTHING;
         take(state, { kind: 'start' }, effects);
@@ -114,6 +116,7 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
         : `:${datagram.port} ${shortText(datagram.data, 60)}`,
     versions: Math.max(...seats.map(({ versions }) => versions.length)),
     onStop(state: ProgramState, effects: Actions): void {
+      state.isStopping = true;
       take(state, { kind: 'signal', name: 'SIGTERM' }, effects);
       if (state.ended !== null) effects.exit?.();
     },
@@ -121,10 +124,15 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       take(state, { kind: 'hang up' }, effects);
       // It may have ended by itself before; its machine still writes what it has in its cache.
       const written = state.life.written();
-      if (written === null || written === state.disk.image) return;
+      if (written === state.disk.image) return;
       state.disk.replace(written);
       effects.persist({ barrier: false });
     },
+    tear: (
+      { life }: ProgramState,
+      durable: { readonly disk: StoredDisk } | null,
+      choose: (bound: number) => number,
+    ) => ({ disk: (durable?.disk ?? new StoredDisk()).torn(life.written(), choose) }),
     takeSteps: (step: () => boolean) =>
       takeStepsInTime(
         step,
@@ -160,7 +168,8 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
   if (datagram !== undefined) {
     take(state, { kind: 'datagram', from, datagram }, effects);
   } else if (stream !== undefined && state.ended === null) {
-    take(state, { kind: 'part', from, part: { ...stream, items, got } }, effects);
+    const { key, up, reset = false } = stream;
+    take(state, { kind: 'part', from, part: { key, up, reset, items, got } }, effects);
   } else if (stream !== undefined && stream.reset !== true && items.some((item) => item !== null)) {
     // The process has ended, and its machine says so.
     effects.send(from, { type: 'Reset', stream: { key: stream.key, up: !stream.up, reset: true } });
@@ -188,8 +197,9 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   if (end !== null) {
     state.ended = end;
     // Nobody starts again what has done all that it had to do.
-    const isOver = input.kind !== 'hang up' && end.isDone !== true;
-    if (isOver && state.restartMs !== null) {
+    const isOver = input.kind !== 'hang up' && (end.isDone !== true || end.code !== 0);
+    if (state.isStopping === true) effects.exit?.();
+    else if (isOver && state.restartMs !== null) {
       effects.setTimer('restart', state.restartMs, state.restartMs);
     }
   }
@@ -204,7 +214,9 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
 
 function momentOf(effects: Actions): Moment {
   const wall = effects.now();
-  return { wall, steady: effects.monotonic?.() ?? wall, isFull: effects.isDiskFull?.() ?? false };
+  const refusal = effects.diskRefusal?.() ?? null;
+  const diskError = refusal === null ? null : diskErrors[refusal];
+  return { wall, steady: effects.monotonic?.() ?? wall, diskError };
 }
 
 function observe({ shown, program }: ProgramState): Observation {

@@ -236,12 +236,21 @@ export const faultForms = {
       .strictObject({
         nodes: nodeRefs,
         problem: z
-          .enum(['lying-fsync', 'torn-write', 'lose-unsynced', 'corrupt-entry', 'slow', 'full'])
+          .enum([
+            'lying-fsync',
+            'torn-write',
+            'lose-unsynced',
+            'corrupt-entry',
+            'slow',
+            'full',
+            'failing',
+          ])
           .describe(
             'lying-fsync: syncs lie, and a crash loses what they covered; torn-write: the next ' +
               'crash leaves the last unsynced write half done; lose-unsynced: crash now, with ' +
               'whatever is unsynced; corrupt-entry: the stored log loses or corrupts an entry; ' +
-              'slow: every sync takes longer; full: no sync completes.',
+              'slow: every sync takes longer; full: no sync completes, programs get ENOSPC; ' +
+              'failing: the same with EIO.',
           ),
         by: duration.optional().describe('For slow: added to every sync.'),
       })

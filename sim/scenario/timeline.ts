@@ -65,7 +65,10 @@ function plannedFaults(scenario: Scenario): PlannedFault[] {
   if (random === undefined) return planned;
   const seconds = random.every / 1_000_000;
   const parts = [...planParts, ...processParts].filter((part) => random.kinds.includes(part));
-  planned.push(...ordinaryFaults(scenario.cluster_config.nodes, parts, seconds));
+  const { nodes } = scenario.cluster_config;
+  // Programs have no majority that would have to be spared.
+  const limit = scenario.programs === undefined ? undefined : nodes;
+  planned.push(...ordinaryFaults(nodes, parts, seconds, limit));
   if (random.kinds.includes('partitions')) planned.push(randomPartitions(Math.min(1, 1 / seconds)));
   return planned;
 }

@@ -129,8 +129,8 @@ export interface AboutWorld {
  * The default search gets plans for liars where nodes may lie, mostly keeps leaders in the dark
  * where they have leases, demands progress where that is promised, and later crashes nodes at their
  * writes in every other block. Where silence is taken for a crash there is nothing but crashes.
- * Programs get more timed runs, for only those have pauses and clocks that jump. Any other portfolio
- * stays as it is.
+ * Programs get more timed runs, for only those have pauses and clocks that jump. Any other
+ * portfolio stays as it is.
  */
 export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio {
   const { mayLie, leansOnClocks, writesTakeTime, promisesProgress, assumesSynchrony } = about;

@@ -65,6 +65,14 @@ function withinDriftBound(
   });
 }
 
+/** Files that were not synced may be left in part by a crash. */
+const tornWrites: PlannedFault = {
+  fault: { kind: 'disk', nodes: ['{any}'], problem: 'torn-write' },
+  perSecondPpm: 1_000_000,
+  leastUs: 1_000_000,
+  mostUs: HEAL_AT_US,
+};
+
 /** Which kinds of faults, and how often. */
 export function swarmPlan(
   nodes: number,
@@ -74,10 +82,13 @@ export function swarmPlan(
 ): PlanConfig {
   const chance = new Chance(seed);
   const parts = planParts.filter(() => chance.below(2) === 0);
-  const faults = ordinaryFaults(nodes, parts, 1 + chance.below(SLOWEST));
+  // Processes have no majority that would have to be spared: a single server crashes, too.
+  const limit = isProcess ? nodes : undefined;
+  const faults = ordinaryFaults(nodes, parts, 1 + chance.below(SLOWEST), limit);
   const cuts = chance.below(2) === 0 ? [] : [randomPartitions((1 + chance.below(5)) / 10)];
   const lies = isByzantine ? randomLies(1 + chance.below(SLOWEST)) : [];
   const more = isProcess ? processParts.filter(() => chance.below(2) === 0) : [];
-  const ends = ordinaryFaults(nodes, more, 1 + chance.below(SLOWEST));
-  return { faults: [...faults, ...cuts, ...lies, ...ends], healAtUs: HEAL_AT_US };
+  const ends = ordinaryFaults(nodes, more, 1 + chance.below(SLOWEST), limit);
+  const tears = isProcess && parts.includes('disks') ? [tornWrites] : [];
+  return { faults: [...faults, ...cuts, ...lies, ...ends, ...tears], healAtUs: HEAL_AT_US };
 }

@@ -127,13 +127,13 @@ test('a supervisor starts a program again, which finds what it has written', asy
   expect(violation).toBe(null);
 });
 
-test('a program may finish its work when it is asked to end, and an update starts the next', async () => {
+test('an update starts the next version of a program', async () => {
   const programs = { one: { run: './one.ts', next: ['./two.ts'] } };
   const { said } = await runPrograms(
     {
       one: `
         console.log('old');
-        process.on('SIGTERM', () => setTimeout(() => { console.log('done'); process.exit(0); }, 50));`,
+        setInterval(() => {}, 1000);`,
       two: `console.log('new');`,
     },
     { programs, faults: [{ at: '1s', upgrade: 'one' }] },

@@ -16,7 +16,8 @@ const asked = (data: Uint8Array | string) => label(data, true);
 const answered = (data: Uint8Array | string) => label(data, false);
 
 const command = (...words: string[]) =>
-  `*${words.length}\r\n${words.map((word) => `$${Buffer.byteLength(word)}\r\n${word}\r\n`).join('')}`;
+  `*${words.length}\r\n` +
+  words.map((word) => `$${Buffer.byteLength(word)}\r\n${word}\r\n`).join('');
 
 test('Redis is told by its commands and the values of its answers', () => {
   expect(asked(command('set', 'city', 'Köln'))).toBe('SET city Köln');

@@ -10,6 +10,12 @@ const routine = new Set(['CLIENT', 'HELLO', 'AUTH', 'INFO', 'PING', 'COMMAND']);
 export const readRedis: Reader = (data, up, most) =>
   up ? commands(data, most) : replies(data, most);
 
+/** Every event needs its name, few their words: the name alone, where a glance tells it. */
+export function redisName(data: string, up: boolean): string | undefined {
+  if (up) return /^\*[1-9]\d?\r\n\$\d\d?\r\n(\w{1,30})\r\n/.exec(data)?.[1]?.toUpperCase();
+  return /^(?::\d+|\+OK|\$-1)\r\n/.test(data) ? 'Reply' : undefined;
+}
+
 function commands(data: string, most: number): Saying[] | null {
   if (!/^\*\d+\r\n\$/.test(data)) return null;
   const all: Saying[] = [];

@@ -4,7 +4,7 @@ import { running } from '../../turn.ts';
 import { fileError } from './errors.ts';
 import * as files from './files.ts';
 import type { Inode } from './inode.ts';
-import { Dirent, Stats } from './stats.ts';
+import { Dir, Dirent, Stats } from './stats.ts';
 import { disk, plainPath, type PathLike } from './tree.ts';
 
 type Encoding = BufferEncoding | 'buffer' | null;
@@ -12,6 +12,8 @@ interface FileOptions {
   readonly encoding?: Encoding;
   readonly flag?: string;
   readonly mode?: number;
+  /** Syncs before it closes. */
+  readonly flush?: boolean;
 }
 type Options = Encoding | undefined | FileOptions;
 type Data = string | NodeJS.ArrayBufferView;
@@ -27,12 +29,13 @@ function textOr(bytes: Buffer, given: Options): string | Buffer {
 }
 
 function writeWhole(target: PathLike | number, data: Data, given: Options, flag: string): void {
-  const { encoding, flag: asked = flag, mode } = optionsOf(given);
+  const { encoding, flag: asked = flag, mode, flush } = optionsOf(given);
   const bytes =
     typeof data === 'string' ? Buffer.from(data, (encoding ?? 'utf8') as BufferEncoding) : data;
   const descriptor = typeof target === 'number' ? target : files.openSync(target, asked, mode);
   try {
     files.writeSync(descriptor, bytes);
+    if (flush === true) files.syncNow(descriptor);
   } finally {
     if (typeof target !== 'number') files.closeSync(descriptor);
   }
@@ -62,7 +65,7 @@ function mkdir(given: PathLike, options?: number | Deep): string | undefined {
   const place = plainPath(given, 'mkdir');
   const { recursive = false, mode } = typeof options === 'object' ? options : { mode: options };
   const tree = disk();
-  files.expectSpace('mkdir', place);
+  if (!tree.exists(place)) files.expectSpace('mkdir', place);
   if (!recursive) {
     tree.make(place, 'directory', now(), mode);
     return undefined;
@@ -177,10 +180,12 @@ function readdir(given: PathLike, options?: Listing | string): (string | Dirent)
 
 function readFile(given: PathLike | number, options?: Options): string | Buffer {
   if (typeof given === 'number') return textOr(files.readRest(given), options);
-  const place = plainPath(given);
-  const inode = disk().find(place, 'open');
-  if (inode.kind === 'directory') throw fileError('EISDIR', 'read');
-  return textOr(inode.content, options);
+  const descriptor = files.openSync(given, optionsOf(options).flag);
+  try {
+    return readFile(descriptor, options);
+  } finally {
+    files.closeSync(descriptor);
+  }
 }
 
 function link(from: PathLike, to: PathLike): void {
@@ -224,6 +229,10 @@ export const calls = {
   close: files.closeSync,
   copyFile: copy,
   cp: copyDeep,
+  fchmod(descriptor: number, mode: number): void {
+    files.fileOf(descriptor, 'fchmod').inode.mode = mode;
+  },
+  fchown: (descriptor: number) => void files.fileOf(descriptor, 'fchown'),
   fstat: files.fstatSync,
   ftruncate: files.ftruncateSync,
   futimes: (descriptor: number) => void files.fileOf(descriptor, 'futimes'),
@@ -237,6 +246,8 @@ export const calls = {
     return place;
   },
   open: files.openSync,
+  opendir: (given: PathLike, options?: Listing) =>
+    new Dir(String(given), readdir(given, { ...options, withFileTypes: true }) as Dirent[]),
   readFile,
   readdir,
   readlink,

@@ -1,6 +1,7 @@
 /** Open files: numbers that programs hold, and what can be done with them. */
 import { constants } from 'node:fs';
 import { running } from '../../turn.ts';
+import { setImmediate } from '../timers.ts';
 import { fileError } from './errors.ts';
 import type { Inode } from './inode.ts';
 import { Stats } from './stats.ts';
@@ -12,6 +13,8 @@ interface Open {
   readonly mayRead: boolean;
   readonly mayWrite: boolean;
   readonly appends: boolean;
+  /** Every write is synced. */
+  readonly syncs: boolean;
   place: number;
 }
 
@@ -24,6 +27,8 @@ const table = (): Map<number, Open> => {
 };
 
 const { O_APPEND, O_CREAT, O_EXCL, O_RDWR, O_TRUNC, O_WRONLY } = constants;
+/** Either bit; Windows has neither, so the number of Linux stands in. */
+const SYNCS = constants.O_SYNC | constants.O_DSYNC || 0o10000;
 const wordFlags: Readonly<Record<string, number>> = {
   r: 0,
   'r+': O_RDWR,
@@ -37,15 +42,25 @@ const wordFlags: Readonly<Record<string, number>> = {
 function flagsOf(given: string | number): number {
   if (typeof given === 'number') return given;
   const known = wordFlags[given.replace(/[xs]/g, '')];
-  if (known !== undefined) return known | (given.includes('x') ? O_EXCL : 0);
+  if (known !== undefined)
+    return known | (given.includes('x') ? O_EXCL : 0) | (given.includes('s') ? SYNCS : 0);
   const error = new TypeError(`The argument 'flags' is invalid. Received '${given}'`);
   throw Object.assign(error, { code: 'ERR_INVALID_ARG_VALUE' });
 }
 const now = () => Math.floor(running().now());
 
-/** Nothing can be written while the disk is full. */
+/** Nothing can be written while the disk is full or fails. */
 export function expectSpace(syscall: string, path?: string): void {
-  if (running().isDiskFull) throw fileError('ENOSPC', syscall, path);
+  const { diskError } = running();
+  if (diskError !== null) throw fileError(diskError, syscall, path);
+}
+
+/** The bytes of a file that is open for reading. A program's code is not on the disk that fails. */
+function readable({ mayRead, inode }: Open): Buffer {
+  if (!mayRead) throw fileError('EBADF', 'read');
+  if (inode.kind === 'directory') throw fileError('EISDIR', 'read');
+  if (running().diskError === 'EIO' && !inode.isCode) throw fileError('EIO', 'read');
+  return inode.content;
 }
 
 export function openSync(given: PathLike, flags: string | number = 'r', mode = 0o644): number {
@@ -71,10 +86,14 @@ export function openSync(given: PathLike, flags: string | number = 'r', mode = 0
     mayRead: !has(O_WRONLY),
     mayWrite,
     appends: has(O_APPEND),
+    syncs: (bits & SYNCS) !== 0,
     place: 0,
   });
   return number;
 }
+
+/** Loggers write to standard output and error by their numbers. */
+const isOutput = (descriptor: number) => descriptor === 1 || descriptor === 2;
 
 export function fileOf(descriptor: number, syscall: string): Open {
   const file = table().get(descriptor);
@@ -84,14 +103,12 @@ export function fileOf(descriptor: number, syscall: string): Open {
 /** From the present place of a file to its end. */
 export function readRest(descriptor: number): Buffer {
   const file = fileOf(descriptor, 'fstat');
-  if (!file.mayRead) throw fileError('EBADF', 'read');
-  if (file.inode.kind === 'directory') throw fileError('EISDIR', 'read');
-  const rest = file.inode.content.subarray(file.place);
+  const rest = readable(file).subarray(file.place);
   file.place += rest.length;
   return rest;
 }
 export function closeSync(descriptor: number): void {
-  fileOf(descriptor, 'close');
+  if (!isOutput(descriptor)) fileOf(descriptor, 'close');
   table().delete(descriptor);
 }
 
@@ -112,8 +129,7 @@ export function readSync(
   position?: number | bigint | null,
 ): number {
   const file = fileOf(descriptor, 'read');
-  if (!file.mayRead) throw fileError('EBADF', 'read');
-  if (file.inode.kind === 'directory') throw fileError('EISDIR', 'read');
+  const content = readable(file);
   const range = typeof given === 'object' ? (given ?? {}) : { offset: given, length, position };
   const target = viewOf(into);
   const offset = range.offset ?? 0;
@@ -121,7 +137,7 @@ export function readSync(
   const isOwnPlace =
     range.position === undefined || range.position === null || range.position === -1;
   const from = isOwnPlace ? file.place : Number(range.position);
-  const part = file.inode.content.subarray(from, from + wanted);
+  const part = content.subarray(from, from + wanted);
   part.copy(target, offset);
   if (isOwnPlace) file.place = from + part.length;
   return part.length;
@@ -129,24 +145,31 @@ export function readSync(
 
 /** (fd, buffer, offset, length, position) or (fd, text, position, encoding) */
 export function writeSync(descriptor: number, what: Bytes | string, ...given: unknown[]): number {
-  const file = fileOf(descriptor, 'write');
-  if (!file.mayWrite) throw fileError('EBADF', 'write');
-  expectSpace('write');
   const [first, second, third] = given;
   const isText = typeof what === 'string';
   const range = typeof first === 'object' && first !== null ? (first as Range) : null;
   const whole = isText
     ? Buffer.from(what, typeof second === 'string' ? (second as BufferEncoding) : 'utf8')
     : viewOf(what);
-  const offset = isText ? 0 : ((range?.offset ?? first ?? 0) as number);
+  const offset = isText ? 0 : (((range === null ? first : range.offset) ?? 0) as number);
   const length = isText
     ? whole.length
     : ((range?.length ?? second ?? whole.length - offset) as number);
+  const bytes = whole.subarray(offset, offset + length);
+  if (isOutput(descriptor)) {
+    const { stdout, stderr } = running().own.process as unknown as NodeJS.Process;
+    (descriptor === 1 ? stdout : stderr).write(bytes);
+    return length;
+  }
+  const file = fileOf(descriptor, 'write');
+  if (!file.mayWrite) throw fileError('EBADF', 'write');
+  expectSpace('write');
   const position = isText ? first : (range?.position ?? third);
   const isOwnPlace = typeof position !== 'number' || position < 0;
   const at = file.appends ? file.inode.size : isOwnPlace ? file.place : position;
-  file.inode.write(whole.subarray(offset, offset + length), at, now());
+  file.inode.write(bytes, at, now());
   if (isOwnPlace) file.place = at + length;
+  if (file.syncs) syncNow(descriptor);
   return length;
 }
 
@@ -160,14 +183,21 @@ export function fstatSync(descriptor: number): Stats {
 }
 
 /** What has been written to this file, and all names so far, survive a machine without power. */
-export function sync(
-  descriptor: number,
-  waits: boolean,
-  done: (error: Error | null) => void,
-): void {
+function persist(descriptor: number, waits: boolean, done: () => void): void {
+  if (isOutput(descriptor)) throw fileError('EINVAL', 'fsync');
   const { inode } = fileOf(descriptor, 'fsync');
-  const it = running();
   expectSpace('fsync');
   inode.sync();
-  it.persist(disk().image(false), waits, () => done(null));
+  running().persist(disk().image(false), waits, done);
+}
+/** Whatever the program says afterwards waits for the disk, as it would have waited itself. */
+export function syncNow(descriptor: number): void {
+  persist(descriptor, true, () => {});
+}
+export function sync(descriptor: number, done: (error: Error | null) => void): void {
+  try {
+    persist(descriptor, false, () => done(null));
+  } catch (error) {
+    setImmediate(() => done(error as Error));
+  }
 }

@@ -53,7 +53,9 @@ export class FileHandle {
   }
   // oxlint-enable typescript/require-await
   sync(): Promise<void> {
-    return new Promise((resolve) => files.sync(this.fd, false, () => resolve()));
+    return new Promise((resolve, reject) => {
+      files.sync(this.fd, (error) => (error === null ? resolve() : reject(error)));
+    });
   }
   datasync(): Promise<void> {
     return this.sync();

@@ -3,11 +3,12 @@
  * of it when they are loaded.
  */
 import fs from 'node:fs';
+import { promisify } from 'node:util';
 import { setImmediate } from '../timers.ts';
 import { calls } from './calls.ts';
 import * as files from './files.ts';
 import { FileHandle } from './handle.ts';
-import { Dirent, Stats } from './stats.ts';
+import { Dir, Dirent, Stats } from './stats.ts';
 import { ReadStream, WriteStream } from './streams.ts';
 import { disk, plainPath, type PathLike } from './tree.ts';
 
@@ -37,28 +38,28 @@ const withPromise = (work: Work): Work => {
     new Promise((resolve) => setImmediate(() => resolve(null))).then(() => work(...given));
 };
 
-const sync = (descriptor: number, callback: Callback) => files.sync(descriptor, false, callback);
-/** Whatever the program says afterwards waits for the disk, as it would have waited itself. */
-const syncNow = (descriptor: number) => files.sync(descriptor, true, () => {});
+/** read and write answer with a count and the buffer; promisified, with both by their names. */
+function counting(work: Work, name: string): Work {
+  const call: Work = (descriptor, buffer, ...rest) => {
+    const callback = rest.pop() as Callback;
+    const done: Callback = (error, count) => callback(error, count, buffer);
+    withCallback(work)(descriptor, buffer, ...rest, done);
+  };
+  const both = withPromise((...given) => ({ [name]: work(...given), buffer: given[1] }));
+  return Object.assign(call, { [promisify.custom]: both });
+}
+const writevSync = (descriptor: number, all: readonly Buffer[], position?: number) =>
+  files.writeSync(descriptor, Buffer.concat(all), { position });
 
-const readWith = (descriptor: unknown, buffer: unknown, ...rest: unknown[]) => {
-  const callback = rest.pop() as Callback;
-  withCallback(files.readSync as Work)(
-    descriptor,
-    buffer,
-    ...rest,
-    (error: unknown, count: unknown) => callback(error, count, buffer),
-  );
-};
-const writeWith = (descriptor: unknown, what: unknown, ...rest: unknown[]) => {
-  const callback = rest.pop() as Callback;
-  withCallback(files.writeSync as Work)(
-    descriptor,
-    what,
-    ...rest,
-    (error: unknown, count: unknown) => callback(error, count, what),
-  );
-};
+function existsSync(given: unknown): boolean {
+  try {
+    return disk().exists(plainPath(given as PathLike));
+  } catch {
+    return false;
+  }
+}
+const exists = (given: PathLike, callback: (there: boolean) => void) =>
+  void setImmediate(() => callback(existsSync(given)));
 
 const refuse = (name: string) => () => {
   throw new Error(`fs.${name} is not simulated`);
@@ -84,6 +85,7 @@ for (const [name, call] of Object.entries(calls) as [string, Work][]) {
 }
 
 export const fsModule = Object.assign(module_, {
+  Dir,
   Dirent,
   FileReadStream: ReadStream,
   FileWriteStream: WriteStream,
@@ -92,21 +94,14 @@ export const fsModule = Object.assign(module_, {
   WriteStream,
   createReadStream: (...given: [PathLike]) => new ReadStream(...given),
   createWriteStream: (...given: [PathLike]) => new WriteStream(...given),
-  exists: (given: PathLike, callback: (there: boolean) => void) =>
-    setImmediate(() => callback(disk().exists(plainPath(given)))),
-  existsSync(given: PathLike): boolean {
-    try {
-      return disk().exists(plainPath(given));
-    } catch {
-      return false;
-    }
-  },
-  fdatasync: sync,
-  fdatasyncSync: syncNow,
-  fsync: sync,
-  fsyncSync: syncNow,
+  exists: Object.assign(exists, { [promisify.custom]: withPromise(existsSync) }),
+  existsSync,
+  fdatasync: files.sync,
+  fdatasyncSync: files.syncNow,
+  fsync: files.sync,
+  fsyncSync: files.syncNow,
   promises: fsPromises,
-  read: readWith,
+  read: counting(files.readSync as Work, 'bytesRead'),
   readSync: files.readSync,
   realpath: Object.assign(withCallback(calls.realpath as Work), {
     native: withCallback(calls.realpath as Work),
@@ -114,10 +109,8 @@ export const fsModule = Object.assign(module_, {
   realpathSync: Object.assign(calls.realpath, { native: calls.realpath }),
   unwatchFile() {},
   watchFile() {},
-  write: writeWith,
+  write: counting(files.writeSync as Work, 'bytesWritten'),
   writeSync: files.writeSync,
-  writev: (descriptor: number, all: readonly Buffer[], ...rest: unknown[]) =>
-    writeWith(descriptor, Buffer.concat(all), rest.at(-1)),
-  writevSync: (descriptor: number, all: readonly Buffer[]) =>
-    files.writeSync(descriptor, Buffer.concat(all)),
+  writev: counting(writevSync as Work, 'bytesWritten'),
+  writevSync,
 });

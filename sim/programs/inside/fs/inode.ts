@@ -22,6 +22,8 @@ export class Inode {
   private isOwned = false;
   /** What a machine without power leaves of it: bytes that no write touches any more. */
   private synced: Buffer | null = null;
+  /** How many of those bytes no truncation has cut off since; null: nothing has changed since. */
+  private uncut: number | null = null;
 
   constructor(kind: Kind, number: number, now: number, mode: number) {
     this.kind = kind;
@@ -39,7 +41,8 @@ export class Inode {
     const made = new Inode(entry.kind, number, entry.changed, entry.mode);
     made.target = entry.target ?? '';
     if (entry.bytes !== undefined) {
-      made.bytes = made.synced = entry.bytes as Buffer;
+      const { buffer, byteOffset, length } = entry.bytes;
+      made.bytes = made.synced = Buffer.from(buffer, byteOffset, length);
       made.size = made.bytes.length;
     }
     return made;
@@ -47,6 +50,7 @@ export class Inode {
 
   write(data: Uint8Array, at: number, now: number): void {
     this.isCode = false;
+    this.uncut ??= this.size;
     const end = at + data.length;
     // What has been synced stays as it is: only bytes behind it are written in place.
     const isKept = this.synced?.buffer === this.bytes.buffer && at < this.synced.length;
@@ -65,6 +69,8 @@ export class Inode {
   truncate(size: number, now: number): void {
     if (size > this.size) this.write(new Uint8Array(size - this.size), this.size, now);
     else if (size < this.size) {
+      this.isCode = false;
+      this.uncut = Math.min(this.uncut ?? size, size);
       this.bytes = Buffer.from(this.bytes.subarray(0, size));
       this.isOwned = true;
       this.size = size;
@@ -73,14 +79,17 @@ export class Inode {
   }
   sync(): void {
     this.synced = this.content;
+    this.uncut = null;
   }
   /** As a disk keeps it: all that was written, or what was synced only. */
   toEntry(isWhole: boolean): ImageEntry {
     const { kind, mode, changed } = this;
     if (kind === 'link') return { kind, mode, changed, target: this.target };
     if (kind === 'directory') return { kind, mode, changed };
-    const bytes = isWhole ? Buffer.from(this.content) : (this.synced ?? NOTHING);
-    return { kind, mode, changed, bytes };
+    const synced = this.synced ?? NOTHING;
+    if (!isWhole || this.uncut === null) return { kind, mode, changed, bytes: synced };
+    const beneath = synced.subarray(0, this.uncut);
+    return { kind, mode, changed, bytes: Buffer.from(this.content), beneath };
   }
 }
 

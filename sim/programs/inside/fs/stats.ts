@@ -1,4 +1,4 @@
-/** What stat() and readdir() answer. */
+/** What stat(), readdir() and opendir() answer. */
 import type { Inode, Kind } from './inode.ts';
 
 class Typed {
@@ -84,5 +84,35 @@ export class Dirent extends Typed {
     this.name = name;
     this.parentPath = parent;
     this.path = parent;
+  }
+}
+
+type Callback<Value> = (error: null, value: Value) => void;
+
+/** By a promise, and by a callback if there is one. */
+function later<Value>(value: Value, callback?: Callback<Value>): Promise<Value> {
+  if (callback !== undefined) process.nextTick(callback, null, value);
+  return Promise.resolve(value);
+}
+
+export class Dir {
+  readonly path: string;
+  private readonly left: Dirent[];
+  constructor(path: string, entries: Dirent[]) {
+    this.path = path;
+    this.left = entries;
+  }
+  readSync(): Dirent | null {
+    return this.left.shift() ?? null;
+  }
+  read(callback?: Callback<Dirent | null>): Promise<Dirent | null> {
+    return later(this.readSync(), callback);
+  }
+  closeSync(): void {}
+  close(callback?: Callback<undefined>): Promise<void> {
+    return later(undefined, callback);
+  }
+  async *[Symbol.asyncIterator](): AsyncGenerator<Dirent> {
+    for (let one = await this.read(); one !== null; one = await this.read()) yield one;
   }
 }

@@ -1,7 +1,6 @@
 /** createReadStream and createWriteStream. */
 import { Readable, Writable } from 'node:stream';
-import { closeSync, openSync, readSync, writeSync } from './files.ts';
-import { sync } from './files.ts';
+import { closeSync, openSync, readSync, sync, writeSync } from './files.ts';
 import type { PathLike } from './tree.ts';
 
 interface Options {
@@ -80,6 +79,10 @@ export class ReadStream extends Readable {
     this.fd = null;
     done(error);
   }
+  close(done?: () => void): void {
+    if (done !== undefined) this.once('close', done);
+    this.destroy();
+  }
 }
 
 export class WriteStream extends Writable {
@@ -107,12 +110,14 @@ export class WriteStream extends Writable {
   }
   override _write(chunk: Buffer, _encoding: unknown, done: Done): void {
     attempt(done, () => {
-      this.bytesWritten += writeSync(this.fd ?? -1, chunk);
+      const { start } = this.options;
+      const position = start === undefined ? null : start + this.bytesWritten;
+      this.bytesWritten += writeSync(this.fd ?? -1, chunk, { position });
     });
   }
   override _final(done: Done): void {
     if (this.options.flush !== true || this.fd === null) done();
-    else sync(this.fd, false, done);
+    else sync(this.fd, done);
   }
   override _destroy(error: Error | null, done: Done): void {
     if (this.fd !== null) closeSync(this.fd);
