@@ -18,9 +18,12 @@ import { count } from './story/words.ts';
 
 /** A longer tale is folded: of a violation its end matters, of a run that holds its faults. */
 const PAGE = 40;
+/** Of a violation: a story of more lines is folded, but for so many at its end. */
+const SHORT = 18;
+const TAIL = 6;
 const HEAD = 5;
 
-type Kind = 'talk' | 'output' | 'event';
+type Kind = 'talk' | 'output' | 'shown' | 'event';
 
 interface Draft {
   readonly at: number;
@@ -101,7 +104,7 @@ export class ProgramStory implements RunObserver {
     const told = [...others, ...talks].toSorted((a, b) => a.at - b.at);
     const all = violation === null ? told : [...told, violationMoment(violation)];
     const ending = { at: world.now, text: this.standing(), details: [] as string[] };
-    if (violation !== null) return { moments: all.map(momentOf), ending, nodeIds, head: HEAD };
+    if (violation !== null) return { moments: folded(all), ending, nodeIds, head: HEAD };
     const summary = this.tally.lines(this.programs);
     const moments = all.length <= PAGE ? all : all.filter(({ kind }) => kind === 'event');
     const left = all.length - moments.length;
@@ -150,7 +153,7 @@ export class ProgramStory implements RunObserver {
     if (shown === before.shown && ended === before.ended && before.isUp) return;
     this.seen[node] = { isUp: true, shown, ended };
     const news = shownText(before.shown, shown);
-    if (news !== '') this.tell('output', [node], `${this.nameOf(node)} shows ${news}`);
+    if (news !== '') this.tell('shown', [node], `${this.nameOf(node)} shows ${news}`);
     if (ended === null || ended === before.ended) return;
     if (ended.code !== 0) this.tally.ended(node);
     this.tell('event', [node], `${this.nameOf(node)} ends${endText(ended)}`);
@@ -199,12 +202,33 @@ export class ProgramStory implements RunObserver {
       down.length === 0 ? '' : `${list(down)} ${verb(down.length, 'is', 'are')} down`,
     ].filter((part) => part !== '');
     if (parts.length > 0) return parts.join('; ');
-    return nodes.length === 1 ? `${nodes[0]?.id} runs` : `all ${nodes.length} programs run`;
+    return nodes.length === 1
+      ? `${nodes[0]?.id} runs`
+      : `${nodes.length === 2 ? 'both' : `all ${nodes.length}`} programs run`;
   }
 
   private nameOf(node: number): string {
     return (this.world as World).nodeIds[node] ?? `node ${node}`;
   }
+}
+
+/** Keeps all faults and ends, the line before each, what each node showed last, and the end. */
+function folded(all: readonly Draft[]): Moment[] {
+  if (all.length <= SHORT) return all.map(momentOf);
+  const shown = new Map(
+    all.flatMap(({ kind, nodes }, i) => (kind === 'shown' ? [[nodes[0], i]] : [])),
+  );
+  const facts = new Set(shown.values());
+  const matters = (i: number) =>
+    i >= all.length - TAIL ||
+    facts.has(i) ||
+    all[i]?.kind === 'event' ||
+    all[i + 1]?.kind === 'event';
+  const kept = [...all.keys()].filter((i) => matters(i) || (matters(i - 1) && matters(i + 1)));
+  return kept.map((i, place) => {
+    const left = (kept[place + 1] ?? all.length) - i - 1;
+    return { ...momentOf(all[i] as Draft), details: left === 0 ? [] : [`… ${left} more lines`] };
+  });
 }
 
 function momentOf({ at, text, times }: Draft): Moment {

@@ -19,13 +19,11 @@ export interface FaultPlansOptions {
 }
 
 export const planKinds = ['partition', 'one-way', 'crash', 'pause', 'loss', 'delay'] as const;
-/** What else may be asked for; kills and broken connections concern programs. */
-export const otherKinds = ['clock', 'disk', 'kill', 'break'] as const;
-export type PlanKind = (typeof planKinds)[number] | (typeof otherKinds)[number];
+export type PlanKind = (typeof planKinds)[number];
 
 /** A fault before anybody knows how many nodes there are. */
-export interface FaultDraft {
-  readonly kind: PlanKind;
+export interface FaultDraft<Kind = PlanKind> {
+  readonly kind: Kind;
   /** Says who is concerned; any number serves any cluster. */
   readonly who: number;
   readonly atMs: number;
@@ -73,7 +71,7 @@ export function faultEntry(draft: FaultDraft, names: readonly string[]): FaultPl
   const when = { at: `${atMs}ms`, for: `${forMs}ms` };
   const one = names[who % names.length] as string;
   const others = names.filter((name) => name !== one);
-  const isAboutLinks = ['partition', 'one-way', 'loss', 'delay', 'break'].includes(kind);
+  const isAboutLinks = ['partition', 'one-way', 'loss', 'delay'].includes(kind);
   if (others.length === 0 && isAboutLinks) return { ...when, crash: one };
   switch (kind) {
     case 'partition':
@@ -81,20 +79,14 @@ export function faultEntry(draft: FaultDraft, names: readonly string[]): FaultPl
     case 'one-way':
       return {
         ...when,
-        'one-way': who & 1 ? { from: one, to: others } : { from: others, to: one },
+        'one-way':
+          Math.floor(who / names.length) & 1
+            ? { from: one, to: others }
+            : { from: others, to: one },
       };
     case 'crash':
-    case 'kill':
     case 'pause':
       return { ...when, [kind]: one };
-    case 'break':
-      return { at: when.at, break: one };
-    case 'clock': {
-      const by = `${who & 1 ? '' : '-'}${(1 + ((who >> 1) % 20)) * 250}ms`;
-      return { ...when, 'clock-step': { nodes: one, by } };
-    }
-    case 'disk':
-      return { ...when, disk: { nodes: one, problem: 'full' } };
     case 'loss':
       return { ...when, loss: { probability: ((who % 9) + 1) / 10, between: [one] } };
     case 'delay':

@@ -11,7 +11,9 @@ interface Ended {
 }
 
 interface RunMatchers {
-  /** Nothing is violated, and `max_events` did not end the run; with an id: that invariant is not. */
+  /**
+   * Nothing is violated, and `max_events` did not end the run; with an id: that invariant is not.
+   */
   toHold(invariant?: string): void;
   /** Something is violated; with an id: that invariant is. */
   toViolate(invariant?: string): void;

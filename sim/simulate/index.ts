@@ -4,7 +4,8 @@ import type { SimulateOptions } from './options.ts';
 import type { Simulated } from './simulated.ts';
 import { Told } from './told.ts';
 
-export type { FaultName, ProgramOptions, RuleOf, SimulateOptions } from './options.ts';
+export type { FaultName } from './faults.ts';
+export type { ProgramOptions, RuleOf, SimulateOptions } from './options.ts';
 export type { Simulated } from './simulated.ts';
 
 /**

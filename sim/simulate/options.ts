@@ -4,11 +4,12 @@ import { basename, dirname, relative, resolve } from 'node:path';
 import { z } from 'zod';
 import type { Rule, Shown } from '../programs/index.ts';
 import { standIns, type StandIn } from '../programs/stand-ins/index.ts';
-import { otherKinds, planKinds } from '../property/fault-plans.ts';
 import { nearest, type ProgramsConfig, type ScenarioInput } from '../scenario/index.ts';
 import { shapeProblems } from '../scenario/issues.ts';
+import { consistencyRequirement } from '../scenario/schema-cluster.ts';
 import { duration } from '../scenario/schema-common.ts';
 import { programConfig, programs } from '../scenario/schema-programs.ts';
+import { faultNames, whyImpossible, type FaultName } from './faults.ts';
 import { Told } from './told.ts';
 
 export interface ProgramOptions {
@@ -21,14 +22,13 @@ export interface ProgramOptions {
   readonly args?: readonly (string | number | boolean)[];
   /** A supervisor starts it again, so long after it ended by itself: `'1s'`. */
   readonly restart?: string;
+  /** Later versions of it: each `'upgrade'` starts the next one. */
+  readonly next?: readonly string[];
 }
 
-/** `'crash'`, `'partition'`, … */
-export type FaultName = (typeof faultNames)[number];
-
 /**
- * What the running machines of each program show by `observe`, each with its host name as `id`. True:
- * it holds; false, or a sentence that says why not: it does not.
+ * What the running machines of each program show by `observe`, each with its host name as `id`.
+ * True: it holds; false, or a sentence that says why not: it does not.
  */
 export type RuleOf<Name extends string> = (
   programs: Readonly<Record<Name, readonly Shown[]>>,
@@ -43,13 +43,19 @@ export interface SimulateOptions<Name extends string = string> {
   readonly always?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
   /** What has to come true after the last fault. */
   readonly eventually?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
-  /** How long it may take, in real time. Left out: SCHISM_TIME, or 4s: vitest stops a test after 5. */
+  /** What the history that programs record by `operation` is held to; default linearizable. */
+  readonly consistency?: ScenarioInput['consistency_requirement'];
+  /**
+   * How long it may take, in real time. Left out: SCHISM_TIME, or 4s: vitest stops a test after 5.
+   */
   readonly time?: string;
   /** How many runs at most; default: as many as there is time for. */
   readonly runs?: number;
   /** How long each run lasts, in virtual time; default `'10s'`. */
   readonly duration?: string;
-  /** The seed of the first run; the next ones follow. Left out: SCHISM_SEED, or another each time. */
+  /**
+   * The seed of the first run; the next ones follow. Left out: SCHISM_SEED, or another each time.
+   */
   readonly seed?: number;
 }
 
@@ -61,13 +67,13 @@ export interface Order {
   readonly faults: readonly FaultName[];
   readonly always: Readonly<Record<string, Rule>>;
   readonly eventually: Readonly<Record<string, Rule>>;
+  readonly consistency: z.output<typeof consistencyRequirement>;
   readonly timeMs: number;
   readonly runs: number;
   readonly durationMs: number;
   readonly seed: number | undefined;
 }
 
-export const faultNames = [...planKinds, ...otherKinds] as const;
 const usual: readonly FaultName[] = ['crash', 'partition', 'pause', 'clock'];
 
 const rule = z.custom<Rule>((value) => typeof value === 'function', {
@@ -84,6 +90,7 @@ const schema = z.strictObject({
   faults: z.array(z.enum(faultNames)).default([...usual]),
   always: rules,
   eventually: rules,
+  consistency: consistencyRequirement.default('linearizable'),
   time: duration.default(4_000_000),
   runs: z.int().min(1).default(Number.MAX_SAFE_INTEGER),
   duration: duration.default(10_000_000),
@@ -97,20 +104,29 @@ export function readOptions(options: unknown, folder: string): Order {
     ...shapeProblems(schema, options).map(({ path, message }) => `${placeOf(path)}${message}`),
     ...missingFiles(options, folder),
   ];
-  if (!read.success || problems.length > 0) {
-    const count = problems.length === 1 ? 'a mistake' : `${problems.length} mistakes`;
-    throw new Told(`simulate was given ${count}:\n  ${problems.join('\n  ')}`);
+  if (!read.success || problems.length > 0) throw mistakes(problems);
+  const { time, duration: durationUs, faults: asked, ...rest } = read.data;
+  const programs = eachProgram(read.data.programs, withWord);
+  const faults = asked.filter((kind) => whyImpossible(kind, programs) === null);
+  // A test whose faults cannot happen would pass for ever.
+  if (faults.length === 0 && asked.length > 0) {
+    throw mistakes(asked.map((kind) => `faults: ${kind} ${whyImpossible(kind, programs)}`));
   }
-  const { programs, time, duration: durationUs, ...rest } = read.data;
   const { programs: asWritten } = options as SimulateOptions;
   return {
     ...rest,
     written: eachProgram(asWritten, withWord) as Order['written'],
-    programs: eachProgram(programs, withWord),
+    programs,
+    faults,
     seed: read.data.seed,
     timeMs: time / 1000,
     durationMs: durationUs / 1000,
   };
+}
+
+function mistakes(problems: readonly string[]): Told {
+  const count = problems.length === 1 ? 'a mistake' : `${problems.length} mistakes`;
+  return new Told(`simulate was given ${count}:\n  ${problems.join('\n  ')}`);
 }
 
 function eachProgram<From, To>(all: Readonly<Record<string, From>>, change: (one: From) => To) {

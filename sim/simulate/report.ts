@@ -1,13 +1,13 @@
 /** What a failed test says: what was broken, the story of the run, and what to do with it. */
 import { basename } from 'node:path';
-import type { Io } from '../cli/io.ts';
 import { quoted } from '../cli/call.ts';
 import { writeKept, type KeptPaths } from '../cli/kept-files.ts';
-import { paintFor } from '../cli/paint.ts';
-import type { Session } from '../cli/session.ts';
-import { Story } from '../cli/story.ts';
+import { ProgramStory } from '../cli/program-story.ts';
+import { silentSession } from '../cli/session.ts';
 import { taleText } from '../cli/tale.ts';
+import type { Violation } from '../engine/index.ts';
 import { packageVersion } from '../registry/version.ts';
+import { editScenario } from '../scenario/index.ts';
 import { joinParts } from '../trace/index.ts';
 import { runScenario } from '../trace/run-scenario.ts';
 import type { Quarry } from './hunt.ts';
@@ -19,8 +19,8 @@ const taken = new Set<string>();
 export function failureOf(found: Quarry, runs: number, caller: string | null): Told {
   const { subject, seed, violation } = found;
   const notes: string[] = [];
-  const session = silent(notes);
-  const story = new Story();
+  const session = silentSession(notes);
+  const story = new ProgramStory();
   const parts: Uint8Array[] = [];
   const { text, file } = subject;
   const about = { engine: packageVersion(), file, text, mutants: [] };
@@ -30,16 +30,24 @@ export function failureOf(found: Quarry, runs: number, caller: string | null): T
     observers: [story],
     record: { about, sink: (part) => void parts.push(part) },
   });
-  const kept = { text, hasSchedule: true, bytes: joinParts(parts) };
+  const kept = {
+    text: editScenario(text, [{ path: ['seed'], value: Number(seed) }]),
+    hasSchedule: true,
+    bytes: joinParts(parts),
+  };
   const place = { name: nameOf(caller, seed), out: undefined };
-  const paths = writeKept(kept, place, session);
-  const { message } = violation;
-  const isNamed = title === undefined || message.includes(title);
+  const tale = story.finish();
+  const paths = writeKept({ ...kept, tale }, place, session);
+  const { invariant, message } = violation;
+  // The sentence of a user's rule may not say which rule it is.
+  const isNamed =
+    title === undefined || message.includes(title) || !invariant.startsWith('always/');
   return new Told(
     [
       isNamed ? message : `${title}: ${message}`,
       '',
-      taleText(story.finish(), session),
+      taleText(tale, session),
+      ...factsOf(violation),
       ...advice(found, runs),
       '',
       ...(paths === null ? notes : rowsOf(paths, seed)),
@@ -47,7 +55,14 @@ export function failureOf(found: Quarry, runs: number, caller: string | null): T
   );
 }
 
-function advice({ before, faults, isMinimal }: Quarry, runs: number): string[] {
+/** What a story leaves out: the stack of an error, the operations that contradict each other. */
+function factsOf({ invariant, facts }: Violation): string[] {
+  if (invariant.startsWith('always/') || facts.length === 0) return [];
+  return [...facts.map(({ text }) => text.replaceAll(/^/gm, '  ')), ''];
+}
+
+function advice({ before, plan, isMinimal }: Quarry, runs: number): string[] {
+  const faults = plan.drafts.length;
   const left = faults === before ? '' : `, and ${before - faults} of its ${before} faults left out`;
   return [
     `  Found in run ${runs}${left}`,
@@ -86,20 +101,4 @@ function nameOf(caller: string | null, seed: string): string {
     taken.add(free);
     return free;
   }
-}
-
-/** Nobody looks while a test runs; complaints go to `notes`. */
-function silent(notes: string[]): Session {
-  const io: Io = {
-    env: {},
-    out: { isTty: false, columns: 100 },
-    err: { isTty: false },
-    print: () => {},
-    note: (text) => void notes.push(text),
-    readInput: () => new Uint8Array(),
-    clock: () => performance.now(),
-    onInterrupt: () => () => {},
-    exit: () => {},
-  };
-  return { io, exact: io, paint: paintFor(io, false), call: 'npx --no schism' };
 }

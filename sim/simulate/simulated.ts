@@ -2,15 +2,15 @@
 import { randomInt } from 'node:crypto';
 import { dirname, relative } from 'node:path';
 import { checkSeed } from '../property/blocks.ts';
-import type { FaultDraft } from '../property/fault-plans.ts';
 import { subjectOf, type Subject } from '../property/subject.ts';
 import { recordedHistory } from '../../invariants/history/of-programs.ts';
 import { catalogue } from '../registry/index.ts';
 import { openRepeatable } from '../registry/repeatable.ts';
 import { movedText, withCluster } from '../registry/user-modules.ts';
-import { hostNames, type Catalogue } from '../scenario/index.ts';
+import type { Catalogue } from '../scenario/index.ts';
 import { writeYaml } from '../scenario/write.ts';
-import { hunt, timelineOf } from './hunt.ts';
+import { timelineOf, type Plan } from './faults.ts';
+import { hunt } from './hunt.ts';
 import { readOptions, type Order } from './options.ts';
 import { failureOf } from './report.ts';
 import { Told } from './told.ts';
@@ -23,7 +23,7 @@ export interface Simulated {
 }
 
 /** The part of the time that shrinking has, and what the files of a run take at most. */
-const FOR_SHRINKING = 0.4;
+const FOR_SHRINKING = 0.15;
 const FOR_FILES_MS = 300;
 
 /** `since`: when the test asked, by `performance.now()`. */
@@ -35,12 +35,14 @@ export async function simulated(
   const folder = caller === null ? process.cwd() : dirname(caller);
   const { SCHISM_SEED, SCHISM_TIME } = process.env;
   const order = readOptions(SCHISM_TIME ? withTime(options, SCHISM_TIME) : options, folder);
-  const { faults, runs, durationMs, timeMs } = order;
+  const { eventually, timeMs } = order;
   const seed = order.seed ?? seedOf(SCHISM_SEED);
-  const withFaults = await scenarioOf(order, folder, caller);
+  const ofPlan = await scenarioOf(order, folder, caller);
   const leftMs = () => timeMs - FOR_FILES_MS - (performance.now() - since);
   const shrinkMs = timeMs * FOR_SHRINKING;
-  const hunted = await hunt({ withFaults, faults, durationMs, runs, seed, leftMs, shrinkMs });
+  const needsEnd = Object.keys(eventually).length > 0;
+  const hunted = await hunt({ ...order, subjectOf: ofPlan, needsEnd, seed, leftMs, shrinkMs });
+  if (hunted.doubt !== null) throw new Told(`inconclusive: ${hunted.doubt}`);
   if (hunted.found === null) return { runs: hunted.runs, seed };
   throw failureOf(hunted.found, hunted.runs, caller);
 }
@@ -55,35 +57,36 @@ function seedOf(word: string | undefined): number {
   return word === undefined || word === '' ? randomInt(2 ** 31) : checkSeed(word) >>> 0;
 }
 
-type WithFaults = (faults: readonly FaultDraft[]) => Subject;
-
 /** The programs as a scenario, to which faults are added. Files are named from where tests run. */
 async function scenarioOf(
   order: Order,
   folder: string,
   caller: string | null,
-): Promise<WithFaults> {
-  const { written, programs, always, eventually, durationMs } = order;
-  const histories = recordedHistory('linearizable');
+): Promise<(plan: Plan) => Subject> {
+  const { written, programs, always, eventually, consistency } = order;
+  const histories = recordedHistory(consistency);
   const bundled = () =>
     withCluster({ programs, folder, always, eventually, histories }, catalogue).catch(refused);
   const test = caller === null ? 'a test' : relative('.', caller);
-  const hosts = hostNames(programs);
-  const subjectWith = (known: Catalogue, faults: readonly FaultDraft[]): Subject => {
+  const subjectWith = (known: Catalogue, { drafts, durationMs }: Plan): Subject => {
     const text = writeYaml({
       name: `the programs of ${test}`,
       programs: written,
+      consistency_requirement: consistency,
       duration: `${durationMs}ms`,
-      ...(faults.length === 0 ? {} : { faults: timelineOf(faults, hosts) }),
+      ...(drafts.length === 0 ? {} : { faults: timelineOf(drafts, programs) }),
       beyond_tolerance: true,
     });
     return subjectOf(movedText(text, folder, '.'), 'scenario.yaml', known);
   };
-  const plain = async () => ({ ...subjectWith(await bundled(), []), remarks: [] });
+  const plain = async () => ({
+    ...subjectWith(await bundled(), { drafts: [], durationMs: order.durationMs }),
+    remarks: [],
+  });
   // A seed is worth something only if programs do the same when they are given the same.
   const opened = await openRepeatable(await plain(), plain);
   if (!opened.ok) throw new Told(opened.problems.map(({ message }) => message).join('\n'));
-  return (faults) => subjectWith(opened.open.catalogue, faults);
+  return (plan) => subjectWith(opened.open.catalogue, plan);
 }
 
 function refused(error: unknown): never {

@@ -82,12 +82,13 @@ export function* runInSlices(
 export function replayPrepared(
   trace: Trace,
   prepared: Prepared,
-  observers: readonly Observer[] = [],
+  observers: readonly RunObserver[] = [],
 ): ReplayReport {
-  return replayTrace(
-    trace,
-    (strategy, observer) => new World(prepared.world, strategy, everyone([observer, ...observers])),
-  );
+  return replayTrace(trace, (strategy, watch) => {
+    const world = new World(prepared.world, strategy, everyone([watch, ...observers]));
+    for (const observer of observers) observer.begin?.(world);
+    return world;
+  });
 }
 
 export interface FollowedRun {
@@ -100,8 +101,8 @@ export interface FollowedRun {
 }
 
 /**
- * Lenient replay: follows the names of a trace's events as far as they exist in this world, and ends
- * as the trace does.
+ * Lenient replay: follows the names of a trace's events as far as they exist in this world, and
+ * ends as the trace does.
  */
 export function followPrepared(trace: Trace, prepared: Prepared): FollowedRun {
   const { header, start, events } = trace;

@@ -50,7 +50,9 @@ async function open(text: string, file: string): Promise<OpenScenario> {
   return opened.open;
 }
 
-/** The best of some rounds, each with a seed of its own: what is known from before costs nothing. */
+/**
+ * The best of some rounds, each with a seed of its own: what is known from before costs nothing.
+ */
 function best(events: number, makeWorld: (round: number) => World): Cost {
   let seconds = Infinity;
   for (let round = 0; round < ROUNDS; round++) {

@@ -1,4 +1,7 @@
-/** Searches of the gallery: each finds its fault from several seeds, and what it writes runs and replays. */
+/**
+ * Searches of the gallery: each finds its fault from several seeds, and what it writes runs and
+ * replays.
+ */
 import { expect, test } from 'vitest';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 

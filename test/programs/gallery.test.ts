@@ -1,4 +1,7 @@
-/** The gallery of real faults: its stories are what the scenarios print, and all kinds of faults are tried. */
+/**
+ * The gallery of real faults: its stories are what the scenarios print, and all kinds of faults are
+ * tried.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { swarmPlan } from '../../sim/search/index.ts';

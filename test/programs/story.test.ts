@@ -52,22 +52,8 @@ test('requests with their answers, output, what is shown, faults and ends are to
     await wait(1000);
     throw new TypeError('enough');`;
   const faults = [{ at: '400ms', kill: 'server', for: '300ms' }];
-  expect(await story({ server, client }, { faults })).toMatchInlineSnapshot(`
-    [
-      "     0 ms  server client start",
-      "     7 ms  client asks server: GET /a → 200",
-      "    19 ms  client says: first (and 1 more line)",
-      "    28 ms  client asks server: GET /missing → 404 (2 times)",
-      "    50 ms  client shows done: 2",
-      "   400 ms  server is killed",
-      "   550 ms  client asks server: connect → refused",
-      "   557 ms  client says: ECONNREFUSED",
-      "   700 ms  server restarts",
-      "  1557 ms  client ends: TypeError: enough",
-      "  1557 ms  Violation of programs/no-uncaught-error: client ended by an error that nobody caught: TypeError: enough",
-      "  1557 ms  The end: client has ended",
-    ]
-  `);
+  const told = await story({ server, client }, { faults });
+  await expect(told.join('\n')).toMatchFileSnapshot('../golden/program-story.txt');
 });
 
 test('what cannot be had of programs, or of protocols alone, is said in a sentence', async () => {

@@ -54,7 +54,7 @@ test('the README shows an example and what it prints, and its run replays', asyn
       example.indexOf(';\n', example.indexOf('  simulate({')),
     ),
   );
-  const message = await patiently('17', oneWorker);
+  const message = await patiently('1', oneWorker);
   const { replay, scenario } = leftBy(message);
   if (process.env['UPDATE_GOLDEN'] === '1') {
     writeFileSync(
@@ -66,7 +66,7 @@ test('the README shows an example and what it prints, and its run replays', asyn
   expect(replayed.out).toContain('the same run');
   expect(replayed.out).toContain('always/one-holder was violated');
   expect(replayed.code).toBe(0);
-  expect(readFileSync(scenario, 'utf8')).toContain('pause: worker-');
+  expect(readFileSync(scenario, 'utf8')).toContain('crash: redis-1');
 });
 
 test('the guide shows the files that init writes, and what their test prints', async () => {
@@ -103,14 +103,59 @@ test('all mistakes in the options are told at once, each with its place', async 
     always: { 'one holder': true },
     tme: '4s',
   };
-  expect((await messageOf(simulate(wrong as never))).split('\n')).toEqual([
-    'simulate was given 7 mistakes:',
-    '  programs.worker.count: expected at least 1, found 0',
-    '  programs.Other: expected the name of a host: small letters, digits and hyphens, found "Other"',
-    '  faults.0: expected one of partition, one-way, crash, pause, loss, delay, clock, disk, kill, break, found "crsh"; did you mean crash?',
-    '  always.one holder: expected a function: ({ worker }) => worker.length > 0, found true',
-    '  tme: unknown key "tme"; did you mean time?',
-    '  programs.worker.run: there is no file test/simulate/simulate.tst.ts; did you mean simulate.test.ts?',
-    '  programs.Other.run: there is no stand-in "rediss": there are http, mqtt, postgres, redis, and a file begins with ./',
-  ]);
+  const message = await messageOf(simulate(wrong as never));
+  await expect(message).toMatchFileSnapshot('../golden/simulate-mistakes.txt');
+});
+
+/** A program of this text; the tests give so much time that only `runs` ends them. */
+function program(name: string, text: string): string {
+  mkdirSync('out/guide', { recursive: true });
+  writeFileSync(`out/guide/${name}.ts`, `import { observe } from 'schism/observe'; ${text}`);
+  return `../../out/guide/${name}.ts`;
+}
+const patient = { seed: 1, runs: 20, time: '100s' };
+
+test('a torn write breaks a file that is replaced in place, and none that is renamed', async () => {
+  const store = (name: string, target: string) => {
+    const text = `
+      import fs from 'node:fs';
+      let { n } = fs.existsSync('/data/a') ? JSON.parse(fs.readFileSync('/data/a')) : { n: 0 };
+      setInterval(() => {
+        fs.writeFileSync('${target}', JSON.stringify({ n: ++n }), { flush: ${name === 'safe'} });
+        fs.renameSync('${target}', '/data/a');
+      }, 300);`;
+    const programs = { store: { run: program(name, text) } };
+    return simulate({ ...patient, programs, faults: ['torn-write'] });
+  };
+  const message = await messageOf(store('careless', '/data/a'));
+  leftBy(message);
+  expect(message).toMatch(/^store ended by an error that nobody caught: SyntaxError/);
+  expect(message).toContain('careless.ts:3:');
+  expect(await store('safe', '/data/b')).toEqual({ runs: 20, seed: 1 });
+});
+
+test('an update lets old and new versions run side by side', async () => {
+  const run = program('old', 'observe({ version: 1 });');
+  const next = [program('new', 'observe({ version: 2 });')];
+  const message = await messageOf(
+    simulate({
+      ...patient,
+      programs: { app: { run, next, count: 2 } },
+      faults: ['upgrade'],
+      always: { 'one version': ({ app }) => new Set(app.map(({ version }) => version)).size < 2 },
+    }),
+  );
+  leftBy(message);
+  expect(message).toContain('shows version: 2');
+});
+
+test('a test that could not fail does not pass', async () => {
+  const programs = { one: { run: program('idle', 'setInterval(() => {}, 100);') } };
+  await expect(simulate({ programs, faults: ['partition'] })).rejects.toThrow(
+    'faults: partition needs two machines',
+  );
+  const eventually = { never: () => false };
+  await expect(simulate({ ...patient, programs, eventually, duration: '500ms' })).rejects.toThrow(
+    'inconclusive: eventually/never never came true',
+  );
 });

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../schema/scenario.schema.json
+# yaml-language-server: $schema=../../../schema/scenario.schema.json
 name: three workers wait for one lock by the published redlock
 description: >
   Nothing goes wrong here, and the run holds. A search finds who waits for longer than a lock lasts,

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../schema/scenario.schema.json
+# yaml-language-server: $schema=../../../schema/scenario.schema.json
 name: three servers elect a leader by the published liferaft
 description: >
   Nothing goes wrong here. A search finds the restart after which two of them lead in one term.

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../schema/scenario.schema.json
+# yaml-language-server: $schema=../../../schema/scenario.schema.json
 name: a sensor reports to a broker by the published MQTT.js
 description: >
   Nothing goes wrong here. A search finds the break of a connection after which a message is lost.

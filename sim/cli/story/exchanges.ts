@@ -7,7 +7,7 @@ export interface Exchange {
   /** Null: none has arrived. */
   answer: string | null;
   /** It waits for no answer. */
-  readonly isNotice: boolean;
+  isNotice: boolean;
   isRoutine: boolean;
 }
 

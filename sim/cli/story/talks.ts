@@ -3,6 +3,7 @@
  * two nodes say to each other at a stretch is one line. Greetings and receipts are left out.
  */
 import type { AnyMessage } from '../../engine/index.ts';
+import { ms } from '../../faults/words.ts';
 import { sayingsOf, type Item } from '../../programs/describe.ts';
 import { shortText, type Saying } from '../../programs/words/index.ts';
 import type { Tally } from './tally.ts';
@@ -38,6 +39,8 @@ interface Connection {
 const SILENCE_US = 100_000;
 /** So many exchanges of one conversation are kept: the first ones and the last ones. */
 const KEPT = 12;
+/** An answer stands beside its question: when it came so much later, that is said. */
+const LATE_US = 250_000;
 
 export class Talks {
   private readonly connections = new Map<string, Connection>();
@@ -102,7 +105,8 @@ export class Talks {
     } else if (part === 'ask') {
       // The rest of a long request is no request of its own.
       if (name === 'Data' && connection.isKnown) return;
-      const asked = { at, ask: told, answer: null, isNotice: false, isRoutine };
+      // In a protocol that is not known, only an answer shows that one was expected.
+      const asked = { at, ask: told, answer: null, isNotice: name === 'Data', isRoutine };
       connection.open.push(this.add(at, from, to, asked));
       if (!isRoutine) this.tally.asked(from, to);
     } else if (part === 'notice' && !isRoutine) {
@@ -119,7 +123,7 @@ export class Talks {
       this.connections.delete(stream.key);
       for (const asked of connection.open) {
         const answer = asked.ask === 'connect' ? 'refused' : 'connection reset';
-        this.answer(connection, asked, answer, true);
+        this.answer(at, connection, asked, answer, true);
       }
       return;
     }
@@ -128,13 +132,20 @@ export class Talks {
       const { name, told, part, isError = false } = saying;
       if (part !== 'answer' && name !== 'Accept') continue;
       const asked = connection.open.shift();
-      if (asked !== undefined) this.answer(connection, asked, told, isError);
+      if (asked !== undefined) this.answer(at, connection, asked, told, isError);
       else if (name !== 'Data' || !connection.isKnown) this.unasked(at, connection, told);
     }
   }
 
-  private answer({ client }: Connection, asked: Exchange, told: string, isError: boolean): void {
-    asked.answer = told;
+  private answer(
+    at: number,
+    { client }: Connection,
+    asked: Exchange,
+    told: string,
+    isError: boolean,
+  ): void {
+    asked.answer = at - asked.at < LATE_US ? told : `${told} after ${ms(at - asked.at)}`;
+    asked.isNotice = false;
     // Who is greeted with an error is not served.
     if (isError && asked.isRoutine && !/^client\b/i.test(asked.ask)) asked.isRoutine = false;
     if (isError && !asked.isRoutine) this.tally.failed(client);

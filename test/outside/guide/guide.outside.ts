@@ -1,4 +1,6 @@
-/** "Test your own service" is followed to the letter, with the packed package in an empty folder. */
+/**
+ * "Test your own service" is followed to the letter, with the packed package in an empty folder.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
