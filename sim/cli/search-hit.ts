@@ -8,6 +8,7 @@ import {
   type Catch,
 } from '../property/hunt.ts';
 import { keep, type Kept } from '../property/keep.ts';
+import type { Subject } from '../property/subject.ts';
 import { knobsIn } from '../property/tuning.ts';
 import { mayViolate } from '../scenario/judge.ts';
 import type { Found } from '../search/index.ts';
@@ -43,17 +44,28 @@ export interface Attempt {
 }
 
 /** `onStart` is given what ends a long shrink early. */
-export async function shrinkFound(
+export function shrinkFound(
   plan: SearchPlan,
   found: Found,
   line: LiveLine,
   onStart: (interrupt: () => void) => void,
 ): Promise<Attempt> {
-  const caught = catchOf(plan.subject, found);
+  return attemptAt(plan.subject, found, (caught) => {
+    const orders = { ...ordersOf(plan), text: caught.subject.text };
+    return shrinkCatch(caught, { orders, line, onStart });
+  });
+}
+
+/** Shrinks it by its events alone, else with the end of all faults, else in time. */
+export async function attemptAt(
+  subject: Subject,
+  found: Found,
+  shrink: (caught: Catch) => Promise<Shrunk | null> | Shrunk | null,
+): Promise<Attempt> {
+  const caught = catchOf(subject, found);
   for (const attempt of [caught, caughtInPeace(caught), caughtInTime(caught)]) {
     if (attempt === null) continue;
-    const orders = { ...ordersOf(plan), text: attempt.subject.text };
-    const shrunk = await shrinkCatch(attempt, { orders, line, onStart });
+    const shrunk = await shrink(attempt);
     if (shrunk !== null) return { found, caught: attempt, shrunk };
   }
   return { found, caught, shrunk: null };
@@ -69,8 +81,19 @@ export function placeOf(
   { file, seed }: Pick<SearchPlan, 'file' | 'seed'>,
   out: string | undefined,
 ): Place {
-  const name = file === '-' ? 'stdin' : basename(file).replace(/\.ya?ml$/, '');
+  const name = file === '-' ? 'stdin' : basename(file).replace(/\.ya?ml$/i, '');
   return { name: `${name}-${seed}`, out };
+}
+
+/** Null when no scenario alone leads to the violation. */
+export function keptOf({ caught, shrunk }: Omit<Attempt, 'found'>): Kept | null {
+  const { subject, seed, steps, violation, peace } = caught;
+  const { variant } = shrinkRequestOf(caught);
+  // Who interrupts a shrink may get steps that need what was left out in time.
+  return (
+    (shrunk && keep(subject, { ...shrunk, peace: peace?.faults }, seed)) ??
+    keep(subject, { steps, violation, variant, peace: peace?.faults }, seed)
+  );
 }
 
 /** Writes scenario and trace of the best attempt. */
@@ -80,13 +103,11 @@ export function keepHit(
   lengths: readonly number[],
   where: { readonly out: string | undefined; readonly session: Session },
 ): Hit {
-  const { subject, seed, steps, violation, peace } = caught;
-  const { variant } = shrinkRequestOf(caught);
-  // Who interrupts a shrink may get steps that need what was left out in time.
-  const kept =
-    (shrunk && keep(subject, { ...shrunk, peace: peace?.faults }, seed)) ??
-    keep(subject, { steps, violation, variant, peace: peace?.faults }, seed);
-  const paths = kept && writeKept(kept, placeOf(plan, where.out), where.session);
+  const { subject, violation, peace } = caught;
+  const kept = keptOf({ caught, shrunk });
+  const paths =
+    kept &&
+    writeKept({ ...kept, catalogue: subject.catalogue }, placeOf(plan, where.out), where.session);
   const { expectation } = plan.subject.prepare(plan.seed);
   const isExpected = mayViolate(expectation, violation.invariant);
   const isInPeace = peace !== undefined;

@@ -32,8 +32,8 @@ export interface SearchPlan {
 }
 
 const DEFAULT_RUNS = 20_000;
-const MOST_RUNS = 1e12;
-const MOST_JOBS = 256;
+export const MOST_RUNS = 1e12;
+export const MOST_JOBS = 256;
 const MOST_POLISH = 1000;
 
 /** Throws a UsageError that says all that is wrong with the flags, or with the scenario. */
@@ -90,7 +90,7 @@ function budgetOf(flags: SearchFlags): Pick<SearchPlan, 'runs' | 'timeMs'> {
 }
 
 /** Why a search of this scenario would be in vain. */
-function unsearchable(subject: Subject, seed: string): string[] {
+export function unsearchable(subject: Subject, seed: string): string[] {
   const { scenario } = subject;
   const { world, continues } = subject.prepare(seed);
   const problems: string[] = [];

@@ -106,9 +106,6 @@ function verdict(result: SearchResult, { paint }: Session): string {
 
 /** How much was looked at, and what was not. */
 function explored({ ledger, plan }: SearchResult): string {
-  const { horizon, crashes, drops, duplicates, partitions, lies, operations, maxEpoch } =
-    plan.search.scope;
-  const told = mayLie(plan.subject.scenario.network_assumptions) ? ` ${lies} lies,` : '';
   const never = defaultProbes.filter(({ id }) => (ledger.probes.get(id) ?? 0) === 0);
   const timed = ledger.arms.get('swarm')?.runs ?? 0;
   const { protocol } = plan.subject.prepare(plan.seed).world;
@@ -119,11 +116,7 @@ function explored({ ledger, plan }: SearchResult): string {
       `${count(ledger.runs, 'run')}, ${number(ledger.events)} events, ` +
         `${number(ledger.states.size)} distinct abstract states at their ends`,
     ],
-    [
-      'Bounds',
-      `${horizon} events a run; ${crashes} crashes, ${drops} lost and ${duplicates} repeated ` +
-        `messages, ${partitions} cuts,${told} ${operations} operations, epochs up to ${maxEpoch}`,
-    ],
+    ['Bounds', boundsText(plan)],
     [
       'Not tried',
       isInTime
@@ -141,6 +134,17 @@ function explored({ ledger, plan }: SearchResult): string {
     rows.push(['Left out', `${count(ledger.lost.length, 'block')} over which workers died`]);
   }
   return table(rows);
+}
+
+/** How far a run goes. */
+export function boundsText(plan: Pick<SearchPlan, 'search' | 'subject'>): string {
+  const { horizon, crashes, drops, duplicates, partitions, lies, operations, maxEpoch } =
+    plan.search.scope;
+  const told = mayLie(plan.subject.scenario.network_assumptions) ? ` ${lies} lies,` : '';
+  return (
+    `${horizon} events a run; ${crashes} crashes, ${drops} lost and ${duplicates} repeated ` +
+    `messages, ${partitions} cuts,${told} ${operations} operations, epochs up to ${maxEpoch}`
+  );
 }
 
 function coverage({ ledger }: SearchResult): string {

@@ -66,12 +66,20 @@ export interface Progress {
   readonly states: number;
 }
 
+/** Hears of each run; says whether its violation, if it has one, is what was looked for. */
+type IsWanted = (run: number, violation: Violation | null) => boolean;
+
 /**
- * The runs from..to, `to` not included, or fewer when one fails. `from` is the first of a block, or
- * its arm would not have learnt what it should.
+ * The runs from..to, `to` not included, or fewer when one fails that is wanted. `from` is the first
+ * of a block, or its arm would not have learnt what it should.
  */
-export function exploreBatch(search: Search, from: number, to: number): Exploration {
-  return new Batches(search).explore(from, to);
+export function exploreBatch(
+  search: Search,
+  from: number,
+  to: number,
+  isWanted?: IsWanted,
+): Exploration {
+  return new Batches(search).explore(from, to, isWanted);
 }
 
 /** Blocks in order until a run fails or the budget is used up. */
@@ -146,7 +154,7 @@ class Batches {
     this.probes = search.probes ?? defaultProbes;
   }
 
-  explore(from: number, to: number): Exploration {
+  explore(from: number, to: number, isWanted: IsWanted = () => true): Exploration {
     assert(from % BLOCK === 0, 'a batch begins where a block begins');
     const arms = new Map<string, Account>();
     const states = new Set<number>();
@@ -163,9 +171,10 @@ class Batches {
       account.runs++;
       account.events += played.events;
       events += played.events;
+      const isLast = isWanted(number, played.violation);
       if (played.violation !== null) {
         account.hits++;
-        found = this.tell(number, arm, played, played.violation);
+        if (isLast) found = this.tell(number, arm, played, played.violation);
       }
       states.add(abstractState(played.world));
       for (const probe of this.probes) {
