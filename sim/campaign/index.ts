@@ -1,0 +1,17 @@
+/** Campaigns: searches of many scenarios that outlive a process, on one machine or on many. */
+export type { Backend, Listener, OpenBackend } from './backend.ts';
+export { checkCode, engineCode, scenarioCode } from './code.ts';
+export { goneOf, noveltyOf, type Finding, type Novelty } from './findings.ts';
+export { LocalBackend } from './local-backend.ts';
+export { holderOf } from './lock.ts';
+export { mergedEntries, mergedManifest } from './merge.ts';
+export type { PoolOptions, WorkerReply } from './pool.ts';
+export { QueueBackend } from './queue-backend.ts';
+export { serve } from './queue-worker.ts';
+export { CampaignError } from './records.ts';
+export type { Entry, Failure, Job, Manifest, Outcome, Played, Shrunk, Target } from './records.ts';
+export { connect, type Server } from './redis.ts';
+export { Sitting } from './sitting.ts';
+export { sampled } from './state-sample.ts';
+export { campaignsIn, createCampaign, freshIdentity, summaryOf, type Campaign } from './store.ts';
+export type { Coverage, Point, Summary, Tally } from './summary.ts';

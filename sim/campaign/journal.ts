@@ -1,0 +1,83 @@
+/** The append-only file of a campaign: one entry a line, as JSON, each with its checksum. */
+import { appendFileSync, closeSync, existsSync, fdatasyncSync, fstatSync } from 'node:fs';
+import { ftruncateSync, openSync, readSync } from 'node:fs';
+import { digest, entrySchema, parsed, type Entry } from './records.ts';
+
+const NEWLINE = 10;
+const CHUNK = 65_536;
+const LINE = /^\{"sum":"(\w{16})","entry":(.*)\}\r?$/s;
+
+export class Journal {
+  private readonly descriptor: number;
+
+  /** A last line without its end was never reported; it goes, or it would spoil the next one. */
+  constructor(path: string) {
+    this.descriptor = openSync(path, 'a+');
+    const { size } = fstatSync(this.descriptor);
+    const whole = endOfLastLine(this.descriptor, size);
+    if (whole < size) ftruncateSync(this.descriptor, whole);
+  }
+
+  /** From now on the entry outlives the process. */
+  append(entry: Entry): void {
+    const json = JSON.stringify(entry);
+    appendFileSync(this.descriptor, `{"sum":"${digest(json)}","entry":${json}}\n`);
+  }
+
+  /** From now on all entries outlive the machine. */
+  sync(): void {
+    fdatasyncSync(this.descriptor);
+  }
+
+  close(): void {
+    closeSync(this.descriptor);
+  }
+}
+
+/** The entries that are whole, one by one; `onDamage` hears of the rest. */
+export function* readJournal(
+  path: string,
+  onDamage: (what: string) => void = () => {},
+): Generator<Entry, void> {
+  if (!existsSync(path)) return onDamage(`${path} is missing`);
+  let number = 0;
+  for (const line of linesOf(path)) {
+    number++;
+    const [, sum, json = ''] = LINE.exec(line ?? '') ?? [];
+    const entry = sum === digest(json) ? parsed(entrySchema, json) : null;
+    if (entry !== null) yield entry;
+    else onDamage(`${path}:${number} is ${line === null ? 'cut off' : 'damaged'}`);
+  }
+}
+
+/** Null for a last line that has no end. */
+function* linesOf(path: string): Generator<string | null> {
+  const descriptor = openSync(path, 'r');
+  try {
+    let begun: Buffer[] = [];
+    for (;;) {
+      const buffer = Buffer.allocUnsafe(CHUNK);
+      let rest = buffer.subarray(0, readSync(descriptor, buffer));
+      if (rest.length === 0) break;
+      for (let end; (end = rest.indexOf(NEWLINE)) >= 0; rest = rest.subarray(end + 1)) {
+        yield Buffer.concat([...begun, rest.subarray(0, end)]).toString();
+        begun = [];
+      }
+      if (rest.length > 0) begun.push(rest);
+    }
+    if (begun.length > 0) yield null;
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+function endOfLastLine(descriptor: number, size: number): number {
+  const buffer = Buffer.alloc(CHUNK);
+  for (let end = size; end > 0; end -= CHUNK) {
+    const from = Math.max(0, end - CHUNK);
+    const length = readSync(descriptor, buffer, 0, end - from, from);
+    const at = buffer.subarray(0, length).lastIndexOf(NEWLINE);
+    if (at >= 0) return from + at + 1;
+  }
+  return 0;
+}

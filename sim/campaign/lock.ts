@@ -1,0 +1,54 @@
+/** One process at a time writes a campaign; one that was killed keeps nobody out. */
+import { existsSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { join } from 'node:path';
+import { CampaignError } from './records.ts';
+
+/** A process of another host cannot be asked whether it lives: it has to renew its lock. */
+const STALE_MS = 30_000;
+
+const self = `process ${process.pid} on ${hostname()}`;
+
+export class Lock {
+  private readonly path: string;
+
+  constructor(folder: string) {
+    this.path = join(folder, 'lock');
+    const holder = holderOf(folder);
+    if (holder !== null) throw new CampaignError(`${folder} is in use by ${holder}: stop it first`);
+    writeFileSync(this.path, self);
+  }
+
+  /** Throws when another process has taken over, as it may while this one is suspended. */
+  renew(): void {
+    if (!this.isHeld()) throw new CampaignError(`${this.path} is no longer held by this process`);
+    utimesSync(this.path, new Date(), new Date());
+  }
+
+  release(): void {
+    if (this.isHeld()) rmSync(this.path);
+  }
+
+  private isHeld(): boolean {
+    return existsSync(this.path) && readFileSync(this.path, 'utf8') === self;
+  }
+}
+
+/** `process 12 on host`; null: no other process runs this campaign. */
+export function holderOf(folder: string): string | null {
+  const path = join(folder, 'lock');
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (stats === undefined || Date.now() - stats.mtimeMs > STALE_MS) return null;
+  const [holder, pid, host] = /^process (\d+) on (.*)$/.exec(readFileSync(path, 'utf8')) ?? [];
+  // In a container that starts again a process has the number that it had before.
+  if (holder === undefined || holder === self) return null;
+  return host !== hostname() || isAlive(Number(pid)) ? holder : null;
+}
+
+function isAlive(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EPERM';
+  }
+}

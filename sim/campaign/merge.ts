@@ -1,0 +1,92 @@
+/** Joins campaigns of the same code, such as the shards of one, to a new campaign. */
+import { readJournal } from './journal.ts';
+import { CampaignError, idOf, type Entry, type Manifest } from './records.ts';
+import { freshIdentity, journalOf, summaryOf, type Campaign } from './store.ts';
+
+type Work = Extract<Entry, { type: 'result' | 'retired' }>;
+
+/** Throws when they are not of one version of the code. */
+export function mergedManifest(first: Campaign, others: readonly Campaign[]): Manifest {
+  const all = [first, ...others];
+  const problems = all.flatMap((one, index) => {
+    const clashes = all.slice(0, index).flatMap((earlier) => clashesOf(earlier, one));
+    return clashes.slice(0, 1);
+  });
+  if (problems.length > 0) {
+    throw new CampaignError(`${problems.join('\n')}\nMerge only campaigns of the same code.`);
+  }
+  const manifests = all.map(({ manifest }) => manifest);
+  const byFile = <One extends { file: string }>(list: readonly One[]) => [
+    ...new Map(list.map((one) => [one.file, one])).values(),
+  ];
+  return {
+    ...first.manifest,
+    ...freshIdentity(),
+    seed: [...new Set(manifests.map(({ seed }) => seed))].join(', '),
+    shard: null,
+    runs: null,
+    timeMs: null,
+    targets: byFile(manifests.flatMap(({ targets }) => targets)),
+    skipped: byFile(manifests.flatMap(({ skipped }) => skipped)),
+    merged: { ids: manifests.map(({ id }) => id), missingShards: missingShards(manifests) },
+  };
+}
+
+/**
+ * As if they had run side by side; a job that several have done counts once. The whole is finished
+ * only if each part is finished and could be read.
+ */
+export function* mergedEntries(
+  all: readonly Campaign[],
+  onDamage: (what: string) => void,
+): Generator<Entry> {
+  const summaries = all.map(summaryOf);
+  for (const { damage } of summaries) damage.forEach((what) => onDamage(what));
+  const parts = all.map(({ folder }) => {
+    const entries = workIn(folder);
+    return { entries, next: entries.next().value };
+  });
+  const done = new Set<string>();
+  const timeOf = ({ next }: (typeof parts)[number]) => next?.atMs ?? Infinity;
+  let atMs = 0;
+  for (;;) {
+    const part = parts.reduce((best, one) => (timeOf(one) < timeOf(best) ? one : best));
+    const entry = part.next;
+    if (entry === undefined) break;
+    part.next = part.entries.next().value;
+    atMs = entry.atMs;
+    const id = entry.type === 'result' ? idOf(entry.job) : entry.file;
+    if (!done.has(id)) yield entry;
+    done.add(id);
+  }
+  const isFinished = summaries.every((one) => !one.isCutShort && one.damage.length === 0);
+  if (isFinished) yield { type: 'end', atMs, why: 'done' };
+}
+
+function* workIn(folder: string): Generator<Work, undefined> {
+  for (const entry of readJournal(journalOf(folder))) {
+    if (entry.type === 'result' || entry.type === 'retired') yield entry;
+  }
+}
+
+function clashesOf(one: Campaign, other: Campaign): string[] {
+  const codes = new Map(one.manifest.targets.map(({ file, code }) => [file, code]));
+  const changed = other.manifest.targets.filter(
+    ({ file, code }) => (codes.get(file) ?? code) !== code,
+  );
+  const names = changed.map(({ file }) => file);
+  if (one.manifest.engine !== other.manifest.engine) names.unshift('Schism');
+  if (names.length === 0) return [];
+  return [`${one.folder} and ${other.folder} have different versions of ${names.join(', ')}`];
+}
+
+function missingShards(manifests: readonly Manifest[]): string[] {
+  const shards = manifests.flatMap(({ shard }) => shard ?? []);
+  const wanted = [...new Set(shards.map(({ count }) => count))].flatMap((count) =>
+    Array.from({ length: count }, (_, index) => `${index + 1}/${count}`),
+  );
+  const earlier = manifests.flatMap(({ merged }) => merged?.missingShards ?? []);
+  const there = new Set(shards.map(({ index, count }) => `${index}/${count}`));
+  // A merged campaign that lacks some shards has all the others.
+  return [...new Set(earlier.length > 0 ? earlier : wanted)].filter((name) => !there.has(name));
+}

@@ -1,0 +1,155 @@
+/**
+ * Which jobs a campaign consists of: a function of its manifest and of the outcomes of its batches,
+ * which count in the order of their numbers however they arrive. Round r + 2 is planned when round
+ * r is complete, so workers have round r + 1 to play while they wait for the slowest.
+ */
+import { idOf, shrinkJob } from './records.ts';
+import type { Job, Manifest, Outcome, Played, Target } from './records.ts';
+import { Share } from './shares.ts';
+import { StateSample } from './state-sample.ts';
+
+/** What the planner wants done. */
+export type Order =
+  | { readonly type: 'submit'; readonly job: Job; readonly isUrgent: boolean }
+  | { readonly type: 'retire'; readonly file: string };
+
+interface ArmPlan {
+  readonly name: string;
+  readonly share: Share;
+  runs: number;
+  events: number;
+}
+
+interface TargetPlan {
+  readonly target: Target;
+  readonly share: Share;
+  readonly arms: readonly ArmPlan[];
+  readonly states: StateSample;
+  readonly probes: Set<string>;
+  /** By kind of failure: in how many batches it was seen. */
+  readonly kinds: Map<string, number>;
+  batches: number;
+  lostInRow: number;
+}
+
+interface Batch {
+  readonly job: Job;
+  readonly plan: TargetPlan;
+  readonly arm: ArmPlan;
+  outcome: Outcome | null;
+}
+
+/** To begin and to judge a run costs about so many events, however short it is. */
+const LEAST_RUN_EVENTS = 50;
+/** However few runs there are, each scenario has about so many batches: enough for all its arms. */
+const LEAST_BATCHES = 16;
+/** A scenario of which so many batches in a row are given up gets no more. */
+const MOST_LOST = 3;
+
+export class Planner {
+  private readonly manifest: Manifest;
+  private readonly plans: readonly TargetPlan[];
+  private readonly batchRunsMax: number;
+  /** Batches that have not counted yet, in their order, by their ids. */
+  private readonly open = new Map<string, Batch>();
+  private runsLeft: number;
+  private counted = 0;
+
+  constructor(manifest: Manifest) {
+    this.manifest = manifest;
+    this.plans = manifest.targets.map(planOf);
+    this.runsLeft = manifest.runs ?? Infinity;
+    this.batchRunsMax = Math.ceil(this.runsLeft / (LEAST_BATCHES * this.plans.length));
+  }
+
+  begin(): Order[] {
+    return [...this.round(), ...this.round()];
+  }
+
+  /** What follows from an outcome; nothing when it was not waited for. */
+  take(job: Job, outcome: Outcome): Order[] {
+    const waiting = this.open.get(idOf(job));
+    if (waiting === undefined) return [];
+    waiting.outcome ??= outcome;
+    const orders: Order[] = [];
+    for (const [id, batch] of this.open) {
+      if (!isRetired(batch.plan)) {
+        if (batch.outcome === null) break;
+        orders.push(
+          ...(batch.outcome.type === 'played' ? learn(batch, batch.outcome) : lose(batch)),
+        );
+      }
+      this.open.delete(id);
+      if (++this.counted % this.manifest.roundBatches === 0) orders.push(...this.round());
+    }
+    return orders;
+  }
+
+  private round(): Order[] {
+    const { roundBatches, seed, shard } = this.manifest;
+    const stem = shard === null ? seed : `${seed}-${shard.index}of${shard.count}`;
+    const plans = this.plans.filter((plan) => !isRetired(plan));
+    const orders: Order[] = [];
+    while (orders.length < roundBatches && this.runsLeft > 0 && plans.length > 0) {
+      const plan = Share.next(plans);
+      const arm = Share.next(plan.arms);
+      const { file, batchEvents } = plan.target;
+      const fitting = Math.ceil(batchEvents / Math.max(LEAST_RUN_EVENTS, arm.events / arm.runs));
+      const runs = Math.min(fitting, this.batchRunsMax, this.runsLeft);
+      const { level } = plan.states;
+      const job = { file, arm: arm.name, seed: `${stem}-${plan.batches++}`, runs, level };
+      this.runsLeft -= runs;
+      this.open.set(idOf(job), { job, plan, arm, outcome: null });
+      orders.push({ type: 'submit', job, isUrgent: false });
+    }
+    return orders;
+  }
+}
+
+function planOf(target: Target): TargetPlan {
+  return {
+    target,
+    share: new Share(1),
+    arms: target.arms.map(({ name, weight, runEvents }) => {
+      return { name, share: new Share(weight), runs: 1, events: runEvents };
+    }),
+    states: new StateSample(),
+    probes: new Set(),
+    kinds: new Map(),
+    batches: 0,
+    lostInRow: 0,
+  };
+}
+
+function isRetired({ lostInRow }: TargetPlan): boolean {
+  return lostInRow >= MOST_LOST;
+}
+
+function lose({ plan, job }: Batch): Order[] {
+  plan.lostInRow++;
+  return isRetired(plan) ? [{ type: 'retire', file: job.file }] : [];
+}
+
+/**
+ * To shrink a run costs as much as thousands of runs. So of the batches that fail in one way the
+ * 1st, 2nd, 4th, 8th … have one shrunk: a common failure cannot use up the night.
+ */
+function learn({ job, plan, arm }: Batch, played: Played): Order[] {
+  const { kinds, probes, states } = plan;
+  const known = kinds.size + probes.size;
+  plan.lostInRow = 0;
+  arm.runs += job.runs;
+  arm.events += played.events;
+  for (const id of Object.keys(played.probes)) probes.add(id);
+  const orders = played.failures.flatMap((failure): Order[] => {
+    const seen = (kinds.get(failure.kind) ?? 0) + 1;
+    kinds.set(failure.kind, seen);
+    if ((seen & (seen - 1)) !== 0) return [];
+    return [{ type: 'submit', job: shrinkJob(job, failure), isUrgent: seen === 1 }];
+  });
+  const ofStates = states.take(played.states, job.level) / 2;
+  const novelty = kinds.size + probes.size > known ? 1 : ofStates;
+  plan.share.reward(novelty);
+  arm.share.reward(novelty);
+  return orders;
+}

@@ -1,0 +1,93 @@
+/** The connection to Redis, and the board on which campaigns ask for workers. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type * as BullMq from 'bullmq';
+import type { Redis } from 'ioredis';
+import { CampaignError, manifestSchema, parsed, type Manifest } from './records.ts';
+
+export interface Server {
+  readonly bullmq: typeof BullMq;
+  readonly redis: Redis;
+  /** Tells the user of trouble that passes. */
+  readonly note: (text: string) => void;
+}
+
+/** All keys begin with it. */
+export const PREFIX = 'schism';
+const BOARD = `${PREFIX}:campaigns`;
+const OVER = 'over';
+/** A campaign that was killed is off the board after so long. */
+const NOTICE_SECONDS = 60;
+const RECONNECT_MS = 1000;
+const CONNECT_MS = 15_000;
+const FAREWELL_MS = 5000;
+
+/** A server that is not there at first is a mistake; later it is waited for, however long. */
+export async function connect(url: string, note: Server['note']): Promise<Server> {
+  const [bullmq, { Redis }] = await Promise.all([import('bullmq'), import('ioredis')]).catch(
+    (error: NodeJS.ErrnoException) => {
+      if (error.code?.endsWith('MODULE_NOT_FOUND') !== true) throw error;
+      throw new CampaignError('--queue needs two more packages: npm install bullmq ioredis');
+    },
+  );
+  // Never the whole address: it may have a password.
+  const name = `Redis at ${new URL(url).host}`;
+  const redis = new Redis(url, { maxRetriesPerRequest: null, retryStrategy: () => RECONNECT_MS });
+  const problem = await new Promise<string | null>((resolve) => {
+    const refuse = (error: NodeJS.ErrnoException) => {
+      resolve(`cannot be used: ${error.code ?? error.message}`);
+    };
+    redis.on('error', refuse);
+    redis.info('memory').then((info) => resolve(evictionProblem(info)), refuse);
+    setTimeout(resolve, CONNECT_MS, 'does not answer').unref();
+  });
+  if (problem !== null) {
+    redis.disconnect();
+    throw new CampaignError(`--queue: ${name} ${problem}`);
+  }
+  const watch = () => redis.once('reconnecting', () => note(`${name} is away; waiting for it`));
+  watch().on('ready', () => {
+    note(`${name} is back`);
+    watch();
+  });
+  return { bullmq, redis, note };
+}
+
+function evictionProblem(info: string): string | null {
+  const policy = /^maxmemory_policy:(\S+)/m.exec(info)?.[1] ?? 'noeviction';
+  if (policy === 'noeviction') return null;
+  return `may drop jobs (maxmemory-policy ${policy}): set it to noeviction`;
+}
+
+/** Has to be repeated while the campaign runs. */
+export async function announce({ redis }: Server, manifest: Manifest): Promise<void> {
+  await redis.set(`${BOARD}:${manifest.id}`, JSON.stringify(manifest), 'EX', NOTICE_SECONDS);
+  await redis.sadd(BOARD, manifest.id);
+}
+
+export async function announceEnd({ redis }: Server, id: string): Promise<void> {
+  await redis.set(`${BOARD}:${id}`, OVER, 'EX', NOTICE_SECONDS);
+  await redis.srem(BOARD, id);
+}
+
+/** `silent`: it was killed, or the server has forgotten it and will be told again. */
+export async function noticeOf({ redis }: Server, id: string) {
+  const start = await redis.getrange(`${BOARD}:${id}`, 0, OVER.length);
+  return start === OVER ? OVER : start === '' ? 'silent' : 'running';
+}
+
+/** The campaigns that run, the oldest first. */
+export async function announced({ redis }: Server): Promise<Manifest[]> {
+  const manifests: Manifest[] = [];
+  for (const id of (await redis.smembers(BOARD)).toSorted()) {
+    const notice = await redis.get(`${BOARD}:${id}`);
+    if (notice === null) await redis.srem(BOARD, id);
+    const manifest = parsed(manifestSchema, notice ?? '');
+    if (manifest !== null) manifests.push(manifest);
+  }
+  return manifests;
+}
+
+/** For tidying up, which must not keep anybody from leaving while the server is away. */
+export async function briefly(work: Promise<unknown>): Promise<void> {
+  await Promise.race([work.catch(() => {}), sleep(FAREWELL_MS, null, { ref: false })]);
+}

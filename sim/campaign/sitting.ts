@@ -1,0 +1,207 @@
+/**
+ * One sitting of a campaign, the first or a later one. Each begins at the beginning of the plan and
+ * takes from the journal what is there: so to resume and to mend a damaged journal are one thing.
+ */
+import type { Backend, OpenBackend } from './backend.ts';
+import { Journal, readJournal } from './journal.ts';
+import { Lock } from './lock.ts';
+import { Planner, type Order } from './planner.ts';
+import { idOf, type Ending, type Entry, type Job, type Outcome } from './records.ts';
+import { journalOf, summaryOf, type Campaign } from './store.ts';
+import type { Summary } from './summary.ts';
+
+export interface SittingOptions {
+  readonly backend: OpenBackend;
+  /** How long to search; null: for what is left of the campaign's own time. */
+  readonly timeMs: number | null;
+  /** Called when the entry is in the journal, and in the summary. */
+  readonly onEntry: (entry: Entry) => void;
+  readonly onTick: () => void;
+}
+
+interface Open {
+  readonly job: Job;
+  readonly isUrgent: boolean;
+  readonly since: number;
+}
+
+const TICK_MS = 250;
+const SYNC_MS = 2000;
+/** When the time is over, violations that have no trace yet are shrunk, for at most so long. */
+const OVERTIME_MS = 60_000;
+
+export class Sitting {
+  readonly summary: Summary;
+  /** What could not be read of the journal. */
+  readonly mended: readonly string[];
+  private readonly options: SittingOptions;
+  private readonly lock: Lock;
+  private readonly journal: Journal;
+  private readonly planner: Planner;
+  /** By their ids, the oldest first. */
+  private readonly open = new Map<string, Open>();
+  /** Outcomes in the journal that the plan has not come to. */
+  private readonly known = new Map<string, Outcome>();
+  private readonly retired = new Set<string>();
+  /** When the campaign would have begun had it never stopped. */
+  private readonly origin: number;
+  private readonly untilMs: number;
+  private backend: Backend | null = null;
+  private phase: 'searching' | 'overtime' | 'over' = 'searching';
+  private syncedAtMs = 0;
+  private resolve: (why: Ending) => void = () => {};
+  private reject: (error: unknown) => void = () => {};
+
+  constructor(campaign: Campaign, options: SittingOptions) {
+    const { folder, manifest } = campaign;
+    this.options = options;
+    this.lock = new Lock(folder);
+    this.summary = summaryOf(campaign);
+    this.mended = [...this.summary.damage];
+    this.journal = new Journal(journalOf(folder));
+    this.planner = new Planner(manifest);
+    this.obey(this.planner.begin());
+    for (const entry of readJournal(journalOf(folder))) {
+      if (entry.type !== 'result') continue;
+      const { job, outcome } = entry;
+      if (this.open.delete(idOf(job))) this.obey(this.planner.take(job, outcome));
+      else this.known.set(idOf(job), outcome);
+    }
+    const { atMs } = this.summary;
+    this.origin = performance.now() - atMs;
+    this.untilMs = options.timeMs === null ? (manifest.timeMs ?? Infinity) : atMs + options.timeMs;
+  }
+
+  /** `lagMs`: for how long the oldest open job has been waited for. */
+  get load() {
+    const [oldest] = this.open.values();
+    const lagMs = oldest === undefined ? 0 : performance.now() - oldest.since;
+    return { workers: this.backend?.workers ?? 0, openJobs: this.open.size, lagMs };
+  }
+
+  get atMs(): number {
+    return Math.round(performance.now() - this.origin);
+  }
+
+  async run(): Promise<Ending> {
+    const ticks = setInterval(() => this.step(() => this.tick()), TICK_MS);
+    try {
+      return await new Promise<Ending>((resolve, reject) => {
+        [this.resolve, this.reject] = [resolve, reject];
+        this.step(() => this.begin());
+      });
+    } finally {
+      this.phase = 'over';
+      clearInterval(ticks);
+      await this.backend?.close();
+      this.journal.close();
+      this.lock.release();
+    }
+  }
+
+  /** Ends `run` now; the jobs that are under way are left to the next sitting. */
+  interrupt(): void {
+    this.step(() => this.end('interrupted'));
+  }
+
+  private begin(): void {
+    if (this.mended.length > 0) this.write({ type: 'mended', atMs: this.atMs });
+    this.backend = this.options.backend({
+      onOutcome: (job, outcome) => this.step(() => this.take(job, outcome)),
+      onError: this.reject,
+    });
+    this.tick();
+    for (const { job, isUrgent } of this.open.values()) this.backend.submit(job, isUrgent);
+  }
+
+  /** Whatever happens goes through here: nothing is written after the end, or after an error. */
+  private step(act: () => void): void {
+    if (this.phase === 'over') return;
+    try {
+      this.lock.renew();
+      act();
+      if (this.open.size === 0) this.end(this.phase === 'overtime' ? 'time' : 'done');
+    } catch (error) {
+      this.phase = 'over';
+      this.reject(error);
+    }
+  }
+
+  private take(job: Job, outcome: Outcome): void {
+    if (!this.open.delete(idOf(job))) return;
+    this.write({ type: 'result', atMs: this.atMs, job, outcome });
+    this.obey(this.planner.take(job, outcome));
+    this.noteRetired();
+  }
+
+  private obey(orders: Order[]): void {
+    // The list grows while it is read.
+    for (const order of orders) {
+      if (order.type === 'retire') {
+        this.retired.add(order.file);
+        this.withdraw(({ job }) => job.file === order.file && job.shrink === undefined);
+        continue;
+      }
+      const { job, isUrgent } = order;
+      const id = idOf(job);
+      const outcome = this.known.get(id);
+      this.known.delete(id);
+      if (outcome !== undefined) orders.push(...this.planner.take(job, outcome));
+      else {
+        this.open.set(id, { job, isUrgent, since: performance.now() });
+        this.backend?.submit(job, isUrgent);
+      }
+    }
+  }
+
+  private noteRetired(): void {
+    for (const file of this.retired) {
+      if (this.summary.scenarios.get(file)?.isRetired === true) continue;
+      this.write({ type: 'retired', atMs: this.atMs, file });
+    }
+  }
+
+  private withdraw(isMeant: (open: Open) => boolean): void {
+    for (const [id, open] of this.open) {
+      if (isMeant(open) && this.open.delete(id)) this.backend?.withdraw(open.job);
+    }
+  }
+
+  private tick(): void {
+    const isLate = this.atMs >= this.untilMs && this.open.size > 0;
+    if (isLate && this.phase === 'searching') this.beginOvertime();
+    if (this.atMs >= this.untilMs + OVERTIME_MS) this.withdraw(() => true);
+    this.options.onTick();
+  }
+
+  private beginOvertime(): void {
+    this.phase = 'overtime';
+    // Urgent is the first run of a violation.
+    this.withdraw(({ isUrgent }) => !isUrgent);
+    const tried = [...this.open.values(), ...this.summary.lost].map(({ job }) => job);
+    for (const { job, shrunk } of this.summary.findings.all) {
+      const isAlike = ({ file, shrink }: Job) =>
+        file === job.file && shrink?.kind === job.shrink?.kind;
+      if (shrunk !== null || tried.some(isAlike)) continue;
+      this.obey([{ type: 'submit', job, isUrgent: true }]);
+    }
+  }
+
+  private end(why: Ending): void {
+    this.write({ type: 'end', atMs: this.atMs, why });
+    this.phase = 'over';
+    this.resolve(why);
+  }
+
+  /** What is reported is on the disk first; a batch that a power cut takes is played again. */
+  private write(entry: Entry): void {
+    this.journal.append(entry);
+    const isBatch = entry.type === 'result' && entry.outcome.type === 'played';
+    if (!isBatch || this.atMs - this.syncedAtMs >= SYNC_MS) {
+      this.journal.sync();
+      this.syncedAtMs = this.atMs;
+    }
+    this.summary.take(entry);
+    this.options.onEntry(entry);
+  }
+}

@@ -1,0 +1,127 @@
+/** What the entries of a journal add up to. */
+import { Findings } from './findings.ts';
+import type { Ending, Entry, Job, Lost, Manifest, Played, Target } from './records.ts';
+import { StateSample } from './state-sample.ts';
+
+export interface Tally {
+  runs: number;
+  events: number;
+  failures: number;
+  cpuMs: number;
+}
+
+/** What was done with one scenario. */
+export interface Coverage extends Tally {
+  readonly target: Target;
+  readonly arms: Map<string, Tally>;
+  readonly states: StateSample;
+  /** Those that held at the end of some run: of how many. */
+  readonly probes: Map<string, number>;
+  isRetired: boolean;
+}
+
+/** How far the campaign had come at some time. */
+export interface Point {
+  readonly atMs: number;
+  readonly runs: number;
+  readonly states: number;
+  readonly probes: number;
+  /** Runs, by arm. */
+  readonly arms: Readonly<Record<string, number>>;
+}
+
+/** Beyond so many points every other one goes. */
+const MOST_POINTS = 200;
+
+export class Summary {
+  readonly manifest: Manifest;
+  readonly total = nothing();
+  readonly arms = new Map<string, Tally>();
+  /** By file. */
+  readonly scenarios = new Map<string, Coverage>();
+  readonly findings = new Findings();
+  readonly lost: (Lost & { readonly job: Job })[] = [];
+  /** What could not be read. */
+  readonly damage: string[] = [];
+  atMs = 0;
+  /** Null while it runs, and when it was killed. */
+  ending: Ending | null = null;
+  private points: Point[] = [];
+  private batches = 0;
+  private batchesPerPoint = 1;
+
+  constructor(manifest: Manifest) {
+    this.manifest = manifest;
+    for (const target of manifest.targets) {
+      const sets = { arms: new Map(), states: new StateSample(), probes: new Map() };
+      this.scenarios.set(target.file, { ...nothing(), ...sets, target, isRetired: false });
+    }
+  }
+
+  get isFinished(): boolean {
+    return this.ending === 'done' || this.ending === 'time';
+  }
+
+  /** Without a limit, Ctrl-C is how a campaign is meant to end. */
+  get isCutShort(): boolean {
+    const { runs, timeMs } = this.manifest;
+    return runs === null && timeMs === null ? this.ending === null : !this.isFinished;
+  }
+
+  get now(): Point {
+    const scenarios = [...this.scenarios.values()];
+    return {
+      atMs: this.atMs,
+      runs: this.total.runs,
+      states: scenarios.reduce((sum, { states }) => sum + states.count, 0),
+      probes: scenarios.reduce((sum, { probes }) => sum + probes.size, 0),
+      arms: Object.fromEntries([...this.arms].map(([name, { runs }]) => [name, runs])),
+    };
+  }
+
+  get timeline(): Point[] {
+    return [...this.points, this.now];
+  }
+
+  take(entry: Entry): void {
+    if (entry.type === 'campaign') return;
+    this.atMs = Math.max(this.atMs, entry.atMs);
+    this.ending = entry.type === 'end' ? entry.why : null;
+    if (entry.type === 'mended') this.damage.length = 0;
+    if (entry.type === 'end' || entry.type === 'mended') return;
+    const coverage = this.scenarios.get(entry.type === 'retired' ? entry.file : entry.job.file);
+    if (coverage === undefined) return;
+    if (entry.type === 'retired') coverage.isRetired = true;
+    else if (entry.outcome.type === 'played') this.count(coverage, entry.job, entry.outcome);
+    else if (entry.outcome.type === 'shrunk') this.findings.takeShrunk(entry.job, entry.outcome);
+    else this.lost.push({ ...entry.outcome, job: entry.job });
+  }
+
+  private count(coverage: Coverage, job: Job, played: Played): void {
+    const ofArm = [this.arms, coverage.arms].map((arms) => {
+      const tally = arms.get(job.arm) ?? nothing();
+      arms.set(job.arm, tally);
+      return tally;
+    });
+    for (const tally of [this.total, coverage, ...ofArm]) {
+      tally.runs += job.runs;
+      tally.events += played.events;
+      tally.cpuMs += played.cpuMs;
+      for (const { count } of played.failures) tally.failures += count;
+    }
+    coverage.states.take(played.states, job.level);
+    for (const [id, runs] of Object.entries(played.probes)) {
+      coverage.probes.set(id, (coverage.probes.get(id) ?? 0) + runs);
+    }
+    for (const failure of played.failures) this.findings.takeFailure(job, failure);
+    if (this.batches++ % this.batchesPerPoint === 0) this.points.push(this.now);
+    if (this.points.length > MOST_POINTS) {
+      this.points = this.points.filter((_, index) => index % 2 === 0);
+      this.batchesPerPoint *= 2;
+    }
+  }
+}
+
+function nothing(): Tally {
+  return { runs: 0, events: 0, failures: 0, cpuMs: 0 };
+}

@@ -1,0 +1,68 @@
+/** The end of a command that reports: files are written, and the result is said. */
+import { dirname, join } from 'node:path';
+import type { Manifest } from '../../campaign/index.ts';
+import { annotate } from '../annotations.ts';
+import { attempts } from '../attempts.ts';
+import { quoted } from '../call.ts';
+import { ExitCode } from '../exit.ts';
+import { discard, openOutput, writeWhole, type Output } from '../output-file.ts';
+import type { Session } from '../session.ts';
+import { annotationsOf, junitOf, printLine, reviewJson, sarifOf } from './formats.ts';
+import type { CampaignFlags } from './index.ts';
+import { reportPage } from './page.ts';
+import type { Review } from './review.ts';
+import { headText, reviewText } from './text.ts';
+
+/** Throws when a result could not be written: in the evening, not in the morning. */
+export function checkOutputs({ out, junit, sarif }: CampaignFlags, { targets }: Manifest): void {
+  const inputs = targets.map(({ file }) => file);
+  const opened: Output[] = [];
+  try {
+    for (const path of [out, junit, sarif]) {
+      if (path !== undefined) opened.push(openOutput(path, inputs));
+    }
+  } finally {
+    opened.forEach(discard);
+  }
+}
+
+export function printHead(manifest: Manifest, flags: CampaignFlags, { io, paint }: Session): void {
+  if (flags.json !== true) io.print(`${paint.bold(headText(manifest))}\n`);
+}
+
+/** What was found is said even when there is no room for the files. */
+export function conclude(review: Review, flags: CampaignFlags, session: Session): ExitCode {
+  const { out = join(review.folder, 'report.html'), junit, sarif } = flags;
+  const problems: string[] = [];
+  const write = (path: string, text: string) =>
+    attempts(problems)(() => writeWhole(path, text)) !== null;
+  for (const finding of review.summary.findings.all) review.keep(finding);
+  const isWritten = write(out, reportPage(review, dirname(out)));
+  if (junit !== undefined) write(junit, junitOf(review));
+  if (sarif !== undefined) write(sarif, sarifOf(review));
+  annotate(session.exact, annotationsOf(review));
+  printReview(review, isWritten ? out : null, flags, session);
+  for (const problem of problems) session.io.note(`${problem}\n`);
+  return problems.length > 0 ? ExitCode.usage : review.exitCode;
+}
+
+export function printReview(
+  review: Review,
+  report: string | null,
+  flags: CampaignFlags,
+  session: Session,
+): void {
+  if (flags.json === true) return printLine('result', { ...reviewJson(review), report }, session);
+  const { state, summary } = review;
+  const { manifest, damage } = summary;
+  const rows: [string, string][] = [['State', state]];
+  if (report !== null) rows.push(['Report', report]);
+  if (manifest.merged === null && (state === 'stopped' || damage.length > 0)) {
+    rows.push(['Go on', resumeCall(manifest, flags, session)]);
+  }
+  session.io.print(`\n${reviewText(review, rows, session)}`);
+}
+
+export function resumeCall({ id }: Manifest, { store }: CampaignFlags, { call }: Session): string {
+  return `${call} campaign resume ${id}${store === undefined ? '' : ` --store ${quoted(store)}`}`;
+}

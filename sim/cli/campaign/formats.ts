@@ -1,0 +1,117 @@
+/** A campaign for machines: JSON, JUnit, SARIF, annotations. */
+import type { Finding } from '../../campaign/index.ts';
+import { packageVersion } from '../../registry/version.ts';
+import type { UserProblem } from '../exit.ts';
+import { junitText, type TestCase } from '../junit.ts';
+import type { Session } from '../session.ts';
+import type { Review, Reviewed } from './review.ts';
+import { factsText } from './text.ts';
+
+export function printLine(type: string, fields: object, { exact }: Session): void {
+  // GitHub takes `##[` for a command wherever it stands; the escape leaves the value as it is.
+  exact.print(`${JSON.stringify({ type, ...fields }).replaceAll('##[', String.raw`#\u0023[`)}\n`);
+}
+
+export function findingJson(finding: Reviewed) {
+  const { novelty, paths, replay } = finding;
+  return { ...plainJson(finding), novelty, files: paths, replay };
+}
+
+function plainJson({ id, job, invariant, message, isExpected, failures, shrunk }: Finding) {
+  return {
+    id,
+    scenario: job.file,
+    invariant,
+    message,
+    expected: isExpected,
+    failures,
+    shape: shrunk?.shape ?? null,
+    events: shrunk?.events ?? null,
+    strategy: job.arm,
+    seed: job.seed,
+    run: job.shrink?.run,
+  };
+}
+
+export function reviewJson(review: Review) {
+  const { summary, folder, state, outcome, since, doubts } = review;
+  const { id, seed, started, commit, shard, skipped } = summary.manifest;
+  const { runs, events, failures } = summary.total;
+  const about = { id, folder, seed, started, commit: commit?.hash ?? null, shard, state, outcome };
+  const counts = {
+    runs,
+    events,
+    failures,
+    states: summary.now.states,
+    seconds: summary.atMs / 1000,
+  };
+  const scenarios = [...summary.scenarios].map(([file, one]) => ({
+    file,
+    runs: one.runs,
+    failures: one.failures,
+    states: one.states.count,
+    probes: Object.fromEntries(one.target.probes.map(({ id }) => [id, one.probes.get(id) ?? 0])),
+    arms: Object.fromEntries(
+      one.target.arms.map(({ name }) => [name, one.arms.get(name)?.runs ?? 0]),
+    ),
+  }));
+  const [findings, gone] = [review.findings.map(findingJson), review.gone.map(plainJson)];
+  return { ...about, ...counts, since, findings, gone, doubts, skipped, scenarios };
+}
+
+/** A case for each scenario, so that a server can follow it from night to night. */
+export function junitOf({ summary, findings, doubts }: Review): string {
+  const caseOf = (file: string | null, name: string, seconds: number): TestCase => {
+    const failed = findings.filter(({ job, isExpected }) => job.file === file && !isExpected);
+    const errors = doubts.filter((doubt) => doubt.file === file).map(({ text }) => text);
+    const kind = failed.length > 0 ? 'failure' : errors.length > 0 ? 'error' : 'passed';
+    const lines = [...failed.flatMap(linesOf), ...errors];
+    return { file: file ?? 'campaign', name, seconds, kind, lines };
+  };
+  return junitText([
+    ...[...summary.scenarios].map(([file, one]) => caseOf(file, one.target.name, one.cpuMs / 1000)),
+    ...summary.manifest.skipped.map(({ file, why }): TestCase => {
+      return { file, name: file, seconds: 0, kind: 'skipped', lines: [why] };
+    }),
+    caseOf(null, 'the campaign is complete', 0),
+  ]);
+}
+
+export function annotationsOf({ findings }: Review): UserProblem[] {
+  return findings
+    .filter(({ isExpected }) => !isExpected)
+    .map((finding) => ({ file: finding.job.file, message: linesOf(finding).join('\n') }));
+}
+
+/** SARIF 2.1.0; by its fingerprint a code host knows a finding again. */
+export function sarifOf(review: Review): string {
+  const findings = review.findings.filter(({ isExpected }) => !isExpected);
+  const rules = [...new Set(findings.map(({ invariant }) => invariant))].map((id) => {
+    return { id, shortDescription: { text: `${id} is violated` } };
+  });
+  const results = findings.map((finding) => {
+    const uri = finding.job.file.split('/').map(encodeURIComponent).join('/');
+    // Brackets would be links, and braces placeholders.
+    const text = linesOf(finding)
+      .join('\n')
+      .replaceAll(/[[\]]/g, '\\$&')
+      .replaceAll(/[{}]/g, '$&$&');
+    return {
+      ruleId: finding.invariant,
+      level: 'error',
+      message: { text },
+      locations: [{ physicalLocation: { artifactLocation: { uri }, region: { startLine: 1 } } }],
+      partialFingerprints: { 'finding/v1': finding.id },
+      baselineState: finding.novelty === 'known' ? 'unchanged' : 'new',
+    };
+  });
+  const tool = { driver: { name: 'Schism', version: packageVersion(), rules } };
+  const $schema = 'https://json.schemastore.org/sarif-2.1.0.json';
+  return `${JSON.stringify({ $schema, version: '2.1.0', runs: [{ tool, results }] }, null, 2)}\n`;
+}
+
+function linesOf(finding: Reviewed): string[] {
+  const { invariant, novelty, message, replay } = finding;
+  const lines = [`${invariant} is violated (${novelty}): ${message}`, factsText(finding)];
+  return replay === null ? lines : [...lines, replay];
+}

@@ -1,0 +1,89 @@
+/** The campaigns of a store: which one is meant, and with which ones it is compared. */
+import { spawnSync } from 'node:child_process';
+import { campaignsIn, summaryOf } from '../../campaign/index.ts';
+import type { Campaign, Manifest, Summary } from '../../campaign/index.ts';
+import { UsageError } from '../exit.ts';
+import type { Session } from '../session.ts';
+import type { CampaignFlags } from './index.ts';
+
+/** By scenario: the campaigns whose findings are not new. */
+export type Baseline = ReadonlyMap<string, readonly Summary[]>;
+
+export const storeOf = ({ store }: CampaignFlags): string => store ?? 'out/campaigns';
+
+export class History {
+  readonly store: string;
+  /** The oldest first. */
+  readonly all: readonly Campaign[];
+  private readonly call: string;
+  private readonly summaries = new Map<Campaign, Summary>();
+
+  constructor(store: string, { io, call }: Session) {
+    this.store = store;
+    this.call = call;
+    this.all = campaignsIn(store, (what) => io.note(`${what}\n`));
+  }
+
+  /** Without an id, the latest. */
+  named(id?: string): Campaign {
+    const found = this.all.findLast(({ manifest }) => manifest.id === (id ?? manifest.id));
+    if (found !== undefined) return found;
+    const advice = this.all.length === 0 ? 'start <scenarios> begins one' : 'list shows all';
+    const what = id === undefined ? 'campaign' : `campaign "${id}"`;
+    throw new UsageError(`there is no ${what} in ${this.store}; ${this.call} campaign ${advice}`);
+  }
+
+  /** Each journal is read once. */
+  summaryOf(campaign: Campaign): Summary {
+    const summary = this.summaries.get(campaign) ?? summaryOf(campaign);
+    this.summaries.set(campaign, summary);
+    return summary;
+  }
+
+  /** Those of `since`; else the last earlier one that was not cut short, and later ones. */
+  baseline(own: Manifest, since: string | undefined): Baseline {
+    const itself = [own.id, ...(own.merged?.ids ?? [])];
+    const others = this.all.filter(({ manifest }) => !itself.includes(manifest.id));
+    const isEarlier = ({ manifest: { started, shard } }: Campaign) =>
+      started < own.started && (shard === null || shard.index === own.shard?.index);
+    const candidates = since === undefined ? others.filter(isEarlier) : this.of(since, others);
+    return new Map(
+      own.targets.map(({ file }) => {
+        const had = candidates.filter(({ manifest }) =>
+          manifest.targets.some((one) => one.file === file),
+        );
+        const last = had.findLastIndex((one) => !this.summaryOf(one).isCutShort);
+        const meant = since === undefined ? had.slice(Math.max(0, last)) : had;
+        return [file, meant.map((one) => this.summaryOf(one))];
+      }),
+    );
+  }
+
+  /** Campaigns with uncommitted changes speak for their commit only where there are no others. */
+  private of(since: string, others: readonly Campaign[]): readonly Campaign[] {
+    // A shallow clone does not know old commits, but the store does.
+    const hash = git('rev-parse', '--verify', '--end-of-options', `${since}^{commit}`) ?? since;
+    const found = others.filter(
+      ({ manifest: { id, commit } }) =>
+        id === since || (hash.length >= 4 && commit?.hash.startsWith(hash)),
+    );
+    const clean = found.filter(({ manifest }) => manifest.commit?.isClean);
+    if (found.length > 0) return clean.length > 0 ? clean : found;
+    throw new UsageError(
+      `--since: ${this.store} has no other campaign of "${since}"; ` +
+        `${this.call} campaign list shows ids and commits`,
+    );
+  }
+}
+
+/** Null outside of a repository. */
+export function presentCommit(): Manifest['commit'] {
+  const hash = git('rev-parse', '--verify', 'HEAD');
+  if (hash === null) return null;
+  return { hash, isClean: git('status', '--porcelain', '--untracked-files=no') === '' };
+}
+
+function git(...args: string[]): string | null {
+  const { status, stdout } = spawnSync('git', args, { encoding: 'utf8' });
+  return status === 0 ? stdout.trim() : null;
+}

@@ -1,0 +1,76 @@
+/** `schism campaign`: its commands and their options. */
+import type { Command } from 'commander';
+import type { Io } from '../io.ts';
+import { sessionOf, type GlobalOptions } from '../session.ts';
+import type { CommandName } from './commands.ts';
+
+export { nightlyWorkflow } from './workflow.ts';
+
+const options = {
+  runs: ['-n, --runs <number>', 'runs of all scenarios together; the findings are repeatable'],
+  time: ['-t, --time <duration>', 'how long to search, such as 8h; the findings may vary then'],
+  seed: ['-s, --seed <seed>', 'a number or any word (default: SCHISM_SEED, else by chance)'],
+  shard: ['--shard <i/n>', 'do part i of n, from 1; merge joins the parts'],
+  round: ['--round <number>', 'batches in a round; at least as many as workers (default: 64)'],
+  jobs: ['-j, --jobs <number>', 'workers on this machine (default: one for each core)'],
+  queue: ['--queue <url>', 'share the work through Redis: redis://host:6379'],
+  memory: ['--memory <MB>', "the heap of each worker (default: Node's)"],
+  patience: ['--patience <duration>', 'how long one run may take (default: 60s)'],
+  metrics: ['--metrics <where>', 'Prometheus metrics: a port, host:port, or a file'],
+  once: ['--once', 'end with the campaign instead of waiting for the next'],
+  since: ['--since <commit>', 'compare with the campaigns of a commit, or with one by its id'],
+  junit: ['--junit <file>', 'write the result as JUnit XML'],
+  sarif: ['--sarif <file>', 'write the findings as SARIF'],
+  out: ['-o, --out <file>', "where the page goes (default: report.html in the campaign's folder)"],
+  store: ['--store <folder>', 'where campaigns are kept (default: out/campaigns)'],
+  json: ['--json', 'print lines of JSON and nothing else'],
+} as const;
+
+type OptionName = keyof typeof options;
+
+export type CampaignFlags = GlobalOptions & {
+  readonly [Name in OptionName]?: Name extends 'json' | 'once' ? boolean : string;
+};
+
+const working = ['jobs', 'queue', 'memory', 'patience'] as const;
+const reporting = ['since', 'junit', 'sarif', 'out', 'store', 'json'] as const;
+const running = ['time', ...working, 'metrics', ...reporting] as const;
+const which = ['[campaign]', 'its id (default: the latest)'] as const;
+
+export function registerCampaign(program: Command, io: Io): void {
+  const campaign = program
+    .command('campaign')
+    .summary('search many scenarios for hours, on all cores or on many machines')
+    .description('A search that can be killed and resumed, and says which findings are new.')
+    .addHelpText('afterAll', help);
+  const add = (name: CommandName, text: string, names: readonly OptionName[]) => {
+    const command = campaign.command(name).description(text);
+    for (const [flag, what] of names.map((one) => options[one])) command.option(flag, what);
+    return command.action(async () => {
+      const flags = command.optsWithGlobals<CampaignFlags>();
+      const { campaignCommand } = await import('./commands.ts');
+      io.exit(await campaignCommand(name, command.args, flags, sessionOf(io, flags)));
+    });
+  };
+  const starting = ['runs', 'seed', 'shard', 'round', ...running] as const;
+  const start = add('start', 'search until --runs, --time or Ctrl-C', starting);
+  start.argument('<scenarios...>', 'scenario files, and folders of them');
+  add('resume', 'go on where a campaign stopped', running).argument(...which);
+  add('work', 'work for the campaigns of a queue', [...working, 'once']);
+  add('status', 'how far a campaign is', ['since', 'store', 'json']).argument(...which);
+  add('list', 'the campaigns of the store', ['store', 'json']);
+  add('report', 'write the page with findings and coverage', reporting).argument(...which);
+  const merge = add('merge', 'join the shards of a campaign, and report', reporting);
+  merge.argument('<folders...>', 'stores, or folders of single campaigns');
+}
+
+const help = `
+Exit codes of start, resume, report and merge: 0 nothing is violated but what scenarios expect ·
+1 something else is · 2 unusable input, changed code, or a store that cannot be written ·
+3 inconclusive · 70 our own fault · 130 interrupted
+
+Examples:
+  schism campaign start scenarios --time 8h
+  schism campaign report --since main
+  schism campaign start scenarios --runs 10_000_000 --queue redis://localhost
+  schism campaign work --queue redis://localhost`;

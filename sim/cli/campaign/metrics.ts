@@ -1,0 +1,64 @@
+/** What Prometheus is told of a running campaign: over HTTP, or in a file for a collector. */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { Sitting } from '../../campaign/index.ts';
+import { exposition, type Family } from '../../observe/prometheus.ts';
+import { UsageError } from '../exit.ts';
+import { codeOf } from '../files.ts';
+import { wholeNumber } from '../numbers.ts';
+import { discard, openOutput, writeWhole } from '../output-file.ts';
+
+export interface MetricsOutlet {
+  publish(text: string): void;
+  close(): void;
+}
+
+/** A port alone is one of this machine's loopback. */
+export async function openMetrics(
+  where: string,
+  inputs: readonly string[],
+): Promise<MetricsOutlet> {
+  const [, host = '127.0.0.1', port] = /^(?:\[?([^/\\\]]+)\]?:|:)?(\d+)$/.exec(where) ?? [];
+  if (port === undefined) {
+    discard(openOutput(where, inputs));
+    return { publish: (text) => writeWhole(where, text), close() {} };
+  }
+  let latest = '';
+  const server = createServer((_request, response) => {
+    response.setHeader('Content-Type', 'text/plain; version=0.0.4; charset=utf-8').end(latest);
+  });
+  server.listen(wholeNumber('--metrics', port, 65_535), host);
+  await once(server, 'listening').catch((error: unknown) => {
+    throw new UsageError(`--metrics: cannot listen on ${host}:${port}: ${codeOf(error)}`);
+  });
+  return {
+    publish: (text) => void (latest = text),
+    close: () => server.close().closeAllConnections(),
+  };
+}
+
+export function metricsText({ summary, load }: Sitting, rate: number, fresh: number): string {
+  const { total, findings, lost, now, manifest } = summary;
+  const unexpected = findings.all.filter(({ isExpected }) => !isExpected);
+  const rows = [
+    ['runs_total', 'Runs played.', total.runs],
+    ['events_total', 'Events of all runs.', total.events],
+    ['failing_runs_total', 'Runs that violated an invariant.', total.failures],
+    ['lost_jobs_total', 'Jobs that were given up.', lost.length],
+    ['runs_per_second', 'The rate of the last ten seconds.', rate],
+    ['states', 'Distinct abstract states in which runs ended.', now.states],
+    ['findings', 'Findings that no scenario expects.', unexpected.length],
+    ['new_findings', 'Those of them that earlier campaigns did not have.', fresh],
+    ['workers', 'Worker processes on all machines.', load.workers],
+    ['open_jobs', 'Jobs that wait or are under way.', load.openJobs],
+    ['lag_seconds', 'The age of the oldest open job.', Math.round(load.lagMs) / 1000],
+  ] as const;
+  return exposition(
+    rows.map(([name, help, value]): Family => ({
+      name: `schism_campaign_${name}`,
+      type: name.endsWith('_total') ? 'counter' : 'gauge',
+      help,
+      samples: [{ labels: { campaign: manifest.id }, value }],
+    })),
+  );
+}

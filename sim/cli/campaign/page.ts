@@ -1,0 +1,129 @@
+/** The report of a campaign: one page without scripts, which has its traces in it. */
+import { basename, relative, sep } from 'node:path';
+import type { Coverage, Point, Summary, Tally } from '../../campaign/index.ts';
+import { number } from '../search-report.ts';
+import { chart, colourOf } from './chart.ts';
+import { markup, type Content, type Markup } from './markup.ts';
+import type { Review, Reviewed } from './review.ts';
+import { doubtText, exploredText, factsText, goneText, headText, labelOf } from './text.ts';
+import { tallyText, timeText } from './text.ts';
+
+/** `folder`: where the page will lie. */
+export function reportPage(review: Review, folder: string): string {
+  const { summary, findings, since, outcome, state } = review;
+  const { manifest, scenarios } = summary;
+  const verdict = { violated: 'Failed', inconclusive: 'Inconclusive', passed: 'Passed' }[outcome];
+  const compared =
+    since.length === 0
+      ? 'No earlier campaign to compare with'
+      : `Compared with ${since.join(', ')}`;
+  const gone = review.gone.map((finding) => goneText(finding, summary));
+  const unreached = [
+    ...[...scenarios.values()].map(unreachedOf),
+    ...manifest.skipped.map(({ file, why }) => markup`<b>${file}</b><br>Skipped: ${why}`),
+  ];
+  return markup`<!doctype html>
+<html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
+<title>${verdict}: campaign ${manifest.id}</title><style>${style}</style><main>
+<h1><span class="${outcome}">${verdict}:</span> ${tallyText(review)}</h1>
+<p class="dim">${headText(manifest)} · ${state}<br>${exploredText(summary)}<br>${compared}</p>
+<h2>Findings</h2>
+${findings.length === 0 ? markup`<p>No run violated an invariant.</p>` : ''}
+${findings.map((finding) => findingPart(finding, folder))}
+${listPart('Gone', gone)}
+${listPart('Left open', review.doubts.map(doubtText))}
+${coveragePart(summary)}
+${listPart('Not reached', unreached)}
+</main></html>
+`.source;
+}
+
+function findingPart(finding: Reviewed, folder: string): Markup {
+  const { id, kind, job, message, shrunk } = finding;
+  const label = labelOf(finding);
+  const story = markup`<details ${label === 'new' ? 'open' : ''}><summary>Story</summary>
+<pre tabindex="0">${shrunk?.kept?.story ?? ''}</pre></details>`;
+  return markup`<article id="${id}">
+<h3><span class="label ${label}">${label}</span> ${kind}</h3>
+<p>${message}</p><p class="dim">${job.file} · ${factsText(finding)}</p>
+${shrunk?.kept ? [story, filesPart(finding, shrunk.kept.trace, folder)] : ''}</article>`;
+}
+
+function filesPart({ paths, replay, id }: Reviewed, trace: string, folder: string): Markup {
+  const link = (text: string, path: string | null = null) => {
+    if (path === null) return '';
+    const address = relative(folder, path).split(sep).map(encodeURIComponent).join('/');
+    return markup` · <a href="${address}">${text}</a>`;
+  };
+  return markup`${replay === null ? '' : markup`<pre class="command">${replay}</pre>`}
+<p><a download="${basename(paths?.trace ?? `${id}.msgpack`)}"
+ href="data:application/octet-stream;base64,${trace}">Save the trace</a>
+${link('Step through it', paths?.page)}${link('Scenario', paths?.scenario)}</p>`;
+}
+
+function coveragePart({ timeline, arms, scenarios }: Summary): Markup {
+  const ranked = [...arms].toSorted(([, a], [, b]) => b.runs - a.runs);
+  const bands = ranked.map(([name]) => ({ name, countAt: (at: Point) => at.arms[name] ?? 0 }));
+  const heads = ['Runs', 'Events', 'Failing runs', 'Processor time'];
+  const cells = ({ runs, events, failures, cpuMs }: Tally) =>
+    [runs, events, failures].map(number).concat(timeText(cpuMs));
+  const byArm = ranked.map(([name, tally], index) => [
+    markup`<i style="background:${colourOf(index)}"></i>${name}`,
+    ...cells(tally),
+  ]);
+  const byScenario = [...scenarios].map(([file, one]) => [
+    file,
+    ...cells(one),
+    `${one.states.level > 0 ? '≈ ' : ''}${number(one.states.count)}`,
+    `${one.probes.size} of ${one.target.probes.length}`,
+  ]);
+  return markup`<h2>Coverage</h2><div class="charts">
+${chart('Distinct end states', timeline, [{ name: 'states', countAt: ({ states }) => states }])}
+${chart('Probes reached', timeline, [{ name: 'probes', countAt: ({ probes }) => probes }])}
+${chart('Runs by strategy', timeline, bands)}</div>
+${tablePart(['Strategy', ...heads], byArm)}
+${tablePart(['Scenario', ...heads, 'End states', 'Probes'], byScenario)}`;
+}
+
+function unreachedOf({ target, probes, arms }: Coverage): Markup {
+  const never = target.probes.flatMap(({ id, title }) => (probes.has(id) ? [] : title));
+  const idle = target.arms.flatMap(({ name }) => (arms.has(name) ? [] : name));
+  return markup`<b>${target.file}</b>
+${never.length > 0 ? markup`<br>At the end of no run: ${never.join('; ')}` : ''}
+${idle.length > 0 ? markup`<br>Strategies without a run: ${idle.join(', ')}` : ''}
+<br><span class="dim">Untimed runs beyond ${target.bounds}</span>`;
+}
+
+function listPart(title: string, items: readonly Content[]): Content {
+  if (items.length === 0) return '';
+  return markup`<h2>${title}</h2><ul>${items.map((item) => markup`<li>${item}</li>`)}</ul>`;
+}
+
+function tablePart(heads: readonly string[], rows: readonly (readonly Content[])[]): Markup {
+  const body = rows.map((row) => markup`<tr>${row.map((cell) => markup`<td>${cell}</td>`)}</tr>`);
+  return markup`<div class="table" tabindex="0"><table>
+<tr>${heads.map((head) => markup`<th>${head}</th>`)}</tr>${body}</table></div>`;
+}
+
+const style = markup`
+:root{color-scheme:light dark;--dim:#59616b;--line:#d5d9de;--well:#f4f5f7;
+--bad:#b3261e;--warn:#855a00;--good:#1b6e35}
+@media(prefers-color-scheme:dark){:root{--dim:#a3abb5;--line:#3a4048;--well:#1e2227;
+--bad:#ff8f85;--warn:#e6b84d;--good:#74d18f}}
+body{font:15px/1.5 system-ui,sans-serif;margin:0;background:Canvas;overflow-wrap:anywhere}
+main{max-width:64rem;margin:auto;padding:1rem 1rem 3rem}
+h1{font-size:1.45rem}h2{font-size:1.2rem;margin-top:2rem}h3{font-size:1rem;margin:0}
+p,li{margin:.4rem 0}summary{cursor:pointer}
+article{border:1px solid var(--line);border-radius:6px;padding:.8rem 1rem;margin:1rem 0}
+pre{font-size:12.5px;background:var(--well);padding:.6rem;margin:.5rem 0;overflow-x:auto}
+.command{white-space:pre-wrap;user-select:all}
+.label{border:1px solid;border-radius:1em;padding:.1em .6em;font-size:.8rem;margin-right:.3em}
+.dim,.expected{color:var(--dim)}.violated,.new{color:var(--bad)}
+.inconclusive,.variant{color:var(--warn)}.passed{color:var(--good)}
+.charts{display:grid;grid-template-columns:repeat(auto-fit,minmax(16rem,1fr));gap:1.5rem}
+figure{margin:0}figcaption{font-weight:600}text{font-size:11px;fill:var(--dim)}
+.axis{stroke:var(--line)}.table{overflow-x:auto;margin:1.2rem 0}
+table{border-collapse:collapse;width:100%;white-space:nowrap;font-variant-numeric:tabular-nums}
+td,th{text-align:right;padding:.2rem .6rem;border-bottom:1px solid var(--line)}
+tr>:first-child{text-align:left;padding-left:0}
+i{display:inline-block;width:.8em;height:.8em;margin-right:.5em}`;

@@ -1,0 +1,151 @@
+/** A campaign as it is reported, in any form: findings beside earlier ones, and the verdict. */
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { goneOf, holderOf, noveltyOf } from '../../campaign/index.ts';
+import type { Coverage, Finding, Novelty, Summary } from '../../campaign/index.ts';
+import { quoted } from '../call.ts';
+import { ExitCode } from '../exit.ts';
+import { writeKept, type KeptPaths } from '../kept-files.ts';
+import type { Session } from '../session.ts';
+import { count } from '../story/words.ts';
+import type { Baseline } from './history.ts';
+
+export interface Reviewed extends Finding {
+  readonly novelty: Novelty;
+  readonly paths: KeptPaths | null;
+  /** The command that shows it again. */
+  readonly replay: string | null;
+}
+
+/** A reason why silence does not mean that all is well. */
+export interface Doubt {
+  /** Null: of the whole campaign. */
+  readonly file: string | null;
+  readonly text: string;
+}
+
+export class Review {
+  readonly folder: string;
+  readonly summary: Summary;
+  /** The ids of the campaigns with which it is compared. */
+  readonly since: readonly string[];
+  private readonly before: readonly Finding[];
+  private readonly session: Session;
+
+  constructor(folder: string, summary: Summary, baseline: Baseline, session: Session) {
+    this.folder = folder;
+    this.summary = summary;
+    this.session = session;
+    const earlier = [...new Set([...baseline.values()].flat())];
+    this.since = earlier.map(({ manifest }) => manifest.id);
+    this.before = earlier.flatMap((campaign) => {
+      const { findings, damage } = campaign;
+      if (damage.length > 0) session.io.note(`${damage[0]}: known findings may seem new\n`);
+      return findings.all.filter(({ job }) => baseline.get(job.file)?.includes(campaign));
+    });
+  }
+
+  /** Unexpected ones first, and of those the new ones. */
+  get findings(): Reviewed[] {
+    const rank = ({ isExpected, novelty }: Reviewed) =>
+      (isExpected ? 3 : 0) + ['new', 'variant', 'known'].indexOf(novelty);
+    const all = this.summary.findings.all.map((finding) => this.reviewed(finding));
+    return all.toSorted((a, b) => rank(a) - rank(b));
+  }
+
+  /** How many unexpected findings are new; this reads no file. */
+  get newCount(): number {
+    const isNew = (one: Finding) => !one.isExpected && noveltyOf(one, this.before) === 'new';
+    return this.summary.findings.all.filter(isNew).length;
+  }
+
+  get gone(): Finding[] {
+    const { findings, scenarios } = this.summary;
+    return goneOf(findings.all, this.before, (file) => (scenarios.get(file)?.runs ?? 0) > 0);
+  }
+
+  get state(): 'running' | 'finished' | 'stopped' {
+    if (holderOf(this.folder) !== null) return 'running';
+    return this.summary.isFinished ? 'finished' : 'stopped';
+  }
+
+  get doubts(): Doubt[] {
+    const { manifest, scenarios, lost, damage, isCutShort, findings } = this.summary;
+    const whole = [
+      ...damage,
+      ...(manifest.merged?.missingShards ?? []).map((shard) => `shard ${shard} is missing`),
+      ...(isCutShort ? ['the campaign is not finished'] : []),
+    ];
+    const met = new Set(
+      findings.all.flatMap(({ isExpected, job }) => (isExpected ? job.file : [])),
+    );
+    return [
+      ...whole.map((text) => ({ file: null, text })),
+      ...lost.map((one) => ({ file: one.job.file, text: lostText(one) })),
+      ...[...scenarios].flatMap(([file, coverage]) => {
+        const text = doubtOf(coverage, met.has(file));
+        return text === null ? [] : [{ file, text }];
+      }),
+    ];
+  }
+
+  get outcome(): 'violated' | 'inconclusive' | 'passed' {
+    if (this.summary.findings.all.some(({ isExpected }) => !isExpected)) return 'violated';
+    return this.doubts.length > 0 ? 'inconclusive' : 'passed';
+  }
+
+  get exitCode(): ExitCode {
+    const { outcome, summary } = this;
+    if (outcome === 'violated') return ExitCode.violated;
+    if (summary.lost.some(({ isOurs }) => isOurs)) return ExitCode.internal;
+    return outcome === 'passed' ? ExitCode.ok : ExitCode.inconclusive;
+  }
+
+  /** Writes trace, scenario and page from what the journal has, over whatever is there. */
+  keep(finding: Finding): Reviewed {
+    const { kept = null } = finding.shrunk ?? {};
+    if (kept !== null) {
+      const place = { name: finding.id, out: `${this.stemOf(finding)}.msgpack` };
+      writeKept({ ...kept, bytes: Buffer.from(kept.trace, 'base64') }, place, this.session);
+    }
+    return this.reviewed(finding);
+  }
+
+  private reviewed(finding: Finding): Reviewed {
+    const paths = this.pathsOf(finding);
+    const replay = paths && `${this.session.call} replay ${quoted(paths.trace)}`;
+    return { ...finding, novelty: noveltyOf(finding, this.before), paths, replay };
+  }
+
+  /** Null unless the trace on the disk is that of the journal. */
+  private pathsOf(finding: Finding): KeptPaths | null {
+    const [trace, scenario = null, page = null] = ['msgpack', 'yaml', 'html']
+      .map((ending) => `${this.stemOf(finding)}.${ending}`)
+      .map((path) => (existsSync(path) ? path : undefined));
+    const kept = finding.shrunk?.kept;
+    if (trace === undefined || readFileSync(trace, 'base64') !== kept?.trace) return null;
+    return { trace, scenario: kept.hasSchedule ? scenario : null, page };
+  }
+
+  private stemOf({ job, id }: Finding): string {
+    const name = basename(job.file).replace(/\.ya?ml$/i, '');
+    return join(
+      this.folder,
+      'findings',
+      `${name.replaceAll(/[^\p{L}\p{M}\p{N}_.-]+/gu, '-')}-${id}`,
+    );
+  }
+}
+
+export function lostText({ job, why, isOurs }: Summary['lost'][number]): string {
+  const what =
+    job.shrink === undefined ? count(job.runs, 'run') : `shrinking run ${job.shrink.run + 1}`;
+  const blame = isOurs ? ' (a fault of Schism: please report it)' : '';
+  return `gave up ${what} of --strategy ${job.arm} --seed ${quoted(job.seed)}: ${why}${blame}`;
+}
+
+function doubtOf({ isRetired, runs, target }: Coverage, isMet: boolean): string | null {
+  if (isRetired) return 'no longer searched, for one batch after the other was given up';
+  if (runs === 0) return 'no run was played';
+  return target.expectsViolation && !isMet ? 'the violation that it expects was not found' : null;
+}

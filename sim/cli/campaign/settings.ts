@@ -1,0 +1,76 @@
+/** The flags of a campaign, checked. */
+import { createRequire } from 'node:module';
+import { availableParallelism } from 'node:os';
+import { pathToFileURL } from 'node:url';
+import type { Manifest, PoolOptions } from '../../campaign/index.ts';
+import { attempts } from '../attempts.ts';
+import { UsageError } from '../exit.ts';
+import { milliseconds, wholeNumber } from '../numbers.ts';
+import { MOST_JOBS, MOST_RUNS } from '../search-plan.ts';
+import { chooseSeed } from '../seed.ts';
+import type { Session } from '../session.ts';
+import type { CampaignFlags } from './index.ts';
+
+/** What may differ from one sitting to the next, and from machine to machine. */
+export interface Settings {
+  readonly pool: PoolOptions;
+  readonly timeMs: number | null;
+}
+
+const MOST_SHARDS = 10_000;
+const MOST_ROUND = 10_000;
+const MEMORY_MB = { least: 64, most: 1_000_000 };
+/** A day; timers overflow at 24 days. */
+const MOST_PATIENCE_MS = 86_400_000;
+
+/** Of no use once `problems` has any. */
+export function settingsOf(flags: CampaignFlags, problems: string[]): Settings {
+  const attempt = attempts(problems);
+  const cores = Math.min(MOST_JOBS, availableParallelism());
+  const { jobs = String(cores), patience = '60s', memory, time, queue } = flags;
+  if (queue !== undefined && !(/^rediss?:\/\/[^/]/.test(queue) && URL.canParse(queue))) {
+    problems.push('--queue: expected an address such as redis://host:6379 or rediss://host');
+  }
+  const size = attempt(() => wholeNumber('--jobs', jobs, MOST_JOBS, queue === undefined ? 1 : 0));
+  const patienceMs = attempt(() => milliseconds('--patience', patience)) ?? 0;
+  if (patienceMs > MOST_PATIENCE_MS) problems.push('--patience: expected at most 24h');
+  const isSource = import.meta.url.endsWith('.ts');
+  const entry = new URL(isSource ? './worker.ts' : './worker.js', import.meta.url);
+  const nodeOptions = isSource
+    ? ['--import', pathToFileURL(createRequire(entry).resolve('tsx')).href]
+    : [];
+  if (memory !== undefined) {
+    const heap = attempt(() => wholeNumber('--memory', memory, MEMORY_MB.most, MEMORY_MB.least));
+    nodeOptions.push(`--max-old-space-size=${heap}`);
+  }
+  return {
+    pool: { entry, nodeOptions, size: size ?? 1, patienceMs },
+    timeMs: time === undefined ? null : attempt(() => milliseconds('--time', time)),
+  };
+}
+
+/** What decides, beside the scenarios, which runs a campaign has. */
+export function planOf(
+  { runs, seed, shard: part, round = '64' }: CampaignFlags,
+  { io }: Session,
+  problems: string[],
+): Pick<Manifest, 'seed' | 'shard' | 'runs' | 'roundBatches'> {
+  const attempt = attempts(problems);
+  const all = runs === undefined ? null : attempt(() => wholeNumber('--runs', runs, MOST_RUNS));
+  const shard = part === undefined ? null : attempt(() => shardOf(part));
+  const { index, count } = shard ?? { index: 1, count: 1 };
+  return {
+    seed: attempt(() => chooseSeed(seed, undefined, io.env['SCHISM_SEED'])) ?? '1',
+    shard,
+    runs: all === null ? null : Math.floor(all / count) + (index <= all % count ? 1 : 0),
+    roundBatches: attempt(() => wholeNumber('--round', round, MOST_ROUND)) ?? 1,
+  };
+}
+
+function shardOf(text: string): Manifest['shard'] {
+  const [, index = 0, count = 0] = (/^(\d+)\/(\d+)$/.exec(text) ?? []).map(Number);
+  if (index >= 1 && index <= count && count <= MOST_SHARDS) return { index, count };
+  throw new UsageError(
+    `--shard: expected i/n such as 2/4, with 1 ≤ i ≤ n ≤ ${MOST_SHARDS}, found "${text}"`,
+  );
+}

@@ -1,0 +1,97 @@
+/** From the files and folders that a user names to the scenarios that a campaign searches. */
+import { existsSync, readdirSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { scenarioCode, type Manifest, type Target } from '../../campaign/index.ts';
+import { searchOf } from '../../property/hunt.ts';
+import type { Subject } from '../../property/subject.ts';
+import { PROGRAMS, type Problem } from '../../scenario/index.ts';
+import { defaultProbes } from '../../search/index.ts';
+import { attempts } from '../attempts.ts';
+import { isFolder } from '../files.ts';
+import { scenarioText } from '../run-command.ts';
+import { expectsViolation, openSubject, unsearchable } from '../search-plan.ts';
+import { boundsText } from '../search-report.ts';
+import type { Session } from '../session.ts';
+
+/** Some tenths of a second of a core. */
+const BATCH_EVENTS = { protocol: 60_000, programs: 4000 };
+/** A portfolio weighs runs, and gives few to arms with long ones; a campaign weighs time. */
+const LEAST_WEIGHT = 25;
+/** So many times as long as others is a timed run, about. */
+const TIMED = 20;
+
+const SCENARIO = /(?:^|^\{.*\b|")(?:protocol|programs?|cluster_config)"?\s*:/m;
+
+/** What cannot be searched is a problem when it is named, and skipped when it lies in a folder. */
+export async function targetsOf(
+  paths: readonly string[],
+  seed: string,
+  session: Session,
+  { problems, places }: { readonly problems: string[]; readonly places: Problem[] },
+): Promise<Pick<Manifest, 'targets' | 'skipped'>> {
+  if (paths.includes('-')) problems.push('a campaign reads files, not the standard input');
+  const named = paths.filter((path) => path !== '-' && !isFolder(path)).map(seenFromHere);
+  const found = paths.filter(isFolder).flatMap(yamlIn).map(seenFromHere);
+  const targets: Target[] = [];
+  const skipped: Manifest['skipped'] = [];
+  for (const file of [...new Set([...named, ...found])].toSorted()) {
+    const text = attempts(problems)(() => scenarioText(file, session));
+    if (text === null) continue;
+    if (!named.includes(file) && !SCENARIO.test(text)) {
+      skipped.push({ file, why: 'it is no scenario: it names neither protocol nor programs' });
+      continue;
+    }
+    const subject = await openSubject(file, session, problems, places);
+    if (subject === null) continue;
+    // Its schedule may count on the draws of its own seed.
+    const [why] = unsearchable(subject, String(subject.scenario.seed ?? seed));
+    if (why === undefined) targets.push(await targetOf(file, subject, seed));
+    else if (named.includes(file)) problems.push(`${file}: ${why}`);
+    else skipped.push({ file, why });
+  }
+  if (targets.length + problems.length + places.length === 0) {
+    problems.push(
+      `there is no scenario to search in ${paths.join(', ')}; ${session.call} init writes one`,
+      ...skipped.map(({ file, why }) => `${file}: ${why}`),
+    );
+  }
+  return { targets, skipped };
+}
+
+async function targetOf(file: string, subject: Subject, seed: string): Promise<Target> {
+  const search = searchOf(subject, { seed });
+  const { arms, blocks } = search.portfolio;
+  const isPrograms = subject.scenario.protocol === PROGRAMS;
+  // Programs have neither leaders nor logs that a probe could see.
+  const probes = defaultProbes.filter(({ id }) => !isPrograms || id === 'restart');
+  return {
+    file,
+    name: subject.scenario.name,
+    code: await scenarioCode(file),
+    expectsViolation: expectsViolation({ subject, seed }),
+    batchEvents: isPrograms ? BATCH_EVENTS.programs : BATCH_EVENTS.protocol,
+    arms: [...arms, ...blocks.map(({ arm }) => ({ arm, weight: 0 }))].map(({ arm, weight }) => ({
+      name: arm.name,
+      weight: Math.max(LEAST_WEIGHT, weight),
+      runEvents: search.scope.horizon * (['swarm', 'crashes'].includes(arm.name) ? TIMED : 1),
+    })),
+    probes: probes.map(({ id, title }) => ({ id, title })),
+    bounds: boundsText({ search, subject }),
+  };
+}
+
+/** Without what is installed or hidden, and without what searches have written. */
+function yamlIn(folder: string): string[] {
+  if (existsSync(join(folder, 'journal.jsonl'))) return [];
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    if (/^(?:\..*|node_modules|out)$/.test(entry.name)) return [];
+    if (entry.isDirectory()) return yamlIn(path);
+    return /\.ya?ml$/i.test(path) ? [path] : [];
+  });
+}
+
+/** The same in every checkout. */
+function seenFromHere(path: string): string {
+  return relative('.', path).replaceAll('\\', '/');
+}

@@ -1,0 +1,116 @@
+/** A campaign in words, for the terminal and for the page. */
+import type { Finding, Manifest, Summary } from '../../campaign/index.ts';
+import { number, table } from '../search-report.ts';
+import type { Session } from '../session.ts';
+import type { Doubt, Review, Reviewed } from './review.ts';
+
+/** Doubts in the terminal; the page has all. */
+const SHOWN = 12;
+
+export function headText({ id, targets, seed, shard, commit, merged }: Manifest): string {
+  return [
+    `campaign ${id}`,
+    many(targets.length, 'scenario'),
+    `seed ${seed}`,
+    ...(shard === null ? [] : [`shard ${shard.index}/${shard.count}`]),
+    ...(merged === null ? [] : [`merged from ${merged.ids.length}`]),
+    ...(commit
+      ? [`commit ${commit.hash.slice(0, 10)}${commit.isClean ? '' : ' with changes'}`]
+      : []),
+  ].join(' · ');
+}
+
+/** `more`: further rows of the table at its end. */
+export function reviewText(
+  review: Review,
+  more: readonly (readonly [string, string])[],
+  { paint }: Session,
+): string {
+  const { findings, gone, doubts, summary, since, outcome } = review;
+  const blocks = findings.map((finding) => {
+    const { job, kind, message, replay, isExpected } = finding;
+    const label = (isExpected ? paint.dim : paint.bad)(labelOf(finding).padEnd(9));
+    const lines = [`${paint.bold(kind)} in ${job.file}`, message, factsText(finding)];
+    if (replay !== null) lines.push(replay);
+    return `  ${label} ${lines.join(`\n${' '.repeat(12)}`)}\n`;
+  });
+  const shown = doubts.slice(0, SHOWN).map(doubtText);
+  if (doubts.length > SHOWN) shown.push(`… ${doubts.length - SHOWN} more`);
+  const verdict = {
+    violated: paint.bad(`${paint.no} failed`),
+    inconclusive: paint.warn(`${paint.open} inconclusive`),
+    passed: paint.good(`${paint.yes} passed`),
+  }[outcome];
+  const rows: (readonly [string, string])[] = [['Explored', exploredText(summary)]];
+  if (since.length > 0) rows.push(['Since', since.join(', ')]);
+  return [
+    ...blocks,
+    table(gone.map((finding) => ['gone', goneText(finding, summary)])),
+    shown.map((text) => `  ${paint.warn(paint.open)} ${text}\n`).join(''),
+    `${verdict}: ${tallyText(review)}\n`,
+    table([...rows, ...more]),
+  ]
+    .filter((part) => part !== '')
+    .join('\n');
+}
+
+export function labelOf({ isExpected, novelty }: Reviewed): string {
+  return isExpected ? 'expected' : novelty;
+}
+
+/** `3 findings (1 new, 2 known) from 812 failing runs; 1 gone` */
+export function tallyText({ findings, gone, summary }: Review): string {
+  const labels = findings.map(labelOf);
+  const parts = [...new Set(labels)].map(
+    (label) => `${labels.filter((one) => one === label).length} ${label}`,
+  );
+  const from = many(summary.total.failures, 'failing run');
+  const found = `${many(labels.length, 'finding')} (${parts.join(', ')}) from ${from}`;
+  return (
+    (labels.length === 0 ? 'no findings' : found) + (gone.length > 0 ? `; ${gone.length} gone` : '')
+  );
+}
+
+export function factsText({ shrunk, failures, job }: Finding): string {
+  const seen = `this violation in ${many(failures, 'run')}`;
+  if (shrunk === null) return `not shrunk yet · ${seen}`;
+  const { shape, before, events, isMinimal, kept } = shrunk;
+  const length = `${before} → ${many(events, 'event')}${isMinimal ? '' : ', not minimal'}`;
+  const lack = kept === null ? ['no trace: no scenario says what this run did'] : [];
+  return [shape, length, `found by ${job.arm}`, seen, ...lack].join(' · ');
+}
+
+export function goneText({ kind, job, shrunk, failures }: Finding, now: Summary): string {
+  const runs = many(now.scenarios.get(job.file)?.runs ?? 0, 'run');
+  const shape = shrunk === null ? '' : ` (${shrunk.shape})`;
+  return `${kind} in ${job.file}${shape}: in none of ${runs}; before in ${number(failures)}`;
+}
+
+export function doubtText({ file, text }: Doubt): string {
+  return file === null ? text : `${file}: ${text}`;
+}
+
+export function exploredText({ total, now, scenarios, atMs, manifest }: Summary): string {
+  const about = [...scenarios.values()].some(({ states }) => states.level > 0) ? 'about ' : '';
+  return (
+    `${runsText(total.runs, manifest)}, ${many(total.events, 'event')}, ` +
+    `${about}${many(now.states, 'end state')} in ${timeText(atMs)}`
+  );
+}
+
+export function runsText(done: number, { runs }: Manifest): string {
+  return runs === null || done >= runs
+    ? many(done, 'run')
+    : `${number(done)} of ${many(runs, 'run')}`;
+}
+
+export function timeText(ms: number): string {
+  const minutes = Math.round(ms / 60_000);
+  if (ms < 300_000) return `${(ms / 1000).toFixed(ms < 10_000 ? 1 : 0)} s`;
+  return minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
+}
+
+/** `1,200 runs` */
+export function many(count: number, one: string): string {
+  return `${number(count)} ${one}${count === 1 ? '' : 's'}`;
+}

@@ -1,0 +1,103 @@
+/** What is told while a campaign runs: findings as they come, progress in place, metrics. */
+import type { Entry, Sitting } from '../../campaign/index.ts';
+import type { LiveLine } from '../live-line.ts';
+import { number } from '../search-report.ts';
+import type { Session } from '../session.ts';
+import { findingJson, printLine } from './formats.ts';
+import { metricsText, type MetricsOutlet } from './metrics.ts';
+import { lostText, type Review } from './review.ts';
+import { labelOf, many, runsText, timeText } from './text.ts';
+
+export interface Watched {
+  readonly sitting: Sitting;
+  readonly review: Review;
+  readonly line: LiveLine;
+  readonly metrics: MetricsOutlet | null;
+  readonly isJson: boolean;
+}
+
+const RATE_MS = 10_000;
+const PUBLISH_MS = 2000;
+
+export class Watch {
+  private readonly watched: Watched;
+  private readonly session: Session;
+  /** The ids of the findings that have been told. */
+  private readonly told: Set<string>;
+  private marks: { readonly atMs: number; readonly runs: number }[] = [];
+  private newest: string | undefined;
+  private publishAtMs = 0;
+
+  constructor(watched: Watched, session: Session) {
+    const { all } = watched.sitting.summary.findings;
+    this.watched = watched;
+    this.session = session;
+    this.told = new Set(all.map(({ id }) => id));
+  }
+
+  onEntry(entry: Entry): void {
+    if (entry.type !== 'result' || entry.outcome.type === 'played') return;
+    const { review, line } = this.watched;
+    const { job, outcome } = entry;
+    line.clear();
+    if (outcome.type === 'lost') {
+      const { file, arm: strategy, seed, runs } = job;
+      const fields = { scenario: file, strategy, seed, runs, why: outcome.why };
+      this.tell('lost', fields, `${file}: ${lostText({ ...outcome, job })}`);
+      return;
+    }
+    const shortest = review.summary.findings.all.find(({ shrunk }) => shrunk === outcome);
+    if (shortest === undefined) return;
+    const finding = review.keep(shortest);
+    if (this.told.has(finding.id)) return;
+    this.told.add(finding.id);
+    this.newest = finding.invariant;
+    const text = `${labelOf(finding)}: ${finding.kind} in ${job.file}, ${outcome.shape}`;
+    this.tell('finding', findingJson(finding), text);
+  }
+
+  onTick(): void {
+    const { atMs, summary } = this.watched.sitting;
+    this.marks = this.marks.filter((mark) => mark.atMs >= atMs - RATE_MS);
+    this.marks.push({ atMs, runs: summary.total.runs });
+    // A line that wraps cannot be written over.
+    this.watched.line.show(() => this.progressText().slice(0, this.session.io.out.columns - 3));
+    if (atMs >= this.publishAtMs) this.publish();
+  }
+
+  publish(): void {
+    const { sitting, review, metrics, isJson } = this.watched;
+    const { summary, atMs, load } = sitting;
+    const { rate } = this;
+    this.publishAtMs = atMs + PUBLISH_MS;
+    metrics?.publish(metricsText(sitting, rate, review.newCount));
+    if (!isJson) return;
+    const { runs, states } = summary.now;
+    const counts = { runs, rate, states, findings: summary.findings.all.length };
+    printLine('progress', { seconds: atMs / 1000, ...counts, workers: load.workers }, this.session);
+  }
+
+  private get rate(): number {
+    const { atMs, summary } = this.watched.sitting;
+    const [first] = this.marks;
+    if (first === undefined || first.atMs === atMs) return 0;
+    return Math.round((1000 * (summary.total.runs - first.runs)) / (atMs - first.atMs));
+  }
+
+  private progressText(): string {
+    const { summary, load } = this.watched.sitting;
+    const newest = this.newest === undefined ? '' : `, last ${this.newest}`;
+    return [
+      runsText(summary.total.runs, summary.manifest),
+      load.workers === 0 ? 'no workers' : `${number(this.rate)}/s`,
+      many(summary.now.states, 'state'),
+      `${many(summary.findings.all.length, 'finding')}${newest}`,
+    ].join('  ');
+  }
+
+  private tell(type: string, fields: object, text: string): void {
+    const { isJson, sitting } = this.watched;
+    if (isJson) printLine(type, fields, this.session);
+    else this.session.io.note(`  ${timeText(sitting.atMs).padStart(9)} ${text}\n`);
+  }
+}

@@ -1,0 +1,58 @@
+/** The process of one worker: is told the manifest, then does one job after the other. */
+import { readFileSync } from 'node:fs';
+import { Worker } from 'node:worker_threads';
+import { CampaignError, checkCode } from '../../campaign/index.ts';
+import type { Job, Manifest, Target, WorkerReply } from '../../campaign/index.ts';
+import { EndlessError, ModuleError } from '../../engine/index.ts';
+import type { Subject } from '../../property/subject.ts';
+import { catalogue } from '../../registry/index.ts';
+import { openScenario } from '../../registry/open.ts';
+import { formatProblems } from '../../scenario/index.ts';
+import { perform } from './perform.ts';
+
+const ALIVE_MS = 250;
+
+/** A busy thread does not hear that its campaign was killed, and may be busy for ever. */
+const watchingParent = `setInterval(() => {
+  if (process.ppid !== ${Number(process.argv[2])}) process.kill(process.pid, 'SIGKILL');
+}, 500);`;
+new Worker(watchingParent, { eval: true, execArgv: [] }).unref();
+
+const subjects = new Map<string, Subject>();
+let heardAt = 0;
+
+process.once('message', (manifest: Manifest) => {
+  process.on('message', (job: Job) => void answer(manifest, job).then(send));
+});
+
+function send(reply: WorkerReply): void {
+  heardAt = performance.now();
+  process.send?.(reply);
+}
+
+async function answer(manifest: Manifest, job: Job): Promise<WorkerReply> {
+  try {
+    const target = manifest.targets.find(({ file }) => file === job.file);
+    if (target === undefined) throw new CampaignError(`${job.file} is no part of the campaign`);
+    const subject = subjects.get(job.file) ?? (await open(manifest, target));
+    subjects.set(job.file, subject);
+    send({ type: 'alive' });
+    return await perform(job, target, subject, () => {
+      if (performance.now() - heardAt >= ALIVE_MS) send({ type: 'alive' });
+    });
+  } catch (error) {
+    const why = error instanceof Error ? error.message : String(error);
+    if (error instanceof CampaignError) return { type: 'refused', why };
+    const isTheirs = error instanceof ModuleError || error instanceof EndlessError;
+    return { type: 'lost', why, isOurs: !isTheirs };
+  }
+}
+
+/** A worker may begin hours after its campaign, when somebody has edited the files. */
+async function open(manifest: Manifest, target: Target): Promise<Subject> {
+  await checkCode(manifest, [target]);
+  const text = new TextDecoder().decode(readFileSync(target.file));
+  const opened = await openScenario(text, target.file, catalogue);
+  if (opened.ok) return opened.open;
+  throw new CampaignError(formatProblems(opened.problems).trimEnd());
+}

@@ -1,0 +1,139 @@
+/** The plan of a campaign and its journal: who gets time, and what outlives a stop or damage. */
+import { readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { join } from 'node:path';
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { campaignsIn, summaryOf, type Job, type Outcome } from '../../sim/campaign/index.ts';
+import { StateSample } from '../../sim/campaign/state-sample.ts';
+import { journalOf } from '../../sim/campaign/store.ts';
+import { finish } from '../../sim/engine/index.ts';
+import { temporaryFolder } from '../cli/harness.ts';
+import { outcomeOf, pretended, sit } from './pretend.ts';
+
+const store = temporaryFolder();
+const campaign = pretended(store);
+const whole = await sit(campaign);
+const journal = readFileSync(journalOf(campaign.folder));
+
+test.each([2, 3, 4])('jobs and findings are the same when jobs end in order %i', async (order) => {
+  const { ids, done, summary } = await sit(pretended(store), { order });
+  expect(done).not.toEqual(whole.done);
+  expect(ids).toEqual(whole.ids);
+  expect(summary.findings.all).toEqual(whole.summary.findings.all);
+  expect(summary.total.runs).toBe(1000);
+});
+
+test('what reaches new states gets more runs, and nothing starves', () => {
+  const [faulty, sound] = whole.summary.scenarios.values();
+  const pairs = [
+    [faulty, sound],
+    [faulty?.arms.get('lucky'), faulty?.arms.get('dull')],
+  ];
+  for (const [more, fewer] of pairs) {
+    const times = (more?.runs ?? 0) / (fewer?.runs ?? 0);
+    expect(times).toBeGreaterThan(1.3);
+    expect(times).toBeLessThanOrEqual(4);
+  }
+});
+
+test('many failures are one finding, with the shortest of the few that are shrunk', async () => {
+  const lengths: number[] = [];
+  const answer = (job: Job): Outcome => {
+    const outcome = outcomeOf(job);
+    if (outcome.type !== 'shrunk') return outcome;
+    lengths.push(outcome.events);
+    return { ...outcome, kept: { text: '', hasSchedule: true, trace: '', story: '' } };
+  };
+  const { summary, done } = await sit(pretended(store), { answer });
+  const { failures } = summary.total;
+  expect(summary.findings.all).toMatchObject([
+    { failures, shrunk: { events: Math.min(...lengths) } },
+  ]);
+  expect(done.filter(({ shrink }) => shrink)).toHaveLength(1 + Math.floor(Math.log2(failures)));
+});
+
+test('a campaign that is interrupted again and again does each job once', async () => {
+  const other = pretended(store);
+  const all: string[] = [];
+  for (let order = 1; !summaryOf(other).isFinished; order++) {
+    all.push(...(await sit(other, { order, interruptAfter: 13 })).ids);
+  }
+  expect(all.toSorted()).toEqual(whole.ids);
+});
+
+test('a journal that is cut off and damaged anywhere is resumed to the same result', async () => {
+  const place = fc.noBias(fc.nat(journal.length - 1));
+  const property = fc.asyncProperty(
+    place,
+    fc.array(place, { maxLength: 3 }),
+    async (cut, flips) => {
+      const bytes = Buffer.from(journal);
+      for (const at of flips) bytes[at] = (journal[at] ?? 0) ^ 1;
+      const left = bytes.subarray(0, cut);
+      writeFileSync(journalOf(campaign.folder), left);
+      if (flips.some((at) => at < cut)) expect(summaryOf(campaign).damage).not.toEqual([]);
+      const lines = new Set(left.toString().split('\n').slice(0, -1));
+      const results = journal.toString().split('\n').slice(1, -2);
+      const { done } = await sit(campaign);
+      expect(done).toHaveLength(results.filter((line) => !lines.has(line)).length);
+      const { findings, total, damage } = summaryOf(campaign);
+      expect([findings.all, total, damage]).toEqual([
+        whole.summary.findings.all,
+        whole.summary.total,
+        [],
+      ]);
+    },
+  );
+  await fc.assert(property, { seed: 1, numRuns: 15 });
+});
+
+test('either copy of the manifest is enough, and a campaign without any is named', () => {
+  const { folder, manifest } = pretended(store);
+  const said: string[] = [];
+  writeFileSync(join(folder, 'manifest.json'), '{}\n');
+  expect(campaignsIn(folder, (what) => said.push(what))).toEqual([{ folder, manifest }]);
+  rmSync(journalOf(folder));
+  expect(campaignsIn(folder, (what) => said.push(what))).toEqual([]);
+  expect(said.at(-1)).toContain(`${folder} is left out`);
+});
+
+test('a scenario whose batches are all given up is retired, and the others go on', async () => {
+  const lost = { type: 'lost', why: 'it hangs', isOurs: false } as const;
+  const answer = (job: Job) => (job.file === 'sound.yaml' ? lost : outcomeOf(job));
+  const other = pretended(store);
+  const { summary } = await sit(other, { answer });
+  expect(summary.scenarios.get('sound.yaml')?.isRetired).toBe(true);
+  expect(summary.lost.length).toBeLessThanOrEqual(6);
+  expect(summary.total.runs).toBeGreaterThan(900);
+  expect((await sit(other, { answer })).done).toEqual([]);
+});
+
+test('when the time is over, a violation without a shrunk run still gets one', async () => {
+  const other = pretended(store);
+  while (summaryOf(other).total.failures === 0) await sit(other, { interruptAfter: 1 });
+  const { ending, done, summary } = await sit(other, { timeMs: 0 });
+  expect([ending, done.length]).toEqual(['time', 1]);
+  expect(summary.findings.all).toMatchObject([{ shrunk: { type: 'shrunk' } }]);
+});
+
+test('a campaign that another process runs is refused, until its lock is stale', async () => {
+  const other = pretended(store, { runs: 10 });
+  const lock = join(other.folder, 'lock');
+  writeFileSync(lock, `process ${process.ppid} on ${hostname()}`);
+  await expect(sit(other)).rejects.toThrow(`in use by process ${process.ppid}`);
+  utimesSync(lock, 1, 1);
+  expect((await sit(other)).ending).toBe('done');
+});
+
+test('few states are counted exactly, and many within 5 % in any order', () => {
+  const states = Array.from({ length: 200_000 }, (_, index) => finish(index) >>> 0);
+  const counted = (all: readonly number[]) => {
+    const sample = new StateSample();
+    for (let at = 0; at < all.length; at += 500) sample.take(all.slice(at, at + 1000), 0);
+    return sample.count;
+  };
+  expect(counted(states.slice(0, 4096))).toBe(4096);
+  expect(Math.abs(counted(states) / states.length - 1)).toBeLessThan(0.05);
+  expect(counted(states.toReversed())).toBe(counted(states));
+});
