@@ -133,7 +133,7 @@ function resolve(known: Known, isRepeatable: boolean): Dependencies {
       const before = seen.get(key);
       if (kind === 'w') own.add(key);
       if (value !== undefined) seen.set(key, value);
-      if (kind === 'w' || value === undefined || before === value) continue;
+      if (kind === 'w' || value === undefined || (before === value && isRepeatable)) continue;
       if (before !== undefined && isRepeatable) {
         const did = own.has(key) ? 'written' : 'read';
         const what = `${tellValue(key, value)} after it had ${did} ${tellKey(before)}`;

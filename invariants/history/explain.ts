@@ -27,8 +27,9 @@ export function explainOrder(
   const sentences: string[] = [];
   for (const later of operations) {
     const earlier = operations.filter((other) => precedes(other, later));
+    const lastCall = earlier.reduce((last, { invokedAt }) => Math.max(last, invokedAt), -Infinity);
     for (const other of earlier) {
-      if (earlier.some((between) => precedes(other, between))) continue;
+      if ((other.completedAt ?? Infinity) < lastCall) continue;
       sentences.push(`${tell(other, model)} completed before ${tell(later, model)} was invoked.`);
     }
   }

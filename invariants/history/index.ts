@@ -10,13 +10,14 @@ import type { History } from '../../sim/history/operation.ts';
 import { checkCausal } from './causal/check.ts';
 import { checkConvergence } from './convergence.ts';
 import { checkLinearizable } from './linearizable/check.ts';
-import { checkFinalValues, hasFinalValue } from './final-values.ts';
+import { checkFinalValues, hasFinalValue } from './eventual/index.ts';
 import type { Model } from './model.ts';
 import type { CheckOptions, CheckResult } from './result.ts';
 import { checkSequential } from './sequential/check.ts';
 import { type SessionGuarantee, checkSession, sessionGuarantees } from './session.ts';
 import { checkListAppend } from './transactions/check-list-append.ts';
-import { checkRegisterCursors } from './transactions/register-cursors.ts';
+import { checkRegisterLevel, registerLevels } from './transactions/register-levels.ts';
+import { bounds, checkByBounds } from './transactions/levels-bounded.ts';
 import { checkRwRegister } from './transactions/check-rw-register.ts';
 import { levels } from './transactions/levels.ts';
 import { checkLevelBetween, levelsBetween } from './transactions/levels-between.ts';
@@ -92,7 +93,7 @@ export function check<State, Input, Output>(
   if (any.access === undefined && (consistencies as readonly string[]).includes(consistency)) {
     throw new ConsistencyError(
       `${consistency} can be told of registers only, not of ${any.name}: ` +
-        'expected linearizable or sequential',
+        `expected linearizable${hasFinalValue(any) ? ', eventual' : ''} or sequential`,
     );
   }
   switch (consistency) {
@@ -138,11 +139,15 @@ function checkTransactions(
   if (model === 'list-append' && levelsBetween.includes(level)) {
     return checkLevelBetween(history, level, request);
   }
-  if (model === 'rw-register' && level === 'cursor-stability') {
-    return checkRegisterCursors(history, request);
+  if (model === 'rw-register' && registerLevels.includes(level)) {
+    return checkRegisterLevel(history, level, request);
   }
   if (!levels.some(({ name }) => name === level)) {
-    const between = model === 'list-append' ? levelsBetween : ['cursor-stability'];
+    const bounded = checkByBounds(level, (consistency) =>
+      checkTransactions(history, model, { ...request, consistency }),
+    );
+    if (bounded !== null) return bounded;
+    const between = [...registerLevels, ...Object.keys(bounds)];
     const names = [...levels.map(({ name }) => name), ...between].join(', ');
     throw new ConsistencyError(`${asked}: expected one of ${names} for ${model}`);
   }

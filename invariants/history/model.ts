@@ -20,16 +20,25 @@ export interface Model<State = unknown, Input = unknown, Output = unknown> {
    * Undefined: this one touches all, and then `step` must take the operations of all keys.
    */
   partitionBy?(input: Input): string | undefined;
+  /** Turns the answer to a read of all keys into reads of each key. Null: not in this history. */
+  splitReads?(
+    operations: readonly Foreseen<Input, Output>[],
+  ): ((output: unknown) => readonly { readonly input: Input; readonly output: Output }[]) | null;
   /** The operation never changes any state in which it can answer so (R2 of the README). */
   isPure?(input: Input, output: Output | undefined): boolean;
   /** Two states are equal exactly when their keys are. Default: their JSON. */
   keyOf?(state: State): string;
   /** For registers: what the operation observes and produces. Null: it cannot be told. */
   access?(input: Input, output: Output | undefined): Access | null;
-  /** The initial value of a register with `access`. */
+  /** The initial value of a register with `access`; the first elements of a set or a queue. */
   readonly initialValue?: Value;
   /** Further knowledge about one partition, for the search to prune with (R4, R6). */
   foresee?(operations: readonly Foreseen<Input, Output>[]): Foresight<State> | null;
+  /**
+   * For a read: about how many updates a state is away from this answer, 0 where it fits. Null for
+   * other operations. With it, reads guide the search for an order among many clients.
+   */
+  distanceTo?(input: Input, output: Output): Distance<State> | null;
   /** Decides one partition without a search, or says what contradicts what; null: search. */
   judge?(operations: readonly Foreseen<Input, Output>[]): Judgement | null;
   /** The values it left and saw, for showing who wrote what was read. Default: by `access`. */
@@ -50,6 +59,9 @@ export interface Access {
   readonly produces?: Value;
   readonly avoids?: Value;
 }
+
+/** Declared as a method, so that a model of any state is still a `Model`. */
+type Distance<State> = { from(state: State): number }['from'];
 
 /** An operation of a partition as the search sees it: positions in the order of events. */
 export interface Foreseen<Input = unknown, Output = unknown> {

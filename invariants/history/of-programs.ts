@@ -1,12 +1,13 @@
 /** What ordinary programs recorded by `operation`, judged like any other history. */
+import { ModuleError } from '../../sim/engine/assert.ts';
 import type { Fact, Finding, Invariant, Monitor } from '../../sim/engine/monitor.ts';
 import type { WorldView } from '../../sim/engine/view.ts';
 import { readJsonLines, writeJsonLines } from '../../sim/history/formats/json-lines.ts';
 import type { History, Operation } from '../../sim/history/operation.ts';
 import { judgeAsRead } from './as-read.ts';
 import { tell } from './explain.ts';
-import { check, models } from './index.ts';
-import type { Model } from './model.ts';
+import { type CheckResult, ConsistencyError, check, models } from './index.ts';
+import { type Model, show } from './model.ts';
 
 /** As programs note it: `input` begins an operation, null ends it. */
 interface Note {
@@ -41,6 +42,8 @@ class Recorded implements Monitor {
   judged = false;
   private readonly consistency: string;
   private operations: Operation[] = [];
+  /** Whether a fork has the same list. */
+  private isShared = false;
   private lastAt = 0;
   /** By node: its life, how many notes it had, and what it has open. */
   private seen: readonly {
@@ -62,7 +65,8 @@ class Recorded implements Monitor {
     const count = isSame ? known.count : 0;
     if (notes.version === count) return null;
     const open = new Map(isSame ? known.open : []);
-    this.operations = [...this.operations];
+    if (this.isShared) this.operations = [...this.operations];
+    this.isShared = false;
     const name = one.incarnation === 0 ? one.id : `${one.id} (life ${one.incarnation + 1})`;
     for (const note of notes.since(count)) this.take(world, name, note, open);
     const seen = [...this.seen];
@@ -107,19 +111,28 @@ class Recorded implements Monitor {
   }
 
   atStop(): Finding | null {
-    const history: History = this.operations;
-    if (history.length === 0) return null;
+    const history = inOurWords(this.operations);
+    if (isTooEarly(history)) return null;
     const read = readJsonLines(writeJsonLines(history));
     const [problem] = read.problems;
     if (problem !== undefined) {
-      const message = `what clients recorded cannot be judged: ${problem.message}`;
-      return { message, facts: [] };
+      const { client = 'programs', input } = history[problem.line - 1] ?? {};
+      const unknown = 'expected a type such as read, write, cas, add, enqueue, acquire or txn';
+      const why = read.model === null ? unknown : problem.message;
+      throw new ModuleError(client, `operation(${show(input)})`, why);
     }
     const object = read.object ?? '';
     const isTransactions = object === 'list-append' || object === 'rw-register';
     const model = isTransactions ? object : (models[object]?.() as Model);
     const { consistency } = this;
-    const result = judgeAsRead(read, true, (part) => check(part, model, { consistency }));
+    let result: CheckResult;
+    try {
+      result = judgeAsRead(read, true, (part) => check(part, model, { consistency }));
+    } catch (error) {
+      throw error instanceof ConsistencyError
+        ? new ModuleError('programs', 'consistency', error)
+        : error;
+    }
     this.judged = result.verdict !== 'unknown';
     const { counterexample } = result;
     if (result.verdict !== 'invalid') return null;
@@ -140,10 +153,38 @@ class Recorded implements Monitor {
     const copy = new Recorded(this.consistency);
     copy.judged = this.judged;
     copy.operations = this.operations;
+    [this.isShared, copy.isShared] = [true, true];
     copy.lastAt = this.lastAt;
     copy.seen = this.seen;
     return copy;
   }
+}
+
+const typeOf = ({ input }: Operation): string => (input as { readonly type: string }).type;
+
+/** Reads alone, or adds that nobody has read, do not tell what the object is: the run was short. */
+function isTooEarly(history: History): boolean {
+  const isRead = (one: Operation): boolean => typeOf(one) === 'read';
+  const isUnread = (one: Operation): boolean => isRead(one) && (one.output ?? null) === null;
+  return history.every(isRead) || history.every((one) => typeOf(one) === 'add' || isUnread(one));
+}
+
+/** What programs say in their own words: get and put, add 1, a swap that is true. */
+function inOurWords(history: History): History {
+  const isText = history.some((one) => typeOf(one) === 'append');
+  const isCounter = history.some((one) => typeOf(one) === 'read' && typeof one.output === 'number');
+  return history.map((one) => {
+    const { type, value, ...rest } = one.input as {
+      readonly type: string;
+      readonly value?: unknown;
+    };
+    if (type === 'get' && isText) return one.output === null ? { ...one, output: '' } : one;
+    if (type === 'get') return { ...one, input: { ...rest, type: 'read' } };
+    if (type === 'put' && !isText) return { ...one, input: { ...rest, type: 'write', value } };
+    if (type === 'add' && isCounter) return { ...one, input: { type, by: value, ...rest } };
+    const isSwap = type === 'cas' && typeof one.output === 'boolean';
+    return isSwap ? { ...one, output: { swapped: one.output } } : one;
+  });
 }
 
 /** What programs record is held to this level. */

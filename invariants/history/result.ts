@@ -15,6 +15,8 @@ export interface CheckResult {
   readonly configurations: number;
   /** Present exactly when invalid and asked for. */
   readonly counterexample?: Counterexample;
+  /** Of transactions: anomalies found that the level forbids, by Adya's and Elle's names. */
+  readonly anomalies?: readonly string[];
   /** What was used up before an answer was found; present exactly when unknown. */
   readonly exhausted?: string;
 }

@@ -71,7 +71,7 @@ function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
   // Without problems a history has both.
   const [modelName, object] = [read.model ?? '', read.object ?? ''];
   const isTransactions = transactionModels.includes(object);
-  const initial = initialOf(flags.initial, object);
+  const initial = initialOf(flags.initial, object, read.history);
   const model = isTransactions
     ? (object as TransactionModel)
     : (models[object]?.(initial) as Model);
@@ -91,7 +91,9 @@ function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
     const quick = judge({ ...request, counterexample: false, mayContinue: within(seconds) });
     const cpuMs = cpuMsSince(before);
     const mayContinue = within(cpuMs / 1000 + secondsForCounterexample);
-    const result = quick.verdict === 'invalid' ? judge({ ...request, mayContinue }) : quick;
+    const told = quick.verdict === 'invalid' ? judge({ ...request, mayContinue }) : quick;
+    // The second time may be slower than the first, which must not cost the verdict.
+    const result = told.verdict === quick.verdict ? told : quick;
     return { file, read, model, modelName, consistency, result, cpuMs };
   } catch (error) {
     if (error instanceof ConsistencyError) throw new UsageError(`--consistency ${error.message}`);

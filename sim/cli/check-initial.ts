@@ -1,5 +1,8 @@
 /** The initial value that `schism check` was given, as the model takes it. */
+import { EdnError, firstEdn } from '../history/formats/edn.ts';
+import { elementsOf } from '../history/formats/values.ts';
 import { parseExactly } from '../history/formats/json.ts';
+import type { History } from '../history/operation.ts';
 import type { Value } from '../history/vocabulary.ts';
 import { UsageError } from './exit.ts';
 
@@ -24,18 +27,34 @@ const kinds: Readonly<Record<string, Kind>> = {
     fits: (value) =>
       typeof value === 'object' && value !== null && Object.values(value).every(isWhole),
   },
+  'unique-ids': nothing,
   mutex: nothing,
   'fenced-lock': nothing,
 };
 
-/** JSON, or else the text itself; `nil` is null. Undefined: the model's own. */
-export function initialOf(text: string | undefined, modelName: string): Value | undefined {
+/** JSON, a collection as EDN, or the text itself; `nil` is null. Undefined: the model's own. */
+export function initialOf(
+  text: string | undefined,
+  modelName: string,
+  history: History,
+): Value | undefined {
   if (text === undefined) return undefined;
-  const value = valueOf(text);
+  const given = valueOf(text);
+  const value = modelName === 'set' ? (elementsOf(given) ?? given) : given;
   if (modelName === 'append-string' && typeof value !== 'string') return text;
   const kind = kinds[modelName];
-  if (kind === undefined || kind.fits(value)) return value;
+  if (kind === undefined || kind.fits(value)) {
+    return modelName === 'accounts' ? byAccount(value as Record<string, Value>, history) : value;
+  }
   throw new UsageError(`--initial ${text}: expected ${kind.expected}, ${modelName}`);
+}
+
+/** JSON has no keywords: `a` names the account `:a` of a history that has it. */
+function byAccount(balances: Readonly<Record<string, Value>>, history: History): Value {
+  const read = new Set(history.flatMap(({ output }) => Object.keys(output ?? {})));
+  const nameOf = (name: string): string =>
+    !read.has(name) && read.has(`:${name}`) ? `:${name}` : name;
+  return Object.fromEntries(Object.entries(balances).map(([name, held]) => [nameOf(name), held]));
 }
 
 function isWhole(value: unknown): boolean {
@@ -47,6 +66,15 @@ function valueOf(text: string): Value {
   try {
     return parseExactly(text) as Value;
   } catch {
-    return text;
+    return /^[[({#]/.test(text) ? collectionOf(text) : text;
+  }
+}
+
+function collectionOf(text: string): Value {
+  try {
+    return firstEdn(text, 1).values[0] ?? null;
+  } catch (error) {
+    if (!(error instanceof EdnError)) throw error;
+    throw new UsageError(`--initial ${text}: expected JSON or EDN: ${error.message}`);
   }
 }

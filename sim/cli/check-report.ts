@@ -36,7 +36,8 @@ export function jsonOf({ file, read, modelName, consistency, result, cpuMs }: Ch
     consistency,
     algorithm,
     ...(exhausted === undefined ? {} : { exhausted }),
-    ...(strength === null ? {} : { anomalies: strength.anomalies, strongest: strength.strongest }),
+    ...(result.anomalies === undefined ? {} : { anomalies: result.anomalies }),
+    ...(strength === null ? {} : { strongest: strength.strongest }),
   };
 }
 
@@ -54,7 +55,9 @@ export function textOf(checked: Checked, { paint }: Session): string {
   const lines = [`${sign}  ${file}  ${modelName} ${consistency} (${how})`];
   if (exhausted !== undefined) lines.push(`  exhausted: ${exhausted}`);
   const strength = transactionResult(result);
-  if (strength !== null) lines.push(...strengthLines(strength));
+  const { anomalies = [] } = result;
+  if (anomalies.length > 0) lines.push(`  anomalies: ${anomalies.join(', ')}`);
+  if (strength !== null) lines.push(strengthLine(strength));
   if (counterexample !== undefined) lines.push('', ...conflictLines(counterexample, checked.model));
   return `${lines.join('\n')}\n`;
 }
@@ -94,11 +97,10 @@ function last(lines: readonly string[], most: number): string[] {
   return [`    … ${left} before that (--json has them all)`, ...lines.slice(left)];
 }
 
-function strengthLines({ anomalies, strongest }: TransactionResult): string[] {
+function strengthLine({ strongest }: TransactionResult): string {
   const names = [strongest.plain, strongest.session, strongest.realtime];
   const holds = names.map((name) => name ?? 'nothing').join(', ');
-  const found = anomalies.length === 0 ? [] : [`  anomalies: ${anomalies.join(', ')}`];
-  return [...found, `  strongest that holds (alone, per session, in real time): ${holds}`];
+  return `  strongest that holds (alone, per session, in real time): ${holds}`;
 }
 
 /** `c1   12 … 15   write 3` */
@@ -106,7 +108,9 @@ export function operationLine(operation: Operation, model: Checked['model']): st
   const end = operation.outcome === 'info' ? '?' : String(operation.completedAt);
   const when = `${operation.invokedAt} … ${end}`;
   const what = describeOperation(operation, asModel(model));
-  const doubt = operation.outcome === 'info' ? ' (may have happened, then or later)' : '';
+  const doubt = { ok: '', info: ' (may have happened, then or later)', fail: ' (failed)' }[
+    operation.outcome
+  ];
   return `${operation.client.padEnd(6)} ${when.padEnd(14)} ${what}${doubt}`;
 }
 

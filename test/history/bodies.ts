@@ -138,3 +138,11 @@ export const accountsBody: Body = {
   perturb: (random, { type }: BankLike, output) =>
     type === 'read' ? bankBody.perturb(random, { type: 'balances' } as never, output) : output,
 };
+
+/** Identifiers are drawn from so few that some come twice. */
+export const idsBody: Body = {
+  initial: null as never,
+  input: (random) => ({ type: 'generate', id: random(8) }),
+  apply: (state, { id }: { id: number }) => ({ state, output: id }),
+  perturb: (_random, _input, output) => output,
+};

@@ -3,10 +3,9 @@ import { expect, test } from 'vitest';
 import { falseClaims } from './claims.ts';
 import { differentials } from './differential.ts';
 
-// Seeds 0 … cases-1.
-const cases = 1000;
-
 for (const [name, run] of Object.entries(differentials)) {
+  // Seeds 0 … cases-1.
+  const cases = name.startsWith('a file') ? 200 : 1000;
   test(`${name} agrees with brute force on ${cases} histories, both verdicts among them`, () => {
     let valid = 0;
     for (let seed = 0; seed < cases; seed += 1) if (run(seed)) valid += 1;

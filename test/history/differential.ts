@@ -18,6 +18,7 @@ import { checkRwRegister } from '../../invariants/history/transactions/check-rw-
 import { weakenFor, weakenReads } from '../../invariants/history/weaken.ts';
 import type { History, Operation } from '../../sim/history/operation.ts';
 import { falseClaims } from './claims.ts';
+import { fileDuels } from './file-duels.ts';
 import { isLinearizable, isSequential } from './oracle.ts';
 import { randomHistory } from './random.ts';
 import { kinds, transactionShape, weakShape } from './shapes.ts';
@@ -175,4 +176,5 @@ export const differentials: Readonly<Record<string, Differential>> = Object.from
   ),
   ...ofTransactions('list-append', 'append', (h, level) => checkListAppend(h, { level })),
   ...ofTransactions('rw-register', 'w', (h, level) => checkRwRegister(h, { level })),
+  ...fileDuels,
 ]);

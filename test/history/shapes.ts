@@ -7,6 +7,8 @@ import { counter } from '../../invariants/history/models/counter.ts';
 import { fencedLock, mutex } from '../../invariants/history/models/lock.ts';
 import { queue } from '../../invariants/history/models/queue.ts';
 import { set } from '../../invariants/history/models/set.ts';
+import { uniqueIds } from '../../invariants/history/models/unique-ids.ts';
+import { unorderedQueue } from '../../invariants/history/models/unordered-queue.ts';
 import type { Model } from '../../invariants/history/model.ts';
 import {
   type Body,
@@ -16,6 +18,7 @@ import {
   counterBody,
   countingBody,
   growingSetBody,
+  idsBody,
   queueBody,
   setBody,
   uniqueQueueBody,
@@ -153,6 +156,14 @@ export const kinds: Readonly<Record<string, Kind>> = {
   set: kind(set(), () => setBody),
   queue: kind(queue(), () => queueBody),
   'queue with unique elements': kind(queue(), () => uniqueQueueBody),
+  'unordered queue': kind(unorderedQueue(), (random) =>
+    random(3) === 0 ? queueBody : uniqueQueueBody,
+  ),
+  'unique ids': kind(
+    uniqueIds(),
+    () => idsBody,
+    allKeys(uniqueIds(), ({ id }: { id: number }) => `${id}`),
+  ),
   'set that only grows': kind(set(), () => growingSetBody),
   'counter with equal steps': kind(counter(), (random) => countingBody([1, 2, -1][random(3)] ?? 1)),
   bank: kind(bank(), () => bankBody),

@@ -26,8 +26,8 @@ const soaks: Readonly<Record<string, Soak>> = {
     run: soakAdvice,
   },
   checkers: {
-    what: 'histories for each history checker, against brute force',
-    amount: 200_000,
+    what: 'histories for each history checker and form of file, against brute force',
+    amount: 100_000,
     run: soakCheckers,
   },
   clean: {

@@ -1,5 +1,6 @@
 /** The small counterexample of a history that is not linearizable, and its explanation. */
 import type { History, Operation } from '../../../sim/history/operation.ts';
+import { item } from '../arrays.ts';
 import { evidenceOf } from '../evidence.ts';
 import { explainOrder, tell } from '../explain.ts';
 import { type Selection, type Weaken, asInfo, shrink, weakenAllBut } from '../minimize.ts';
@@ -13,7 +14,7 @@ import type { Conflict } from './judge.ts';
 export function counterexampleOf(
   history: History,
   model: Model,
-  { partition = [], conflict, deepest }: Decision,
+  { partition = [], conflict, deepest, parts }: Decision,
   budget: Budget,
 ): Counterexample {
   if (conflict?.because) {
@@ -31,8 +32,14 @@ export function counterexampleOf(
     decide: (candidate, within) => decide(candidate, model, within),
     starts: (isInvalid) => {
       const prefix = (): Selection => shortestPrefix(part, weaken, isInvalid);
-      if (conflict !== undefined) {
-        const keep = new Set(conflict.operations.map((index) => members.indexOf(index)));
+      const suspects =
+        parts === undefined
+          ? conflict?.operations
+          : counterexampleOf(parts.history, model, parts.decision, budget).conflict.map(
+              (each) => parts.origins[each] ?? -1,
+            );
+      if (suspects !== undefined) {
+        const keep = new Set(suspects.map((index) => members.indexOf(index)));
         return [() => weakenAllBut(part, keep, weaken), prefix];
       }
       return deepest === undefined ? [prefix] : [() => until(part, deepest, weaken), prefix];
@@ -64,23 +71,40 @@ function fromRule(
   { operations, context, because: reason }: Conflict,
 ): Omit<Counterexample, 'minimal'> {
   const isInConflict = new Set(operations);
-  const positions = [...new Set([...operations, ...context])].sort((a, b) => a - b);
+  const failed = operations.length === 1 ? failedWriters(history, model, operations) : [];
+  const positions = [...new Set([...operations, ...context, ...failed])].sort((a, b) => a - b);
   const shown = positions.flatMap((index) => history[index] ?? []);
   const name = (member: number): string => {
     const operation = history[partition[member] ?? -1];
     return operation === undefined ? 'an operation' : tell(operation, model);
   };
   return {
-    because: reason?.(name) ?? [],
+    because: [
+      ...(reason?.(name) ?? []),
+      ...failed.map((index) => `${tell(item(history, index), model)} failed.`),
+    ],
     history: shown,
     positions,
     conflict: positions.filter(
       (index) => isInConflict.has(index) && history[index]?.outcome === 'ok',
     ),
     core: shown.map((operation, place) =>
-      isInConflict.has(positions[place] ?? -1) ? operation : asInfo(operation),
+      isInConflict.has(positions[place] ?? -1) || operation.outcome === 'fail'
+        ? operation
+        : asInfo(operation),
     ),
   };
+}
+
+/** Those that failed to write what the readers saw, where nobody else wrote it. */
+function failedWriters(history: History, model: Model, readers: readonly number[]): number[] {
+  const evidence = evidenceOf(model);
+  const seen = new Set(readers.flatMap((index) => evidence(item(history, index)).saw));
+  const left = history.map((operation) => evidence(asInfo(operation)).left);
+  for (const [index, { outcome }] of history.entries()) {
+    if (outcome !== 'fail') for (const what of item(left, index)) seen.delete(what);
+  }
+  return [...history.keys()].filter((index) => item(left, index).some((what) => seen.has(what)));
 }
 
 /** With more operations in conflict than these, nobody asks whether all of them are needed. */

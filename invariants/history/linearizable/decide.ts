@@ -1,9 +1,12 @@
 /** The verdict on linearizability: which algorithm, and which partition when. */
 import type { History } from '../../../sim/history/operation.ts';
+import { item } from '../arrays.ts';
 import type { Model } from '../model.ts';
 import { type Budget, exhaustedBy } from '../result.ts';
 import { type Timeline, timelineOf } from '../timeline.ts';
-import { type Conflict, judge } from './judge.ts';
+import { readsApart } from './apart.ts';
+import { beamSearch } from './beam.ts';
+import { type Conflict, foreseenOf, judge } from './judge.ts';
 import { layOut, partitionsOf } from './partition.ts';
 import { Search } from './search.ts';
 
@@ -18,6 +21,12 @@ export interface Decision {
   readonly partition?: readonly number[];
   /** When it was decided without a search: the operations in conflict. */
   readonly conflict?: Conflict;
+  /** When it was decided with reads taken apart: that history, and where each part is from. */
+  readonly parts?: {
+    readonly history: History;
+    readonly decision: Decision;
+    readonly origins: readonly number[];
+  };
   /** From the search: the time of the last return that could not be passed. */
   readonly deepest?: number;
 }
@@ -25,6 +34,8 @@ export interface Decision {
 interface Open {
   readonly members: readonly number[];
   readonly search: Search;
+  /** Null for a model whose reads give no direction. */
+  readonly beam: Generator<number, boolean> | null;
 }
 
 /** The verdict alone, and what a counterexample can start from. */
@@ -35,8 +46,13 @@ export function decide(history: History, model: Model, budget: Budget): Decision
   for (const members of partitionsOf(history, model, timeline)) {
     const judged = judge(history, model, timeline, members);
     if (judged === null) {
+      const apart = decideApart(history, model, { timeline, members }, budget);
+      if (apart !== null) return apart;
       algorithm = 'search';
-      open.push({ members, search: new Search(layOut(history, model, timeline, members)) });
+      const search = new Search(layOut(history, model, timeline, members));
+      const isGuided = model.distanceTo !== undefined;
+      const beam = isGuided ? beamSearch(foreseenOf(history, timeline, members), model) : null;
+      open.push({ members, search, beam });
       continue;
     }
     if (open.length === 0) ({ algorithm } = judged);
@@ -51,6 +67,26 @@ export function decide(history: History, model: Model, budget: Budget): Decision
     };
   }
   return { algorithm, ...searchAll(history, timeline, open, budget) };
+}
+
+/** With a read of all keys the history is one partition; often its keys decide it all the same. */
+function decideApart(
+  history: History,
+  model: Model,
+  { timeline, members }: { timeline: Timeline; members: readonly number[] },
+  budget: Budget,
+): Decision | null {
+  if (model.splitReads === undefined) return null;
+  const apart = readsApart(foreseenOf(history, timeline, members), model);
+  if (apart === null) return null;
+  const tight = decide(apart.tight, model, budget);
+  if (tight.verdict === 'valid') return tight;
+  const decision = decide(apart.loose, model, budget);
+  const { verdict, configurations } = decision;
+  if (verdict !== 'invalid') return null;
+  const origins = apart.origins.map((origin) => item(members, origin));
+  const parts = { history: apart.loose, decision, origins };
+  return { verdict, algorithm: 'search', configurations, partition: members, parts };
 }
 
 /** How many configurations each partition may explore in the first round. */
@@ -79,6 +115,10 @@ function searchAll(
         return { verdict: progress, configurations: explored, partition: members, deepest };
       }
       if (progress === 'valid') continue;
+      const rest = { ...budget, configurations: budget.configurations - explored };
+      const { isFound, tried } = runBeam(partition, rest);
+      explored += tried;
+      if (isFound) continue;
       if (search.isTooLarge) isTooLarge = true;
       else left.push(partition);
     }
@@ -91,6 +131,23 @@ function searchAll(
   if (!isTooLarge) return { verdict: 'valid', configurations: explored };
   const exhausted = `the memory for states, after ${explored} configurations`;
   return { verdict: 'unknown', configurations: explored, exhausted };
+}
+
+/** From so many configurations on, a search that hardly advances gets help. */
+const beamFrom = 4096;
+
+/** The beam goes on while it gets further; where it is stuck it takes turns with the search. */
+function runBeam({ search, beam }: Open, budget: Budget): { isFound: boolean; tried: number } {
+  const isSlow = search.configurations >= Math.max(beamFrom, 4 * search.deepest);
+  let tried = 0;
+  if (beam === null || !isSlow) return { isFound: false, tried };
+  while (tried < budget.configurations && (tried % 256 !== 0 || budget.mayContinue())) {
+    const next = beam.next();
+    if (next.done === true) return { isFound: next.value, tried };
+    tried += 1;
+    if (next.value > 3 * search.configurations) break;
+  }
+  return { isFound: false, tried };
 }
 
 /** The time at which the operation returned whose return has that position. */

@@ -53,7 +53,7 @@ function byRule(
   return { verdict: 'invalid', algorithm, conflict };
 }
 
-function foreseenOf(
+export function foreseenOf(
   history: History,
   timeline: Timeline,
   members: readonly number[],

@@ -1,7 +1,12 @@
 /** Accounts as in Jepsen's bank test: transfers, and reads of all balances. */
 import type { AccountsInput, AccountsOutput } from '../../../sim/history/vocabulary.ts';
 import { type Foreseen, type Judgement, type Model, canonical, show } from '../model.ts';
-import { type Statement, type Transfer, findWrongBalance } from '../rules/balances.ts';
+import {
+  type Statement,
+  type Transfer,
+  distanceToBalances,
+  findWrongBalance,
+} from '../rules/balances.ts';
 import { findLostMoney } from '../rules/total.ts';
 import { type Whole, plus } from './whole.ts';
 
@@ -34,7 +39,9 @@ export function accounts(
         : { ...state, [from]: left, [to]: changed(state[to], amount) ?? 0 };
     },
     judge: (operations) => judgeTotals(operations) ?? judgeBalances(operations, initial),
-    isPure: () => false,
+    distanceTo: ({ type }, output) => (type === 'read' ? distanceToBalances(output ?? {}) : null),
+    // A read that was answered may be the first, which fixes the balances.
+    isPure: ({ type }, output) => type === 'read' && output === undefined,
     keyOf: canonical,
     describe(input, output) {
       if (input.type === 'read') return `read → ${output === undefined ? '?' : show(output)}`;
@@ -55,18 +62,19 @@ function changed(account: Whole | Unread | undefined, by: Whole): Whole | Unread
 }
 
 function read(state: Accounts, told: NonNullable<AccountsOutput>): Accounts | null {
-  const after: Record<string, Whole | Unread> = { ...state };
-  for (const [account, balance] of Object.entries(told)) {
+  let learned: Record<string, Whole | Unread> | null = null;
+  for (const account of Object.keys(told)) {
+    const balance = told[account] ?? null;
     const held = state[account] ?? { change: 0, least: 0 };
     if (balance === null || balance < 0) return null;
     if (typeof held !== 'object') {
       if (held !== balance) return null;
     } else if (plus(plus(balance, -held.change), held.least) < 0) return null;
-    after[account] = balance;
+    else (learned ??= { ...state })[account] = balance;
   }
   const isMissing = ([account, held]: [string, Whole | Unread]): boolean =>
     !(account in told) && typeof held !== 'object' && held !== 0;
-  return Object.entries(state).some(isMissing) ? null : after;
+  return Object.entries(state).some(isMissing) ? null : (learned ?? state);
 }
 
 /** Reads that name every account ever named come to the same sum; null when they do. */

@@ -1,7 +1,7 @@
 /** Accounts with transfers between them; the sum of all balances never changes. */
 import type { BankInput, BankOutput } from '../../../sim/history/vocabulary.ts';
 import { type Foreseen, type Judgement, type Model, show } from '../model.ts';
-import { type Transfer, findWrongBalance } from '../rules/balances.ts';
+import { type Transfer, distanceToBalances, findWrongBalance } from '../rules/balances.ts';
 import { findLostMoney } from '../rules/total.ts';
 
 type Balances = { readonly [account: string]: number };
@@ -26,6 +26,8 @@ export function bank(): Model<Balances, BankInput, BankOutput> {
       return { ...state, [from]: balance(from) - amount, [to]: balance(to) + amount };
     },
     judge: judgeBank,
+    distanceTo: ({ type, opening }, output) =>
+      type === 'balances' ? distanceToBalances(output, opening) : null,
     isPure: (input, output) =>
       input.type === 'balances' ||
       (output !== undefined && 'transferred' in output && output.transferred === false),

@@ -18,6 +18,8 @@ export function counter(initial: Whole = 0): Model<Whole, CounterInput, CounterO
     isPure: (input) => input.type === 'read' || input.by === 0,
     foresee: foreseeCounter,
     judge: (operations) => judgeCounter(operations, initial),
+    distanceTo: ({ type }, output) =>
+      type === 'read' && output !== null ? (sum) => (sum === output ? 0 : 1) : null,
     keyOf: String,
     describe(input, output) {
       const on = input.key === undefined ? '' : ` ${input.key}`;

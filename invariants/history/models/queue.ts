@@ -10,6 +10,7 @@ export function queue(
   return {
     name: 'queue',
     initial,
+    initialValue: initial,
     step(state, input, output) {
       if (input.type === 'enqueue') return [...state, input.value];
       const [head, ...rest] = state;
@@ -18,13 +19,18 @@ export function queue(
     },
     isPure: (input, output) => input.type === 'dequeue' && output === null,
     judge: (operations) => judgeQueue(operations, initial),
-    evidence(input, output) {
-      if (input.type === 'enqueue') return { left: [input.value] };
-      return { saw: output === undefined || output === null ? [] : [output] };
-    },
-    describe(input, output) {
-      if (input.type === 'enqueue') return `enqueue ${show(input.value)}`;
-      return `dequeue → ${output === undefined ? '?' : show(output)}`;
-    },
+    ...queueWords,
   };
 }
+
+/** What the operations of any queue show, and how they are told. */
+export const queueWords: Pick<Model<unknown, QueueInput, QueueOutput>, 'evidence' | 'describe'> = {
+  evidence(input, output) {
+    if (input.type === 'enqueue') return { left: [input.value] };
+    return { saw: output === undefined || output === null ? [] : [output] };
+  },
+  describe(input, output) {
+    if (input.type === 'enqueue') return `enqueue ${show(input.value)}`;
+    return `dequeue → ${output === undefined ? '?' : show(output)}`;
+  },
+};

@@ -1,7 +1,7 @@
 /** A set of values with add, remove, contains and read. */
 import type { SetInput, SetOutput, Value } from '../../../sim/history/vocabulary.ts';
 import { showList } from '../explain.ts';
-import { type Model, canonical, show } from '../model.ts';
+import { type Model, canonical, show, valueKey } from '../model.ts';
 import { judgeGrowingSet } from '../rules/set.ts';
 
 /** The elements as sorted canonical texts. */
@@ -12,8 +12,27 @@ export function set(initial: readonly Value[] = []): Model<Elements, SetInput, S
   return {
     name: 'set',
     initial: sorted(initial),
+    initialValue: initial,
     partitionBy: (input) => (input.type === 'read' ? undefined : canonical(input.value)),
     step,
+    splitReads(operations) {
+      const isWrong = operations.some(
+        ({ input, output }) => input.type === 'read' && !Array.isArray(output ?? []),
+      );
+      if (isWrong) return null;
+      const named = operations.flatMap(({ input, output }) =>
+        input.type === 'read' ? ((output ?? []) as readonly Value[]) : [input.value],
+      );
+      const all = new Map([...initial, ...named].map((value) => [valueKey(value), value]));
+      return (output) => {
+        if (!Array.isArray(output)) return [];
+        const found = new Set((output as readonly Value[]).map(valueKey));
+        return Array.from(all, ([key, value]) => ({
+          input: { type: 'contains', value },
+          output: found.has(key),
+        }));
+      };
+    },
     isPure: (input, output) =>
       input.type === 'read' || input.type === 'contains' || output === false,
     judge: (operations) => judgeGrowingSet(operations, initial),

@@ -8,8 +8,7 @@ export function uniqueIds(): Model<boolean, UniqueIdsInput, Value> {
     name: 'unique-ids',
     initial: false,
     partitionBy: ({ id }) => (id === undefined ? '' : canonical(id)),
-    step: (isTaken, _input, output) =>
-      output === undefined || !isTaken ? output !== undefined : null,
+    step: (isTaken, _input, output) => (output === undefined ? isTaken : isTaken ? null : true),
     describe: (_input, output) => `generate → ${output === undefined ? '?' : show(output)}`,
   };
 }

@@ -1,7 +1,8 @@
 /** A queue that gives back what was put in, in any order. */
 import type { QueueInput, QueueOutput, Value } from '../../../sim/history/vocabulary.ts';
-import { type Foreseen, type Foresight, type Model, canonical, show } from '../model.ts';
+import { type Foreseen, type Foresight, type Model, canonical } from '../model.ts';
 import { judgeUnorderedQueue } from '../rules/queue.ts';
+import { queueWords } from './queue.ts';
 
 interface Waiting {
   /** The elements put in and not seen to come out, as sorted texts. */
@@ -34,10 +35,8 @@ export function unorderedQueue(initial: readonly Value[] = []): UnorderedQueue {
     keyOf: ({ elements, taken }) => `${taken}:${elements.join(',')}`,
     judge: (operations) => judgeUnorderedQueue(operations, initial),
     foresee,
-    describe(input, output) {
-      if (input.type === 'enqueue') return `enqueue ${show(input.value)}`;
-      return `dequeue → ${output === undefined ? '?' : show(output)}`;
-    },
+    initialValue: initial,
+    ...queueWords,
   };
 }
 

@@ -51,9 +51,24 @@ export function findWrongBalance(
     if (sights.length === 0) continue;
     const high = sights.reduce((one, other) => (other.least > one.least ? other : one));
     const low = sights.reduce((one, other) => (other.most < one.most ? other : one));
-    if (high.least > low.most) return contradiction(account, changes, high, low);
+    if (high.least <= low.most) continue;
+    // The nearer the two are in time, the fewer transfers lie between them.
+    const below = nearest(
+      high,
+      sights.filter(({ most }) => most < high.least),
+    );
+    const above = nearest(
+      below,
+      sights.filter(({ least }) => least > below.most),
+    );
+    return contradiction(account, changes, above, below);
   }
   return null;
+}
+
+function nearest(to: Sight, sights: readonly Sight[]): Sight {
+  const far = ({ statement }: Sight): number => Math.abs(statement.call - to.statement.call);
+  return sights.reduce((one, other) => (far(other) < far(one) ? other : one));
 }
 
 function changesOf(account: string, transfers: readonly Transfer[]): Change[] {
@@ -84,7 +99,6 @@ function contradiction(
   const possible = changes.filter(({ by, call, end }) =>
     by > 0 ? call < more.end && end > less.call : call < less.end && end > more.call,
   );
-  const difference = high.balance - low.balance;
   return {
     conflict: [more.operation, less.operation, ...certain.map(({ operation }) => operation)].filter(
       (operation) => operation >= 0,
@@ -98,9 +112,27 @@ function contradiction(
       return [
         seen(low),
         seen(high),
-        `That is ${difference} more; with the transfers that were made it can be ` +
-          `${difference - gap} at most.`,
+        'If the first is right, then with the transfers that were made ' +
+          `the second can be ${high.balance - gap} at most.`,
       ];
     },
+  };
+}
+
+/** Grows with the accounts that are off, and by how much. One whose balance is unknown fits. */
+export function distanceToBalances(
+  told: Readonly<Record<string, unknown>>,
+  opening?: number,
+): (state: Readonly<Record<string, unknown>>) => number {
+  const [accounts, balances] = [Object.keys(told), Object.values(told)];
+  return (state) => {
+    let [wrong, off] = [0, 0];
+    for (let index = 0; index < accounts.length; index += 1) {
+      const held = state[accounts[index] ?? ''] ?? opening;
+      if (typeof held !== 'number' || held === balances[index]) continue;
+      wrong += 1;
+      off += Math.abs(held - Number(balances[index]));
+    }
+    return 0.2 * wrong + (5 * off) / (off + 25);
   };
 }

@@ -39,20 +39,17 @@ interface Queue {
 export function judgeQueue(operations: Operations, initial: readonly Value[]): Judgement | null {
   const queue = followElements(operations, initial);
   if (queue === null || 'conflict' in queue) return queue;
-  return findOvertaking(queue) ?? findFalseEmpty(queue);
+  return findOvertaking(queue) ?? findFalseEmpty(queue, true);
 }
 
-/**
- * The same of a queue without an order, where nothing overtakes. Null also when a dequeue has no
- * answer: it may have taken any element, not just the first.
- */
+/** The same of a queue without an order: nothing overtakes, and none has to wait for another. */
 export function judgeUnorderedQueue(
   operations: Operations,
   initial: readonly Value[],
 ): Judgement | null {
   const queue = followElements(operations, initial);
   if (queue === null || 'conflict' in queue) return queue;
-  return queue.unanswered.length > 0 ? null : findFalseEmpty(queue);
+  return findFalseEmpty(queue, false);
 }
 
 function followElements(
@@ -163,7 +160,7 @@ function overtaking(earlier: Element, later: Element): Contradiction {
  * For every dequeue that found nothing, the first moment at which nothing need have been there;
  * then whether the dequeues without an answer suffice for all that had to be gone by some time.
  */
-function findFalseEmpty(queue: Queue): Judgement {
+function findFalseEmpty(queue: Queue, isOrdered: boolean): Judgement {
   const { operations, elements, empties, unanswered } = queue;
   const untaken = elements.filter(({ dequeue }) => dequeue < 0);
   const taken = elements.filter(({ dequeue }) => dequeue >= 0);
@@ -176,7 +173,7 @@ function findFalseEmpty(queue: Queue): Judgement {
     else if (unanswered.length === 0) return falseEmpty(queue, empty);
     else return { conflict: [empty] };
   }
-  if (unanswered.length === 0) return 'valid';
+  if (unanswered.length === 0 || !isOrdered) return 'valid';
   const deadlines = deadlinesOf(taken, untaken, chosen);
   const late = deadlines.findIndex(({ time }, place) => (unanswered[place] ?? Infinity) >= time);
   if (late < 0) return 'valid';

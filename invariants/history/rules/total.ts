@@ -5,7 +5,7 @@ import type { Contradiction } from '../model.ts';
 export interface Total {
   /** -1: what the accounts held at first. */
   readonly operation: number;
-  readonly sum: number;
+  readonly sum: number | bigint;
 }
 
 /** The first read whose sum is not that of the others; null when all agree. */

@@ -20,12 +20,16 @@ import { checkSequential } from '../sequential/check.ts';
 import { weakenReads } from '../weaken.ts';
 import { type Level, edgeKinds, levelOf, levels } from './levels.ts';
 import { solve } from './polygraph.ts';
+import { registerAnomalies } from './register-anomalies.ts';
 import { explainRegisters, registerOrders } from './register-orders.ts';
 
 export interface RwRegisterOptions extends CheckOptions {
   /** One of `levels`; default strict-serializable. */
   readonly level?: string;
 }
+
+/** A counterexample that stayed larger than this costs too much to name and to explain. */
+const mostNamed = 200;
 
 interface Decision {
   readonly verdict: 'valid' | 'invalid' | 'unknown';
@@ -69,7 +73,10 @@ export function checkRwRegister(history: History, options: RwRegisterOptions = {
     decide,
     mayContinue: budget.mayContinue,
   });
-  return { ...result, counterexample: { ...found, because: because(found, question) } };
+  const { core } = found;
+  const anomalies =
+    core.length > mostNamed ? [] : registerAnomalies(core, dependenciesAt(core, question), level);
+  return { ...result, anomalies, counterexample: { ...found, because: because(found, question) } };
 }
 
 function dependenciesAt(history: History, { level, initial }: Question): Dependencies {
@@ -102,7 +109,9 @@ function because(found: Omit<Counterexample, 'because'>, question: Question): st
   );
   if ('anomaly' in dependencies) return [dependencies.anomaly.because, ...facts];
   const reasons =
-    'nodes' in dependencies ? explainRegisters(core, history, dependencies.nodes, level) : null;
+    'nodes' in dependencies && core.length <= mostNamed
+      ? explainRegisters(core, history, dependencies.nodes, level)
+      : null;
   return [...(reasons ?? facts), `No order of these is ${level.name}.`];
 }
 

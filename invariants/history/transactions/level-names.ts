@@ -26,9 +26,10 @@ const others = new Map(
   Object.entries(byModel).flatMap(([model, names]) => names.map((name) => [name, model] as const)),
 );
 
-/** The name by which we know a level of transactions; an unknown name as it is. */
+/** The name by which we know a level of transactions; a keyword without its colon. */
 export function levelNamed(name: string): string {
-  return others.get(name) ?? name;
+  const bare = name.replace(/^:/, '');
+  return others.get(bare) ?? bare;
 }
 
 /** The same of operations on one object, each a transaction of its own. */
@@ -39,5 +40,5 @@ const ofObjects: Readonly<Record<string, string>> = {
 
 /** The name by which we know a level of single operations; an unknown name as it is. */
 export function consistencyNamed(name: string): string {
-  return ofObjects[levelNamed(name)] ?? name;
+  return ofObjects[levelNamed(name)] ?? name.replace(/^:/, '');
 }

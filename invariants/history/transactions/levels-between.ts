@@ -3,68 +3,16 @@
  * transactions over lists. Each forbids what read committed does, and cycles of one more shape.
  */
 import type { History } from '../../../sim/history/operation.ts';
-import type { TransactionInput } from '../../../sim/history/vocabulary.ts';
 import { item } from '../arrays.ts';
 import { type Graph, componentsOf, shortestPath, someCycle } from '../cycle.ts';
 import { evidenceOf } from '../evidence.ts';
 import { tell } from '../explain.ts';
 import { shrink } from '../minimize.ts';
-import { show } from '../model.ts';
 import { type CheckOptions, budgetOf } from '../result.ts';
 import { weakenReads } from '../weaken.ts';
 import { type TransactionResult, checkListAppend } from './check-list-append.ts';
-import { type Finding, type Versions, nextWriters, versionsOf } from './versions.ts';
-
-/** Why one transaction comes before another, between nodes of which each belongs to one. */
-interface Step {
-  readonly from: string;
-  readonly to: string;
-  readonly why: string;
-  /** At most one of these may be in a cycle for the level to be broken. */
-  readonly isSingle?: boolean;
-}
-
-type Shape = (history: History, versions: Versions) => Step[];
-
-/** A cycle of these steps, at most one of them single, breaks the level. */
-const shapes: Readonly<Record<string, Shape>> = {
-  /** G-cursor: all steps are about one list, so each transaction counts once a list. */
-  'cursor-stability': (history, versions) => [
-    ...writeOrder(versions, (writer, key) => `${writer} ${key}`),
-    ...cursorReads(history, versions).flatMap((read) =>
-      misses(versions, read, `${read.finder} ${read.key}`, (writer) => `${writer} ${read.key}`),
-    ),
-  ],
-  /** G-single: one transaction saw a part of what another did, or what depends on it. */
-  'consistent-view': (_history, versions) => {
-    const missed = singleMisses(versions, ({ finder }) => `${finder}`);
-    return [...dependencies(versions), ...rivals(versions), ...missed];
-  },
-  /** G-monotonic: what a transaction has seen of another, its later reads do not miss. */
-  'monotonic-view': (history, versions) => {
-    const isSeen = [...dependencies(versions), ...stepsOf(history, versions)];
-    return [...isSeen, ...singleMisses(versions, stepName)];
-  },
-  /** G-MSR: each read sees a snapshot, none older than the one before. */
-  'monotonic-snapshot-read': (history, versions) => [
-    ...writeOrder(versions, String),
-    ...stepsOf(history, versions),
-    ...versions.reads.flatMap((read) => misses(versions, read, stepName(read), String)),
-  ],
-  /** G-update: serializable, if only one of the transactions that merely read is looked at. */
-  'update-serializable': (history, versions) => {
-    const isReader = (index: number): boolean =>
-      (item(history, index).input as TransactionInput).ops.every(([f]) => f === 'r');
-    const began = ({ finder }: Finding): string =>
-      isReader(finder) ? `${finder} began` : `${finder}`;
-    const readers = new Set(versions.reads.map(({ finder }) => finder).filter(isReader));
-    const lasted = [...readers].map((reader): Step => {
-      return { from: `${reader}`, to: `${reader} began`, why: '', isSingle: true };
-    });
-    const missed = versions.reads.flatMap((read) => misses(versions, read, began(read), String));
-    return [...dependencies(versions), ...lasted, ...missed];
-  },
-};
+import { type Shape, type Step, anomalies, shapes } from './cycle-shapes.ts';
+import { versionsOf } from './versions.ts';
 
 /** The names of these levels. A forward consistent view differs only in times nobody can see. */
 export const levelsBetween: readonly string[] = [...Object.keys(shapes), 'forward-consistent-view'];
@@ -75,16 +23,25 @@ export function checkLevelBetween(
   name: string,
   options: CheckOptions = {},
 ): TransactionResult {
-  const shape = shapes[name === 'forward-consistent-view' ? 'consistent-view' : name];
+  const level = name === 'forward-consistent-view' ? 'consistent-view' : name;
+  const shape = shapes[level];
   if (shape === undefined) {
     throw new TypeError(`${name}: expected one of ${levelsBetween.join(', ')}`);
   }
   const committed = checkListAppend(history, { ...options, level: 'read-committed' });
   if (committed.verdict !== 'valid' || findCircle(history, shape) === null) return committed;
-  const result = { ...committed, verdict: 'invalid' } as const;
+  const result = {
+    ...committed,
+    verdict: 'invalid',
+    anomalies: [anomalies[level] ?? level],
+  } as const;
   if (options.counterexample === false) return result;
   const decide = (candidate: History) => {
-    const weaker = checkListAppend(candidate, { level: 'read-committed', counterexample: false });
+    const weaker = checkListAppend(candidate, {
+      ...options,
+      level: 'read-committed',
+      counterexample: false,
+    });
     const isBroken = weaker.verdict === 'valid' && findCircle(candidate, shape) !== null;
     return { verdict: isBroken ? 'invalid' : 'valid', configurations: 0 };
   };
@@ -99,7 +56,8 @@ export function checkLevelBetween(
   });
   const because = (findCircle(found.core, shape) ?? []).flatMap(({ from, to, why }) => {
     const [one, other] = [from, to].map((node) => tell(item(found.history, transactionOf(node))));
-    return one === other ? [] : [`${one} comes before ${other}: ${why}.`];
+    if (one !== other) return [`${one} comes before ${other}: ${why}.`];
+    return to.endsWith(' own') ? [`${one} ${why}.`] : [];
   });
   const circleOf = `They go round in a circle, which ${name} forbids.`;
   return { ...result, counterexample: { ...found, because: [circleOf, ...because] } };
@@ -148,93 +106,4 @@ function singleCycle(
 /** A node is a transaction, or a part of it behind a blank. */
 function transactionOf(node: string): number {
   return Number.parseInt(node, 10);
-}
-
-const stepName = ({ finder, step }: Finding): string => `${finder} step ${step}`;
-
-/** Who appended after whom. */
-function writeOrder(
-  { lists }: Versions,
-  name: (writer: number, key: string) => string,
-): readonly Step[] {
-  const steps: Step[] = [];
-  for (const [key, { writers, unread }] of lists) {
-    const link = (before: number, after: number): void => {
-      const [from, to] = [name(before, key), name(after, key)];
-      steps.push({ from, to, why: `it appended to ${show(key)} first` });
-    };
-    for (let place = 1; place < writers.length; place += 1) {
-      link(item(writers, place - 1), item(writers, place));
-    }
-    const newest = writers.at(-1);
-    if (newest !== undefined) for (const writer of unread) link(newest, writer);
-  }
-  return steps;
-}
-
-/** Who appended after whom, and who read what whom appended. */
-function dependencies(versions: Versions): readonly Step[] {
-  const reads = versions.reads.flatMap((read) => found(versions, read, `${read.finder}`));
-  return [...writeOrder(versions, String), ...reads];
-}
-
-function found({ lists }: Versions, { finder, key, length }: Finding, to: string): Step[] {
-  const writer = lists.get(key)?.writers[length - 1];
-  if (writer === undefined || writer === finder) return [];
-  const why = `the second found in ${show(key)} what the first had appended`;
-  return [{ from: `${writer}`, to, why }];
-}
-
-function misses(
-  versions: Versions,
-  read: Finding,
-  from: string,
-  name: (writer: number) => string,
-): Step[] {
-  const why = `the first did not see what the second appended to ${show(read.key)}`;
-  return nextWriters(versions, read)
-    .filter((writer) => writer !== read.finder)
-    .map((writer) => ({ from, to: name(writer), why }));
-}
-
-function singleMisses(versions: Versions, name: (read: Finding) => string): Step[] {
-  return versions.reads.flatMap((read) =>
-    misses(versions, read, name(read), String).map((step) => ({ ...step, isSingle: true })),
-  );
-}
-
-/** Who appended without having seen another's append, which nobody read, came before it. */
-function rivals(versions: Versions): Step[] {
-  return versions.reads
-    .filter((read) => nextWriters(versions, read).includes(read.finder))
-    .flatMap((read) => misses(versions, read, `${read.finder}`, String));
-}
-
-/** The steps of transactions in their order: what each read or append found, and the end. */
-function stepsOf(history: History, versions: Versions): Step[] {
-  const steps: Step[] = [];
-  const last = new Map<number, string>();
-  const findings = [...versions.reads, ...versions.appends];
-  for (const finding of findings.sort((a, b) => a.finder - b.finder || a.step - b.step)) {
-    const here = stepName(finding);
-    const before = last.get(finding.finder);
-    if (before !== undefined) steps.push({ from: before, to: here, why: '' });
-    steps.push(...found(versions, finding, here));
-    last.set(finding.finder, here);
-  }
-  for (const [finder, from] of last) {
-    if (item(history, finder).outcome === 'ok') steps.push({ from, to: `${finder}`, why: '' });
-  }
-  return steps;
-}
-
-/** What a transaction had read of a list when it first appended to it. */
-function cursorReads(history: History, { reads }: Versions): Finding[] {
-  const last = new Map<string, Finding>();
-  for (const read of reads) {
-    const { ops } = item(history, read.finder).input as TransactionInput;
-    const appended = ops.findIndex(([f, key]) => f === 'append' && key === read.key);
-    if (read.step < appended) last.set(`${read.finder} ${read.key}`, read);
-  }
-  return [...last.values()];
 }

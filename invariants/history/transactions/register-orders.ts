@@ -79,7 +79,8 @@ function append(lists: Map<string, number[]>, name: string, node: number): void 
   else list.push(node);
 }
 
-function orderEdges(history: History, nodes: readonly Node[], level: Level): Edges {
+/** What the level binds of sessions and of real time. */
+export function orderEdges(history: History, nodes: readonly Node[], level: Level): Edges {
   const edges: Edges = { from: [], to: [], kind: [] };
   const indices = nodes.map(({ index }) => index);
   if ((level.kinds & edgeKinds.session) !== 0) addSessionEdges(history, indices, edges);

@@ -11,6 +11,8 @@ export interface Finding {
   readonly step: number;
   readonly key: string;
   readonly length: number;
+  /** A read that does not show what its own transaction had appended. */
+  readonly lacksOwn?: boolean;
 }
 
 /** The appends to one list: indices of transactions. */
@@ -36,7 +38,7 @@ export function versionsOf(history: History): Versions {
   const appended: (Omit<Finding, 'length'> & { readonly element: unknown })[] = [];
   for (const [index, { input, output, outcome }] of history.entries()) {
     if (outcome === 'fail') continue;
-    const own = new Map<string, number>();
+    const own = new Map<string, unknown[]>();
     const steps = (outcome === 'ok' ? output : undefined) as readonly MicroOperation[] | undefined;
     for (const [step, [f, key, value]] of (steps ?? (input as TransactionInput).ops).entries()) {
       if (f === 'append') {
@@ -44,12 +46,21 @@ export function versionsOf(history: History): Versions {
         const element = valueKey(value);
         appends.set(key, elements.set(element, index));
         appended.push({ finder: index, step, key, element });
-        own.set(key, (own.get(key) ?? 0) + 1);
+        own.set(key, [...(own.get(key) ?? []), element]);
       }
       if (f !== 'r' || steps === undefined) continue;
       const list = Array.isArray(value) ? (value as readonly Value[]) : [];
       if (list.length > (longest.get(key)?.length ?? -1)) longest.set(key, list);
-      reads.push({ finder: index, step, key, length: list.length - (own.get(key) ?? 0) });
+      const mine = own.get(key) ?? [];
+      const { length } =
+        mine.length === 0 ? list : list.filter((each) => !mine.includes(valueKey(each)));
+      reads.push({
+        finder: index,
+        step,
+        key,
+        length,
+        lacksOwn: list.length - length < mine.length,
+      });
     }
   }
   const lists = new Map<string, ListVersions>();

@@ -5,8 +5,8 @@ import type { Problem } from './problem.ts';
 import { elementsOf } from './values.ts';
 
 /**
- * When nothing else happens during a drain, its dequeues follow each other. Else they overlap, for
- * nobody knows which came when. One that never ended may have taken any element.
+ * When nothing else happens during a drain, its dequeues follow each other. Else, and in a set,
+ * they overlap: nobody knows which came when. One that never ended may have taken any element.
  */
 export function withoutDrains(events: readonly LogEvent[], problems: Problem[]): LogEvent[] {
   if (events.every(({ f }) => f !== 'drain')) return [...events];
@@ -27,7 +27,7 @@ export function withoutDrains(events: readonly LogEvent[], problems: Problem[]):
     const end = isBegun ? completions.get(place) : event;
     if (!isBegun && began.has(event)) return later.get(event) ?? [];
     if (end?.type === 'fail') return [];
-    const isAlone = end?.type === 'ok' && events[place + 1] === end;
+    const isAlone = end?.type === 'ok' && events[place + 1] === end && Array.isArray(end.value);
     const step = (type: LogEvent['type'], index: number, value: LogEvent['value']): LogEvent => ({
       ...(end ?? event),
       process: isAlone ? event.process : `${event.process ?? 'nil'} drain ${index}`,

@@ -16,11 +16,13 @@ export const formats: Readonly<Record<FormatName, Reader>> = {
 };
 
 const event = String.raw`\S+\s+:(?:invoke|ok|fail|info)\s+`;
+const ofEtcd: readonly string[] = ['cas-register', 'lin-kv', 'map'];
 const oldLog = /jepsen\.util - /;
-/** What is no operation on the one register of etcd: another function, or a pair with a key. */
+/** What the logs of etcd have not: other functions, keys, texts, or an error behind the value. */
 const notOfEtcd = new RegExp(
-  String.raw`jepsen\.util - ${event}:(?:(?:txn|add|remove|contains|enqueue|dequeue|drain|acquire` +
-    String.raw`|release|transfer|get|put|append)\b|(?:read|write)\s+\[)`,
+  String.raw`jepsen\.util - (?!:nemesis)${event}:(?:(?:txn|add|remove|contains|enqueue|dequeue` +
+    String.raw`|drain|acquire|release|transfer|get|put|append|generate|broadcast)\b` +
+    String.raw`|(?:read|write)\s+[[{#"]|\w+\s+(?:nil|-?\d+|\[[^\]\n]*\])[ \t]+\S)`,
 );
 
 /** The format of a text by how it begins; null when nothing fits. */
@@ -29,7 +31,9 @@ export function guessFormat(text: string): FormatName | null {
   if (/^(\[\s*)?\{\s*"/.test(start)) {
     return /"invokedAt"\s*:/.test(start) ? 'json-lines' : 'jepsen-json';
   }
-  if (/^(;|#\S|\[|\(|\{\s*[:}])/.test(start)) return 'edn';
+  // A line of a log may begin with a bracket, too.
+  const isLog = /^\[[^{\n]*\]/.test(start) && operationStart.test(text);
+  if (!isLog && /^(;|#\S|\[|\(|\{\s*[:}])/.test(start)) return 'edn';
   // Logs may begin with anything.
   if (oldLog.test(text) && !notOfEtcd.test(text)) return 'etcd-log';
   return operationStart.test(text) ? 'jepsen-log' : null;
@@ -37,7 +41,10 @@ export function guessFormat(text: string): FormatName | null {
 
 /** Reads a history; `format` and `model` overrule what the text suggests. Never throws. */
 export function readHistory(text: string, format?: FormatName, model?: string): ReadHistory {
-  const found = format ?? guessFormat(text);
+  const guessed = format ?? guessFormat(text);
+  // The logs of etcd have one model; with another they are logs of Jepsen like any.
+  const isOther = guessed === 'etcd-log' && model !== undefined && !ofEtcd.includes(model);
+  const found = isOther ? 'jepsen-log' : guessed;
   if (found !== null) return formats[found](text, model);
   const known = Object.keys(formats).join(', ');
   const message = `the format cannot be guessed: expected a history, or one of --format ${known}`;

@@ -9,8 +9,8 @@ import type { LogEvent } from './pairing.ts';
 import { type Problem, type ReadHistory, isFull } from './problem.ts';
 import { nameOf } from './values.ts';
 
-/** The logger of operations, as the console names it and as the file does. */
-const logger = String.raw`\bjepsen\.util(?::| -)? `;
+/** The logger of operations, old or new, as the console names it and as the file does. */
+const logger = String.raw`\bjepsen\.(?:util|print)(?::| -)? `;
 
 /** `0	:invoke	:write	3`, in a log behind the logger. */
 export const operationStart = new RegExp(
@@ -23,8 +23,8 @@ const looksLikeOne = new RegExp(String.raw`${logger}\S+\s+:`);
 export function readJepsenLog(text: string, model?: string): ReadHistory {
   const problems: Problem[] = [];
   const events: LogEvent[] = [];
-  const hasLogger = text.includes('jepsen.util');
-  // An error may go on for several lines.
+  const hasLogger = new RegExp(logger).test(text);
+  // An error, or what the nemesis reports, may go on for several lines.
   let isInError = false;
   for (const [index, line] of text.split('\n').entries()) {
     if (isFull(problems)) break;
@@ -32,7 +32,7 @@ export function readJepsenLog(text: string, model?: string): ReadHistory {
     if (found !== null) {
       const event = toEvent(index + 1, line.slice(found[0].length), found, problems);
       if (event !== null) events.push(event);
-      isInError = event?.error !== undefined;
+      isInError = event === null || event.error !== undefined;
     } else if (hasLogger ? looksLikeOne.test(line) : !isInError && line.trim() !== '') {
       const message = 'expected PROCESS :invoke|:ok|:fail|:info :FUNCTION VALUE';
       problems.push({ line: index + 1, message });

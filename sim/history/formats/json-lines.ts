@@ -1,4 +1,4 @@
-/** Our own format: one operation a line, as JSON, in the order of invocation. */
+/** Our own format: one operation a line, as JSON. */
 import { toJson } from '../to-json.ts';
 import type { History, Operation } from '../operation.ts';
 import type { Value } from '../vocabulary.ts';
@@ -23,8 +23,12 @@ export function readJsonLines(text: string, asked?: string): ReadHistory {
   eachJson(text, problems, (line, value) => {
     const wrong = whatIsWrong(value);
     problems.push(...wrong.map((message) => ({ line, message })));
-    if (wrong.length === 0) found.push({ line, operation: value as Operation });
+    if (wrong.length === 0) found.push({ line, operation: complete(value as Operation) });
   });
+  // Recorders write a line when an operation ends, or one client after the other.
+  found.sort(({ operation: a }, { operation: b }) =>
+    a.invokedAt < b.invokedAt ? -1 : Number(a.invokedAt > b.invokedAt),
+  );
   const history = inSafeTime(found.map(({ operation }) => operation));
   const open = new Map<string, { readonly line: number; readonly until: number }>();
   for (const [index, operation] of history.entries()) {
@@ -51,6 +55,15 @@ export function readJsonLines(text: string, asked?: string): ReadHistory {
   const isKeyed = hasKeys && known !== null && !withKeys.includes(known);
   const rest = { isKeyed, isNullUnknown: false, quiescentAt: null, problems };
   return { format: 'json-lines', history, model, object: known, ...rest };
+}
+
+/** Fills in what goes without saying. The time at which a client gave up bounds nothing. */
+function complete(operation: Operation): Operation {
+  const { input, outcome, output, completedAt } = operation;
+  if (outcome === 'info') return { ...operation, completedAt: null };
+  if (outcome === 'fail') return { ...operation, completedAt: completedAt ?? null };
+  const isId = (input as { readonly type?: unknown }).type === 'generate';
+  return isId ? { ...operation, input: { ...(input as object), id: output } } : operation;
 }
 
 /** Our queue is first in, first out (vocabulary.ts). */
@@ -125,7 +138,8 @@ function overlapOf(
 function asEvent(operation: Operation, index: number): LogEvent {
   const input = operation.input as Record<string, unknown>;
   const isTold = operation.outcome === 'ok';
-  const value = (input['type'] === 'txn' ? input['ops'] : operation.output) as Value | undefined;
+  const value = (input['type'] === 'txn' && !isTold ? input['ops'] : operation.output) as
+    Value | undefined;
   return {
     line: index + 1,
     process: operation.client,

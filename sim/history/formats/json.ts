@@ -34,7 +34,7 @@ function read(text: string, line: number, problems: Problem[], visit: Visit): vo
   try {
     value = parseExactly(text);
   } catch {
-    problems.push({ line, message: 'expected a JSON object here' });
+    problems.push({ line, message: 'expected one JSON object here' });
     return;
   }
   visit(line, value);

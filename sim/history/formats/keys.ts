@@ -6,6 +6,9 @@ import { isNil, microOperations, nameOf } from './values.ts';
 
 type Pair = readonly [Value, Value];
 
+/** Operations whose own value is a text or a map. */
+const neverPairs: readonly string[] = ['put', 'append', 'transfer'];
+
 const isPair = (value: unknown): value is Pair => Array.isArray(value) && value.length === 2;
 
 /**
@@ -16,14 +19,12 @@ const isPair = (value: unknown): value is Pair => Array.isArray(value) && value.
 export function isKeyed(events: readonly LogEvent[]): boolean {
   const invoked = events.filter(({ type }) => type === 'invoke');
   const hasPair = ({ f, value }: LogEvent): boolean =>
-    isPair(value) &&
-    !Array.isArray(value[0]) &&
-    (f !== 'cas' || isPair(value[1])) &&
-    microOperations(value) === null;
+    isPair(value) && (f !== 'cas' || isPair(value[1])) && microOperations(value) === null;
   if (!invoked.every(hasPair)) return false;
   return invoked.some(({ f, value }) => {
-    const [, inner] = value as Pair;
-    return inner === null || f === 'cas' || microOperations(inner) !== null;
+    const [key, inner] = value as Pair;
+    const isSwap = f === 'cas' && !Array.isArray(key);
+    return inner === null || isSwap || neverPairs.includes(f) || microOperations(inner) !== null;
   });
 }
 

@@ -9,6 +9,8 @@ export const otherNames: Readonly<Record<string, string>> = {
   broadcast: 'set',
   'g-counter': 'counter',
   'pn-counter': 'counter',
+  'total-queue': 'unordered-queue',
+  kv: 'append-string',
   'fifo-queue': 'queue',
   'multi-register': 'rw-register',
   'long-fork': 'rw-register',
@@ -20,6 +22,7 @@ export const otherNames: Readonly<Record<string, string>> = {
 /** What these names promise, where it is not the most that the object could. */
 export const promises: Readonly<Record<string, string>> = {
   'long-fork': 'snapshot-isolation',
+  'total-queue': 'eventual',
   'set-full': 'eventual',
   'g-set': 'eventual',
   broadcast: 'eventual',
@@ -55,7 +58,10 @@ export function guessModel(events: readonly LogEvent[]): string | null {
   if (has('add') && read !== undefined) {
     return elementsOf(read.value ?? null) === null ? 'counter' : 'set';
   }
-  return has('read') && !has('add') ? 'cas-register' : null;
+  if (!has('read') || has('add')) return null;
+  // Before the first update only the answers tell what is read.
+  if (typeof read?.value !== 'object') return 'cas-register';
+  return elementsOf(read.value) === null ? 'bank' : 'set';
 }
 
 /** Lists, unless something is written, or read that is no list. */
@@ -71,6 +77,7 @@ function guessTransactions(events: readonly LogEvent[]): string {
 
 /** Knossos spells its steps out, and there a read of nil tells nothing. */
 function isOfKnossos({ value }: LogEvent): boolean {
-  const [[name] = []] = (value ?? []) as readonly (readonly unknown[])[];
+  if (microOperations(value) === null) return false;
+  const [[name] = []] = value as readonly (readonly unknown[])[];
   return typeof name === 'string' && /^:?(read|write)$/.test(name);
 }

@@ -25,7 +25,7 @@ export function tellObject(
 ): { readonly tell: Tell; readonly done: (problems: Problem[]) => void } {
   const later: Later = { isTold: false, untold: [] };
   const tell: Tell = (invoked, completed, expect) => {
-    const word = words[invoked.f];
+    const word = Object.hasOwn(words, invoked.f) ? words[invoked.f] : undefined;
     if (word === undefined) {
       expect(invoked, `one of ${Object.keys(words).join(', ')} for the model ${object}`);
       return null;
@@ -76,7 +76,7 @@ function givenValue(
   const told = isDone ? (completed.value ?? null) : null;
   if (given === null) {
     if (told !== null) later.isTold = true;
-    if (!isDone) later.untold.push(invoked);
+    if (!isDone && completed?.type !== 'fail') later.untold.push(invoked);
     return told;
   }
   // An add may end with whether it changed anything.

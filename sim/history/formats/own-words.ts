@@ -1,7 +1,9 @@
 /** What the inputs of our own format must hold, by object and type (vocabulary.ts). */
 import type { Operation } from '../operation.ts';
+import { agree } from './transactions.ts';
 import { microOperations } from './values.ts';
 
+type Kind = readonly [fits: (value: unknown) => boolean, expected: string];
 type Fields = Readonly<Record<string, readonly string[]>>;
 
 const register: Fields = { read: [], write: ['value'] };
@@ -33,12 +35,42 @@ const isNumber = (value: unknown): boolean =>
   typeof value === 'number' || typeof value === 'bigint';
 
 /** Fields that take no value of any kind. */
-const kinds: Readonly<Record<string, readonly [(value: unknown) => boolean, string]>> = {
+const kinds: Readonly<Record<string, Kind>> = {
   by: [isNumber, 'a number'],
   amount: [isNumber, 'a number'],
   opening: [isNumber, 'a number'],
   accounts: [Array.isArray, 'a list of accounts'],
   ops: [(value) => microOperations(value) !== null, 'a list such as [["append","x",1]]'],
+};
+
+const isMap = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const anything: Kind = [(value) => value !== undefined, 'what it returned, or null for nothing'];
+const balances: Kind = [
+  (value) => isMap(value) && Object.values(value).every(isNumber),
+  'balances such as {"a":10}',
+];
+const flag = (name: string): Kind => [
+  (value) => value === undefined || (isMap(value) && typeof value[name] === 'boolean'),
+  `{"${name}":true} or {"${name}":false}`,
+];
+
+/** Answers by type, or by object and type: one of another shape would be judged as a wrong one. */
+const answers: Readonly<Record<string, Kind>> = {
+  read: anything,
+  get: anything,
+  dequeue: anything,
+  generate: anything,
+  contains: [(value) => typeof value === 'boolean' || value === null, 'true or false'],
+  cas: flag('swapped'),
+  balances,
+  'accounts read': balances,
+  'bank transfer': flag('transferred'),
+  'counter read': [(value) => isNumber(value ?? 0) && value !== undefined, 'a number'],
+  txn: [
+    (value) => microOperations(value) !== null,
+    'the steps of the transaction with what they returned',
+  ],
 };
 
 /** What is wrong with an operation on an object; null when all is well. */
@@ -49,7 +81,7 @@ export function wrongOperation(
   const found = input as Readonly<Record<string, unknown>>;
   const types = inputs[object] ?? {};
   const fields = typeof found['type'] === 'string' ? types[found['type']] : undefined;
-  if (fields === undefined) {
+  if (fields === undefined || !Object.hasOwn(types, String(found['type']))) {
     const known = Object.keys(types).join(', ');
     return `input.type: expected one of ${known} for the model ${object}`;
   }
@@ -57,6 +89,11 @@ export function wrongOperation(
     const [fits, expected] = kinds[name] ?? [(value: unknown) => value !== undefined, 'a value'];
     if (!fits(found[name])) return `input.${name}: expected ${expected}`;
   }
-  const isTold = types !== transaction || outcome !== 'ok' || microOperations(output) !== null;
-  return isTold ? null : 'output: expected the steps of the transaction with what they returned';
+  if (outcome !== 'ok') return null;
+  const type = String(found['type']);
+  const [fits, expected] = answers[`${object} ${type}`] ?? answers[type] ?? [() => true, ''];
+  if (!fits(output)) return `output: expected ${expected}`;
+  if (types !== transaction) return null;
+  const isSame = agree(microOperations(found['ops']) ?? [], microOperations(output) ?? []);
+  return isSame ? null : 'output: expected the steps of input.ops';
 }

@@ -70,7 +70,8 @@ export function pair(events: readonly LogEvent[], tell: Tell, problems: Problem[
     else if (event.type === 'invoke') open.set(event.process, { event, at: time });
     else if (started !== undefined) {
       open.delete(event.process);
-      add(started.event, started.at, event, time);
+      // The key, too, may be told only at the end.
+      add({ ...started.event, key: started.event.key ?? event.key }, started.at, event, time);
     }
   }
   for (const { event, at } of open.values()) add(event, at, null, at);
@@ -78,7 +79,10 @@ export function pair(events: readonly LogEvent[], tell: Tell, problems: Problem[
 }
 
 /** A process has one operation open at a time. Null: so it is. */
-function whatIsOpen({ process, type, f }: LogEvent, open: LogEvent | undefined): string | null {
+function whatIsOpen(
+  { process, type, f, key }: LogEvent,
+  open: LogEvent | undefined,
+): string | null {
   const who = process === null ? 'an operation without :process' : `process ${process}`;
   if (type === 'invoke') {
     if (open === undefined) return null;
@@ -87,7 +91,10 @@ function whatIsOpen({ process, type, f }: LogEvent, open: LogEvent | undefined):
       ? `${f} has no :process and begins ${meanwhile}: expected one, to tell them apart`
       : `${who} invokes ${f} ${meanwhile}: expected :ok, :fail or :info first`;
   }
-  if (open?.f === f) return null;
+  if (open?.f === f) {
+    if (type !== 'ok' || key === undefined || key === (open.key ?? key)) return null;
+    return `${f} completes with the key ${key}: expected ${open.key}, as in line ${open.line}`;
+  }
   const has = open === undefined ? 'nothing' : `a ${open.f}`;
   return `${who} completes ${f} but has ${has} open: expected its :invoke before`;
 }

@@ -47,7 +47,7 @@ function inputOf({ key }: LogEvent, ops: readonly MicroOperation[]): object {
 }
 
 /** Reads learn their value, and so may writes that were invoked without one. */
-function agree(ops: readonly MicroOperation[], told: readonly MicroOperation[]): boolean {
+export function agree(ops: readonly MicroOperation[], told: readonly MicroOperation[]): boolean {
   return (
     ops.length === told.length &&
     ops.every(([f, key, value], place) => {

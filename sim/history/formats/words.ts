@@ -116,7 +116,11 @@ export const objectWords: Readonly<Record<string, ObjectWords>> = {
   'cas-register': casRegister,
   map: casRegister,
   'append-string': {
-    get: { answer: text, input: (_value, key) => ({ type: 'get', key: '', ...key }), output: same },
+    get: {
+      answer: (value) => text(value ?? ''),
+      input: (_value, key) => ({ type: 'get', key: '', ...key }),
+      output: (answer) => answer ?? '',
+    },
     put: textStep('put'),
     append: textStep('append'),
   },

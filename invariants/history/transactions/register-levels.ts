@@ -1,4 +1,4 @@
-/** Cursor stability of transactions over registers: G1 and lost updates are forbidden. */
+/** Levels of transactions over registers that forbid one thing more than read committed does. */
 import type { History } from '../../../sim/history/operation.ts';
 import { type Node, dependenciesOf, initialSource } from '../dependencies.ts';
 import { evidenceOf } from '../evidence.ts';
@@ -12,14 +12,42 @@ import {
   exhaustedBy,
 } from '../result.ts';
 import { weakenReads } from '../weaken.ts';
+import { checkRwRegister } from './check-rw-register.ts';
 import { type Choice, type Edge, type Polygraph, type Solution, solve } from './polygraph.ts';
 
 type Decision = Solution & { readonly exhausted?: string };
 
+interface Rule {
+  readonly orders: (nodes: readonly Node[]) => Polygraph;
+  readonly because: string;
+}
+
+const fractured = 'one that has read from another misses something else that the other wrote';
+
+const rules: Readonly<Record<string, Rule>> = {
+  'cursor-stability': {
+    orders: cursorOrders,
+    because: 'what one wrote is overwritten by one that missed it',
+  },
+  'monotonic-atomic-view': { orders: (nodes) => atomicOrders(nodes, true), because: fractured },
+  'read-atomic': { orders: (nodes) => atomicOrders(nodes, false), because: fractured },
+};
+
+export const registerLevels: readonly string[] = Object.keys(rules);
+
 /** As for the other levels of registers: a polygraph, for values that are written once. */
-export function checkRegisterCursors(history: History, options: CheckOptions = {}): CheckResult {
+export function checkRegisterLevel(
+  history: History,
+  level: string,
+  options: CheckOptions = {},
+): CheckResult {
+  const rule = rules[level];
+  if (rule === undefined) throw new TypeError(`${level}: expected ${registerLevels.join(', ')}`);
+  const committed = checkRwRegister(history, { ...options, level: 'read-committed' });
+  if (committed.verdict !== 'valid') return committed;
+  const isRepeatable = level === 'read-atomic';
   const read = (part: History): ReturnType<typeof dependenciesOf> =>
-    dependenciesOf(part, null, { initial: options.initial ?? null, isRepeatable: false });
+    dependenciesOf(part, null, { initial: options.initial ?? null, isRepeatable });
   const decide = (part: History, budget: Budget): Decision => {
     const dependencies = read(part);
     if ('outside' in dependencies) {
@@ -27,7 +55,7 @@ export function checkRegisterCursors(history: History, options: CheckOptions = {
       return { verdict: 'unknown', configurations: 0, exhausted };
     }
     if ('anomaly' in dependencies) return { verdict: 'invalid', configurations: 0 };
-    const solution = solve(cursorOrders(dependencies.nodes), budget);
+    const solution = solve(rule.orders(dependencies.nodes), budget);
     if (solution.verdict !== 'unknown') return solution;
     return { ...solution, exhausted: exhaustedBy(budget, solution.configurations) };
   };
@@ -46,8 +74,28 @@ export function checkRegisterCursors(history: History, options: CheckOptions = {
   const because =
     'anomaly' in dependencies
       ? [dependencies.anomaly.because, ...facts]
-      : [...facts, 'In any order of these, what one wrote is overwritten by one that missed it.'];
+      : [...facts, `In any order of these, ${rule.because}.`];
   return { ...result, counterexample: { ...found, because } };
+}
+
+/**
+ * Who has read from a transaction sees all its writes, or later ones (Biswas and Enea 2019).
+ * `isFromThenOn`: only the reads that follow have to.
+ */
+function atomicOrders(nodes: readonly Node[], isFromThenOn: boolean): Polygraph {
+  const start = nodes.length;
+  const known: Edge[] = [];
+  for (const [node, { reads }] of nodes.entries()) {
+    known.push([start, node]);
+    for (const [place, { key, from }] of reads.entries()) {
+      const source = from === initialSource ? start : from;
+      known.push([source, node]);
+      for (const { from: seen } of isFromThenOn ? reads.slice(0, place) : reads) {
+        if (seen !== from && nodes[seen]?.writes.has(key) === true) known.push([seen, source]);
+      }
+    }
+  }
+  return { nodeCount: start + 1, known, choices: [] };
 }
 
 /**

@@ -1,0 +1,121 @@
+/** Elements of sets and queues: none is lost, and none comes from nowhere. */
+import type { History, Operation } from '../../../sim/history/operation.ts';
+import type { Value } from '../../../sim/history/vocabulary.ts';
+import { item } from '../arrays.ts';
+import { tell } from '../explain.ts';
+import { type Model, show, valueKey } from '../model.ts';
+import type { Finding } from './finding.ts';
+
+/** An element, and the operation by which it was first known; -1: it was there at first. */
+interface Known {
+  readonly value: Value;
+  readonly by: number;
+}
+
+const typeOf = ({ input }: Operation): string => (input as { readonly type: string }).type;
+
+/** The read that began last holds all that had been confirmed, or seen, before it began. */
+export function findLostElement(history: History, model: Model): Finding {
+  const other = history.map(typeOf).find((type) => type !== 'add' && type !== 'read');
+  if (other !== undefined) return `the rule for sets that converge, which knows no ${other}`;
+  const last = history.findLastIndex((each) => typeOf(each) === 'read' && each.outcome === 'ok');
+  if (last < 0) return 'the reads: there is none';
+  return findUnexpected(history, model) ?? findMissing(history, model, last);
+}
+
+/** Every element comes out at least once. That can be told once the queue was found empty. */
+export function findUndelivered(history: History, model: Model): Finding {
+  const unexpected = findUnexpected(history, model);
+  if (unexpected !== null) return unexpected;
+  const taken = seenBy(history, model);
+  const left = knownIn(history, model).filter(({ value }) => !taken.has(valueKey(value)));
+  if (left.length === 0) return null;
+  const dequeues = history.filter((each) => typeOf(each) === 'dequeue');
+  const empty = dequeues.findLast(({ outcome, output }) => outcome === 'ok' && output === null);
+  const lost = left.filter(({ by }) => empty !== undefined && endOf(history, by) < empty.invokedAt);
+  if (empty === undefined || lost.length === 0) return 'the run: it ended before a drain';
+  if (lost.length <= dequeues.filter(({ outcome }) => outcome === 'info').length) {
+    return 'what is known of dequeues without an answer: they may have taken what is missing';
+  }
+  const names = lost.slice(0, mostNamed).map(({ value }) => show(value));
+  const more = lost.length > mostNamed ? ` and ${lost.length - mostNamed} more` : '';
+  return {
+    positions: [...lost.flatMap(({ by }) => (by < 0 ? [] : by)), history.indexOf(empty)],
+    because: [
+      `${names.join(', ')}${more} had gone in before ${tell(empty, model)} ` +
+        'found the queue empty, and no dequeue answers with that.',
+    ],
+  };
+}
+
+const mostNamed = 5;
+
+function findMissing(history: History, model: Model, last: number): Finding {
+  const final = item(history, last);
+  const held = seenBy([final], model);
+  for (const { value, by } of knownIn(history, model)) {
+    if (held.has(valueKey(value)) || endOf(history, by) >= final.invokedAt) continue;
+    const witness = history[by];
+    const how =
+      witness === undefined
+        ? 'was there at first'
+        : `${typeOf(witness) === 'add' ? 'was added' : 'had been read'} by ${witness.client}`;
+    const because = [`${show(value)} ${how}, and the last read lacks it.`];
+    return { positions: by < 0 ? [last] : [by, last], because };
+  }
+  return null;
+}
+
+/** An answer with an element that nobody put in, or only somebody who failed. */
+function findUnexpected(history: History, model: Model): Finding {
+  const put = history.flatMap((each) =>
+    each.outcome === 'fail' ? [] : valuesOf(each, model).left,
+  );
+  const expected = new Set([...initialOf(model), ...put].map(valueKey));
+  for (const [index, read] of history.entries()) {
+    const value = valuesOf(read, model).saw.find((each) => !expected.has(valueKey(each)));
+    if (value === undefined) continue;
+    const failed = history.findIndex((each) =>
+      valuesOf(each, model).left.some((other) => valueKey(other) === valueKey(value)),
+    );
+    const found = `${read.client} got ${show(value)}`;
+    if (failed < 0) return { positions: [index], because: [`${found}, which nobody put in.`] };
+    const because = [`${found}, though ${tell(item(history, failed), model)} failed.`];
+    return { positions: [failed, index], because };
+  }
+  return null;
+}
+
+function knownIn(history: History, model: Model): Known[] {
+  const known = new Map(initialOf(model).map((value) => [valueKey(value), { value, by: -1 }]));
+  for (const [by, operation] of history.entries()) {
+    if (operation.outcome !== 'ok') continue;
+    const { left, saw } = valuesOf(operation, model);
+    for (const value of [...left, ...saw]) {
+      const earlier = known.get(valueKey(value));
+      if (earlier === undefined || endOf(history, earlier.by) > endOf(history, by)) {
+        known.set(valueKey(value), { value, by });
+      }
+    }
+  }
+  return [...known.values()];
+}
+
+function seenBy(operations: History, model: Model): ReadonlySet<unknown> {
+  return new Set(operations.flatMap((each) => valuesOf(each, model).saw).map(valueKey));
+}
+
+function valuesOf(
+  { input, output, outcome }: Operation,
+  model: Model,
+): { readonly left: readonly Value[]; readonly saw: readonly Value[] } {
+  return { left: [], saw: [], ...model.evidence?.(input, outcome === 'ok' ? output : undefined) };
+}
+
+function initialOf(model: Model): readonly Value[] {
+  return (model.initialValue ?? []) as readonly Value[];
+}
+
+function endOf(history: History, index: number): number {
+  return index < 0 ? -Infinity : (item(history, index).completedAt ?? Infinity);
+}

@@ -1,0 +1,47 @@
+/** Sets, queues, counters and banks that converge: reads may be late, but nothing is lost. */
+import type { History } from '../../../sim/history/operation.ts';
+import { item } from '../arrays.ts';
+import type { Model } from '../model.ts';
+import type { CheckOptions, CheckResult } from '../result.ts';
+import { findLostElement, findUndelivered } from './elements.ts';
+import type { Finder } from './finding.ts';
+import { findWrongSum, findWrongTotal } from './sums.ts';
+
+interface FinalValueOptions extends CheckOptions {
+  /** From this time on no update was under way anywhere; for counters. Default: unknown. */
+  readonly quiescentAt?: number;
+}
+
+const finders: Readonly<Record<string, Finder>> = {
+  set: findLostElement,
+  queue: findUndelivered,
+  'unordered-queue': findUndelivered,
+  counter: findWrongSum,
+  bank: findWrongTotal,
+};
+
+/** Whether `checkFinalValues` knows the model. */
+export function hasFinalValue({ name }: Model): boolean {
+  return name in finders;
+}
+
+/** Jepsen's set-full, total-queue and bank, and Maelstrom's counters. Linear in all answers. */
+export function checkFinalValues(
+  history: History,
+  model: Model,
+  { quiescentAt, counterexample }: FinalValueOptions = {},
+): CheckResult {
+  const base = { algorithm: 'final values', operations: history.length, configurations: 0 };
+  const found = finders[model.name]?.(history, model, quiescentAt) ?? null;
+  if (found === null) return { ...base, verdict: 'valid' };
+  if (typeof found === 'string') return { ...base, verdict: 'unknown', exhausted: found };
+  if (counterexample === false) return { ...base, verdict: 'invalid' };
+  const positions = found.positions.toSorted((a, b) => a - b);
+  const part = positions.map((position) => item(history, position));
+  const shown = { history: part, core: part, positions, conflict: positions };
+  return {
+    ...base,
+    verdict: 'invalid',
+    counterexample: { ...shown, because: found.because, minimal: part.length === 1 },
+  };
+}

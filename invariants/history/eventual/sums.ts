@@ -1,0 +1,70 @@
+/** Sums of counters and banks: however late a read is, nothing is made or lost. */
+import type { History } from '../../../sim/history/operation.ts';
+import type { CounterInput } from '../../../sim/history/vocabulary.ts';
+import { item } from '../arrays.ts';
+import { tell } from '../explain.ts';
+import type { Model } from '../model.ts';
+import { type Whole, plus } from '../models/whole.ts';
+import { type Total, findLostMoney } from '../rules/total.ts';
+import type { Finding } from './finding.ts';
+
+const mostSums = 100_000;
+
+/** Every read after the end shows all that was confirmed, and any of what may have happened. */
+export function findWrongSum(history: History, model: Model, quiescentAt?: number): Finding {
+  if (quiescentAt === undefined) return 'the run: it ended before quiescence';
+  const keys = new Set(history.map(({ input }) => (input as CounterInput).key));
+  if (keys.size > 1) return 'what is told of several counters: check the history of each alone';
+  let confirmed = model.initial as Whole;
+  let open = new Set<Whole>([0]);
+  const [adds, reads]: [number[], number[]] = [[], []];
+  for (const [index, { input, outcome, invokedAt, completedAt }] of history.entries()) {
+    const asked = input as CounterInput;
+    if (asked.type === 'read' && outcome === 'ok' && invokedAt >= quiescentAt) reads.push(index);
+    if (asked.type === 'read' || outcome === 'fail') continue;
+    adds.push(index);
+    // What was still under way then may be missing from a final read.
+    if ((completedAt ?? Infinity) <= quiescentAt) confirmed = plus(confirmed, asked.by);
+    else open = new Set([...open].flatMap((sum) => [sum, plus(sum, asked.by)]));
+    if (open.size > mostSums) return `${mostSums} sums that are possible`;
+  }
+  if (reads.length === 0) return 'the reads: none came after quiescence';
+  const sums = new Set<unknown>([...open].map((sum) => plus(sum, confirmed)));
+  const wrong = reads.find((index) => !sums.has(item(history, index).output));
+  if (wrong === undefined) return null;
+  const because = [
+    `${tell(item(history, wrong), model)}, and all that was confirmed comes to ${confirmed}.`,
+    ...(open.size > 1 ? ['No choice of the adds that were open makes up the difference.'] : []),
+  ];
+  return { positions: [...adds, wrong], because };
+}
+
+/** Reads of all accounts come to one sum, whichever transfers they show. */
+export function findWrongTotal(history: History, model: Model): Finding {
+  type Balances = Readonly<Record<string, Whole>>;
+  type Input = Partial<{ type: string; from: string; to: string; opening: number; accounts: [] }>;
+  const inputs = history.map(({ input }) => input as Input);
+  const seen = history.flatMap(({ outcome, output }, operation) =>
+    outcome === 'ok' && item(inputs, operation).type !== 'transfer'
+      ? { operation, balances: (output ?? {}) as Balances }
+      : [],
+  );
+  const accounts = new Set([
+    ...seen.flatMap(({ balances }) => Object.keys(balances)),
+    ...inputs.flatMap(({ from, to }) => [from ?? [], to ?? []].flat()),
+  ]);
+  const sumOf = (balances: Balances): Whole => Object.values(balances).reduce(plus, 0);
+  const totals: Total[] = seen.flatMap(({ operation, balances }) => {
+    const asked = item(inputs, operation).accounts?.length ?? accounts.size;
+    return asked < accounts.size ? [] : { operation, sum: sumOf(balances) };
+  });
+  if (totals.length === 0) return 'the reads: there is none of all accounts';
+  const [opening, initial] = [inputs[0]?.opening, model.initial as Balances];
+  if (opening !== undefined) totals.unshift({ operation: -1, sum: opening * accounts.size });
+  else if ([...accounts].every((account) => account in initial)) {
+    totals.unshift({ operation: -1, sum: sumOf(initial) });
+  }
+  const lost = findLostMoney(totals);
+  const because = lost?.because?.((index) => tell(item(history, index), model)) ?? [];
+  return lost === null ? null : { positions: lost.conflict, because };
+}

@@ -1,0 +1,41 @@
+/** Reads of a whole object, taken apart into reads of its keys, so that keys are judged alone. */
+import type { History, Operation } from '../../../sim/history/operation.ts';
+import { item } from '../arrays.ts';
+import type { Foreseen, Model } from '../model.ts';
+
+/** Two histories between which the real one lies. */
+interface Apart {
+  /** Each key is read at a moment of its own. If this is invalid, the history is. */
+  readonly loose: History;
+  /** All keys are read at the moment of the return. If this is valid, the history is. */
+  readonly tight: History;
+  /** For each of their operations, the place of the one that it is a part of. */
+  readonly origins: readonly number[];
+}
+
+/** More operations than these cost more than they are likely to save. */
+const mostParts = 300_000;
+
+/** Null when nothing reads the whole object, or the model cannot take such reads apart. */
+export function readsApart(operations: readonly Foreseen[], model: Model): Apart | null {
+  const isWhole = ({ input }: Foreseen): boolean => model.partitionBy?.(input) === undefined;
+  const partsOf = operations.some(isWhole) ? model.splitReads?.(operations) : null;
+  if (partsOf === undefined || partsOf === null) return null;
+  const loose: Operation[] = [];
+  const origins: number[] = [];
+  for (const [origin, operation] of operations.entries()) {
+    const { call: invokedAt, return: end } = operation;
+    const [outcome, completedAt] =
+      end < Infinity ? (['ok', end] as const) : (['info', null] as const);
+    for (const { input, output } of isWhole(operation) ? partsOf(operation.output) : [operation]) {
+      loose.push({ client: '', input, output, outcome, invokedAt, completedAt });
+      origins.push(origin);
+    }
+    if (loose.length > mostParts) return null;
+  }
+  const tight = loose.map((part, index) => {
+    const origin = item(operations, item(origins, index));
+    return isWhole(origin) ? { ...part, invokedAt: origin.return } : part;
+  });
+  return { loose, tight, origins };
+}

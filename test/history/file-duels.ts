@@ -1,0 +1,61 @@
+/** Random histories, written in each form of file and read again, against brute force. */
+import { judgeAsRead } from '../../invariants/history/as-read.ts';
+import { type TransactionModel, check, models } from '../../invariants/history/index.ts';
+import type { Io } from '../../sim/cli/io.ts';
+import { readHistories } from '../../sim/cli/read-histories.ts';
+import type { History } from '../../sim/history/operation.ts';
+import { type Form, asLogged, forms } from './forms.ts';
+import { isLinearizable } from './oracle.ts';
+import { randomHistory } from './random.ts';
+import { kinds, transactionShape } from './shapes.ts';
+import { isSerializable } from './transaction-oracle.ts';
+
+interface Subject {
+  readonly name: string;
+  readonly make: (seed: number) => History;
+  readonly oracle: (history: History) => boolean;
+}
+
+/** Kinds with answers or keys that only our own format has. */
+const notInLogs: readonly string[] = ['map', 'bank', 'counter', 'fenced-lock'];
+
+const subjects: readonly Subject[] = [
+  ...Object.entries(kinds)
+    .filter(([kind]) => !notInLogs.includes(kind))
+    .map(([, { model, whole, shape }]): Subject => ({
+      name: model.name,
+      make: (seed) => randomHistory(seed, shape(seed)),
+      oracle: (history) => isLinearizable(history, whole),
+    })),
+  ...(['append', 'w'] as const).map((f): Subject => ({
+    name: f === 'w' ? 'rw-register' : 'list-append',
+    make: (seed) => randomHistory(seed, transactionShape(seed, f, 5)),
+    oracle: (history) => isSerializable(history, 'realtime'),
+  })),
+];
+
+function verdictOf(file: string | Uint8Array, name: string): string {
+  const io = { readInput: () => Buffer.from(file) } as unknown as Io;
+  const verdicts = readHistories(['-'], undefined, name, io).map(({ read }) => {
+    const model = models[read.object ?? '']?.() ?? (name as TransactionModel);
+    return judgeAsRead(read, true, (part) => check(part, model, { counterexample: false })).verdict;
+  });
+  return verdicts.join();
+}
+
+/** The models take turns. Returns whether the history is valid; throws when the verdicts differ. */
+function duel({ write, fit = (history) => history, only = /./ }: Form): (seed: number) => boolean {
+  const held = subjects.filter(({ name }) => only.test(name));
+  return (seed) => {
+    const { name, make, oracle } = held[seed % held.length] as Subject;
+    const history = fit(make(seed).map(asLogged));
+    const file = write(history);
+    const [verdict, isValid] = [verdictOf(file, name), oracle(history)];
+    if (verdict === (isValid ? 'valid' : 'invalid')) return isValid;
+    throw new Error(`seed ${seed}: the ${name} is not ${verdict}\n${String(file)}`);
+  };
+}
+
+export const fileDuels = Object.entries(forms).map(
+  ([name, form]) => [`a file of ${name}`, duel(form)] as const,
+);
