@@ -13,7 +13,7 @@ export const clockAtStart: HybridClock = Object.freeze({ physicalUs: 0, logical:
 /** Logical parts below this; a hybrid time is one number, physical part first. */
 const LOGICAL = 4096;
 
-/** After as many events as the logical part can count, the physical one runs ahead of the node's. */
+/** After as many events as the logical part counts, the physical one runs ahead of the node's. */
 function next({ physicalUs, logical }: HybridClock): HybridClock {
   return logical + 1 < LOGICAL
     ? { physicalUs, logical: logical + 1 }

@@ -1,5 +1,6 @@
 /** What the advisor is asked: the specification's `distributed_context`, read and checked. */
 import { z } from 'zod';
+import { takeAsMeant } from '../scenario/as-meant.ts';
 import { brokenRules, type Problem } from '../scenario/index.ts';
 import { shapeProblems, type Located, type Path } from '../scenario/issues.ts';
 import { sortProblems } from '../scenario/problems.ts';
@@ -52,6 +53,7 @@ const WRAPPER = 'distributed_context';
 export function loadContext(text: string, file: string): LoadedContext {
   const source = readSource(text, file);
   if (source.problems.length > 0) return { ok: false, problems: sortProblems(source.problems) };
+  takeAsMeant(contextSchema, unwrapped(source.data).value);
   const located = problemsOf(source.data, text);
   if (located.length > 0) {
     return { ok: false, problems: sortProblems(located.map((problem) => source.locate(problem))) };

@@ -17,7 +17,7 @@ import type { AdviseFlags } from './advise.ts';
 import { adviceText } from './advise-text.ts';
 import { attempts } from './attempts.ts';
 import { ExitCode, UsageError } from './exit.ts';
-import { readBytes } from './files.ts';
+import { decodeText, readBytes } from './files.ts';
 import { writeWhole } from './output-file.ts';
 import { Interruption } from './interruption.ts';
 import { LiveLine } from './live-line.ts';
@@ -35,7 +35,7 @@ export async function adviseCommand(
 ): Promise<ExitCode> {
   const { io } = session;
   const options = checked(flags);
-  const text = new TextDecoder().decode(readBytes(file, io, '.yaml'));
+  const text = decodeText(readBytes(file, io, '.yaml'));
   const loaded = loadContext(text, file);
   if (!loaded.ok) throw new Mistakes(loaded.problems);
   const advice = advise(loaded.context);

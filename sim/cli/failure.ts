@@ -45,7 +45,8 @@ export function failureText(trace: Trace, isWanted: boolean, { paint, io }: Sess
   const left = chain.length - shown.length;
   return [
     alarm(
-      `  ${violation.invariant} violated ${whenText(violation, moment)}, ${ms(violation.at)}${where}`,
+      `  ${violation.invariant} violated ${whenText(violation, moment)}, ` +
+        `${ms(violation.at)}${where}`,
     ),
     `    ${violation.message}`,
     ...(facts.length === 0 ? [] : ['', '  Facts in conflict', ...facts]),

@@ -3,7 +3,7 @@ import { formats, readHistory } from '../history/formats/index.ts';
 import { type FormatName, type ReadHistory, mostProblems } from '../history/formats/problem.ts';
 import { attempts } from './attempts.ts';
 import { UsageError } from './exit.ts';
-import { readBytes } from './files.ts';
+import { decodeText, readBytes } from './files.ts';
 import type { Io } from './io.ts';
 
 /** 700,000 operations as Jepsen writes them: with their verdict they fit into 2 GB of memory. */
@@ -42,17 +42,8 @@ export const formatNames: readonly string[] = Object.keys(formats);
 function textOf(file: string, io: Io): string {
   const bytes = readBytes(file, io, '.jsonl', mostBytes);
   try {
-    return decode(bytes);
+    return decodeText(bytes, { fatal: true });
   } catch {
     throw new UsageError(`${file} is no text: expected a history in UTF-8 or UTF-16`);
   }
-}
-
-/** UTF-16 by its mark or by the zeros beside the first character, else UTF-8. */
-function decode(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  const isLittle = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);
-  const isBig = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0);
-  const encoding = isLittle ? 'utf-16le' : isBig ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding, { fatal: true }).decode(bytes);
 }

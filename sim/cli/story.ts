@@ -19,6 +19,8 @@ import { count, epochWord, ranges, some, type Late } from './story/words.ts';
 /** Something worth telling. Times in microseconds. */
 export interface Moment {
   readonly at: number;
+  /** The index of the event that it tells of; -1 is the start. */
+  readonly event?: number;
   readonly text: string;
   readonly details: readonly string[];
 }
@@ -250,7 +252,7 @@ export class Story implements RunObserver {
   }
 
   private tell(at: number, text: Late, details: readonly Late[] = []): void {
-    this.moments.push({ at, text, details });
+    this.moments.push({ at, event: this.world.eventIndex, text, details });
   }
 }
 
@@ -268,7 +270,7 @@ function completed(draft: Draft): Moment[] {
   // By itself a moment is known to those who leave it out when there are too many.
   return text === draft.text && draft.details.length === 0
     ? [draft as Moment]
-    : [{ at: draft.at, text, details }];
+    : [{ ...draft, text, details }];
 }
 
 const cutKinds = ['partition', 'flapping', 'bridge', 'isolate', 'one-way', 'majorities-ring'];

@@ -10,7 +10,9 @@ const folder = temporaryFolder();
 
 async function traceOf(name: string, more: string): Promise<string> {
   const file = join(folder, `${name}.yaml`);
-  const text = `name: two halves, each with a leader\nprotocol: raft\ncluster_config: { nodes: 4 }\n`;
+  const text = `name: two halves, each with a leader
+protocol: raft
+cluster_config: { nodes: 4 }\n`;
   writeFileSync(file, `${text}seed: 3\nduration: 3s\n${more}`);
   const trace = join(folder, `${name}.msgpack`);
   await cli([file, '--out', trace, '--no-html']);

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { thrownText } from '../../sim/cli/thrown.ts';
+import { ModuleMistake, thrownText } from '../../sim/cli/thrown.ts';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
 
 const folder = temporaryFolder();
@@ -93,6 +93,14 @@ test('a file that tsx has inlined is told by its name', () => {
   const url = 'data:text/javascript,__filename%3D%22%2Fhome%2Flock.ts%22%3B(()%3D%3E1:9:5';
   error.stack = `Error: no\n    at Object.want (${url})\n`;
   expect(thrownText(error)).toBe('\n  thrown at Object.want (/home/lock.ts)\n');
+});
+
+test('a mistake has its line also in a folder that is named like one of ours', () => {
+  const error = new Error('no');
+  error.stack = 'Error: no\n    at fail (node:internal/assert:1:1)\n    at f (/my/sim/a.js:9:5)';
+  expect(new ModuleMistake(error, 'no').problems).toMatchObject([
+    { file: '/my/sim/a.js', line: 9 },
+  ]);
 });
 
 test('an option is of the kind of its default', async () => {

@@ -12,7 +12,8 @@ import { cli, temporaryFolder } from './harness.ts';
 
 const folder = temporaryFolder();
 
-const seen = `{ role: 'node', epoch: 0, leads: false, leader: null, decided: 0, applied: 0, log: null }`;
+const seen = `{ role: 'node', epoch: 0, leads: false, leader: null,
+  decided: 0, applied: 0, log: null }`;
 const whole = `
 const protocol = {
   name: 'beat', paper: 'an example', durable: [], onMessage: {}, onRequest() {},
@@ -37,7 +38,8 @@ test.each([
   [
     'the invariant beat/rule',
     `exports.protocol = protocol;
-     exports.invariants = [{ ...invariant, create: () => ({ afterEvent: () => null, atEnd: () => 'no' }) }];`,
+     exports.invariants = [{ ...invariant, create: () => ({ afterEvent: () => null,
+       atEnd: () => 'no' }) }];`,
   ],
   ['"invariants"', 'exports.protocol = protocol; exports.invariants = invariant;'],
   ['no onTimer', 'exports.protocol = { ...protocol, onTimer: undefined };'],
@@ -46,7 +48,9 @@ test.each([
   const name = `mistake-${change.length}`;
   writeFileSync(join(folder, `${name}.cjs`), `${whole}${change}`);
   const file = join(folder, `${name}.yaml`);
-  const text = `name: a mistake in a module\nprotocol: ./${name}.cjs\ncluster_config: { nodes: 2 }\n`;
+  const text = `name: a mistake in a module
+protocol: ./${name}.cjs
+cluster_config: { nodes: 2 }\n`;
   writeFileSync(file, `${text}duration: 100ms\nseed: 1\n`);
   const { code, err, out } = await cli([file, '--no-trace']);
   expect(code).toBe(2);

@@ -12,19 +12,23 @@ function file(name: string, text: string): string {
   return path;
 }
 
-const nobody = `{ role: 'guest', epoch: 0, leads: false, leader: null, decided: 0, applied: 0, log: null }`;
+const nobody = `{ role: 'guest', epoch: 0, leads: false, leader: null,
+  decided: 0, applied: 0, log: null }`;
 
 /** Guests with a seat each; `parts` are the protocol's, `monitor` that of its one invariant. */
 function guests(name: string, parts: string, monitor: string, more = ''): string {
   file(
     `${name}.mjs`,
     `export const protocol = {
-  name: 'guests', paper: 'an example', durable: ['seat'], onMessage: {}, onTimer: {}, onRequest() {},
+  name: 'guests', paper: 'an example', durable: ['seat'],
+  onMessage: {}, onTimer: {}, onRequest() {},
   observe: () => (${nobody}), ${parts} };
 export const invariants = [{ id: 'guests/rule', title: 'a rule', source: 'an example',
   create: () => ({ afterEvent: () => null, fork() { return this; }, ${monitor} }) }];`,
   );
-  const scenario = `name: guests at a table\nprotocol: ./${name}.mjs\ncluster_config: { nodes: 3 }\nseed: 1\n`;
+  const scenario = `name: guests at a table
+protocol: ./${name}.mjs
+cluster_config: { nodes: 3 }\nseed: 1\n`;
   return file(`${name}.yaml`, `${scenario}${more}`);
 }
 

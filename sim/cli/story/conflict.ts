@@ -16,7 +16,8 @@ export function conflictOf(world: WorldView, { facts }: Violation): Moment[] {
         ({ invokeEvent, completeEvent }) => event === (completeEvent ?? invokeEvent),
       );
       if (operation === undefined) return [];
-      return [{ at: operation.invokedAt, text: `${text}, ${ending(operation)}`, details: [] }];
+      const { invokedAt: at, invokeEvent = event } = operation;
+      return [{ at, event: invokeEvent, text: `${text}, ${ending(operation)}`, details: [] }];
     })
     .toSorted((a, b) => a.at - b.at);
 }

@@ -73,7 +73,7 @@ export class Elections {
     return `nobody wins ${which}: ${list(names)} stood for election${times}`;
   }
 
-  /** Ballots have gaps, and there may be thousands: the ends of a span in which nobody won will do. */
+  /** Ballots have gaps, and there may be thousands: the ends of a span that nobody won will do. */
   private spans(epochs: readonly number[]): string {
     if (epochs.length <= 3) return ranges(epochs);
     const won = [...this.won];

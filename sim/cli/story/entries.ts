@@ -40,7 +40,7 @@ export class Entries {
   private readonly lasts: number[];
   /** Up to where each node was last seen to know. */
   private readonly known: number[];
-  /** By position: the terms of entries that some node knew to be decided; but one, if all is well. */
+  /** By position: the terms of entries that some node knew to be decided; one, if all is well. */
   private readonly decidedTerms = new Map<number, readonly number[]>();
   /** Requests in dropped entries, and where they were decided after all, or null. */
   readonly dropped = new Map<string, number | null>();

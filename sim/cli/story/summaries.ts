@@ -16,7 +16,7 @@ export class Summaries {
     if (text === undefined || text === this.latest.get(node)) return null;
     this.latest.set(node, text);
     if (eventIndex < 0 || this.changes.size > PAGE) return null;
-    const change = { at: now, text: `${nodeIds[node]}: ${text}`, details: [] };
+    const change = { at: now, event: eventIndex, text: `${nodeIds[node]}: ${text}`, details: [] };
     this.changes.add(change);
     return change;
   }
