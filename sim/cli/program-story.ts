@@ -103,9 +103,9 @@ export class ProgramStory implements RunObserver {
     const others = this.drafts.filter(({ talk }) => talk === undefined);
     const told = [...others, ...talks].toSorted((a, b) => a.at - b.at);
     const all = violation === null ? told : [...told, violationMoment(violation)];
-    const ending = { at: world.now, text: this.standing(), details: [] as string[] };
+    const ending = { at: world.now, text: this.standing(), details: stalls(world) };
     if (violation !== null) return { moments: folded(all), ending, nodeIds, head: HEAD };
-    const summary = this.tally.lines(this.programs);
+    const summary = [...ending.details, ...this.tally.lines(this.programs)];
     const moments = all.length <= PAGE ? all : all.filter(({ kind }) => kind === 'event');
     const left = all.length - moments.length;
     if (left > 0) summary.push(`… ${left} lines of talk and output (-v shows every event)`);
@@ -210,6 +210,15 @@ export class ProgramStory implements RunObserver {
   private nameOf(node: number): string {
     return (this.world as World).nodeIds[node] ?? `node ${node}`;
   }
+}
+
+/** A search may hold a program back without any fault that would tell of it. */
+function stalls({ nodes, now }: World): string[] {
+  return nodes.flatMap(({ id, status, timers }) => {
+    const late = [...timers.values()].find(({ armed, deadline }) => armed && deadline < now - 1000);
+    if (status !== 'up' || late === undefined) return [];
+    return [`${id} stands still: a timer of it has been due since ${ms(late.deadline)}`];
+  });
 }
 
 /** Keeps all faults and ends, the line before each, what each node showed last, and the end. */

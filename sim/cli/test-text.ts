@@ -1,6 +1,6 @@
 /** A trace as a test for vitest: what was violated has to hold from now on. */
 import { dirname, relative } from 'node:path';
-import { editScenario, moduleNamedIn } from '../scenario/index.ts';
+import { editScenario, moduleNamedIn, PROGRAMS } from '../scenario/index.ts';
 import { runScenario } from '../trace/run-scenario.ts';
 import type { Trace } from '../trace/index.ts';
 import { UsageError } from './exit.ts';
@@ -22,6 +22,10 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
   const module = moduleNamedIn(text);
   const given = ['scenario', quoted(seed), ...(module === null ? [] : ['protocol'])];
   const title = `${violation.invariant} holds: ${subject.scenario.name}`;
+  const [arrow, make] =
+    subject.scenario.protocol === PROGRAMS
+      ? ['async () =>', 'await GeneratedScenario.open']
+      : ['() =>', 'new GeneratedScenario'];
   return [
     `/** What was wrong: ${violation.message.replaceAll('*/', '* /')}. */`,
     "import { expect, test } from 'vitest';",
@@ -32,8 +36,8 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
     '',
     `const scenario = \`\n${text.trim().replaceAll(/[\\`]|\$\{/g, String.raw`\$&`)}\n\`;`,
     '',
-    `test(${quoted(title)}, () => {`,
-    `  const run = new GeneratedScenario(${given.join(', ')});`,
+    `test(${quoted(title)}, ${arrow} {`,
+    `  const run = ${make}(${given.join(', ')});`,
     `  expect(run).toHold(${quoted(violation.invariant)});`,
     '});',
     '',

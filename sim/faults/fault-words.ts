@@ -70,7 +70,7 @@ export function faultText(done: FaultAction, nodes: number): string | null {
     case 'heal':
       return healText(done);
     case 'end':
-      return endText(fault.what);
+      return fault.fault.kind === 'clock-step' ? trueTime(fault.fault.nodes) : endText(fault.what);
     case 'lose':
       return `${messageText(fault.message)} is lost`;
     case 'repeat':
@@ -164,6 +164,11 @@ function healText(done: FaultAction): string | null {
     nodes === undefined ? null : `${list(nodes)} ${verb(nodes.length, 'runs', 'run')} again`,
   ].filter((part) => part !== null);
   return parts.length === 0 ? null : parts.join('; ');
+}
+
+function trueTime(nodes: readonly string[]): string {
+  const [clock, jumps] = nodes.length === 1 ? ['clock', 'jumps'] : ['clocks', 'jump'];
+  return `the ${clock} of ${list(nodes)} ${jumps} to the true time`;
 }
 
 function endText(what: string): string {

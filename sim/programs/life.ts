@@ -164,8 +164,10 @@ function play({ realm }: Origin, it: Instance, input: Input, moment: Moment): De
   const deeds = new Deeds();
   it.world = deeds;
   it.diskError = moment.diskError;
-  if (input.kind === 'wake') fire(realm, it, moment);
+  if (input.kind === 'wake') it.woke();
   else realm.run(it, EPOCH + moment.wall, moment.steady, () => give(realm, it, input));
+  // Node may read once before a timer that is overdue, but no more, in whatever order events come.
+  if (input.kind === 'wake' || it.timers.next < moment.steady - 1) fire(realm, it, moment);
   it.plan();
   it.world = silent;
   return deeds;
@@ -182,7 +184,6 @@ function give({ doors }: Realm, it: Instance, input: Input): void {
 
 /** All timers that are due, in order, each with what follows from it. */
 function fire(realm: Realm, it: Instance, { wall, steady }: Moment): void {
-  it.woke();
   // The engine counts in microseconds, and rounds.
   const now = steady + 0.002;
   for (let timer = it.timers.take(now); timer !== null; timer = it.timers.take(now)) {

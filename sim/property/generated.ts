@@ -2,6 +2,9 @@
 import * as fc from 'fast-check';
 import type { Violation, World } from '../engine/index.ts';
 import { Recorder, type ClientHistory } from '../history/recorder.ts';
+import { catalogue } from '../registry/index.ts';
+import { openScenario } from '../registry/open.ts';
+import { formatProblems } from '../scenario/index.ts';
 import { runScenario, type ScenarioRun } from '../trace/run-scenario.ts';
 import { keepWhole, type Kept } from './keep.ts';
 import { subject, type ProtocolModule, type Subject, type SubjectInput } from './subject.ts';
@@ -12,9 +15,16 @@ export class GeneratedScenario {
   private done: ScenarioRun | null = null;
 
   /** `input`: as for `subject()`, an object or YAML. */
-  constructor(input: SubjectInput | string, seed: string, module?: ProtocolModule) {
-    this.subject = subject(input, module);
+  constructor(input: SubjectInput | Subject | string, seed: string, module?: ProtocolModule) {
+    this.subject = typeof input === 'object' && 'prepare' in input ? input : subject(input, module);
     this.seed = seed;
+  }
+
+  /** For YAML with programs, which have to be bundled; files are named from where tests run. */
+  static async open(text: string, seed: string): Promise<GeneratedScenario> {
+    const opened = await openScenario(text, 'scenario.yaml', catalogue);
+    if (opened.ok) return new GeneratedScenario(opened.open, seed);
+    throw new Error(`the scenario cannot be used\n${formatProblems(opened.problems)}`);
   }
 
   /** The run, in the order of virtual time; executed once. */

@@ -129,8 +129,8 @@ export interface AboutWorld {
  * The default search gets plans for liars where nodes may lie, mostly keeps leaders in the dark
  * where they have leases, demands progress where that is promised, and later crashes nodes at their
  * writes in every other block. Where silence is taken for a crash there is nothing but crashes.
- * Programs get more timed runs, for only those have pauses and clocks that jump. Any other
- * portfolio stays as it is.
+ * A quarter of the runs of programs are timed: only those have clocks that jump, disks that fail
+ * and an end. Any other portfolio stays as it is.
  */
 export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio {
   const { mayLie, leansOnClocks, writesTakeTime, promisesProgress, assumesSynchrony } = about;
@@ -138,7 +138,7 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
   if (portfolio !== defaultPortfolio) return portfolio;
   if (assumesSynchrony) return { ...only(crashes), name: portfolio.name };
   // A core in which somebody lies owes nothing.
-  const usual = runsPrograms ? moreInTime(portfolio.arms) : portfolio.arms;
+  const usual = runsPrograms ? [...portfolio.arms, { arm: swarm, weight: 100 }] : portfolio.arms;
   const always = promisesProgress && !mayLie ? demandingProgress(usual) : usual;
   const ordinary = leansOnClocks ? [...always, { arm: staleLeader, weight: 300 }] : always;
   return {

@@ -13,5 +13,5 @@ export {
 } from './shrink.ts';
 export { storyOf, storyText, type Story, type StoryLine } from './story.ts';
 export { applyVariant, variantOf, worldsOf, type Variant, type Weather } from './variant.ts';
-export { isSameKind, kindOf } from './violation.ts';
+export { isSameKind } from './violation.ts';
 export type { Need } from './why.ts';

@@ -9,7 +9,7 @@ export function isSameKind(a: Violation, b: Violation): boolean {
  * A word is a kind ("missing", "different"); of other values only the shape counts, for who, where
  * and when change while a run shrinks.
  */
-export function kindOf(witness: Plain | undefined): string {
+function kindOf(witness: Plain | undefined): string {
   if (typeof witness === 'string') return witness;
   if (typeof witness !== 'object' || witness === null) return typeof witness;
   if (Array.isArray(witness)) return 'list';

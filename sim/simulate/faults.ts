@@ -38,7 +38,7 @@ export interface Allowed {
   readonly needsEnd: boolean;
 }
 
-const MOST_BURSTS = 6;
+const MOST_BURSTS = 5;
 /** Faults are over within this part of a run: the rest is for what must come true afterwards. */
 const FAULTY = 0.6;
 /**
@@ -71,7 +71,8 @@ export function drawPlan({ faults, programs, durationMs, needsEnd }: Allowed, se
       ? restMs - chance.below(Math.ceil(restMs / 2))
       : 1 + chance.below(Math.min(restMs, pick([10, 100, 1000])));
     const group = pick(groups);
-    const isAlone = ofLinks.includes(kind) || chance.below(2) === 0;
+    // When all stand still together, none gets ahead of another.
+    const isAlone = ofLinks.includes(kind) || kind === 'pause' || chance.below(2) === 0;
     const variant = chance.below(0x1_0000);
     for (const host of isAlone ? [pick(group)] : group) {
       drafts.push({ kind, who: variant * hosts.length + hosts.indexOf(host), atMs, forMs });

@@ -82,13 +82,12 @@ export function* runInSlices(
 export function replayPrepared(
   trace: Trace,
   prepared: Prepared,
-  observers: readonly RunObserver[] = [],
+  observers: readonly Observer[] = [],
 ): ReplayReport {
-  return replayTrace(trace, (strategy, watch) => {
-    const world = new World(prepared.world, strategy, everyone([watch, ...observers]));
-    for (const observer of observers) observer.begin?.(world);
-    return world;
-  });
+  return replayTrace(
+    trace,
+    (strategy, observer) => new World(prepared.world, strategy, everyone([observer, ...observers])),
+  );
 }
 
 export interface FollowedRun {

@@ -6,14 +6,14 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runPrefix, run, timed, World, type AnyProtocol } from '../../sim/engine/index.ts';
+import { run, timed, World, type AnyProtocol } from '../../sim/engine/index.ts';
 import { catalogue } from '../../sim/registry/index.ts';
 import { openScenario, type OpenScenario } from '../../sim/registry/open.ts';
 
 const NODES = 5;
-const EVENTS = 20_000;
+const EVENTS = 100_000;
 const ROUNDS = 3;
-const LOCK_RUNS = 40;
+const LOCK_RUNS = 100;
 const PLAIN_MS = 2000;
 
 /** Every 10 ms it says a word to the next of its peers. */
@@ -127,18 +127,19 @@ async function lockBench(): Promise<object> {
   const file = 'scenarios/programs/lock.yaml';
   const text = readFileSync(file, 'utf8').replace(/^(faults|expect):.*\n( .*\n)*/gm, '');
   const scenario = await open(text, file);
-  let events = 0;
-  const seconds = cpuSeconds(() => {
-    for (let i = 0; i < LOCK_RUNS; i++) {
-      const { world: config, prefix, limits } = scenario.prepare(`bench ${i}`);
-      const world = new World(config, timed);
-      runPrefix(world, prefix);
-      run(world, limits);
-      events += world.counters.events;
-    }
+  const [first, ...later] = Array.from({ length: 1 + ROUNDS }, (_, round) => {
+    let events = 0;
+    const seconds = cpuSeconds(() => {
+      for (let i = 0; i < LOCK_RUNS; i++) {
+        const { world: config, limits } = scenario.prepare(`bench ${round} ${i}`);
+        events += run(new World(config, timed), limits).events;
+      }
+    });
+    const aMinute = Math.round((60 * LOCK_RUNS) / seconds);
+    return { runs: LOCK_RUNS, runs_per_cpu_minute: aMinute, ...costOf(events, seconds) };
   });
-  const aMinute = Math.round((60 * LOCK_RUNS) / seconds);
-  return { runs: LOCK_RUNS, runs_per_cpu_minute: aMinute, ...costOf(events, seconds) };
+  // Most of the first round is the compiler's.
+  return { first, warm: later.toSorted((a, b) => a.cpu_seconds - b.cpu_seconds)[0] };
 }
 
 export async function programsBench(): Promise<object> {
@@ -147,7 +148,7 @@ export async function programsBench(): Promise<object> {
     writeFileSync(join(folder, 'small.ts'), small);
     const makeWorld = await smallInSimulation(folder);
     const simulated = best(EVENTS, makeWorld);
-    const engine = best(50 * EVENTS, () => smallForEngine(makeWorld(0)));
+    const engine = best(10 * EVENTS, () => smallForEngine(makeWorld(0)));
     const plain = smallInNode(folder);
     const times = ({ events_per_cpu_second: rate }: Cost) =>
       Math.round((100 * rate) / simulated.events_per_cpu_second) / 100;

@@ -3,6 +3,8 @@
  * replays.
  */
 import { expect, test } from 'vitest';
+import { always } from '../../scenarios/programs/lock/rules.ts';
+import { simulate } from '../../sim/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 
 const out = temporaryFolder();
@@ -26,4 +28,12 @@ test.each(searches)('a search of $name finds its fault from seed $seed', async (
   expect(run.out).toContain(`✓ passed: ${rule} is violated, as the scenario expects`);
   const replayed = await cli(['replay', `${found}.msgpack`]);
   expect(replayed.out).toContain('✓ the same run');
+});
+
+test.each(['crash', 'pause', 'clock'] as const)('%s alone gives two holders', async (fault) => {
+  const env = { REDIS: 'redis-1,redis-2,redis-3' };
+  const worker = { run: '../../scenarios/programs/lock/worker.ts', count: 2, env };
+  const programs = { redis: { run: 'redis', count: 3 }, worker };
+  const found = simulate({ programs, always, faults: [fault], seed: 1, time: '100s' });
+  await expect(found).rejects.toThrow('worker-1 and worker-2 hold the lock');
 });

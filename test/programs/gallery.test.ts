@@ -4,9 +4,11 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { GeneratedScenario } from '../../sim/property/index.ts';
 import { swarmPlan } from '../../sim/search/index.ts';
-import { cli } from '../cli/harness.ts';
+import { cli, temporaryFolder } from '../cli/harness.ts';
 
+const folder = temporaryFolder();
 const file = 'docs/gallery.md';
 const stories = /(?<=```console\n\$ npm run sim -- (\S+)\n)[\s\S]*?(?=```)/g;
 
@@ -35,4 +37,13 @@ test('timed runs of programs have every kind of fault that a process may meet', 
   for (const kind of ['crash', 'kill', 'random-partition', 'break', 'pause', 'clock-step']) {
     expect(kinds).toContain(kind);
   }
+});
+
+test('the test that is exported from a trace of programs opens them, and fails', async () => {
+  const trace = `${folder}/pause.msgpack`;
+  await cli(['scenarios/programs/found/lock-pause.yaml', '-o', trace]);
+  const { out } = await cli(['trace', 'export', '--format', 'vitest', trace]);
+  expect(out).toContain("await GeneratedScenario.open(scenario, '7')");
+  const run = await GeneratedScenario.open(out.split('`')[1] ?? '', '7');
+  expect(run.violation?.message).toBe('worker-1 and worker-2 hold the lock');
 });

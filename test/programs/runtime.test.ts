@@ -141,3 +141,17 @@ test('an update starts the next version of a program', async () => {
   expect(said).toContain('one: new');
   expect(said[0]).toBe('one: old');
 });
+
+test('a timer that is overdue waits for one message at most', async () => {
+  const one = `
+    import { createSocket } from 'node:dgram';
+    createSocket('udp4').on('message', () => console.log('message')).bind(1);
+    setTimeout(() => console.log('timer'), 100);`;
+  const two = `
+    import { createSocket } from 'node:dgram';
+    setInterval(() => createSocket('udp4').send('x', 1, 'one'), 1000);`;
+  const round = ['fire two wake', 'deliver one<-two Datagram'];
+  const rest = { schedule: [...round, ...round], after_schedule: 'stop' };
+  const { said } = await runPrograms({ one, two }, rest);
+  expect(said).toEqual(['one: message', 'one: timer', 'one: message']);
+});
