@@ -40,7 +40,11 @@ export const layers: readonly Layer[] = [
     may: ['sim/scenario', 'sim/engine'],
     packages: ['esbuild', 'undici', 'web-streams-polyfill', 'zod'],
   },
-  { folder: 'sim/programs/stand-ins', may: [], packages: ['@electric-sql/pglite', 'aedes', 'zod'] },
+  {
+    folder: 'sim/programs/stand-ins',
+    may: ['sim/programs/observe.ts'],
+    packages: ['@electric-sql/pglite', 'aedes', 'zod'],
+  },
   {
     folder: 'sim/trace',
     may: ['type sim/scenario', 'sim/history', 'sim/engine'],
@@ -91,6 +95,7 @@ export const layers: readonly Layer[] = [
     may: everything,
     packages: ['commander', 'fast-check', 'fastest-levenshtein', 'tsx', 'yaml', 'zod'],
   },
+  { folder: 'sim/action', may: ['sim/cli'] },
   { folder: 'sim/simulate', may: everything, packages: ['zod'] },
   // What the package exports under its own name.
   { folder: 'sim/doors', may: everything },

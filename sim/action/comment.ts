@@ -1,0 +1,48 @@
+/** One comment on the pull request, rewritten by each run, through GitHub's REST interface. */
+import { readFileSync } from 'node:fs';
+
+interface Comment {
+  readonly id: number;
+  readonly body?: string;
+  readonly user: { readonly type: string } | null;
+}
+
+const PAGE = 100;
+const { GITHUB_API_URL, GITHUB_REPOSITORY, GITHUB_EVENT_PATH, INPUT_TOKEN } = process.env;
+
+/** Only a failure begins a comment; a later success rewrites it. */
+export async function comment(name: string, report: string, isFailure: boolean): Promise<void> {
+  if (!INPUT_TOKEN || !GITHUB_API_URL || !GITHUB_EVENT_PATH) return;
+  const event = readFileSync(GITHUB_EVENT_PATH, 'utf8');
+  const { pull_request: pull } = JSON.parse(event) as { pull_request?: { number: number } };
+  if (pull === undefined) return;
+  const mark = `<!-- schism: ${name} -->`;
+  const body = `${mark}\n${report}`;
+  const earlier = await marked(pull.number, mark);
+  if (earlier !== undefined) await ask('PATCH', `comments/${earlier.id}`, body);
+  else if (isFailure) await ask('POST', `${pull.number}/comments`, body);
+}
+
+async function marked(pull: number, mark: string): Promise<Comment | undefined> {
+  for (let page = 1; ; page++) {
+    const all = (await ask('GET', `${pull}/comments?per_page=${PAGE}&page=${page}`)) as Comment[];
+    const own = all.find(({ body = '', user }) => user?.type === 'Bot' && body.startsWith(mark));
+    if (own !== undefined || all.length < PAGE) return own;
+  }
+}
+
+async function ask(method: string, path: string, body?: string): Promise<unknown> {
+  const answer = await fetch(`${GITHUB_API_URL}/repos/${GITHUB_REPOSITORY}/issues/${path}`, {
+    method,
+    headers: {
+      authorization: `Bearer ${INPUT_TOKEN}`,
+      accept: 'application/vnd.github+json',
+      'content-type': 'application/json',
+    },
+    body: body === undefined ? null : JSON.stringify({ body }),
+    signal: AbortSignal.timeout(30_000),
+  });
+  if (answer.ok) return answer.json();
+  const hint = answer.status === 403 ? ', it needs the permission pull-requests: write' : '';
+  throw new Error(`status ${answer.status}${hint}`);
+}
