@@ -3,6 +3,7 @@ import { Command, CommanderError } from 'commander';
 import { annotate } from './annotations.ts';
 import { withExamplesFound } from './examples.ts';
 import { registerAdvise } from './advise.ts';
+import { registerCampaign } from './campaign/index.ts';
 import { registerCheck } from './check.ts';
 import { registerCompletion } from './completion.ts';
 import { registerDoctor } from './doctor.ts';
@@ -54,6 +55,7 @@ export function createProgram(io: Io): Command {
     .addHelpText('after', footer);
   registerRun(program, io);
   registerSearch(program, io);
+  registerCampaign(program, io);
   registerReplay(program, io);
   registerShrink(program, io);
   registerExplain(program, io);

@@ -11,9 +11,9 @@ export function takeAsMeant(schema: z.ZodType, data: unknown): void {
   while (mend(schema.safeParse(data).error?.issues ?? [], data, []));
 }
 
-/** The known word that differs from `word` in capitals and blanks around it alone. */
+/** The known word that differs from `word` only in capitals, width, or blanks around it. */
 export function wordMeant<Word>(word: string, known: readonly Word[]): Word | undefined {
-  const plain = word.trim().toLowerCase();
+  const plain = word.normalize('NFKC').trim().toLowerCase();
   const same = known.filter((one) => String(one).toLowerCase() === plain);
   return same.length === 1 ? same[0] : undefined;
 }

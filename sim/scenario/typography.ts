@@ -16,6 +16,8 @@ const slips = [
   ],
   [/^[–—−](?=[\s\d])/, 'expected a hyphen (-), found a typographic dash'],
   [/(?<=^\w+)：/, 'expected a colon and a space, found a full-width colon'],
+  [/^```/, 'found the fence of a Markdown code block: delete this line'],
+  [/^\/[/*]\s/, 'expected a comment to begin with #, also in JSON'],
 ] as const;
 
 /** The offsets of such characters in keys and values without quotes, each with what is wrong. */

@@ -18,6 +18,10 @@ const benches: Readonly<Record<string, Bench>> = {
       scaling: await (await import('./scaling.ts')).scalingBench(),
     }),
   },
+  campaign: {
+    what: 'runs per second of a campaign, here and over BullMQ, beside the plain loop',
+    run: async () => (await import('./campaign.ts')).campaignBench(),
+  },
   property: {
     what: 'what fast-check costs beside the runs themselves',
     run: async () => (await import('./property.ts')).propertyBench(),
@@ -49,6 +53,10 @@ const benches: Readonly<Record<string, Bench>> = {
   ring: {
     what: 'what placing keys by hashing costs, how even it is, and how many keys move',
     run: async () => (await import('./ring.ts')).ringBench(),
+  },
+  start: {
+    what: 'processor time of a start beside `node -e 0`, from the package and from the checkout',
+    run: async () => (await import('./start.ts')).startBench(),
   },
   viewer: {
     what: 'the page of a long trace in Chromium: size, first paint, a step, scrolling, a million',

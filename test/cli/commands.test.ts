@@ -158,6 +158,11 @@ test('init writes files that run, and overwrites none', async () => {
   expect(existsSync(join(where, '.github', 'workflows', 'scenarios.yml'))).toBe(true);
 });
 
+test('init --no-ci writes no workflow', async () => {
+  await cli(['init', path('no-ci'), '--no-ci']);
+  expect(readdirSync(path('no-ci')).toSorted()).toEqual(['out', 'scenarios']);
+});
+
 test('init --programs writes programs and their test, and init alone mentions it', async () => {
   const where = path('shop');
   const { out } = await cli(['init', where, '--programs']);
@@ -180,6 +185,8 @@ test('what init writes and prints takes nothing of our name from a registry', as
     .flatMap((text) => text.split('\n'))
     .filter((line) => /\b(npx|npm (i|install|exec)|bunx|dlx)\b.* schism\b/.test(line));
   expect(fetching.map((line) => line.trim())).toEqual([
+    'npx --no schism scenarios/lock.yaml',
+    'To test programs of your own: npx --no schism init --programs',
     '- run: npx --no schism run scenarios/*.yaml',
   ]);
   expect(out).toContain(`npm install --save-dev --install-links ${process.cwd()} vitest`);

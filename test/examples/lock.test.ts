@@ -1,7 +1,7 @@
 /** A protocol of one's own under test: the README quotes this file. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { reporter, schedules, subject } from '../../sim/property/index.ts';
+import { reporter, schedules, subject } from 'schism/property';
 import * as lock from './lock.ts';
 
 const cluster = { protocol: './test/examples/lock.ts', cluster_config: { nodes: 3 } };

@@ -1,5 +1,5 @@
 /** An example: n1 lends a lock to the other nodes, and its invariant, in one file. */
-import type { Invariant, Protocol } from '../../sim/engine/index.ts';
+import type { Invariant, Protocol } from 'schism/engine';
 
 interface LockState {
   /** n1's book, on its disk: to whom the lock is lent, and the number of the loan. */

@@ -75,7 +75,7 @@ describe('the hash of a run', () => {
     if (!existsSync(installed)) context.skip();
     const own = join(folder, 'own');
     const said = execFileSync(installed, ['init', own, '--protocol'], { encoding: 'utf8' });
-    expect(said).toContain('npx vitest run');
+    expect(said).toContain('npx --no vitest run');
     const run = [join(own, 'scenarios/lock.yaml'), '--no-trace', '-q'];
     const readsTypes = Boolean(Reflect.get(process.features, 'typescript'));
     const told = spawnSync(installed, run, { cwd: own, encoding: 'utf8' });
@@ -88,7 +88,7 @@ describe('the hash of a run', () => {
     expect(spawnSync(tsc, alone, { cwd: own, encoding: 'utf8' }).stdout).toBe('');
     link('vitest');
     expect(execFileSync(installed, run, { cwd: own, encoding: 'utf8' })).toContain('passed');
-    const tested = spawnSync(vitest, ['run', '--testTimeout=60000', '--root', own], {
+    const tested = spawnSync(vitest, ['run', '--testTimeout=60000', '--root', own, 'lock'], {
       encoding: 'utf8',
     });
     expect(tested.stdout).toContain('2 passed');

@@ -50,6 +50,7 @@ test.each([
 
 test.each([
   ['raft', 'Raft'],
+  ['raft', 'ｒａｆｔ'],
   ['nodes: 3', 'nodes: "3"'],
   ['0.1', "'0.1'"],
   ['true', '"TRUE"'],
@@ -74,6 +75,8 @@ test.each([
   ['  nodes', '\u00a0\u00a0nodes', 4, 'non-breaking'],
   ['seed: 7', 'seed: 7\u200b', 11, 'invisible'],
   ['  - {', '  – {', 9, 'typographic dash'],
+  ['name:', '```yaml\nname:', 1, 'Markdown'],
+  ['name:', '// mine\nname:', 1, 'comment'],
   ['seed: 7', 'seed：7', 11, 'full-width colon'],
   ['nodes: 3', 'nodes: "1.000"', 4, 'expected a'],
 ])('%j written as %j is refused with its line and its cause', (right, written, line, cause) => {

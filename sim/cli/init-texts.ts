@@ -1,0 +1,80 @@
+/** What `init` writes: a scenario, its test and a workflow, each explained in its comments. */
+
+/** Tells editors where the schema is, seen from the scenario. */
+const schemaLine = (schema: string) => `# yaml-language-server: $schema=${schema}`;
+
+export const scenarioText = (schema: string) => `${schemaLine(schema)}
+# The line above lets your editor complete and explain every field.
+name: the leader crashes, another takes over, and the first comes back as a follower
+protocol: raft
+cluster_config: { nodes: 3 }
+network_assumptions: { latency_ms: 10 }
+# Two clients read and write all the time; what they see must be linearizable.
+workload: { clients: 2, operations: register }
+# Virtual time. The same seed gives the same run on every machine.
+duration: 5s
+seed: 1
+faults:
+  - { when: leader elected, after: 1s, crash: '{leader}', for: 1s }
+# Every invariant of Raft is checked after every event.
+expect: holds
+
+# To see a failure, uncomment the last line: followers then accept entries
+# without checking that their log matches the leader's.
+# mutants: [no-prev-check]
+`;
+
+export const testText = (hasVitest: boolean) => `\
+// The scenario is one run. This test plays many, each with other crashes, cuts and late messages.
+// To see it fail, uncomment the last line of leader-crash.yaml.
+import { test } from '${hasVitest ? 'vitest' : 'node:test'}';
+import { search } from 'schism';
+
+test('no schedule breaks an invariant', { timeout: 120_000 }, async () => {
+  await search('./leader-crash.yaml', { runs: 500 });
+});
+`;
+
+export const workflowText = (install: string, test: string) => `\
+# Runs the scenarios and the test at every push; a failure leaves its trace and its page.
+name: scenarios
+on: [push, pull_request]
+permissions: { contents: read }
+jobs:
+  scenarios:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 22 }
+      # package.json says where schism comes from: a repository, or a file that is committed.
+      - run: ${install}
+      # For a comment with the story on pull requests, see node_modules/schism/action.yml.
+      - run: npx --no schism run scenarios/*.yaml
+      - run: ${test}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with: { name: traces, path: out }
+`;
+
+export const ownScenarioText = (schema: string) => `${schemaLine(schema)}
+name: one node after the other holds the lock, while messages are lost
+protocol: ../lock.ts
+cluster_config: { nodes: 3 }
+network_assumptions: { latency_ms: 10, loss: 0.1 }
+duration: 5s
+expect: holds
+`;
+
+/** What an editor needs to know: tests name the module with its ending, as Node does. */
+export const compilerText = `{
+  "compilerOptions": {
+    "strict": true,
+    "skipLibCheck": true,
+    "noEmit": true,
+    "target": "es2023",
+    "module": "preserve",
+    "allowImportingTsExtensions": true
+  }
+}
+`;
