@@ -14,6 +14,8 @@ const needed = /\/(?:run|validate)-command\.ts$/;
 const onlyQuickCommands = {
   name: 'only-quick-commands',
   setup(bundler) {
+    // zod's messages in other languages are never shown.
+    bundler.onLoad({ filter: /zod.v4.locales.index\.js$/ }, () => ({ contents: '' }));
     bundler.onResolve({ filter: elsewhere }, ({ kind, path }) => {
       const isCommand = path.endsWith('-command.ts') && !needed.test(path);
       const isLeftOut = isCommand || /\/(?:programs|campaign)\//.test(path);
@@ -44,6 +46,7 @@ export async function bundleCli(folder) {
       js: `'use strict';const bundleUrl = require('node:url').pathToFileURL(__filename).href;`,
     },
     minifyWhitespace: true,
+    minifySyntax: true,
     lineLimit: 500,
     metafile: true,
     logLevel: 'error',

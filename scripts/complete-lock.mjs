@@ -8,8 +8,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { completeLock } from './lock-rules.mjs';
 
-const file = new URL('../package-lock.json', import.meta.url);
-const lock = JSON.parse(readFileSync(file, 'utf8'));
-const added = completeLock(lock);
-writeFileSync(file, JSON.stringify(lock, null, 2) + '\n');
-console.log(`package-lock.json: ${added.length} optional packages of other systems added`);
+for (const name of ['package-lock.json', 'tools/package-lock.json']) {
+  const file = new URL(`../${name}`, import.meta.url);
+  const lock = JSON.parse(readFileSync(file, 'utf8'));
+  const added = completeLock(lock);
+  writeFileSync(file, JSON.stringify(lock, null, 2) + '\n');
+  console.log(`${name}: ${added.length} optional packages of other systems added`);
+}

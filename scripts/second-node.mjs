@@ -6,28 +6,25 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const versions = ['24.21.0', '22.23.3'];
+/** One of each major version that is supported. */
+export const versions = ['24.21.0', '22.23.3', '20.20.2'];
 
 /** A version whose major number is not that of the running Node. */
 export const secondVersion =
   versions.find((version) => version.split('.')[0] !== process.versions.node.split('.')[0]) ??
   versions[0];
 
-const cache = join(root, '.cache', `node-${secondVersion}`);
 const system = process.platform === 'win32' ? 'win' : process.platform;
-const binary = join(
-  cache,
-  'node_modules',
-  `node-${system}-${process.arch}`,
-  'bin',
-  process.platform === 'win32' ? 'node.exe' : 'node',
-);
+const packageName = `node-${system}-${process.arch}`;
+const cacheOf = (version = secondVersion) => join(root, '.cache', `node-${version}`);
 
 /**
  * The path of the second Node if it is here, else null; `npm run second-node` brings it.
  * @returns {string | null}
  */
-export function secondNode() {
+export function secondNode(version = secondVersion) {
+  const file = system === 'win' ? 'node.exe' : 'node';
+  const binary = join(cacheOf(version), 'node_modules', packageName, 'bin', file);
   return existsSync(binary) ? binary : null;
 }
 
@@ -36,10 +33,11 @@ export function secondNode() {
  * It must not become a dependency: its `node` would then be the one that runs npm's scripts.
  * @returns {string | null} its path, or null when the registry or this system has none
  */
-export function fetchSecondNode() {
-  if (secondNode() !== null) return binary;
+export function fetchSecondNode(version = secondVersion) {
+  if (secondNode(version) !== null) return secondNode(version);
+  const cache = cacheOf(version);
   mkdirSync(cache, { recursive: true });
-  const name = `node-${system}-${process.arch}@${secondVersion}`;
+  const name = `${packageName}@${version}`;
   const options = ['--no-save', '--no-audit', '--no-fund', '--ignore-scripts', '--fetch-retries=1'];
   const result = spawnSync('npm', ['install', ...options, '--prefix', cache, name], {
     cwd: cache,
@@ -48,7 +46,7 @@ export function fetchSecondNode() {
     shell: process.platform === 'win32',
   });
   if (result.status !== 0) console.error(`npm could not install ${name}:\n${result.stderr ?? ''}`);
-  return secondNode();
+  return secondNode(version);
 }
 
 /**

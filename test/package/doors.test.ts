@@ -1,8 +1,10 @@
 /** What is imported by the package's name: protocols with other rules, and `search`. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { search } from 'schism';
 import { paperRules, raft } from 'schism/protocols/raft';
 import { expect, test } from 'vitest';
+import manifest from '../../package.json' with { type: 'json' };
 import { subject, type ProtocolModule } from '../../sim/property/index.ts';
 import { catalogue } from '../../sim/registry/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
@@ -33,6 +35,18 @@ test("Raft with one rule changed is caught by Raft's invariants", () => {
   const faults = [{ at: '0ms', isolate: 'n1' }];
   expect(ran('./raft', { protocol }, { faults }).violation?.invariant).toMatch(/^raft\//);
 });
+
+test.each(Object.keys(manifest.exports).filter((path) => !/json|\*/.test(path)))(
+  'docs/api.md has an example and every name of the export %s (else run: npm run api)',
+  async (subpath) => {
+    const path = subpath.replace('.', manifest.name);
+    const sections = readFileSync('docs/api.md', 'utf8').split('\n## ');
+    const section = sections.find((text) => text.startsWith(`\`${path}\``)) ?? '';
+    expect(section).toContain(`from '${path}';`);
+    const names = Object.keys((await import(path)) as object);
+    expect(names.filter((name) => !section.includes(`- \`${name}\``))).toEqual([]);
+  },
+);
 
 test('a search that finds nothing says how far it went', async () => {
   const result = await search('../../scenarios/raft/basic-election.yaml', { runs: 10, seed: 4 });

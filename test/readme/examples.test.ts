@@ -1,5 +1,5 @@
 /**
- * The README quotes examples: each is a file of this repository, and prints what the README says.
+ * The guide quotes examples: each is a file of this repository, and prints what the guide says.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,22 +9,21 @@ import { expect, test } from 'vitest';
 import { reportingTo, schedules, subject } from '../../sim/property/index.ts';
 import * as lock from '../examples/lock.ts';
 
-const readme = readFileSync('README.md', 'utf8');
+const page = 'docs/own-protocol.md';
+const guide = readFileSync(page, 'utf8');
 
-/** A file as somebody writes it who has installed Schism; without the sentence at its top. */
-function asInstalled(path: string): string {
-  return readFileSync(path, 'utf8')
-    .replace(/^\/\*\*.*\*\/\n/, '')
-    .replaceAll(/'\.\.\/\.\.\/(?:sim|invariants)\/(\w+)\/index\.ts'/g, "'schism/$1'");
+/** A file without the sentence at its top. */
+function quotable(path: string): string {
+  return readFileSync(path, 'utf8').replace(/^\/\*\*.*\*\/\n/, '');
 }
 
 test('the test of a protocol of your own is quoted as it is, and has about 20 lines', () => {
-  const example = asInstalled('test/examples/lock.test.ts');
-  expect(readme).toContain(`\`\`\`ts\n${example}\`\`\``);
+  const example = quotable('test/examples/lock.test.ts');
+  expect(guide).toContain(`\`\`\`ts\n${example}\`\`\``);
   expect(example.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
 });
 
-test('a failed property prints what the README shows', () => {
+test('a failed property prints what the guide shows', () => {
   const folder = mkdtempSync(join(tmpdir(), 'schism-readme-'));
   const scenario = {
     protocol: './test/examples/lock.ts',
@@ -43,10 +42,10 @@ test('a failed property prints what the README shows', () => {
   const block = /(?<=prints:\n\n```text\n)[\s\S]*?(?=```)/;
   if (process.env['UPDATE_GOLDEN'] === '1') {
     writeFileSync(
-      'README.md',
-      readme.replace(block, () => `${said}\n`),
+      page,
+      guide.replace(block, () => `${said}\n`),
     );
     return;
   }
-  expect(`${said}\n`).toBe(block.exec(readme)?.[0]);
+  expect(`${said}\n`).toBe(block.exec(guide)?.[0]);
 });

@@ -1,26 +1,32 @@
-/** The README cannot lie: what it shows of a command is what the command prints. */
+/** README and guide cannot lie: what they show of a command is what the command prints. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 
 const root = join(import.meta.dirname, '../..');
-const file = join(root, 'README.md');
-const text = readFileSync(file, 'utf8');
+const read = (page: string) => readFileSync(join(root, page), 'utf8');
+const text = read('README.md');
+const pages = readdirSync(join(root, 'docs'))
+  .filter((name) => name.endsWith('.md'))
+  .map((name) => `docs/${name}`);
 
 /** A console block: a command behind `$ `, then its output up to the end of the block. */
 const block = /```console\n\$ npm run sim -- ([^\n]+)\n([\s\S]*?)```/g;
 /** A picture: the command that draws it is the last one in the sentence before. */
 const picture = /`npm run sim -- (trace export [^`]+)` draws:\n\n```mermaid\n([\s\S]*?)```/g;
-const shown = [...text.matchAll(block), ...text.matchAll(picture)].map(
-  ([whole, command = '', output = '']) => ({ whole, command, output }),
+/** In this order, for a command may read what an earlier one wrote. */
+const shown = ['README.md', 'docs/failures.md', 'docs/search.md'].flatMap((file) =>
+  [...read(file).matchAll(block), ...read(file).matchAll(picture)].map(
+    ([whole, command = '', output = '']) => ({ file, whole, command, output }),
+  ),
 );
 
 /** `…` on a line of its own stands for any number of lines. */
 const anyLines = '…\n';
 
 function outputOf(command: string): string {
-  const args = ['--import', 'tsx', 'sim/cli/main.ts', ...command.split(' ')];
+  const args = ['scripts/sim.mjs', ...command.split(' ')];
   const { stdout } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
   return stdout;
 }
@@ -43,28 +49,34 @@ describe('the README', () => {
     expect(screen).toContain('npm test');
   });
 
-  test('links to nothing that is not there', () => {
-    const links = [...text.matchAll(/\]\(([^)#:]+)(?:#[^)]*)?\)/g)].map(([, path = '']) => path);
-    expect(links.length).toBeGreaterThan(5);
-    expect(links.filter((path) => !existsSync(join(root, path)))).toEqual([]);
+  test('leads to every page of the docs', () => {
+    expect(pages.filter((page) => !text.includes(`](${page})`))).toEqual([]);
+  });
+
+  test.each(['README.md', ...pages])('%s links to nothing that is not there', (page) => {
+    const links = read(page).match(/(?<=\]\()[^)#:]+(?=[#)])/g) ?? [];
+    expect(links.filter((path) => !existsSync(join(root, dirname(page), path)))).toEqual([]);
   });
 
   test('shows at least three commands with their output', () => {
     expect(shown.length).toBeGreaterThanOrEqual(3);
   });
 
-  test.each(shown)('shows what `npm run sim -- $command` prints', ({ whole, command, output }) => {
-    const real = outputOf(command);
-    expect(real, 'it prints nothing: are the files there that it reads?').not.toBe('');
-    if (process.env['UPDATE_GOLDEN'] === '1' && !output.includes(anyLines)) {
-      const end = whole.length - output.length - 3;
-      const after = `${whole.slice(0, end)}${real}\`\`\``;
-      writeFileSync(
-        file,
-        readFileSync(file, 'utf8').replace(whole, () => after),
-      );
-      return;
-    }
-    if (!matches(output, real)) expect(real).toBe(output);
-  });
+  test.each(shown)(
+    'shows what `npm run sim -- $command` prints',
+    ({ file, whole, command, output }) => {
+      const real = outputOf(command);
+      expect(real, 'it prints nothing: are the files there that it reads?').not.toBe('');
+      if (process.env['UPDATE_GOLDEN'] === '1' && !output.includes(anyLines)) {
+        const end = whole.length - output.length - 3;
+        const after = `${whole.slice(0, end)}${real}\`\`\``;
+        writeFileSync(
+          file,
+          readFileSync(file, 'utf8').replace(whole, () => after),
+        );
+        return;
+      }
+      if (!matches(output, real)) expect(real).toBe(output);
+    },
+  );
 });

@@ -1,0 +1,13 @@
+// `npm run tools`: installs the packages of tools/, unless they are as its lock says.
+
+import { execSync } from 'node:child_process';
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+
+const cwd = join(import.meta.dirname, '../tools');
+/** @param {string} file */
+const timeOf = (file) => statSync(join(cwd, file), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+
+if (timeOf('node_modules/.package-lock.json') < timeOf('package-lock.json')) {
+  execSync('npm ci --include=dev --ignore-scripts --no-audit --no-fund', { cwd, stdio: 'inherit' });
+}

@@ -1,0 +1,53 @@
+/** `npm run site [-- folder] [--base /path/] [--serve]`: gathers the pages for VitePress. */
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { lessonsIn, play } from '../../sim/viewer/lessons.ts';
+import { siteOf } from '../../sim/viewer/site.ts';
+import { pagesOf, sidebarOf } from './pages.ts';
+import { referencePages } from './reference.ts';
+
+const root = join(import.meta.dirname, '../..');
+const { values, positionals } = parseArgs({
+  options: { base: { type: 'string', default: '/' }, serve: { type: 'boolean' } },
+  allowPositionals: true,
+});
+const folder = resolve(positionals[0] ?? join(root, 'site'));
+// Below tools/, so that pages find Vue. VitePress empties its output, so that is here, too.
+const stage = join(root, 'tools/.cache/site');
+
+function write(path: string, content: string | Uint8Array): void {
+  mkdirSync(dirname(join(stage, path)), { recursive: true });
+  writeFileSync(join(stage, path), content);
+}
+
+rmSync(stage, { recursive: true, force: true });
+for (const [path, content] of pagesOf(root)) write(path, content);
+
+const reference = await referencePages();
+for (const { link, text, body } of reference) write(`${link}.md`, `# ${text}\n\n${body}\n`);
+const items = reference.map(({ text, link }) => ({ text, link }));
+const sidebar = [...sidebarOf(root), { text: 'From the code', items }];
+
+const played = [];
+for (const entry of await lessonsIn(join(root, 'scenarios'))) played.push(await play(entry));
+for (const { path, text } of siteOf(played)) write(`public/lessons/${path}`, text);
+
+const { base, serve } = values;
+write(
+  '.vitepress/config.mjs',
+  `import { configOf } from '../../../site-config.mjs';
+export default configOf(${JSON.stringify({ base, sidebar })});`,
+);
+const vitepress = join(root, 'tools/node_modules/vitepress/bin/vitepress.js');
+execFileSync(process.execPath, [vitepress, 'build', stage], { stdio: 'inherit' });
+cpSync(join(stage, '.vitepress/dist'), folder, { recursive: true });
+console.log(`the site, with ${played.length} lessons, is in ${folder}`);
+
+if (serve === true) {
+  const { preview } = await import('vite');
+  (
+    await preview({ configFile: false, appType: 'mpa', base, build: { outDir: folder } })
+  ).printUrls();
+} else console.log('to read it: npm run site -- --serve');

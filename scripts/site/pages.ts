@@ -1,0 +1,60 @@
+/** The README and all that its links lead to, as files of the site. */
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { isFolder } from '../../sim/cli/files.ts';
+
+/** Code, in which nothing is a link; or the target of a link or of a link's definition. */
+const LINK = /^```[^]*?^```|`[^`]*`|(?<=\]\(|^\[[\w-]+\]: )([^\s)#:]+)(?=[\s)#])/gm;
+
+/** By their paths in the site. A link to what is not there throws. */
+export function pagesOf(root: string): Map<string, string | Uint8Array> {
+  const files = new Map<string, string | Uint8Array>();
+  add('README.md');
+  return files;
+
+  function add(target: string): string {
+    const path = isFolder(join(root, target)) ? posix.join(target, 'README.md') : target;
+    const place = placeOf(path);
+    if (!files.has(place)) {
+      // Pages link to each other in circles.
+      files.set(place, '');
+      files.set(place, contentOf(path));
+    }
+    return `/${place.replace(/^public\//, '')}`;
+  }
+
+  function contentOf(path: string): string | Uint8Array {
+    const bytes = readFileSync(join(root, path));
+    if (isBinary(path)) return bytes;
+    if (!path.endsWith('.md')) {
+      const code = `~~~~${posix.extname(path).slice(1)}\n${bytes.toString()}~~~~`;
+      return `---\nsearch: false\n---\n\n# ${path}\n\n${code}\n`;
+    }
+    return bytes
+      .toString()
+      .replaceAll(/^<!--.*-->\n/gm, '')
+      .replaceAll(LINK, (all, link?: string) =>
+        link === undefined ? all : add(posix.join(posix.dirname(path), link)),
+      );
+  }
+}
+
+const isBinary = (path: string) => /\.(?:png|svg|msgpack)$/.test(path);
+
+/** A source file is shown as a page. */
+function placeOf(path: string): string {
+  if (isBinary(path)) return `public/${path}`;
+  return path.endsWith('.md') ? path.replace('README', 'index') : `${path.replaceAll('.', '-')}.md`;
+}
+
+/** The README's table of pages: a group for each row. */
+export function sidebarOf(root: string): object[] {
+  const rows = readFileSync(join(root, 'README.md'), 'utf8').matchAll(/^\| (.*?) \| (\[.*)/gm);
+  return Array.from(rows, ([, topic, links = '']) => ({
+    text: topic,
+    items: Array.from(links.matchAll(/\[(.*?)\]\((.*?)\.md\)/g), ([, text, path]) => ({
+      text,
+      link: `/${path}`,
+    })),
+  }));
+}

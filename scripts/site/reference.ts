@@ -1,0 +1,98 @@
+/** The pages that are generated from the code: flags, fields of scenarios, and names. */
+import type { Command } from 'commander';
+import { listed } from '../../sim/cli/list.ts';
+import { createProgram, runCli } from '../../sim/cli/program.ts';
+import { schemaText } from '../../sim/cli/schema-command.ts';
+import { silentSession } from '../../sim/cli/session.ts';
+
+interface Page {
+  readonly text: string;
+  readonly link: string;
+  readonly body: string;
+}
+
+export async function referencePages(): Promise<Page[]> {
+  const commands = namesIn(createProgram(silentSession([]).io));
+  const flags = commands.map((words) => section(words.join(' '), [...words, '--help']));
+  const names = listed.map((what) => section(what, ['list', what]));
+  return [
+    { text: 'Flags', link: '/reference/flags', body: (await Promise.all(flags)).join('\n') },
+    { text: 'Scenario fields', link: '/reference/fields', body: fields() },
+    { text: 'Names', link: '/reference/names', body: (await Promise.all(names)).join('\n') },
+  ];
+}
+
+function namesIn({ commands }: Command): string[][] {
+  return commands.flatMap((one) => [[], ...namesIn(one)].map((rest) => [one.name(), ...rest]));
+}
+
+async function section(title: string, args: readonly string[]): Promise<string> {
+  const printed: string[] = [];
+  await runCli(args, silentSession([], printed).io);
+  return `## ${title}\n\n~~~text\n${printed.join('')}~~~\n`;
+}
+
+interface Schema {
+  readonly $ref?: string;
+  readonly description?: string;
+  readonly default?: unknown;
+  readonly const?: unknown;
+  readonly enum?: readonly unknown[];
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly definitions?: Readonly<Record<string, Schema>>;
+  readonly additionalProperties?: Schema | boolean;
+  readonly items?: Schema;
+  readonly allOf?: readonly Schema[];
+  readonly anyOf?: readonly Schema[];
+  readonly oneOf?: readonly Schema[];
+  readonly if?: Schema;
+  readonly then?: Schema;
+}
+
+const whole = JSON.parse(schemaText()) as Schema;
+
+function fields(): string {
+  const options = (whole.allOf ?? []).flatMap((rule) => {
+    const protocol = rule.if?.properties?.['protocol']?.const;
+    const schema = rule.then?.properties?.['options'];
+    return schema === undefined ? [] : [[`options of ${String(protocol)}`, schema] as const];
+  });
+  return [...Object.entries(whole.properties ?? {}), ...options]
+    .map(([name, schema]) => `## ${name}\n\n${about(schema)}\n\n${listOf(schema, '')}`)
+    .join('\n');
+}
+
+/** A schema with all that it refers to, chooses among, or is a collection of. */
+function partsOf(schema: Schema | boolean | undefined): Schema[] {
+  if (typeof schema !== 'object') return [];
+  const { $ref = '', allOf = [], anyOf = [], oneOf = [], items, additionalProperties } = schema;
+  const named = whole.definitions?.[$ref.replace('#/definitions/', '')];
+  return [
+    schema,
+    ...[named, ...allOf, ...anyOf, ...oneOf, items, additionalProperties].flatMap(partsOf),
+  ];
+}
+
+function about(schema: Schema): string {
+  const parts = partsOf(schema);
+  const words = parts
+    .flatMap((part) => part.enum ?? part.const ?? [])
+    .map((word) => JSON.stringify(word));
+  const hasDefault = schema.default !== undefined && typeof schema.default !== 'object';
+  return [
+    parts.find(({ description }) => description !== undefined)?.description ?? '',
+    words.length > 0 ? `Values: \`${[...new Set(words)].join('`, `')}\`.` : '',
+    hasDefault ? `Default: \`${JSON.stringify(schema.default)}\`.` : '',
+  ]
+    .join(' ')
+    .trim();
+}
+
+function listOf(schema: Schema, margin: string): string {
+  return partsOf(schema)
+    .flatMap(({ properties = {} }) => Object.entries(properties))
+    .map(
+      ([name, field]) => `${margin}- \`${name}\`: ${about(field)}\n${listOf(field, `${margin}  `)}`,
+    )
+    .join('');
+}

@@ -1,0 +1,117 @@
+// What the package exports, as the compiler sees it: names, their summaries, and their types.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import ts from 'typescript';
+
+export const root = join(import.meta.dirname, '..');
+
+/** The source of each import path. */
+const sources = Object.entries(JSON.parse(readFileSync(join(root, 'package.json'))).exports)
+  .filter(([, target]) => typeof target !== 'string')
+  .flatMap(([subpath, target]) => {
+    const path = subpath.replace('.', 'schism');
+    const file = join(root, target.default.replace(/dist\/(.*)js$/, '$1ts'));
+    const stars = path.includes('*') ? readdirSync(dirname(file)).toSorted() : [''];
+    return stars.map((star) => [path, file].map((text) => text.replace('*', star.slice(0, -3))));
+  });
+
+const { config } = ts.readConfigFile(join(root, 'tsconfig.build.json'), ts.sys.readFile);
+const { options } = ts.parseJsonConfigFileContent(config, ts.sys, root);
+// Else the order of a union's members depends on which file was checked first.
+const program = ts.createProgram(
+  sources.map(([, file]) => file),
+  { ...options, stableTypeOrdering: true },
+);
+const checker = program.getTypeChecker();
+
+const exported = sources.flatMap(([path, file]) =>
+  checker
+    .getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)))
+    .toSorted((a, b) => a.name.localeCompare(b.name, 'en'))
+    .map((one) => {
+      const symbol = one.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(one) : one;
+      return { path, name: one.name, symbol };
+    }),
+);
+const named = new Set(exported.map(({ symbol }) => symbol));
+
+/** Each export: import path, name, kind, first sentence, and its type as independent facts. */
+export function publicNames() {
+  return exported.map(({ path, name, symbol }) => {
+    const value = symbol.flags & ts.SymbolFlags.Value ? checker.getTypeOfSymbol(symbol) : null;
+    const type =
+      symbol.flags & ts.SymbolFlags.Type ? checker.getDeclaredTypeOfSymbol(symbol) : null;
+    const comment = ts.displayPartsToString(symbol.getDocumentationComment(checker));
+    const [summary] = comment.replaceAll(/\s+/g, ' ').split(/(?<=\.) (?=[A-Z`])/);
+    const isClass = symbol.flags & ts.SymbolFlags.Class;
+    const call = value?.getCallSignatures()[0];
+    const kind = isClass ? 'class' : call ? 'function' : value ? 'value' : 'type';
+    const facts = [
+      ...(value ? factsOf(value, name, value.symbol === symbol) : []),
+      ...(type ? factsOf(type, `type ${name}`, true) : []),
+    ];
+    return { path, name, kind, summary, facts: [...new Set(facts)] };
+  });
+}
+
+const FORMAT =
+  ts.TypeFormatFlags.NoTruncation | ts.TypeFormatFlags.UseAliasDefinedOutsideCurrentScope;
+const DEEPEST = 2;
+
+/**
+ * A line for each member, signature and alternative, so that what is added changes no line. A type
+ * with a public name is spelt out only where it is defined.
+ */
+function factsOf(type, at, isDefinition, depth = 0) {
+  const text = () => [`${at}: ${checker.typeToString(type, undefined, FORMAT)}`];
+  if (!isDefinition && named.has(type.aliasSymbol ?? type.symbol)) return text();
+  const isWord = type.flags & ts.TypeFlags.Boolean || (!isDefinition && type.aliasSymbol);
+  if (type.isUnion())
+    return isWord ? text() : type.types.flatMap((one) => factsOf(one, at, false, depth));
+  if (checker.isArrayType(type)) {
+    return factsOf(checker.getTypeArguments(type)[0], `${at}[]`, false, depth);
+  }
+  if (!(type.flags & ts.TypeFlags.StructuredType) || checker.isTupleType(type)) return text();
+  const isAnonymous = type.symbol?.name.startsWith('__') ?? true;
+  // The arguments of a schema repeat the type of what it reads, which has its own lines.
+  if (type.symbol?.name.startsWith('Zod')) return [`${at}: ${type.symbol.name}`];
+  const calls = [...type.getCallSignatures(), ...type.getConstructSignatures()];
+  if (!isDefinition && !isAnonymous && calls.length === 0) return text();
+  const signatures = calls.map((call) => `${at}${signatureOf(call)}`);
+  if (depth === DEEPEST) return calls.length > 0 ? signatures : [`${at}: object`];
+  const members = type
+    .getProperties()
+    .filter(isPublic)
+    .flatMap((member) => {
+      const place = `${at}.${member.name}${member.flags & ts.SymbolFlags.Optional ? '?' : ''}`;
+      return factsOf(checker.getTypeOfSymbol(member), place, false, depth + 1);
+    });
+  const indices = checker
+    .getIndexInfosOfType(type)
+    .flatMap((index) => factsOf(index.type, `${at}[key]`, false, depth + 1));
+  const all = [...signatures, ...members, ...indices].filter(
+    (fact) => !fact.endsWith('?: undefined'),
+  );
+  return all.length > 0 ? all : text();
+}
+
+/** As it is declared, where the compiler would spell out a whole scenario; without names. */
+function signatureOf(call) {
+  const written = (node, type) =>
+    node?.type?.getText().replaceAll(/\s+/g, ' ') ?? checker.typeToString(type, undefined, FORMAT);
+  const parameters = call.parameters.map((one) => {
+    const node = one.valueDeclaration;
+    const mark = node && checker.isOptionalParameter(node) ? '?' : '';
+    return `${written(node, checker.getTypeOfSymbol(one))}${mark}`;
+  });
+  return `(${parameters.join(', ')}): ${written(call.declaration, call.getReturnType())}`;
+}
+
+function isPublic({ name, valueDeclaration: node }) {
+  if (name === 'prototype' || /^(?:__@|#)/.test(name)) return false;
+  if (node === undefined) return true;
+  const isHidden =
+    ts.getCombinedModifierFlags(node) & ts.ModifierFlags.NonPublicAccessibilityModifier;
+  return !isHidden && !node.getSourceFile().isDeclarationFile;
+}

@@ -1,0 +1,30 @@
+// How VitePress shows the pages that scripts/site has gathered.
+
+// Links to traces are downloads, not pages.
+process.env.VITE_EXTRA_EXTENSIONS = 'msgpack';
+
+export const configOf = ({ base, sidebar }) => ({
+  title: 'Schism',
+  description: 'A deterministic simulator for distributed systems',
+  base,
+  metaChunk: true,
+  head: [['link', { rel: 'icon', href: 'data:,' }]],
+  // The pages are plain Markdown: <file>, { … } and {{ … }} in them are text.
+  markdown: { html: false, attrs: { disable: true }, config: withPlainBraces },
+  themeConfig: {
+    search: { provider: 'local' },
+    sidebar,
+    nav: [
+      { text: 'Install', link: '/docs/install' },
+      { text: 'Errors found', link: '/docs/gallery' },
+      { text: 'Lessons', link: '/lessons/index.html', target: '_self' },
+    ],
+  },
+});
+
+function withPlainBraces({ renderer: { rules } }) {
+  for (const name of ['text', 'code_inline']) {
+    const render = rules[name];
+    rules[name] = (...given) => render(...given).replaceAll('{{', '{&#123;');
+  }
+}
