@@ -91,8 +91,12 @@ function diagnosisText({ findings }: Diagnosis, session: Session): string {
 function remedyLines(findings: readonly Finding[], session: Session): string[] {
   const { paint } = session;
   const wrap = wrapper(session);
+  // What cures a violation matters most.
+  const causes = findings.filter(({ name }) => name === 'cause');
   const outcomes = new Map(
-    findings.flatMap(({ remedies }) => remedies.map(({ change, outcome }) => [change, outcome])),
+    [...causes, ...findings].flatMap(({ remedies }) =>
+      remedies.map(({ change, outcome }) => [change, outcome]),
+    ),
   );
   if (outcomes.size === 0) return [];
   const lines = [...outcomes].flatMap(([change, outcome]) => [

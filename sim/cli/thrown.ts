@@ -5,7 +5,7 @@ import { UsageError, type UserProblem } from './exit.ts';
 
 /** `\n  thrown at want (/home/me/lock.ts:52:7)\n`: the innermost call outside the engine; or ''. */
 export function thrownText(thrown: unknown): string {
-  const call = innermost(thrown, ['sim/engine', 'sim/registry']);
+  const call = innermost(thrown, ['sim/engine', 'sim/registry', 'sim/trace', 'sim/cli']);
   return call === null ? '' : `\n  thrown ${call}\n`;
 }
 

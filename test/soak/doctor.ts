@@ -15,7 +15,7 @@ export function soakDoctor(amount: number, report: (done: number) => void): void
     const { answer, remedies } = ask('cause', scenario);
     const changes = remedies.map(({ change }) => change).join('; ');
     const isNamed = scenario.mutants.every((mutant) => changes.includes(mutant));
-    if (answer !== 'no' || remedies.length === 0 || !isNamed) {
+    if (answer !== 'no' || remedies.every(({ outcome }) => outcome === null) || !isNamed) {
       throw new Error(`${id}: its cause is not named, but "${changes}"`);
     }
     report(done + 1);

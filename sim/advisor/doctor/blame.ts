@@ -12,7 +12,8 @@ export function evidenceOf(
 ): Evidence[] {
   const evidence = [seen(`${how}: ${outcomeOf(run)}`)];
   if (run.violated !== null && control !== null) {
-    const luck = result === 'harmful' ? '' : '; but with other seeds it holds in both cases';
+    const isLuck = result !== 'harmful' && control.violated === null;
+    const luck = isLuck ? '; but with another seed the fault does no harm' : '';
     evidence.push(seen(`${instead}: ${outcomeOf(control)}${luck}`));
   }
   if (anyway.length > 0) {

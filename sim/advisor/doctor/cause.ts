@@ -89,8 +89,11 @@ export function causeOf({ own }: Patient, { cures }: Cause): Finding {
       seen(`it is due to ${change.culprit}; the same run with that changed: ${outcomeOf(run)}`),
     ),
   ];
+  const remedies = cures.map(remedyOf);
   if (cures.length === 0) {
+    const change = `mend the code that breaks ${own.violated}: run it, then shrink its trace`;
+    remedies.push({ change, outcome: null });
     evidence.push(seen('no change of one thing that was tried makes the same run hold'));
   }
-  return finding('cause', 'Does its own run hold?', 'no', evidence, cures.map(remedyOf));
+  return finding('cause', 'Does its own run hold?', 'no', evidence, remedies);
 }

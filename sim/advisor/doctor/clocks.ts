@@ -38,7 +38,12 @@ export function clocks(patient: Patient, cause: Cause): Finding {
   const isBad = isBeyond || comparison.result === 'harmful';
   evidence.push(...evidenceOf(comparison, howSkewed(bound), 'with right clocks'));
   const answer = isBad ? 'no' : comparison.result === 'harmless' ? 'yes' : 'unknown';
-  return finding('clocks', QUESTION, answer, evidence, remediesOf(patient, comparison));
+  const remedies = remediesOf(patient, comparison);
+  if (isBeyond && comparison.result === 'harmless') {
+    const change = `let no clock drift by more than ${driftOf(bound)} ppm`;
+    remedies.push({ change, outcome: outcomeOf(comparison.run) });
+  }
+  return finding('clocks', QUESTION, answer, evidence, remedies);
 }
 
 /** The drifts and jumps of the scenario, in its timeline, its schedule, and by chance. */

@@ -48,6 +48,8 @@ export function compare(
         return { run, result, control, anyway };
       }
       anyway.push(control.violated);
+      // A handler that throws ends a run whatever it is held to.
+      if (!asked.includes(control.violated)) return { run, result: 'untested', control, anyway };
     }
     const { consistency_requirement: _, invariants: _chosen, ...free } = withFault;
     const left = asked.filter((id) => !anyway.includes(id));

@@ -39,7 +39,7 @@ export function idempotency(patient: Patient): Finding {
     ...evidenceOf(
       comparison,
       `${isCounted ? kind : plain} operations, one message in ten twice, one in twenty lost, ` +
-        'and a crash of the leader',
+        (comparison.run.watch.isLed ? 'and a crash of the leader' : 'and no leader to crash'),
       'with every request sent once',
     ),
   );
@@ -52,9 +52,7 @@ export function idempotency(patient: Patient): Finding {
   const once = run.measured.verdicts.find(({ id }) => id === EXACTLY_ONCE);
   // Of a register no effect can be counted; its checker sees a value that comes back.
   const isTested =
-    result === 'harmless' &&
-    run.measured.updates > 0 &&
-    (!isCounted || comparison.anyway.includes(EXACTLY_ONCE) || once?.outcome === 'holds');
+    result === 'harmless' && run.measured.updates > 0 && (!isCounted || once?.outcome === 'holds');
   return finding('idempotency', QUESTION, isTested ? 'yes' : 'unknown', evidence);
 }
 

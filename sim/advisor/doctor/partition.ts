@@ -23,12 +23,18 @@ export function partition(patient: Patient, cause: Cause): Finding {
     const isTested = own.held > 0 || own.violated !== null;
     return finding('partition', QUESTION, isTested ? 'yes' : 'unknown', evidence);
   }
+  if (written.length > 0 && (own.violated !== null || !own.isComplete)) {
+    evidence.push(seen(`its own run was over before a cut had lost a message: ${endOf(own)}`));
+    return finding('partition', QUESTION, 'unknown', evidence);
+  }
   const run = patient.run(patient.variant([{ partition: [['{minority}'], ['{majority}']] }]));
-  const outcome = `with the leader and a minority cut off: ${outcomeOf(run)}`;
+  const who = run.watch.isLed ? 'the leader and a minority' : 'a minority';
+  const outcome = `with ${who} cut off: ${outcomeOf(run)}`;
   evidence.push(seen('in its own run no message was lost to a cut'), seen(outcome));
-  const { from, to } = patient.course;
+  const { from, to, end } = patient.course;
   const change =
     'try one: add to faults ' +
-    `{ at: ${from}ms, partition: [['{minority}'], ['{majority}']], for: ${to - from}ms }`;
+    `{ at: ${from}ms, partition: [['{minority}'], ['{majority}']], for: ${to - from}ms }` +
+    (scenario.duration < 1000 * end ? `, and set duration to ${end}ms` : '');
   return finding('partition', QUESTION, 'no', evidence, [{ change, outcome: outcomeOf(run) }]);
 }

@@ -10,9 +10,17 @@ import {
   type Change,
 } from './changes.ts';
 import { remedyOf } from './cures.ts';
-import { finding, read, seen, type Evidence, type Finding, type Remedy } from './finding.ts';
+import {
+  finding,
+  plural,
+  read,
+  seen,
+  type Evidence,
+  type Finding,
+  type Remedy,
+} from './finding.ts';
 import { groupOf, quorumsOf } from './groups.ts';
-import { endOf, outcomeOf, type Examined, type Patient } from './patient.ts';
+import { endOf, heldTo, outcomeOf, type Examined, type Patient } from './patient.ts';
 
 /** Protocols that decide by a majority of their nodes. */
 const byMajority = ['raft', 'multi-paxos'];
@@ -46,16 +54,30 @@ export function quorum(patient: Patient, { cures, well }: Cause): Finding {
   const isWrong =
     size.isWrong || quorums?.meet === false || copies?.areFew === true || cured.length > 0;
   if (!isWrong) {
-    const shown = well?.run ?? own;
-    const how = well === null ? 'its own run' : `its own run with ${well.change.culprit} changed`;
-    evidence.push(seen(`${how}: ${endOf(shown)}`));
-    return finding('quorum', QUESTION, shown.held > 0 ? 'yes' : 'unknown', evidence);
+    const { how, run } = controlOf(patient, well);
+    evidence.push(seen(`${how}: ${endOf(run)}`));
+    const isShown = run.held > 0 && run.violated === null;
+    return finding('quorum', QUESTION, isShown ? 'yes' : 'unknown', evidence);
   }
   const remedies = cured.length > 0 ? cured.map(remedyOf) : remediesOf(patient, changes);
   return finding('quorum', QUESTION, 'no', evidence, remedies);
 }
 
 const QUESTION = 'Quorum size correct (n/2 + 1)?';
+
+/** A run with the same quorums and without the error. Another protocol has other quorums. */
+function controlOf(patient: Patient, well: Cause['well']): { how: string; run: Examined } {
+  const { own, scenario } = patient;
+  if (well === null) return { how: 'its own run', run: own };
+  if (well.change.about !== 'protocol') {
+    return { how: `its own run with ${well.change.culprit} changed`, run: well.run };
+  }
+  const rest = patient.invariantsOf(scenario).filter((id) => id !== own.violated);
+  return {
+    how: `its own run, apart from ${own.violated}`,
+    run: patient.run(heldTo(scenario, rest)),
+  };
+}
 
 /** Whether so many nodes survive what is written down, and what the scenario does to them. */
 function sizeOf({ scenario, entry, own }: Patient) {
@@ -87,8 +109,8 @@ function copiesOf({ scenario, entry }: Patient, { watch }: Examined) {
   const areFew =
     byMajority.includes(entry.name) && isFlexible !== true && fewestCopies < calculateQuorum(nodes);
   const text =
-    `what was decided (${decided} positions) was in the logs of at least ${fewestCopies} of ` +
-    `${nodes} nodes when a node first knew of it`;
+    `what was decided (${plural(decided, 'position')}) was in the logs of at least ` +
+    `${fewestCopies} of ${nodes} nodes when a node first knew of it`;
   return { areFew, text };
 }
 

@@ -33,12 +33,14 @@ export function recovery(patient: Patient, { well }: Cause): Finding {
   }
   if (own.watch.stayedDown.length > 0) {
     const nodes = own.watch.stayedDown.join(' and ');
-    evidence.push(seen(`${nodes} stayed down until the end: nothing starts them again`));
+    const isWhole = own.violated === null && own.isComplete;
+    const why = isWhole ? ': nothing starts them again' : ' of its own run';
+    evidence.push(seen(`${nodes} stayed down until the end${why}`));
   }
   // What a violation has cut short shows nothing; what cures it goes on.
   const shown = own.violated === null ? own : well?.run;
   if (own.violated !== null) evidence.push(seen(`its own run: ${endOf(own)}`));
-  if (own.watch.faults.size === 0) evidence.push(seen('nothing failed in its own run'));
+  if (own.watch.faults.size === 0) evidence.push(seen('its own run met no fault'));
   else if (shown !== undefined) evidence.push(seen(servedText(shown, shown !== own)));
   const isServed = shown === undefined || isRecovered(patient, shown);
   if (!isServed) {
@@ -47,6 +49,10 @@ export function recovery(patient: Patient, { well }: Cause): Finding {
       if (isRecovered(patient, run))
         remedies.push({ change: text, outcome: servedText(run, false) });
     }
+  }
+  if (isDocumented && !own.isComplete) {
+    evidence.push(seen('max_events ended its own run early'));
+    return finding('recovery', QUESTION, 'unknown', evidence);
   }
   const isGood = isDocumented && isServed;
   return finding('recovery', QUESTION, isGood ? 'yes' : 'no', evidence, isGood ? [] : remedies);
