@@ -8,5 +8,5 @@ programs:
   worker: { run: ./lock/patient.ts, count: 3 }
 always: ./lock/expiry.ts
 network_assumptions: { latency_ms: 3 }
-duration: 4s
+duration: 1s
 seed: 1

@@ -2,6 +2,7 @@
  * Programs whose turn never ends. Steps of a run are taken in slices with a time limit; when one is
  * over, the turn that was under way is played once more before a profiler, which says where it is.
  */
+import { executionAsyncId } from 'node:async_hooks';
 import { Session, type Profiler } from 'node:inspector';
 import vm from 'node:vm';
 import { EndlessError } from '../engine/index.ts';
@@ -19,6 +20,7 @@ let isLimited = false;
 function endsWithin(ms: number, work: () => void): boolean {
   const before = turn.current;
   const { settling } = turn;
+  const asyncId = executionAsyncId();
   host[slot] = work;
   try {
     script.runInThisContext({ timeout: ms });
@@ -27,8 +29,20 @@ function endsWithin(ms: number, work: () => void): boolean {
     if ((error as { code?: unknown }).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
     turn.current = before;
     turn.settling = settling;
+    if (executionAsyncId() !== asyncId) leaveAsyncContexts(error);
     return false;
   }
+}
+
+/**
+ * Code that was cut off has not left its async context, and Node aborts when it finds that out. It
+ * leaves all contexts in one case only: after an uncaught error that somebody has taken.
+ */
+function leaveAsyncContexts(error: unknown): void {
+  const isTaken = process.hasUncaughtExceptionCaptureCallback();
+  if (!isTaken) process.setUncaughtExceptionCaptureCallback(() => {});
+  (process as unknown as { _fatalException(error: unknown): void })._fatalException(error);
+  if (!isTaken) process.setUncaughtExceptionCaptureCallback(null);
 }
 
 /** Takes steps until one answers false. `explain` says what was under way when time was over. */

@@ -4,6 +4,7 @@ import { quoted } from '../cli/call.ts';
 import { writeKept, type KeptPaths } from '../cli/kept-files.ts';
 import { ProgramStory } from '../cli/program-story.ts';
 import { silentSession } from '../cli/session.ts';
+import { count } from '../cli/story/words.ts';
 import { taleText } from '../cli/tale.ts';
 import type { Violation } from '../engine/index.ts';
 import { packageVersion } from '../registry/version.ts';
@@ -71,6 +72,9 @@ function advice({ before, plan, isMinimal }: Quarry, runs: number): string[] {
       : ['  The time was over before it was at its shortest. For more, say', ...longer]),
   ];
 }
+
+export const fewRunsText = (runs: number): string =>
+  [`simulate had time for ${count(runs, 'run')} only. For more, say`, ...longer].join('\n');
 
 const longer = [
   "    time: '30s'                  in the options of simulate, and",

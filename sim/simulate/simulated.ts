@@ -12,7 +12,7 @@ import { writeYaml } from '../scenario/write.ts';
 import { timelineOf, type Plan } from './faults.ts';
 import { hunt } from './hunt.ts';
 import { readOptions, type Order } from './options.ts';
-import { failureOf } from './report.ts';
+import { failureOf, fewRunsText } from './report.ts';
 import { Told } from './told.ts';
 
 /** What was done while nothing was found. */
@@ -25,6 +25,8 @@ export interface Simulated {
 /** The part of the time that shrinking has, and what the files of a run take at most. */
 const FOR_SHRINKING = 0.15;
 const FOR_FILES_MS = 300;
+/** A test that passes with fewer runs is told that it has not looked far. */
+const FEW_RUNS = 20;
 
 /** `since`: when the test asked, by `performance.now()`. */
 export async function simulated(
@@ -43,8 +45,9 @@ export async function simulated(
   const needsEnd = Object.keys(eventually).length > 0;
   const hunted = await hunt({ ...order, subjectOf: ofPlan, needsEnd, seed, leftMs, shrinkMs });
   if (hunted.doubt !== null) throw new Told(`inconclusive: ${hunted.doubt}`);
-  if (hunted.found === null) return { runs: hunted.runs, seed };
-  throw failureOf(hunted.found, hunted.runs, caller);
+  if (hunted.found !== null) throw failureOf(hunted.found, hunted.runs, caller);
+  if (hunted.runs < Math.min(FEW_RUNS, order.runs)) console.warn(fewRunsText(hunted.runs));
+  return { runs: hunted.runs, seed };
 }
 
 /** The environment decides where the test says nothing: a night may search longer than a day. */

@@ -2,7 +2,7 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { kept } from '../../sim/programs/bundle-cache.ts';
 
 let folder = '';
@@ -12,6 +12,9 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 test('what was made is found until its file changes or what is kept is damaged', async () => {
+  // Nothing is kept of a file that was changed in this very millisecond.
+  const clock = vi.spyOn(Date, 'now').mockReturnValue(Number.MAX_SAFE_INTEGER);
+  onTestFinished(() => clock.mockRestore());
   const source = join(folder, 'source.ts');
   const cache = join(folder, 'cache');
   writeFileSync(source, 'one');

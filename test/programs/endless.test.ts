@@ -1,4 +1,5 @@
 /** A program that never comes to an end makes its run inconclusive, by file and line. */
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { limits } from '../../sim/programs/endless.ts';
 import { runPrograms } from './run-programs.ts';
@@ -19,4 +20,12 @@ test.for([
   await expect(endless).rejects.toThrow(`endless.ts:${line}: endless does not come to an end at`);
   await expect(endless).rejects.toMatchObject({ name: 'EndlessError' });
   expect((await runPrograms({ calm })).said).toHaveLength(5);
+});
+
+test('a loop that is cut off inside an async context leaves the process alive', async () => {
+  const storage = new AsyncLocalStorage<number>();
+  const endless = storage.run(1, () => runPrograms({ endless: 'await null;\nfor (;;);' }));
+  await expect(endless).rejects.toMatchObject({ name: 'EndlessError' });
+  await new Promise((resume) => setImmediate(resume));
+  storage.disable();
 });
