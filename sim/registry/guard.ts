@@ -33,7 +33,7 @@ export function guardedProtocol(module: string, protocol: AnyProtocol): AnyProto
       return state;
     },
     observe: (state) =>
-      attempt(module, 'observe', () => observationOf(protocol.observe(state) as unknown)),
+      attempt(module, 'observe', () => observationOf(module, protocol.observe(state) as unknown)),
     ...projections(module, protocol),
   };
   if (protocol.onPersisted !== undefined) {
@@ -96,7 +96,7 @@ const isText = (it: unknown) => typeof it === 'string';
 const isAmount = (it: unknown) => typeof it === 'number' && it >= 0;
 
 /** An `Observation`; what it leaves out is nothing, but whether there is a log has to be said. */
-function observationOf(found: unknown): Observation {
+function observationOf(module: string, found: unknown): Observation {
   if (typeof found !== 'object' || found === null) {
     throw new Error(`it returned ${shown(found)}, not an Observation`);
   }
@@ -106,10 +106,21 @@ function observationOf(found: unknown): Observation {
   const numbers = ['epoch', 'decided', 'applied'] as const;
   const odd = numbers.find((field) => !Number.isFinite(seen[field]));
   if (odd !== undefined) throw new Error(`${odd} is ${shown(seen[odd])}, not a number`);
+  const { electorates = [] } = seen;
+  if (!Array.isArray(electorates) || !electorates.every(Array.isArray)) {
+    throw new Error(`electorates is ${shown(electorates)}, not a list of lists of nodes`);
+  }
   if (log === null) return seen as Observation;
   const isLog = typeof log === 'object' && typeof log.termAt === 'function';
   if (isLog && Number.isFinite(log.firstIndex) && Number.isFinite(log.lastIndex)) {
-    return seen as Observation;
+    const termAt = (index: number) => attempt(module, 'log.termAt', () => log.termAt(index));
+    // A log may have more than a view needs, for those who know the protocol.
+    const guarded: unknown = Object.create(log, {
+      firstIndex: { value: log.firstIndex },
+      lastIndex: { value: log.lastIndex },
+      termAt: { value: termAt },
+    });
+    return { ...seen, log: guarded } as Observation;
   }
   throw new Error(`log is ${shown(log)}, neither null nor { firstIndex, lastIndex, termAt }`);
 }

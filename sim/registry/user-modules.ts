@@ -93,7 +93,7 @@ async function loadRules(name: string, module: string, path: string): Promise<Ru
     if (found.length > 0) return Object.fromEntries(found) as Rules;
     return `the module ${module} exports no function that says what must hold`;
   } catch (error) {
-    return `the module ${module} cannot be loaded: ${adviceFor(error, path)}`;
+    return `the module ${module} cannot be loaded: ${adviceFor(error, path)}${lineOf(error)}`;
   }
 }
 
@@ -138,10 +138,18 @@ async function loadEntry(
   try {
     module = await importModule(path);
   } catch (error) {
-    return `the module ${name} cannot be loaded: ${adviceFor(error, path)}`;
+    return `the module ${name} cannot be loaded: ${adviceFor(error, path)}${lineOf(error)}`;
   }
   watchCalls(name);
   return entryOf(name, module, known);
+}
+
+/** Where a module threw while it was loaded; nothing when it was the loader that threw. */
+function lineOf(error: unknown): string {
+  const stack = error instanceof Error ? (error.stack ?? '') : '';
+  const calls = stack.split('\n').filter((line) => /^ +at .*:\d+\)?$/.test(line));
+  const own = calls.find((line) => !/node:|node_modules|data:/.test(line)) ?? '';
+  return own === '' || own.includes('importModule') ? '' : `, thrown ${own.trim()}`;
 }
 
 /** What a module exports as an entry of the catalogue; a sentence when it exports none. */

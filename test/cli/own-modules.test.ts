@@ -29,6 +29,16 @@ test.each([
   ['summary', 'exports.protocol = { ...protocol, summary: ({ beats }) => beats.at.all };'],
   ['observe', 'exports.protocol = { ...protocol, observe: ({ beats }) => ({ epoch: beats }) };'],
   ['observe', `exports.protocol = { ...protocol, observe: () => ({ ...${seen}, epoch: 'one' }) };`],
+  [
+    'log.termAt',
+    `const log = { firstIndex: 1, lastIndex: 1, termAt: () => null.term };
+     exports.protocol = { ...protocol, observe: () => ({ log }) };`,
+  ],
+  [
+    'electorates',
+    'exports.protocol = { ...protocol, observe: () => ({ log: null, electorates: 2 }) };',
+  ],
+  ['.cjs:11:', "throw new Error('not at all');"],
   ['start', "exports.protocol = { ...protocol, start() { throw new Error('not today'); } };"],
   [
     'the invariant beat/rule',
