@@ -187,6 +187,8 @@ class Reader {
   private atom(): Value {
     const token = this.token();
     if (token.startsWith(':')) return token;
+    // As a symbol it would silently differ from the string that was meant.
+    if (/^[“”„‘’]/.test(token)) throw this.error('a straight quote ("), found a smart quote');
     if (token === 'nil') return null;
     if (token === 'true' || token === 'false') return token === 'true';
     return exactNumber(token.replace(/[NM]$/, '')) ?? { '#symbol': token };

@@ -2,6 +2,7 @@
 import type { Value } from '../vocabulary.ts';
 import { exactNumber } from './numbers.ts';
 import { DEEPEST, type Problem, isFull } from './problem.ts';
+import { slipIn } from './slips.ts';
 
 type Visit = (line: number, value: unknown) => void;
 
@@ -32,12 +33,21 @@ function read(text: string, line: number, problems: Problem[], visit: Visit): vo
   }
   let value: unknown;
   try {
-    value = parseExactly(text);
+    value = parseLeniently(text);
   } catch {
-    problems.push({ line, message: 'expected one JSON object here' });
+    problems.push({ line, message: `expected one JSON object here${slipIn(text)}` });
     return;
   }
   visit(line, value);
+}
+
+/** A comma behind the last member, or behind a line, means nothing. */
+function parseLeniently(text: string): unknown {
+  try {
+    return parseExactly(text);
+  } catch {
+    return parseExactly(text.replace(/("[^"\\]*(?:\\.[^"\\]*)*"?)|,(?=\s*(?:[}\]]|$))/gs, '$1'));
+  }
 }
 
 const [quote, backslash, comma, newline] = ['"', '\\', ',', '\n'].map((c) => c.charCodeAt(0));

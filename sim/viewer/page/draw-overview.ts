@@ -17,8 +17,12 @@ export function laneCount({ header }: Store): number {
   return header.nodes.length + (header.clients.length > 0 ? 1 : 0);
 }
 
-/** Room for the names at the left, and behind the end (`.place` in style/frame.css). */
-const NAMES = 46;
+/** Pixels for the names at the left; longer names are squeezed. */
+export function namesWidth({ header }: Store): number {
+  return Math.min(140, Math.max(46, ...header.nodes.map((name) => 10 + 7 * name.length)));
+}
+
+/** Room behind the end (`.place` in style/frame.css). */
 const MARGIN = 8;
 
 /** All that stays as it is while the cursor and the window move. */
@@ -31,6 +35,7 @@ export function drawRun(
   const { header, gathered, violation } = store;
   context.clearRect(0, 0, width, height);
   const x = scaleOf(store, width);
+  const names = namesWidth(store);
   const bottom = axis + lane * laneCount(store);
   drawDensity(context, store, width, axis, colours);
   for (const cut of gathered.cuts) {
@@ -52,7 +57,7 @@ export function drawRun(
   for (const [i, name] of header.nodes.entries()) {
     const y = axis + (i + 0.5) * lane;
     context.fillStyle = colours.ink;
-    context.fillText(name, 4, y);
+    context.fillText(name, 4, y, names - 8);
     drawNode(context, store, i, y, x, width, colours);
   }
   if (header.clients.length > 0) drawClients(context, store, bottom - lane, x, width, colours);
@@ -214,7 +219,8 @@ function roundStep(rough: number): number {
 }
 
 function scaleOf(store: Store, width: number): (at: number) => number {
-  return (at) => NAMES + shareAt(store, at) * (width - NAMES - MARGIN);
+  const names = namesWidth(store);
+  return (at) => names + shareAt(store, at) * (width - names - MARGIN);
 }
 
 /** How much of the run has passed at a time, from 0 to 1. */

@@ -4,7 +4,7 @@ import { milliseconds } from '../../trace/text.ts';
 import { inSteps } from '../model/filter.ts';
 import { go } from './app-state.ts';
 import { coloursOf } from './colours.ts';
-import { drawRun, eventAt, laneCount, shareAt } from './draw-overview.ts';
+import { drawRun, eventAt, laneCount, namesWidth, shareAt } from './draw-overview.ts';
 import { filterText, type Side } from './side.ts';
 import { repaint, windowSize } from './theme.ts';
 
@@ -46,7 +46,11 @@ export function Overview({ side }: { side: Side }) {
   };
 
   return (
-    <section class="overview" aria-label="the whole run">
+    <section
+      class="overview"
+      aria-label="the whole run"
+      style={{ '--names': `${namesWidth(side.store)}px` }}
+    >
       <Place side={side} height={AXIS + LANE * lanes} />
       <canvas
         ref={canvas}
