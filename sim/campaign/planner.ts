@@ -132,7 +132,8 @@ function lose({ plan, job }: Batch): Order[] {
 
 /**
  * To shrink a run costs as much as thousands of runs. So of the batches that fail in one way the
- * 1st, 2nd, 4th, 8th … have one shrunk: a common failure cannot use up the night.
+ * 1st, 2nd, 4th, 8th … have one shrunk: a common failure cannot use up the night. Of what a
+ * scenario expects, one example is enough.
  */
 function learn({ job, plan, arm }: Batch, played: Played): Order[] {
   const { kinds, probes, states } = plan;
@@ -144,7 +145,7 @@ function learn({ job, plan, arm }: Batch, played: Played): Order[] {
   const orders = played.failures.flatMap((failure): Order[] => {
     const seen = (kinds.get(failure.kind) ?? 0) + 1;
     kinds.set(failure.kind, seen);
-    if ((seen & (seen - 1)) !== 0) return [];
+    if (failure.isExpected ? seen > 1 : (seen & (seen - 1)) !== 0) return [];
     return [{ type: 'submit', job: shrinkJob(job, failure), isUrgent: seen === 1 }];
   });
   const ofStates = states.take(played.states, job.level) / 2;

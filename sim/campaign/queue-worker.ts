@@ -45,7 +45,13 @@ export function joinQueue(
   // A lost lock means that a job is done twice, which does no harm.
   worker.on('error', () => {});
   return async () => {
-    await Promise.all([briefly(worker.close()), pool.close()]);
+    // A graceful close would wait for a server that is away, and could not be forced any more.
+    await worker.pause(true);
+    await pool.close();
+    await sleep(0);
+    // Its answer comes after those to the jobs that have just failed.
+    await briefly(redis.ping());
+    await briefly(worker.close(true));
   };
 }
 

@@ -79,6 +79,10 @@ export class Sitting {
     return { workers: this.backend?.workers ?? 0, openJobs: this.open.size, lagMs };
   }
 
+  get isInOvertime(): boolean {
+    return this.phase === 'overtime';
+  }
+
   get atMs(): number {
     return Math.round(performance.now() - this.origin);
   }

@@ -112,6 +112,5 @@ export function sarifOf(review: Review): string {
 
 function linesOf(finding: Reviewed): string[] {
   const { invariant, novelty, message, replay } = finding;
-  const lines = [`${invariant} is violated (${novelty}): ${message}`, factsText(finding)];
-  return replay === null ? lines : [...lines, replay];
+  return [`${invariant} is violated (${novelty}): ${message}`, factsText(finding), replay];
 }

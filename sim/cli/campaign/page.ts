@@ -46,17 +46,17 @@ function findingPart(finding: Reviewed, folder: string): Markup {
   return markup`<article id="${id}">
 <h3><span class="label ${label}">${label}</span> ${kind}</h3>
 <p>${message}</p><p class="dim">${job.file} · ${factsText(finding)}</p>
-${shrunk?.kept ? [story, filesPart(finding, shrunk.kept.trace, folder)] : ''}</article>`;
+${shrunk?.kept ? story : ''}<pre class="command">${finding.replay}</pre>
+${shrunk?.kept ? filesPart(finding, shrunk.kept.trace, folder) : ''}</article>`;
 }
 
-function filesPart({ paths, replay, id }: Reviewed, trace: string, folder: string): Markup {
+function filesPart({ paths, id }: Reviewed, trace: string, folder: string): Markup {
   const link = (text: string, path: string | null = null) => {
     if (path === null) return '';
     const address = relative(folder, path).split(sep).map(encodeURIComponent).join('/');
     return markup` · <a href="${address}">${text}</a>`;
   };
-  return markup`${replay === null ? '' : markup`<pre class="command">${replay}</pre>`}
-<p><a download="${basename(paths?.trace ?? `${id}.msgpack`)}"
+  return markup`<p><a download="${basename(paths?.trace ?? `${id}.msgpack`)}"
  href="data:application/octet-stream;base64,${trace}">Save the trace</a>
 ${link('Step through it', paths?.page)}${link('Scenario', paths?.scenario)}</p>`;
 }
@@ -125,5 +125,5 @@ figure{margin:0}figcaption{font-weight:600}text{font-size:11px;fill:var(--dim)}
 .axis{stroke:var(--line)}.table{overflow-x:auto;margin:1.2rem 0}
 table{border-collapse:collapse;width:100%;white-space:nowrap;font-variant-numeric:tabular-nums}
 td,th{text-align:right;padding:.2rem .6rem;border-bottom:1px solid var(--line)}
-tr>:first-child{text-align:left;padding-left:0}
+tr>:first-child{text-align:left;padding-left:0;white-space:normal;min-width:11rem}
 i{display:inline-block;width:.8em;height:.8em;margin-right:.5em}`;

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { goneOf, holderOf, noveltyOf } from '../../campaign/index.ts';
-import type { Coverage, Finding, Novelty, Summary } from '../../campaign/index.ts';
+import type { Coverage, Finding, Job, Novelty, Summary } from '../../campaign/index.ts';
 import { quoted } from '../call.ts';
 import { ExitCode } from '../exit.ts';
 import { writeKept, type KeptPaths } from '../kept-files.ts';
@@ -13,8 +13,8 @@ import type { Baseline } from './history.ts';
 export interface Reviewed extends Finding {
   readonly novelty: Novelty;
   readonly paths: KeptPaths | null;
-  /** The command that shows it again. */
-  readonly replay: string | null;
+  /** The command that shows it again: without a trace, a search of its batch. */
+  readonly replay: string;
 }
 
 /** A reason why silence does not mean that all is well. */
@@ -113,7 +113,9 @@ export class Review {
 
   private reviewed(finding: Finding): Reviewed {
     const paths = this.pathsOf(finding);
-    const replay = paths && `${this.session.call} replay ${quoted(paths.trace)}`;
+    const { job } = finding;
+    const search = `search ${quoted(job.file)} ${flagsOf(job)}`;
+    const replay = `${this.session.call} ${paths ? `replay ${quoted(paths.trace)}` : search}`;
     return { ...finding, novelty: noveltyOf(finding, this.before), paths, replay };
   }
 
@@ -141,7 +143,11 @@ export function lostText({ job, why, isOurs }: Summary['lost'][number]): string 
   const what =
     job.shrink === undefined ? count(job.runs, 'run') : `shrinking run ${job.shrink.run + 1}`;
   const blame = isOurs ? ' (a fault of Schism: please report it)' : '';
-  return `gave up ${what} of --strategy ${job.arm} --seed ${quoted(job.seed)}: ${why}${blame}`;
+  return `gave up ${what} of search ${flagsOf(job)}: ${why}${blame}`;
+}
+
+function flagsOf({ arm, seed }: Job): string {
+  return `--strategy ${arm} --seed ${quoted(seed)}`;
 }
 
 function doubtOf({ isRetired, runs, target }: Coverage, isMet: boolean): string | null {

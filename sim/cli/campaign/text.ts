@@ -30,8 +30,7 @@ export function reviewText(
   const blocks = findings.map((finding) => {
     const { job, kind, message, replay, isExpected } = finding;
     const label = (isExpected ? paint.dim : paint.bad)(labelOf(finding).padEnd(9));
-    const lines = [`${paint.bold(kind)} in ${job.file}`, message, factsText(finding)];
-    if (replay !== null) lines.push(replay);
+    const lines = [`${paint.bold(kind)} in ${job.file}`, message, factsText(finding), replay];
     return `  ${label} ${lines.join(`\n${' '.repeat(12)}`)}\n`;
   });
   const shown = doubts.slice(0, SHOWN).map(doubtText);
@@ -75,7 +74,8 @@ export function factsText({ shrunk, failures, job }: Finding): string {
   const seen = `this violation in ${many(failures, 'run')}`;
   if (shrunk === null) return `not shrunk yet · ${seen}`;
   const { shape, before, events, isMinimal, kept } = shrunk;
-  const length = `${before} → ${many(events, 'event')}${isMinimal ? '' : ', not minimal'}`;
+  const from = before === events ? '' : `${number(before)} → `;
+  const length = `${from}${many(events, 'event')}${isMinimal ? '' : ', not minimal'}`;
   const lack = kept === null ? ['no trace: no scenario says what this run did'] : [];
   return [shape, length, `found by ${job.arm}`, seen, ...lack].join(' · ');
 }

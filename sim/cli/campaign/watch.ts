@@ -85,7 +85,8 @@ export class Watch {
   }
 
   private progressText(): string {
-    const { summary, load } = this.watched.sitting;
+    const { summary, load, isInOvertime } = this.watched.sitting;
+    if (isInOvertime) return `the time is over; shrinking ${many(load.openJobs, 'last run')}`;
     const newest = this.newest === undefined ? '' : `, last ${this.newest}`;
     return [
       runsText(summary.total.runs, summary.manifest),

@@ -1,0 +1,68 @@
+/** From `npm install` to a report in a browser, with the packed package. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, onTestFinished, test } from 'vitest';
+import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
+import { freePort } from '../free-port.ts';
+import { project, root } from './project.ts';
+
+if (chromiumPath === null) console.warn(missing);
+
+const folder = project();
+const files = {
+  'package.json': '{}',
+  'scenarios/counter.yaml': `name: programs that have to begin together
+programs: { counter: { run: ../counter.mjs, count: 3 } }
+always: ../rules.mjs
+`,
+  'counter.mjs': `import { observe } from 'schism/observe';
+const began = Date.now();
+setTimeout(() => observe({ began }), 100);
+setInterval(() => {}, 1000);
+`,
+  'rules.mjs': `export const together = ({ counter }) =>
+  new Set(counter.flatMap(({ began }) => began ?? [])).size <= 1;
+`,
+};
+for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+
+function shell(command: string, status: number, cwd = folder): string {
+  const done = spawnSync(command, { cwd, shell: true, encoding: 'utf8' });
+  expect(done.status, done.stdout + done.stderr).toBe(status);
+  return done.stdout + done.stderr;
+}
+
+test('two commands lead to findings in a protocol and in programs, and each replays', () => {
+  shell(`npm pack --pack-destination '${folder}'`, 0, root);
+  shell('npm install --save-dev --no-audit ./schism-*.tgz', 0);
+  const said = shell('npx --no schism campaign start scenarios -n 300 -s 1 -j 2 -o page.html', 1);
+  expect(said).toMatch(/new +always\/together.*new +lock\/mutual-exclusion/s);
+  const replays = said.match(/npx --no schism replay .*/g) ?? [];
+  expect(replays.length).toBeGreaterThanOrEqual(2);
+  for (const replay of replays) expect(shell(replay, 0)).toContain('violated');
+});
+
+test('--queue says which packages it needs', async () => {
+  const work = `npx --no schism campaign work --queue redis://127.0.0.1:${await freePort()}`;
+  expect(shell(work, 2)).toContain('npm install bullmq ioredis');
+});
+
+test.skipIf(chromiumPath === null)('the page tells stories, and holds the traces', async () => {
+  const browser = await launch();
+  onTestFinished(() => browser.close());
+  const { page, complaints } = await openPage(browser, pathToFileURL(`${folder}/page.html`).href);
+  expect(await page.locator('h2').allInnerTexts()).toEqual(['Findings', 'Coverage', 'Not reached']);
+  const finding = page.locator('article').last();
+  expect(await finding.innerText()).toMatch(/Violation of lock.*Why.*schism replay/s);
+  await page.evaluate(readFileSync(join(root, 'node_modules/axe-core/axe.min.js'), 'utf8'));
+  expect(await page.evaluate('axe.run().then(({ violations }) => violations)')).toEqual([]);
+  const saved = page.waitForEvent('download');
+  await finding.getByText('Save the trace').click();
+  await (await saved).saveAs(join(folder, 'saved.msgpack'));
+  expect(shell('npx --no schism replay saved.msgpack', 0)).toContain('the same run');
+  await finding.getByText('Step through it').click();
+  await page.getByText('hold the lock').first().waitFor();
+  expect(complaints).toEqual([]);
+});
