@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { z, type ZodType } from 'zod';
-import { BundleError } from './bundle.ts';
+import { BundleError } from './code/index.ts';
 import type { Invariant } from '../engine/index.ts';
 import type { ProtocolEntry } from '../scenario/catalogue.ts';
 import { hostNames, type ProgramConfig, type ProgramsConfig } from '../scenario/schema-programs.ts';
@@ -11,7 +11,6 @@ import { makeReady, type Ready } from './host.ts';
 import { always, eventually, type Rules } from './judges.ts';
 import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
 import { hostsOf, programsProtocol, type Seat } from './protocol.ts';
-import { alonePackages } from './sharing.ts';
 import { standIns } from './stand-ins/index.ts';
 
 export interface Cluster {
@@ -55,9 +54,8 @@ const services = new Map<string, Promise<Ready>>();
 
 /** Stand-ins do not change, and some take seconds to load: once for all scenarios of a process. */
 function standInReady(file: string): Promise<Ready> {
-  const key = [file, ...alonePackages()].join('\n');
-  const ready = services.get(key) ?? makeReady(file);
-  services.set(key, ready);
+  const ready = services.get(file) ?? makeReady(file);
+  services.set(file, ready);
   return ready;
 }
 
@@ -71,18 +69,17 @@ function restartOf({ run, restart }: ProgramConfig): number | null {
 export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   const { programs, folder } = cluster;
   const names = Object.keys(programs);
-  const ready = new Map<string, Ready>();
   const seats: Seat[] = [];
   const hosts = hostsOf(hostNames(programs).map((id) => ({ id })));
-  // One after the other: the realm evaluates packages, and programs may share a file.
+  // One after the other: the realm evaluates packages.
   for (const [program, config] of Object.entries(programs)) {
     const { file, args } = runnable(config, folder);
     const versions: Ready[] = [];
     for (const version of [file, ...config.next.map((one) => resolve(folder, one))]) {
-      const made =
-        ready.get(version) ?? (await (isFile(config.run) ? makeReady : standInReady)(version));
-      ready.set(version, made);
-      versions.push(made);
+      const settings = { env: config.env, args };
+      versions.push(
+        await (isFile(config.run) ? makeReady(version, settings) : standInReady(version)),
+      );
     }
     const restartMs = restartOf(config);
     for (const id of hostNames({ [program]: config })) {
@@ -90,7 +87,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     }
   }
   const protocol = programsProtocol(seats);
-  const isJudged = [...ready.values()].some(({ isClient }) => isClient);
+  const isJudged = seats.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);
   return {
     name: PROGRAMS,
     description: 'ordinary programs, each on a machine of its own',

@@ -1,11 +1,10 @@
 /** The one realm of this process, and programs that have been made ready for it. */
-import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { bundleOwn, bundlePackages, findPackages, GLOBAL } from './bundle.ts';
 import { bundleInside } from './bundle-inside.ts';
-import type { Program } from './inside/instance.ts';
-import { Realm } from './realm.ts';
-import { alonePackages, noteShared } from './sharing.ts';
+import { codeOf, type Code } from './code/index.ts';
+import type { Birth, Instance } from './inside/instance.ts';
+import type { Shared } from './inside/loader.ts';
+import { nobody, Realm } from './realm.ts';
+import { alonePackages, EVERY_PACKAGE, noteShared } from './sharing.ts';
 
 let realm: Promise<Realm> | null = null;
 export function theRealm(): Promise<Realm> {
@@ -14,49 +13,83 @@ export function theRealm(): Promise<Realm> {
 }
 
 /** A program that can be started on any node. */
-export interface Ready {
+export interface Ready extends Pick<Birth, 'program' | 'shared' | 'file' | 'folders'> {
   readonly realm: Realm;
-  readonly program: Program;
-  /** The exports of its packages, by the names under which its bundle asks for them. */
-  readonly shared: ReadonlyMap<string, unknown>;
-  /** The file as the program sees it. */
-  readonly file: string;
-  readonly folders: readonly string[];
-  /** Whether it records what it does as a client of others; what nobody uses is not bundled. */
+  /** Whether it records what it does as a client of others. */
   readonly isClient: boolean;
 }
 
-/** Bundles and compiles a file; packages in `alone` are evaluated for each life of the program. */
+/** Compiles a file, and evaluates the packages that its lives share: with these `settings`. */
 export async function makeReady(
-  file: string,
-  alone: ReadonlySet<string> = alonePackages(),
+  path: string,
+  settings: Partial<Pick<Birth, 'env' | 'args'>> = {},
 ): Promise<Ready> {
-  const [host, packages] = await Promise.all([theRealm(), findPackages(file, alone)]);
-  noteShared(packages.map(({ name }) => name));
-  const folders = foldersOf(file);
-  const shared = new Map<string, unknown>();
-  const modern = new Set<string>();
-  if (packages.length > 0) {
-    const bundle = await bundlePackages(packages, folders);
-    const { [GLOBAL]: global, ...values } = host.evaluateOnce(bundle);
-    const own = global as readonly string[];
-    // What they have put on the global object belongs to one program.
-    if (own.length > 0) return makeReady(file, new Set([...alone, ...own]));
-    for (const [id, value] of Object.entries(values)) shared.set(id, value);
-    for (const id of bundle.modern) modern.add(id);
-  }
-  const own = await bundleOwn(file, packages, alone, ({ id }) =>
-    modern.has(id) ? Object.keys(shared.get(id) as object) : null,
-  );
-  const isClient = own.code.includes('function operation(');
-  return { realm: host, program: host.compile(own), shared, file: own.file, folders, isClient };
+  const host = await theRealm();
+  const code = await codeOf(path, host);
+  const { main, folders, isClient } = code;
+  const shared: Shared = { sources: code, keeper: null, packages: new Set(), watch: null };
+  const program = () => host.doors.evaluate(main, null);
+  const born = { program, shared, file: main.place, folders };
+  shared.keeper = host.createKeeper({ ...born, ...settings });
+  for (const name of share(host, code, shared)) shared.packages.add(name);
+  noteShared(shared.packages);
+  return { ...born, realm: host, isClient };
 }
 
-/** The program's folder, and those above it that have packages. */
-function foldersOf(file: string): string[] {
-  const folders = [dirname(file)];
-  for (let folder = dirname(file); folder !== dirname(folder); folder = dirname(folder)) {
-    if (existsSync(join(folder, 'node_modules')) && !folders.includes(folder)) folders.push(folder);
+/** Loads what a program imports, and answers the packages that can be shared, dependents first. */
+function share(host: Realm, code: Code, shared: Shared): string[] {
+  const keeper = shared.keeper as Instance;
+  const alone = new Set(alonePackages());
+  const loaded = new Set<string>();
+  const footprint = footprintOf(keeper);
+  shared.watch = ({ package: name }, evaluate) => {
+    const before = footprint();
+    evaluate();
+    if (name === null) return;
+    loaded.delete(name);
+    loaded.add(name);
+    if (footprint() !== before) alone.add(name);
+  };
+  for (const source of code.imported) {
+    if (alone.has(EVERY_PACKAGE) && !source.isOurs) continue;
+    host.run(keeper, keeper.wall, 0, () => {
+      try {
+        host.doors.load(source, code.main.place);
+      } catch (error) {
+        if (source.package === null) throw error;
+        // The program hears of it, if it ever asks for this package.
+        alone.add(source.package);
+      }
+    });
+    if (source.isOurs && keeper.end?.error !== undefined) throw new Error(keeper.end.error);
   }
-  return folders;
+  shared.watch = null;
+  const unshared = code.withDependents(alone);
+  return keeper.end === null ? [...loaded].filter((name) => !unshared.has(name)).reverse() : [];
+}
+
+/** A text that changes whenever code takes or leaves something that belongs to one process. */
+function footprintOf(it: Instance): () => string {
+  const { id, own } = it;
+  let uses = 0;
+  it.world = { ...nobody, print: () => void uses++ };
+  Object.defineProperty(it, 'id', {
+    get() {
+      uses++;
+      return id;
+    },
+  });
+  // Every timer, tick and immediate passes `bound`.
+  for (const name of ['random32', 'now', 'uptime', 'bound'] as const) {
+    const real = it[name].bind(it) as (given: unknown) => unknown;
+    const counted = (given: unknown) => {
+      uses++;
+      return real(given);
+    };
+    Object.assign(it, { [name]: counted });
+  }
+  return () => {
+    const listeners = own.events.eventNames().map((name) => own.events.listenerCount(name));
+    return JSON.stringify([uses, own.changes, own.agents.size, listeners, own.process['env']]);
+  };
 }

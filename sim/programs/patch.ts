@@ -14,7 +14,7 @@ import util from 'node:util';
 import vm, { type Context } from 'node:vm';
 import zlib from 'node:zlib';
 import type * as Inside from './inside/index.ts';
-import { turn } from './turn.ts';
+import { running, turn } from './turn.ts';
 
 type Work = (this: unknown, ...given: unknown[]) => unknown;
 type Table = Record<PropertyKey, Work>;
@@ -34,6 +34,7 @@ export function patchHost(
   patchConstructors(context);
   patchStacks(inside.prepareStackTrace);
   patchCompression();
+  patchProcess();
   shutDoors();
 }
 
@@ -133,12 +134,13 @@ function patchTicks(OwnPromise: typeof Promise, hostPromise: symbol): void {
   process.emit = function (this: unknown, event: string, ...given: unknown[]) {
     const [reason, promise] = given;
     if (event === 'unhandledRejection') {
-      if (promise instanceof OwnPromise) {
+      // `instanceof` would take the promises of the host for the realm's, too.
+      if (Object.prototype.isPrototypeOf.call(OwnPromise.prototype, promise as object)) {
         turn.last?.rejected(reason, promise);
         return true;
       }
       // Whoever awaited it has been told.
-      if (typeof reason === 'object' && reason !== null && hostPromise in reason) return true;
+      if (hostPromise in Object(reason) || hostPromise in Object(promise)) return true;
       if (turn.settling) {
         late.set(promise, reason);
         setImmediate(release);
@@ -177,6 +179,19 @@ function patchPromises(ours: Promises): void {
   swap(stream.Readable, 'toWeb', ours.toWeb as Work);
   swap(stream.Readable, 'fromWeb', ours.fromWeb as Work);
   swap(stream.Writable, 'toWeb', ours.writableToWeb as Work);
+  swap(stream.Writable, 'fromWeb', ours.writableFromWeb as Work);
+}
+
+/** `path.resolve`, `pathToFileURL` and `parseArgs` ask the real process. */
+function patchProcess(): void {
+  swap(process, 'cwd', () => '/app');
+  const { parseArgs } = util;
+  swap(util, 'parseArgs', (config) => {
+    const args = (running().own.process['argv'] as string[]).slice(2);
+    return parseArgs({ args, ...(config as object) });
+  });
+  // Programs have no terminal, whatever the simulator has.
+  swap(util, 'styleText', (_format, text) => text);
 }
 
 /**

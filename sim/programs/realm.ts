@@ -3,13 +3,14 @@
  * Its promises settle whenever a script of it ends, also while the host is inside a promise itself.
  */
 import { createRequire } from 'node:module';
+import { getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
 import vm from 'node:vm';
 import type * as Inside from './inside/index.ts';
 import type { Birth, Instance, Program } from './inside/instance.ts';
-import type { World } from './inside/part.ts';
+import { nobody, type World } from './inside/part.ts';
 import type { Bundle, InsideBundle } from './bundle-inside.ts';
 import { patchHost } from './patch.ts';
-import { mapForDebuggers, rememberSources, sourcePlace } from './source-places.ts';
+import { mapForDebuggers, scriptName, sourcePlace } from './source-places.ts';
 import * as turns from './turn.ts';
 import { turn } from './turn.ts';
 
@@ -21,6 +22,7 @@ binary.push('Uint8ClampedArray', 'Uint16Array', 'Uint32Array', 'Int8Array', 'Int
 binary.push('Int32Array', 'Float32Array', 'Float64Array', 'BigInt64Array', 'BigUint64Array');
 binary.push('TextEncoder', 'TextDecoder', 'URL', 'URLSearchParams', 'atob', 'btoa', 'Buffer');
 binary.push('AbortController', 'AbortSignal', 'EventTarget', 'Event', 'DOMException');
+binary.push('CustomEvent');
 /** A context's global object is slow to ask: the language's own names are parameters, too. */
 const language = ['Object', 'Function', 'Array', 'Number', 'Boolean', 'String', 'Symbol'];
 language.push('Promise', 'Map', 'Set', 'WeakMap', 'WeakSet', 'Math', 'JSON', 'Reflect', 'Proxy');
@@ -30,22 +32,17 @@ language.push('parseFloat', 'isNaN', 'isFinite', 'encodeURIComponent', 'decodeUR
 language.push('encodeURI', 'decodeURI', 'escape', 'unescape');
 
 /** What a bundle is given each time that it is evaluated. */
-const given = ['exports', 'require', 'module', '__filename', '__dirname'] as const;
+const given = ['exports', 'require', 'module', '__filename', '__dirname', '__loader'];
+
+/** Frames of Node, whose number differs between versions, must not push out those of programs. */
+const FRAMES = 100;
+/** Streams of Node 20 ask a writer to wait after so many bytes; later versions after more. */
+const HIGH_WATER_MARK = 16_384;
 
 type Names = Record<string, unknown>;
 type Factory = (...names: unknown[]) => Program;
 
-/** A world in which nothing happens: for packages that are evaluated, and for inputs told again. */
-export const nobody: World = {
-  send() {},
-  sendDatagram() {},
-  wake() {},
-  print() {},
-  ended() {},
-  observe() {},
-  note() {},
-  persist() {},
-};
+export { nobody };
 
 export class Realm {
   private readonly context = vm.createContext({}, { microtaskMode: 'afterEvaluate' });
@@ -53,6 +50,7 @@ export class Realm {
   /** Names that are parameters of each bundle. */
   private readonly names: Names;
   private readonly script: vm.Script;
+  private readonly compiled = new Map<string, Program>();
 
   constructor(inside: InsideBundle) {
     const { context } = this;
@@ -66,17 +64,14 @@ export class Realm {
     Object.assign(context, shared);
     const first = { ...own, ...shared, process };
     this.inside = this.evaluate(inside, first, require) as typeof Inside;
-    const { globals, lateGlobals, globalObject, recognizeHostValues } = this.inside;
+    const { globals, lendLateGlobals, globalObject, recognizeHostValues } = this.inside;
     recognizeHostValues(host as never);
     this.names = { ...own, ...shared, ...globals, global: globalObject, globalThis: globalObject };
     for (const [name, value] of Object.entries({ ...globals, global: globalObject })) {
       Object.defineProperty(context, name, { value, writable: true, configurable: true });
     }
-    for (const [name, get] of lateGlobals) {
-      const set = (value: unknown) =>
-        Object.defineProperty(context, name, { value, writable: true });
-      Object.defineProperty(context, name, { get, set, configurable: true });
-    }
+    lendLateGlobals();
+    (own['Error'] as typeof Error).stackTraceLimit = FRAMES;
     turn.loadPart = this.partLoader(inside);
     const step = () => turn.current?.step();
     context['__step'] = step;
@@ -93,34 +88,38 @@ export class Realm {
     return module.exports;
   }
   private factory(code: string, file: string, names: readonly string[], end = ''): Factory {
-    const parameters = names.filter((name) => !given.includes(name as 'exports'));
-    const inner = `function (${given.join()}) {${code}\n}`;
-    const text = `(function (${parameters.join()}) { return ${inner} })${end}`;
-    const script = new vm.Script(text, { filename: file });
-    return script.runInContext(this.context) as Factory;
+    // The innermost function lets a file declare names that it is also given.
+    const text = `return (${given.join()}) => function () {${code}\n}.bind(exports)${end}`;
+    // Unlike a script this lets no promise settle, which matters in the middle of a turn.
+    const how = { filename: file, parsingContext: this.context };
+    const outer = vm.compileFunction(text, [...names], how) as Factory;
+    return (...values) => {
+      const inner = outer(...values);
+      return (...all) => (inner(...all) as Program)();
+    };
   }
 
-  /** Compiles a bundle once; it is evaluated anew for each life of a program. */
+  /** Compiles a text once; it may be evaluated anew for each life of a program. */
   compile(bundle: Bundle): Program {
-    const { code, file } = bundle;
-    rememberSources(bundle);
-    const names = Object.keys(this.names);
-    const map = mapForDebuggers(bundle);
-    return this.factory(code, file, names, map)(...Object.values(this.names));
+    const { names, compiled } = this;
+    const name = scriptName(bundle);
+    const known = turn.isInspected ? undefined : compiled.get(name);
+    if (known !== undefined) return known;
+    const factory = this.factory(bundle.code, name, Object.keys(names), mapForDebuggers(bundle));
+    const program = factory(...Object.values(names));
+    compiled.set(name, program);
+    return program;
   }
-  /** Evaluates a bundle for all programs. */
-  evaluateOnce(bundle: Bundle): Record<string, unknown> {
-    const module = { exports: {} as Record<string, unknown> };
-    const program = this.compile(bundle);
+  /** A life on no node, for code that is evaluated once for many. */
+  createKeeper(birth: Partial<Birth> = {}): Instance {
     const hosts = { address: () => null, node: () => null };
-    const birth = { id: 'packages', program, shared: new Map(), seed: 1, hosts };
-    const place = { file: bundle.file, disk: new Map(), folders: bundle.folders ?? [] };
-    const it = this.create({ ...birth, env: {}, args: [], ...place }, nobody);
-    this.run(it, Date.UTC(2026, 0, 1), 0, () => {
-      program(module.exports, this.inside.find, module, bundle.file, '/app');
-    });
-    if (it.end !== null) throw new Error(it.end.error ?? `the packages end with ${it.end.code}`);
-    return module.exports;
+    const who = { id: 'packages', program() {}, shared: null, seed: 1, hosts, env: {}, args: [] };
+    const it = this.create(
+      { ...who, file: '/app', disk: new Map(), folders: [], ...birth },
+      nobody,
+    );
+    it.wall = Date.UTC(2026, 0, 1);
+    return it;
   }
   private partLoader({ parts: bundles }: InsideBundle): (name: string) => unknown {
     const parts = new Map<string, unknown>();
@@ -128,7 +127,10 @@ export class Realm {
       if (!parts.has(name)) {
         // While it is evaluated it may look whether its own names are there: they are not yet.
         parts.set(name, null);
-        parts.set(name, this.evaluateOnce(bundles.get(name) as Bundle));
+        turns.asNobody(() => {
+          turn.current = this.createKeeper();
+          parts.set(name, this.evaluate(bundles.get(name) as Bundle, this.names, this.inside.find));
+        });
       }
       return parts.get(name);
     };
@@ -146,16 +148,23 @@ export class Realm {
     if (it.end !== null) return;
     it.begin(wall, steady, act);
     const before = turn.current;
+    const { stackTraceLimit } = Error;
+    const highWaterMark = getDefaultHighWaterMark(false);
+    Error.stackTraceLimit = FRAMES;
+    setDefaultHighWaterMark(false, HIGH_WATER_MARK);
     turn.current = turn.last = it;
     try {
       do {
         this.script.runInContext(this.context);
       } while (it.isBusy);
+      it.flush();
     } finally {
       turn.current = before;
+      Error.stackTraceLimit = stackTraceLimit;
+      setDefaultHighWaterMark(false, highWaterMark);
     }
     this.findRejections();
-    if (it.isBusy) this.run(it, wall, steady, () => {});
+    if (it.isBusy || it.talkative.length > 0) this.run(it, wall, steady, () => {});
     else if (it.isDone) this.run(it, wall, steady, () => it.leave());
   }
   /** Node looks for promises that nobody caught when its queue is empty: now, not after the run. */

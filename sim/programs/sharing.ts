@@ -8,13 +8,16 @@ import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 const ALONE = 'schism: packages that are not shared';
 const CHECKED = 'schism: scenarios that repeat';
 
+/** Among the names of packages, this one stands for all. */
+export const EVERY_PACKAGE = '*';
+
 function remembered(key: string): ReadonlySet<string> {
   return new Set((getEnvironmentData(key) as unknown as readonly string[] | undefined) ?? []);
 }
 
 /** Packages that each life of a program evaluates for itself. */
 export function alonePackages(): ReadonlySet<string> {
-  return remembered(ALONE);
+  return process.env['SCHISM_SHARE'] === '0' ? new Set([EVERY_PACKAGE]) : remembered(ALONE);
 }
 export function setAlonePackages(names: Iterable<string>): void {
   setEnvironmentData(ALONE, [...names]);
@@ -30,10 +33,15 @@ export function rememberThatRepeats(scenario: string): void {
 
 const shared = new Set<string>();
 
-/** All packages that programs of this process have shared so far. */
-export function sharedPackages(): readonly string[] {
-  return [...shared];
+/** The packages that programs have shared since the last call, dependents first. */
+export function takeSharedPackages(): readonly string[] {
+  const names = [...shared];
+  shared.clear();
+  return names;
 }
 export function noteShared(names: Iterable<string>): void {
-  for (const name of names) shared.add(name);
+  for (const name of names) {
+    shared.delete(name);
+    shared.add(name);
+  }
 }

@@ -43,3 +43,14 @@ export function running(): Instance {
   if (current === null) throw new Error('no program runs at this moment');
   return current;
 }
+
+/** Work of the simulator in the middle of a turn: Node's modules are the real ones for it. */
+export function asNobody<Result>(work: () => Result): Result {
+  const { current } = turn;
+  turn.current = null;
+  try {
+    return work();
+  } finally {
+    turn.current = current;
+  }
+}

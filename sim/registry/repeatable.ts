@@ -1,9 +1,11 @@
 /**
  * One seed is one run, and that is checked: when a scenario with programs is opened, they play the
- * beginning of a run twice. Packages through which nodes change each other are found by halving,
- * and are no longer shared; a program that still does something else is refused.
+ * beginning of a run twice, and once more with no package shared. Packages through which nodes
+ * change each other are found by halving, and are no longer shared; a program that still does
+ * something else is refused.
  */
-import { EndlessError, type World } from '../engine/index.ts';
+import { EndlessError, type World, type WorldView } from '../engine/index.ts';
+import type { ProgramState } from '../programs/index.ts';
 import { loadScenario, PROGRAMS } from '../scenario/index.ts';
 import { runInSlices } from '../trace/run-scenario.ts';
 import type { Opened, OpenScenario } from './open.ts';
@@ -23,49 +25,70 @@ export async function openRepeatable(
 ): Promise<Opened> {
   const runtime = await import('../programs/index.ts');
   const name = `${open.file}\n${open.text}`;
+  const shared = runtime.takeSharedPackages();
   if (runtime.isKnownToRepeat(name)) return { ok: true, open };
 
-  const difference = (one: OpenScenario) => runtime.differenceIn(beginning(one).nodes);
-  let first: string | null;
+  const before = runtime.alonePackages();
+  const openWith = async (names: readonly string[]) => {
+    runtime.setAlonePackages([...before, ...names]);
+    try {
+      return await again();
+    } finally {
+      runtime.setAlonePackages(before);
+      runtime.takeSharedPackages();
+    }
+  };
   try {
-    first = difference(open);
+    const truth = beginning(shared.length === 0 ? open : await openWith([runtime.EVERY_PACKAGE]));
+    const difference = ({ nodes, course }: Beginning) =>
+      runtime.differenceIn(nodes) ??
+      (course === truth.course ? null : 'shared, it changes the run');
+    const first = difference(shared.length === 0 ? truth : beginning(open));
+    if (first === null) {
+      runtime.rememberThatRepeats(name);
+      return { ok: true, open };
+    }
+    const own = shared.length === 0 ? first : difference(truth);
+    if (own !== null) return refusal(open, own);
+
+    const guilty = await smallest(
+      shared,
+      async (names) => difference(beginning(await openWith(names))) === null,
+    );
+    const found = await openWith(guilty);
+    runtime.setAlonePackages([...before, ...guilty]);
+    runtime.rememberThatRepeats(name);
+    const why = `evaluated for each node, for it keeps something between turns (${first})`;
+    const remarks = guilty.length === 0 ? [] : [`${guilty.join(', ')}: ${why}`];
+    return { ok: true, open: { ...found, remarks } };
   } catch (error) {
     // A loop without an end is told of the run itself, which comes to the same place at once.
     if (error instanceof EndlessError) return { ok: true, open };
     throw error;
   }
-  if (first === null) {
-    runtime.rememberThatRepeats(name);
-    return { ok: true, open };
-  }
-  const before = runtime.alonePackages();
-  const openWith = (names: readonly string[]) => {
-    runtime.setAlonePackages([...before, ...names]);
-    return again();
-  };
-  const repeatsWith = async (names: readonly string[]) =>
-    difference(await openWith(names)) === null;
-
-  const shared = runtime.sharedPackages().filter((one) => !before.has(one));
-  if (shared.length === 0 || !(await repeatsWith(shared))) {
-    runtime.setAlonePackages(before);
-    return refusal(open, first);
-  }
-  const guilty = await smallest(shared, repeatsWith);
-  const found = await openWith(guilty);
-  runtime.rememberThatRepeats(name);
-  const remark = `${guilty.join(', ')}: evaluated for each node, for it keeps something between turns`;
-  return { ok: true, open: { ...found, remarks: [`${remark} (${first})`] } };
 }
 
-/** The world after the first events of the first run. */
-function beginning(open: OpenScenario): World {
+interface Beginning {
+  readonly nodes: World['nodes'];
+  /** All that programs were given, printed and showed. */
+  readonly course: string;
+}
+
+/** The first events of the first run. */
+function beginning(open: OpenScenario): Beginning {
   const prepared = open.prepare(String(open.scenario.seed ?? 1));
-  const slices = runInSlices(prepared, {}, EVENTS);
+  const course: unknown[] = [];
+  const note = ({ nodes }: Pick<WorldView, 'nodes'>) => {
+    for (const { state } of nodes) {
+      const { life, said, shown } = (state ?? {}) as Partial<ProgramState>;
+      course.push(life?.hash(0), said, shown);
+    }
+  };
+  const slices = runInSlices(prepared, { observers: [{ begin: note, afterEvent: note }] }, EVENTS);
   for (;;) {
     const { done, value } = slices.next();
-    if (done === true) return value.world;
-    if (value.counters.events >= EVENTS) return value;
+    if (done !== true && value.counters.events < EVENTS) continue;
+    return { nodes: (done === true ? value.world : value).nodes, course: JSON.stringify(course) };
   }
 }
 

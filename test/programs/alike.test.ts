@@ -8,6 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { clients } from './alike/clients.ts';
+import { http2Cases } from './alike/http2.ts';
+import { keys } from './alike/keys.ts';
 import { modules } from './alike/modules.ts';
 import { order } from './alike/order.ts';
 import { sockets } from './alike/sockets.ts';
@@ -56,7 +58,9 @@ describe('as in Node', () => {
   beforeAll(async () => {
     [real, ours] = await Promise.all([inNode(), simulated()]);
   });
-  const names = [order, modules, streams, sockets, clients].flatMap((one) => Object.keys(one));
+  const names = [order, modules, streams, sockets, clients, http2Cases, keys].flatMap((one) =>
+    Object.keys(one),
+  );
   test.each(names)('%s', (name) => {
     expect(real.get(name)?.length).toBeGreaterThan(0);
     expect(ours.get(name)).toEqual(real.get(name));

@@ -1,6 +1,6 @@
 /** Code is loaded as Node loads it: the same files say the same in Node and in a simulation. */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -60,7 +60,8 @@ test.each(names)('an ES module imports the default and the names of a %s package
       import whole, { name } from '${name}';
       import * as all from '${name}';
       const later = await import('${name}');
-      console.log(JSON.stringify([whole, name, all.default, all.name, later.default, later.name]));`,
+      console.log(JSON.stringify([whole, name, all.default, all.name,
+        later.default, later.name]));`,
   });
   expect(await simulated('main.mjs')).toEqual(inNode('main.mjs'));
 });
@@ -87,7 +88,8 @@ test('files have a place, whatever they call their own variables', async () => {
       }`,
     'data.json': '{ "answer": 42 }',
     'old.cjs': `'use strict';
-      module.exports = ["a __dirname and an import.meta in a text", __dirname, __filename, this === module.exports];`,
+      module.exports = ["a __dirname and an import.meta in a text",
+        __dirname, __filename, this === module.exports];`,
     'main.mjs': `
       import { readFileSync } from 'node:fs';
       import { createRequire } from 'node:module';
@@ -106,12 +108,13 @@ test('files have a place, whatever they call their own variables', async () => {
   expect(await simulated('main.mjs')).toEqual(real);
 });
 
-test('what a package puts on the global object, each program has; what it may lack, it may lack', async () => {
+test('a package may put names on the global object, and lack what is optional', async () => {
   write({
     'node_modules/polyfill/package.json': manifest('./index.js'),
     'node_modules/polyfill/index.js': `
       globalThis.polyfilled = { by: 'polyfill' };
-      exports.more = () => import('not-installed').catch(({ code }) => /MODULE_NOT_FOUND/.test(code));`,
+      exports.more = () => import('not-installed')
+        .catch(({ code }) => /MODULE_NOT_FOUND/.test(code));`,
     'main.mjs': `
       import { more } from 'polyfill';
       console.log(polyfilled.by, await more());`,
@@ -143,6 +146,89 @@ test('a tsconfig names paths', async () => {
     'main.ts': `import { greeting } from '@lib/greeting.ts'; console.log(greeting);`,
   });
   expect(await simulated('main.ts')).toEqual(['hello']);
+});
+
+test('a file that is named while the program runs is the same module as for others', async () => {
+  write({
+    ...packages,
+    'package.json': '{}',
+    'src/state.js': `exports.routes = []; sloppy = 010;`,
+    'src/routes/a.js': `require('../state').routes.push('a', require.main === module);`,
+    'src/routes/b.mjs': `import state from '../state.js'; state.routes.push('b');`,
+    'src/main.js': `
+      const { routes } = require('./state');
+      const [a, b] = require('fs').readdirSync('src/routes');
+      require(require('path').join(__dirname, 'routes', a));
+      const name = process.env.ENGINE ?? 'plain';
+      import(require('url').pathToFileURL('src/routes/' + b)).then(() =>
+        console.log(routes, require(name), require.main === module, sloppy));`,
+  });
+  expect(await simulated('src/main.js')).toEqual(inNode('src/main.js'));
+});
+
+test.each(['', 'await 0;'])('modules keep order, names and live bindings: "%s"', async (top) => {
+  write({
+    'node_modules/first/index.js': `console.log('first');`,
+    'count.mjs': `export let count = 0; export const add = () => count++;`,
+    'late.mjs': `${top} console.log('late'); export * from './count.mjs';
+      export class Same { static made = () => new Same(); }`,
+    'main.mjs': `
+      console.log('main');
+      import 'first';
+      import { add, count, Same as Other } from './late.mjs';
+      import { env } from 'node:process';
+      class Same {}
+      add();
+      console.log(count, Same.name, Other.name, typeof env);`,
+  });
+  expect(await simulated('main.mjs')).toEqual(inNode('main.mjs'));
+});
+
+test('packages of a workspace and of pnpm find their dependencies and their files', async () => {
+  const store = 'node_modules/.pnpm/outer@1/node_modules';
+  const reading = `module.exports = require('fs').readFileSync(__dirname + '/word', 'utf8');`;
+  write({
+    [`${store}/outer/index.js`]: `module.exports = require(['inner'][0]);`,
+    [`${store}/inner/index.js`]: reading,
+    [`${store}/inner/word`]: 'stored',
+    'lib/package.json': '{ "name": "lib" }',
+    'lib/index.js': reading,
+    'lib/word': 'linked',
+    'api/package.json': '{}',
+    'api/node_modules/.keep': '',
+    'api/main.js': `console.log(require('outer'), require('lib'));`,
+  });
+  symlinkSync(join(folder, store, 'outer'), join(folder, 'api/node_modules/outer'));
+  symlinkSync(join(folder, 'lib'), join(folder, 'api/node_modules/lib'));
+  expect(await simulated('api/main.js')).toEqual(['stored linked']);
+});
+
+test('a name that cannot be resolved brings no path of this machine into the run', async () => {
+  write({
+    'main.mjs': `
+      import { createRequire } from 'node:module';
+      try { createRequire(import.meta.url).resolve('absent'); }
+      catch ({ code, message }) { console.log(code, JSON.stringify(message)); }`,
+  });
+  expect(await simulated('main.mjs')).toEqual(
+    inNode('main.mjs').map((line) => line.replaceAll(folder, '/app')),
+  );
+});
+
+test('stacks of two programs name their own lines, in files that are named alike', async () => {
+  for (const [name, space] of Object.entries({ a: '', b: '\n\n' })) {
+    write({
+      [`${name}/node_modules/p/index.js`]: `${space}export const here = () => new Error().stack;`,
+      [`${name}/main.ts`]: `${space}import { here } from 'p';\nconsole.log(here());`,
+    });
+  }
+  const programs = { a: { run: './a/main.ts' }, b: { run: './b/main.ts' } };
+  const text = JSON.stringify({ name: 'two projects of a test', programs, duration: '1s' });
+  const { said } = await runFile(text, join(folder, 'test.yaml'), '1');
+  expect(said.map((stack) => stack.match(/[\w/.]+:\d+/g))).toEqual([
+    ['node_modules/p/index.js:1', 'main.ts:2'],
+    ['node_modules/p/index.js:3', 'main.ts:4'],
+  ]);
 });
 
 test('what does not compile is told by file and line, and so is a missing package', async () => {

@@ -27,6 +27,7 @@ const ways: readonly (readonly [code: string, gets: string])[] = [
   ['Intl.DateTimeFormat().resolvedOptions().timeZone', 'UTC'],
   ["new Event('x').timeStamp < 1000", 'true'],
   ["new Date(new File([], 'x').lastModified).getUTCFullYear()", '2026'],
+  ["path.resolve('data')", '/app/data'],
   ['os.hostname()', 'one'],
   ['process.env.PATH', 'undefined'],
   ['v8.getHeapStatistics().total_heap_size', '20000000'],
@@ -42,7 +43,6 @@ const ways: readonly (readonly [code: string, gets: string])[] = [
   ["childProcess.execSync('true')", 'refused'],
   ["new workers.Worker('x')", 'refused'],
   ['cluster.fork()', 'refused'],
-  ["http2.connect('http://one')", 'refused'],
   ["createRequire('file:///app/one.js')('./addon.node')", 'refused'],
   ["process.dlopen({}, 'x')", 'refused'],
   ["process.chdir('/')", 'refused'],
@@ -58,18 +58,20 @@ test.sequential('every known way out of the realm leads back, or is refused', as
       import { EventEmitter } from 'node:events';
       import fs from 'node:fs';
       import http from 'node:http';
-      import http2 from 'node:http2';
+      import path from 'node:path';
       import module, { createRequire } from 'node:module';
       import os from 'node:os';
       import v8 from 'node:v8';
       import vm from 'node:vm';
       import workers from 'node:worker_threads';
       const tell = (work) => {
-        try { console.log(String(work())); } catch { console.log('refused'); }
+        try { console.log('=', String(work())); } catch { console.log('= refused'); }
       };
       ${tries.join('\n')}`,
   });
-  const got = said.map((line, i) => [ways[i]?.[0], line.slice('one: '.length)]);
+  const got = said
+    .filter((line) => line.startsWith('one: = '))
+    .map((line, i) => [ways[i]?.[0], line.slice('one: = '.length)]);
   expect(got).toEqual(ways.map((way) => [...way]));
   expect(process.env['TZ']).toBe(timeZone);
 });
@@ -81,7 +83,7 @@ const settling = `
   await new Promise((resolve) => setTimeout(resolve, 5));
   process.nextTick(() => console.log('tick', packed.length));`;
 
-test('a run settles wherever it is called from, and leaves the ticks of its caller alone', async () => {
+test('a run settles wherever it is called from, and leaves its caller its ticks', async () => {
   const { catalogue } = await import('../../sim/registry/index.ts');
   const { openScenario } = await import('../../sim/registry/open.ts');
   const { runScenario } = await import('../../sim/trace/run-scenario.ts');
@@ -116,9 +118,13 @@ test('a run settles wherever it is called from, and leaves the ticks of its call
   expect(order).toEqual(['run', 'tick', 'promise']);
 });
 
-test('a program that never rests ends, and says why', async () => {
-  const { violation } = await runPrograms({
-    one: `const again = () => setImmediate(again); again();`,
+test('a program that waits by a loop of immediates sees time pass', async () => {
+  const { said, violation } = await runPrograms({
+    one: `
+      let isDue = false;
+      setTimeout(() => (isDue = true), 50);
+      while (!isDue) await new Promise(setImmediate);
+      console.log(performance.now());`,
   });
-  expect(violation).toContain('setImmediate never ends');
+  expect([said, violation]).toEqual([['one: 100'], null]);
 });

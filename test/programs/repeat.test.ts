@@ -79,7 +79,7 @@ test('a program that counts its lives on a built-in object is refused, and told 
   );
 });
 
-test('a program that is started again from its history does the same after each event', async () => {
+test('a program started again from its history does the same after each event', async () => {
   const file = folderWith({
     'server.ts': `
       import http from 'node:http';
@@ -115,4 +115,54 @@ test('a program that is started again from its history does the same after each 
   }
   expect(world.violation).toBe(null);
   expect(world.counters.events).toBe(40);
+});
+
+test('what one node leaves in a package no other finds, and that package is named', async () => {
+  const file = folderWith({
+    ...packaged('front', `module.exports = require('store');`),
+    ...packaged('store', `require('harmless'); module.exports = new Set();`),
+    ...packaged('harmless', ''),
+    'one.ts': `
+      import names from 'front';
+      names.add(require('node:os').hostname());
+      setTimeout(() => console.log(...names), 10);`,
+  });
+  const text = JSON.stringify({
+    name: 'two of a kind',
+    programs: { one: { run: './one.ts', count: 2 } },
+    duration: '1s',
+  });
+  const opened = await openScenario(text, file, catalogue);
+  expect(opened.ok && opened.open.remarks[0]).toMatch(/^store: evaluated for each node/);
+  expect((await runFile(text, file, '1')).said.toSorted()).toEqual([
+    'one-1: one-1',
+    'one-2: one-2',
+  ]);
+});
+
+test('a package is loaded with the environment, name, chance and timers of its node', async () => {
+  const file = folderWith({
+    ...packaged('mode', `module.exports = process.env.MODE;`),
+    ...packaged('host', `module.exports = require('os').hostname();`),
+    ...packaged('lot', `module.exports = Math.random();`),
+    ...packaged('clock', `setTimeout(() => (exports.rang = true), 5);`),
+    // It speaks only after the events that are played twice.
+    'one.ts': `
+      const [mode, host] = [require('mode'), require('host')];
+      const [lot, clock] = [require('lot'), require('clock')];
+      setInterval(() => {}, 1);
+      setTimeout(() => console.log(mode, host, clock.rang, lot), 300);`,
+  });
+  const programs = {
+    a: { run: './one.ts', env: { MODE: 'x' } },
+    b: { run: './one.ts', env: { MODE: 'y' } },
+  };
+  const { said } = await runFile(
+    JSON.stringify({ name: 'two settings', programs, duration: '400ms' }),
+    file,
+    '1',
+  );
+  const [a = [], b = []] = said.toSorted().map((line) => line.split(' 0.'));
+  expect([a[0], b[0]]).toEqual(['a: x a true', 'b: y b true']);
+  expect(a[1]).not.toBe(b[1]);
 });

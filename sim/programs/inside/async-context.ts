@@ -14,6 +14,11 @@ function bindCalls(): void {
 }
 
 class AsyncLocalStorage<Store> extends hooks.AsyncLocalStorage<Store> {
+  constructor(...given: []) {
+    super(...given);
+    // Node tells each storage of every new promise, for as long as it is enabled.
+    running().own.releases.push(() => this.disable());
+  }
   override run<Result, Given extends unknown[]>(
     store: Store,
     call: (...given: Given) => Result,

@@ -2,7 +2,9 @@
 import { EventEmitter } from 'node:events';
 import { Readable, Writable } from 'node:stream';
 import { format } from 'node:util';
+import { running } from '../turn.ts';
 import type { Instance } from './instance.ts';
+import type { Module, Source } from './loader.ts';
 
 type Output = 'stdout' | 'stderr';
 
@@ -17,6 +19,14 @@ export interface Builtins {
   readonly globals: Record<PropertyKey, unknown>;
   /** Modules that are made once for each program. */
   readonly modules: Map<string, unknown>;
+  /** The files that it has evaluated, and the first of them. */
+  readonly files: Map<Source, Module>;
+  main: Module | undefined;
+  /** What it has put on modules of Node, and how often it changed anything that is overlaid. */
+  readonly patches: Map<object, Record<PropertyKey, unknown>>;
+  changes: number;
+  /** Takes out of Node's modules what would stay there after its end. */
+  readonly releases: (() => void)[];
 }
 
 export interface OwnProcess extends Record<PropertyKey, unknown> {
@@ -34,8 +44,8 @@ export function createBuiltins(it: Instance): Builtins {
     execArgv: [],
     exitCode: undefined,
   };
-  lazily(process, 'stdout', () => output(it, 'stdout'));
-  lazily(process, 'stderr', () => output(it, 'stderr'));
+  lazily(process, 'stdout', () => output('stdout'));
+  lazily(process, 'stderr', () => output('stderr'));
   lazily(process, 'stdin', () => new Readable({ read() {} }));
   return {
     events,
@@ -44,6 +54,11 @@ export function createBuiltins(it: Instance): Builtins {
     agents: new Map(),
     globals: {},
     modules: new Map(),
+    files: new Map(),
+    main: undefined,
+    patches: new Map(),
+    changes: 0,
+    releases: [],
   };
 }
 
@@ -60,11 +75,12 @@ function lazily(owner: object, name: string, make: () => unknown): void {
   });
 }
 
-function output(it: Instance, kind: Output): Writable {
+function output(kind: Output): Writable {
   const stream = new Writable({
     decodeStrings: false,
     write(text: unknown, _encoding, done) {
-      it.world.print(kind, String(text).replace(/\n$/, ''));
+      // A shared package may have kept this stream, and writes for whoever calls it.
+      running().world.print(kind, String(text).replace(/\n$/, ''));
       done();
     },
   });

@@ -1,6 +1,7 @@
 /** `console`, one object for everybody: it writes where the program that asks writes. */
 import { Console } from 'node:console';
 import { running } from '../turn.ts';
+import { overlay } from './overlay.ts';
 
 const names = [
   'log',
@@ -17,7 +18,8 @@ const names = [
 names.push('group', 'groupCollapsed', 'groupEnd', 'count', 'countReset', 'time', 'timeEnd');
 names.push('timeLog', 'timeStamp', 'clear');
 
-export const simulatedConsole: Record<string, unknown> = { Console };
+const common: Record<string, unknown> = { Console };
 for (const name of names) {
-  simulatedConsole[name] = (...given: unknown[]) => running().own.console[name]?.(...given);
+  common[name] = (...given: unknown[]) => running().own.console[name]?.(...given);
 }
+export const simulatedConsole = overlay(common);

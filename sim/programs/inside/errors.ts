@@ -2,6 +2,7 @@
  * Errors and objects of Node's own modules come from the host's realm: `instanceof` finds them all
  * the same, and stacks name the program's own frames only.
  */
+import { inspect } from 'node:util';
 import { turn } from '../turn.ts';
 
 type Class = abstract new (...given: never[]) => unknown;
@@ -44,15 +45,12 @@ export function recognizeHostValues(host: Readonly<Record<string, Class>>): void
   }
 }
 
-/** Where programs lie; frames of Node and of the simulator differ from machine to machine. */
-const INSIDE = /^\/app(?:\/|$)/;
-
+/** Null for frames of Node and of the simulator, which differ from machine to machine. */
 function frameText(frame: NodeJS.CallSite): string | null {
   const file = frame.getFileName();
-  if (file === null || file === undefined || !INSIDE.test(file)) return null;
+  if (file === null || file === undefined) return null;
   const place = turn.sourcePlace(file, frame.getLineNumber() ?? 1, frame.getColumnNumber() ?? 1);
-  if (place === null) return `${file}:${frame.getLineNumber()}:${frame.getColumnNumber()}`;
-  if (place === '') return null;
+  if (place === null) return null;
   const name = frame.getFunctionName();
   // The bundler calls the function around a CommonJS file by the path of that file.
   return name === null || /[\\/]/.test(name) ? place : `${name} (${place})`;
@@ -66,6 +64,12 @@ export function prepareStackTrace(error: unknown, frames: readonly NodeJS.CallSi
     head = 'Error';
   }
   const own = frames.map(frameText).filter((text) => text !== null);
-  return [head, ...own.map((text) => `    at ${text}`)].join('\n');
+  return [head, ...own.slice(0, 10).map((text) => `    at ${text}`)].join('\n');
 }
 Error.prepareStackTrace = prepareStackTrace;
+
+/** What is told of something that was thrown, whatever it is. */
+export function stackOf(error: unknown): string {
+  if (typeof error !== 'object' || error === null) return String(error);
+  return 'stack' in error ? String(error.stack) : inspect(error, { breakLength: Infinity });
+}

@@ -4,8 +4,9 @@ import { SimulatedBlob, SimulatedFile } from './blob.ts';
 import { simulatedConsole } from './console.ts';
 import { simulatedDate } from './date.ts';
 import { MessageChannel, MessagePort } from './message-channel.ts';
-import { webCrypto } from './modules/crypto.ts';
+import { CryptoKey, webCrypto } from './crypto/index.ts';
 import { webClient, webStreams } from './modules/web.ts';
+import { overlay } from './overlay.ts';
 import { performance } from './performance.ts';
 import { simulatedProcess } from './process.ts';
 import { structuredClone } from './structured-clone.ts';
@@ -68,6 +69,7 @@ function queueMicrotask(call: () => void): void {
 
 export const globals: Readonly<Record<string, unknown>> = {
   Blob: SimulatedBlob,
+  CryptoKey,
   File: SimulatedFile,
   Date: simulatedDate,
   FinalizationRegistry: SilentRegistry,
@@ -100,12 +102,12 @@ ofStreams.push('ReadableStreamBYOBRequest', 'ReadableByteStreamController');
 ofStreams.push('ReadableStreamDefaultController', 'WritableStream', 'WritableStreamDefaultWriter');
 ofStreams.push('WritableStreamDefaultController', 'TransformStream', 'ByteLengthQueuingStrategy');
 ofStreams.push('TransformStreamDefaultController', 'CountQueuingStrategy', 'TextEncoderStream');
-ofStreams.push('TextDecoderStream');
+ofStreams.push('TextDecoderStream', 'CompressionStream', 'DecompressionStream');
 const ofClients = ['fetch', 'Headers', 'Request', 'Response', 'FormData', 'WebSocket'];
 ofClients.push('EventSource', 'CloseEvent', 'MessageEvent');
 
 /** Names that are looked up when somebody first uses them, and whence. */
-export const lateGlobals: ReadonlyMap<string, () => unknown> = new Map<string, () => unknown>([
+const lateGlobals: ReadonlyMap<string, () => unknown> = new Map<string, () => unknown>([
   ...ofStreams.map((name) => [name, () => webStreams()[name as 'ReadableStream']] as const),
   ...ofClients.map((name) => [name, () => webClient()[name as 'Response']] as const),
 ]);
@@ -119,46 +121,40 @@ function lend(name: PropertyKey): void {
   lent.add(name);
   Object.defineProperty(turn.context, name, {
     configurable: true,
-    get: () => (turn.current === null ? undefined : running().own.globals[name]),
+    get() {
+      const own = turn.current?.own.globals ?? {};
+      return Object.hasOwn(own, name) ? own[name] : lateGlobals.get(name)?.();
+    },
     set(value: unknown) {
-      running().own.globals[name] = value;
+      Reflect.set(globalObject, name, value);
     },
   });
 }
 
-const mine = (): Record<PropertyKey, unknown> | null =>
-  turn.current === null ? null : running().own.globals;
+/** A program may put its own `fetch` in the place of ours. */
+export function lendLateGlobals(): void {
+  for (const name of lateGlobals.keys()) lend(name);
+}
 
-const realm = globalThis as unknown as Record<PropertyKey, unknown>;
+const isOthers = (key: PropertyKey) => lent.has(key as string) && !lateGlobals.has(key as string);
+
+/** The realm's global object without what programs have put there. */
+const common: object = new Proxy(globalThis, {
+  get: (realm, key): unknown => (key === 'globalThis' ? globalObject : Reflect.get(realm, key)),
+  has: (realm, key) => !isOthers(key) && key in realm,
+  ownKeys: (realm) => Reflect.ownKeys(realm).filter((key) => !isOthers(key)),
+  getOwnPropertyDescriptor(realm, key) {
+    const get = lateGlobals.get(key as string);
+    if (get !== undefined) return { get, configurable: true };
+    return isOthers(key) ? undefined : Reflect.getOwnPropertyDescriptor(realm, key);
+  },
+});
 
 /** The global object of the program that asks: its own names before those of the realm. */
-export const globalObject: object = new Proxy(Object.create(Object.getPrototypeOf(globalThis)), {
-  get(_target, key) {
-    const own = mine();
-    if (own !== null && Object.hasOwn(own, key)) return own[key];
-    if (key === 'globalThis' || key === 'global') return globalObject;
-    return lent.has(key as string) ? undefined : realm[key];
-  },
-  has: (_target, key) =>
-    Object.hasOwn(mine() ?? {}, key) || (!lent.has(key as string) && key in realm),
-  set(_target, key, value) {
+export const globalObject: object = overlay(common, {
+  read: () => turn.current?.own.globals,
+  write(key) {
     lend(key);
-    running().own.globals[key] = value;
-    return true;
-  },
-  defineProperty(target, key, how) {
-    lend(key);
-    // What is said to be fixed has to be so on the target, too; its value is each program's own.
-    if (how.configurable !== true && 'value' in how) {
-      Object.defineProperty(target, key, { ...how, writable: true, configurable: false });
-    }
-    return Reflect.defineProperty(running().own.globals, key, { ...how, configurable: true });
-  },
-  deleteProperty: (_target, key) => Reflect.deleteProperty(running().own.globals, key),
-  getOwnPropertyDescriptor(target, key) {
-    const own = Reflect.getOwnPropertyDescriptor(mine() ?? {}, key);
-    const found = own ?? Reflect.getOwnPropertyDescriptor(realm, key);
-    const isFixed = Reflect.getOwnPropertyDescriptor(target, key)?.configurable === false;
-    return found === undefined ? undefined : { ...found, configurable: !isFixed };
+    return running().own.globals;
   },
 });

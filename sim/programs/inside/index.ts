@@ -6,10 +6,16 @@ import './door.ts';
 import { turn } from '../turn.ts';
 
 Math.random = () => (turn.current === null ? 0.5 : turn.current.random());
+// Node 20 gives these to its first realm only.
+for (const name of ['dispose', 'asyncDispose']) {
+  if (!(name in Symbol))
+    Object.defineProperty(Symbol, name, { value: Symbol.for(`nodejs.${name}`) });
+}
 
 export { recognizeHostValues, prepareStackTrace } from './errors.ts';
-export { globalObject, globals, lateGlobals } from './globals.ts';
-export { Exit, Instance } from './instance.ts';
+export { globalObject, globals, lendLateGlobals } from './globals.ts';
+export { Instance } from './instance.ts';
+export { evaluate, load } from './loader.ts';
 export { find, simulatedNames } from './modules/index.ts';
 export { receiveDatagram } from './modules/dgram.ts';
 export { webPart } from './modules/web.ts';

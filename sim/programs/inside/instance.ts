@@ -6,13 +6,14 @@ import type { NodeId, Plain } from '../../engine/index.ts';
 import type { DiskImage } from '../disk-image.ts';
 import { turn } from '../turn.ts';
 import { createBuiltins, type Builtins } from './builtins.ts';
+import { stackOf } from './errors.ts';
 import { writtenImage, type Tree } from './fs/tree.ts';
-import { find } from './modules/index.ts';
+import type { Shared } from './loader.ts';
 import { isWaiting, type Holding } from './idle.ts';
 import { Machine } from './machine.ts';
 import { Timers, type Call, type Immediate } from './timers.ts';
 import type { Server, Socket } from './net/index.ts';
-import type { End, World } from './part.ts';
+import { nobody, type End, type World } from './part.ts';
 
 /** Names and addresses of all nodes. */
 export interface Hosts {
@@ -21,14 +22,14 @@ export interface Hosts {
   node(address: string): NodeId | null;
 }
 
-/** A compiled bundle: called once for each life, with what belongs to it. */
+/** A compiled file: called once for each life, with what belongs to it. */
 export type Program = (...given: unknown[]) => unknown;
 
 export interface Birth {
   readonly id: NodeId;
   readonly program: Program;
-  /** Packages that all programs share: their exports, by name. */
-  readonly shared: ReadonlyMap<string, unknown>;
+  /** Its files and packages; null: it has none. */
+  readonly shared: Shared | null;
   readonly seed: number;
   readonly hosts: Hosts;
   readonly env: Readonly<Record<string, string>>;
@@ -42,15 +43,10 @@ export interface Birth {
 }
 
 /** Thrown by process.exit(): whatever catches it, the program has ended. */
-export class Exit {
-  readonly code: number;
-  constructor(code: number) {
-    this.code = code;
-  }
-}
+const EXIT = Symbol('the process has ended');
 
-/** So many immediates in one turn mean that it never ends. */
-const ROUNDS = 10_000;
+/** So many immediates take so long: a loop that waits by them lets time pass. */
+const [ROUNDS, ROUNDS_MS] = [10_000, 100];
 
 export class Instance extends Machine {
   readonly birth: Birth;
@@ -106,7 +102,7 @@ export class Instance extends Machine {
   /** Whether something is left to do at this moment. */
   get isBusy(): boolean {
     if (this.end !== null) return false;
-    return this.tick < this.ticks.length || this.immediates.length > 0 || this.talkative.length > 0;
+    return this.tick < this.ticks.length || this.immediates.length > 0;
   }
 
   /** An input arrives; whoever calls this lets the realm run `step` until nothing is left. */
@@ -143,18 +139,19 @@ export class Instance extends Machine {
     this.tick = 0;
   }
 
-  /** No tick is left: an immediate, or what sockets have gathered. */
+  /** The turn is over: what sockets have gathered leaves. No code of the program runs for it. */
+  flush(): void {
+    for (const socket of this.talkative.splice(0)) socket.link.flush();
+  }
+
+  /** No tick is left: an immediate. */
   private stepOn(): void {
     const immediate = this.immediates.shift();
-    if (immediate === undefined) {
-      const { talkative } = this;
-      this.talkative = [];
-      for (const socket of talkative) socket.link.flush();
-      return;
-    }
+    if (immediate === undefined) return;
     if (++this.rounds > ROUNDS) {
-      this.immediates = [];
-      throw new Error('setImmediate never ends: no time can pass');
+      const waiting = [immediate, ...this.immediates.splice(0)];
+      this.timers.set(() => (this.immediates = [...waiting, ...this.immediates]), ROUNDS_MS);
+      return;
     }
     immediate.call?.(...immediate.args);
   }
@@ -175,15 +172,18 @@ export class Instance extends Machine {
   /** What ends a process in Node ends this one: exit(), or an error that nobody caught. */
   fail(error: unknown): void {
     if (this.end !== null) return;
-    if (error instanceof Exit) {
-      this.finish({ code: error.code });
-      return;
+    const { process } = this.own;
+    try {
+      process.emit('uncaughtExceptionMonitor', error, 'uncaughtException');
+      if (process.emit('uncaughtException', error, 'uncaughtException')) return;
+      this.finish({ code: 1, error: stackOf(error) });
+    } catch (second) {
+      this.finish({ code: 7, error: stackOf(second) });
     }
-    if (this.own.process.emit('uncaughtException', error, 'uncaughtException')) return;
-    this.finish({ code: 1, error: stackOf(error) });
   }
   /** A promise that nobody caught: Node says so when the turn is over. */
   rejected(reason: unknown, promise: unknown): void {
+    if (this.end !== null) return;
     const before = turn.current;
     turn.current = this;
     try {
@@ -195,13 +195,16 @@ export class Instance extends Machine {
     }
   }
   exit(code: number): never {
-    throw new Exit(code);
+    this.finish({ code });
+    throw EXIT;
   }
   /** The program ends by itself, and hears of it. */
   finish(end: End): void {
     if (this.end !== null) return;
     const { process } = this.own;
     process.exitCode = end.code;
+    if (process['_exiting'] === true) return;
+    process['_exiting'] = true;
     try {
       process.emit('exit', end.code);
     } catch {
@@ -218,6 +221,8 @@ export class Instance extends Machine {
     const { world } = this;
     this.dispose();
     world.ended(end);
+    // Promises that were under way still settle: nobody hears of them.
+    this.world = nobody;
   }
 
   /** The process is killed: its machine still writes what it has in its cache. */
@@ -229,19 +234,15 @@ export class Instance extends Machine {
 
   /** Runs the program's file from its top. */
   start(): void {
-    const { program, file } = this.birth;
-    const module = { exports: {} };
     this.started = this.wall;
     this.startedSteady = this.steady;
-    const folder = file.slice(0, file.lastIndexOf('/')) || '/';
-    const running = program(module.exports, find, module, file, folder) as
-      Promise<void> | undefined;
+    const running = this.birth.program();
     this.main = 'running';
     const over = () => {
       this.main = 'over';
     };
-    if (running === undefined) over();
-    else running.then(over, (error: unknown) => this.fail(error));
+    if (running instanceof Promise) running.then(over, (error: unknown) => this.fail(error));
+    else over();
   }
   /** Whether it waits for nothing any more. */
   get isDone(): boolean {
@@ -307,10 +308,6 @@ export class Instance extends Machine {
     this.sockets.clear();
     this.servers.clear();
     this.holding.clear();
+    for (const release of this.own.releases.splice(0)) release();
   }
-}
-
-function stackOf(error: unknown): string {
-  if (typeof error === 'object' && error !== null && 'stack' in error) return String(error.stack);
-  return String(error);
 }

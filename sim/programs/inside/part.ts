@@ -26,6 +26,9 @@ export type Part = {
   readonly got: number;
 };
 
+/** In the place of `got`: keep-alive asks whether the other end is still there. */
+export const PROBE = -1;
+
 /** A datagram: may be lost, doubled and overtaken. */
 export type Datagram = {
   readonly port: number;
@@ -59,3 +62,15 @@ export interface World {
    */
   persist(image: DiskImage, waits: boolean): void;
 }
+
+/** A world in which nothing happens: for packages that are evaluated, and for inputs told again. */
+export const nobody: World = {
+  send() {},
+  sendDatagram() {},
+  wake() {},
+  print() {},
+  ended() {},
+  observe() {},
+  note() {},
+  persist() {},
+};

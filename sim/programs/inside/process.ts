@@ -3,8 +3,13 @@
  * looked up with the one that asks. So packages that several programs share find the right one.
  */
 import type { EventEmitter } from 'node:events';
+import type * as Fs from 'node:fs';
+import { parseEnv } from 'node:util';
 import { running, turn } from '../turn.ts';
 import type { Builtins } from './builtins.ts';
+import { fsModule } from './fs/index.ts';
+import { overlay } from './overlay.ts';
+import { refusal } from './refusal.ts';
 import type { Call } from './timers.ts';
 
 const host = process;
@@ -27,7 +32,7 @@ function highResolution(before?: readonly [number, number]): [number, number] {
 const bigint = () => BigInt(Math.round((running().uptime() + 1000) * 1_000_000));
 
 const refuse = (what: string) => () => {
-  throw new Error(`process.${what} is not simulated: it would change the real process`);
+  throw refusal(`process.${what} is not simulated: it would change the real process`);
 };
 
 /** The same on every Node: packages choose their ways by it. The oldest that runs Schism. */
@@ -37,7 +42,7 @@ const common: Record<PropertyKey, unknown> = {
   version: `v${VERSION}`,
   versions: { node: VERSION, v8: '11.3.244.8-node.26', modules: '115', openssl: '3.0.15' },
   release: { name: 'node' },
-  features: host.features,
+  features: { inspector: false, ipv6: true, tls: true },
   config: { target_defaults: {}, variables: {} },
   allowedNodeEnvironmentFlags: new Set(),
   argv0: 'node',
@@ -51,6 +56,12 @@ const common: Record<PropertyKey, unknown> = {
   nextTick: (call: Call, ...given: unknown[]) => host.nextTick(call, ...given),
   cwd: () => '/app',
   chdir: refuse('chdir'),
+  loadEnvFile(path = '.env') {
+    const env = own().process['env'] as object;
+    const text = (fsModule as unknown as typeof Fs).readFileSync(path, 'utf8');
+    Object.assign(env, { ...parseEnv(text), ...env });
+  },
+  setSourceMapsEnabled() {},
   umask: () => 18,
   abort: () => running().exit(134),
   exit(code?: unknown) {
@@ -78,7 +89,10 @@ const common: Record<PropertyKey, unknown> = {
   emitWarning(warning: unknown) {
     running().world.print('stderr', `(node) ${String(warning)}`);
   },
-  binding: refuse('binding'),
+  // Packages try this one, and do without.
+  binding() {
+    throw new Error('process.binding is not simulated: use the modules of Node');
+  },
   dlopen: refuse('dlopen'),
   setUncaughtExceptionCaptureCallback: refuse('setUncaughtExceptionCaptureCallback'),
   hasUncaughtExceptionCaptureCallback: () => false,
@@ -103,31 +117,12 @@ for (const name of emitterMethods) {
   };
 }
 
-/** Makes `require` known to `process.getBuiltinModule`. */
-export function nameModules(find: (name: string) => unknown): void {
-  common['getBuiltinModule'] = (name: string) => {
-    try {
-      return find(name);
-    } catch {
-      return undefined;
-    }
-  };
-}
-
-const holder = (key: PropertyKey): Record<PropertyKey, unknown> => {
-  const mine = turn.current === null ? undefined : own().process;
-  return mine !== undefined && Object.hasOwn(mine, key) ? mine : common;
-};
-
-export const simulatedProcess: object = new Proxy(common, {
-  get: (_target, key) => holder(key)[key],
-  set(_target, key, value) {
-    own().process[key] = value;
-    return true;
-  },
-  has: (_target, key) => key in common || Object.hasOwn(own().process, key),
-  defineProperty: (_target, key, how) => Reflect.defineProperty(own().process, key, how),
-  deleteProperty: (_target, key) => Reflect.deleteProperty(own().process, key),
-  ownKeys: () => Reflect.ownKeys(common),
-  getOwnPropertyDescriptor: (_target, key) => Reflect.getOwnPropertyDescriptor(common, key),
+export const simulatedProcess: object = overlay(common, {
+  read: () => turn.current?.own.process,
+  write: () => own().process,
 });
+
+/** Makes the modules of Node known to `process.getBuiltinModule`. */
+export function nameModules(find: (name: string) => unknown): void {
+  common['getBuiltinModule'] = find;
+}

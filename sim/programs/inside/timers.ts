@@ -21,7 +21,7 @@ export class Timer {
 
   constructor(owner: Instance, call: Call, ms: number, args: readonly unknown[], repeats: boolean) {
     this.owner = owner;
-    this.call = owner.bound(call);
+    this.call = owner.bound(call.bind(this));
     this.ms = ms;
     this.args = args;
     this.isRepeated = repeats;

@@ -2,12 +2,22 @@
 import { format } from 'node:util';
 import type { Cases } from './case.ts';
 import { clients } from './clients.ts';
+import { http2Cases } from './http2.ts';
+import { keys } from './keys.ts';
 import { modules } from './modules.ts';
 import { order } from './order.ts';
 import { sockets } from './sockets.ts';
 import { streams } from './streams.ts';
 
-const cases: Cases = { ...order, ...modules, ...streams, ...sockets, ...clients };
+const cases: Cases = {
+  ...order,
+  ...modules,
+  ...streams,
+  ...sockets,
+  ...clients,
+  ...http2Cases,
+  ...keys,
+};
 const LIMIT_MS = 20_000;
 
 for (const [name, run] of Object.entries(cases)) {

@@ -60,10 +60,10 @@ export class FileHandle {
   datasync(): Promise<void> {
     return this.sync();
   }
-  createReadStream(options: object = {}): ReadStream {
+  createReadStream(options: object = {}): InstanceType<typeof ReadStream> {
     return new ReadStream('', { ...options, fd: this.fd });
   }
-  createWriteStream(options: object = {}): WriteStream {
+  createWriteStream(options: object = {}): InstanceType<typeof WriteStream> {
     return new WriteStream('', { ...options, fd: this.fd });
   }
   async *readLines(): AsyncGenerator<string> {

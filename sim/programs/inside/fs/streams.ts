@@ -29,33 +29,35 @@ function attempt(done: Done, work: () => void): void {
   done();
 }
 
-export class ReadStream extends Readable {
-  readonly path: PathLike;
-  fd: number | null;
-  bytesRead = 0;
-  private place: number;
-  private readonly end: number;
-  private readonly flags: string;
+type Made<Stream> = new (path: PathLike, given?: Options | BufferEncoding) => Stream;
 
-  constructor(path: PathLike, given?: Options | BufferEncoding) {
-    const {
-      start = 0,
-      end = Infinity,
-      fd,
-      encoding,
-      highWaterMark = 65_536,
-      flags,
-    } = optionsOf(given);
-    super({ highWaterMark, ...(encoding === undefined ? {} : { encoding }) });
-    this.path = path;
-    this.fd = fd ?? null;
-    this.place = start;
-    this.end = end;
-    this.flags = flags ?? 'r';
+/** Node's classes are functions, and graceful-fs calls them on objects of its own. */
+function callable<Stream extends Reading | Writing>({ prototype }: { prototype: Stream }) {
+  function Stream(this: Reading | Writing, path: PathLike, given?: Options | BufferEncoding): void {
+    const options = optionsOf(given);
+    const { highWaterMark, encoding, fd = null } = options;
+    if (this instanceof Reading) {
+      Reflect.apply(Readable, this, [{ highWaterMark: highWaterMark ?? 65_536, encoding }]);
+      this.bytesRead = 0;
+    } else {
+      Reflect.apply(Writable, this, [{ highWaterMark, defaultEncoding: encoding }]);
+      this.bytesWritten = 0;
+    }
+    Object.assign(this, { path, fd, options });
   }
+  Stream.prototype = prototype;
+  return Stream as unknown as Made<Stream>;
+}
+
+class Reading extends Readable {
+  declare readonly path: PathLike;
+  declare fd: number | null;
+  declare bytesRead: number;
+  declare private readonly options: Options;
+
   override _construct(done: Done): void {
     attempt(done, () => {
-      this.fd ??= openSync(this.path, this.flags);
+      this.fd ??= openSync(this.path, this.options.flags ?? 'r');
       process.nextTick(() => {
         this.emit('open', this.fd);
         this.emit('ready');
@@ -63,11 +65,12 @@ export class ReadStream extends Readable {
     });
   }
   override _read(size: number): void {
-    const wanted = Math.min(size, this.end - this.place + 1);
+    const { start = 0, end = Infinity } = this.options;
+    const place = start + this.bytesRead;
+    const wanted = Math.min(size, end - place + 1);
     const chunk = Buffer.alloc(Math.max(wanted, 0));
     try {
-      const count = wanted <= 0 ? 0 : readSync(this.fd ?? -1, chunk, 0, wanted, this.place);
-      this.place += count;
+      const count = wanted <= 0 ? 0 : readSync(this.fd ?? -1, chunk, 0, wanted, place);
       this.bytesRead += count;
       this.push(count === 0 ? null : chunk.subarray(0, count));
     } catch (error) {
@@ -85,20 +88,12 @@ export class ReadStream extends Readable {
   }
 }
 
-export class WriteStream extends Writable {
-  readonly path: PathLike;
-  fd: number | null;
-  bytesWritten = 0;
-  private readonly options: Options;
+class Writing extends Writable {
+  declare readonly path: PathLike;
+  declare fd: number | null;
+  declare bytesWritten: number;
+  declare private readonly options: Options;
 
-  constructor(path: PathLike, given?: Options | BufferEncoding) {
-    const options = optionsOf(given);
-    const { highWaterMark = 16_384, encoding } = options;
-    super({ highWaterMark, ...(encoding === undefined ? {} : { defaultEncoding: encoding }) });
-    this.path = path;
-    this.fd = options.fd ?? null;
-    this.options = options;
-  }
   override _construct(done: Done): void {
     attempt(done, () => {
       this.fd ??= openSync(this.path, this.options.flags ?? 'w', this.options.mode);
@@ -129,3 +124,6 @@ export class WriteStream extends Writable {
     this.end();
   }
 }
+
+export const ReadStream = callable(Reading);
+export const WriteStream = callable(Writing);

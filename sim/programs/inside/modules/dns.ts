@@ -1,73 +1,81 @@
 /** node:dns for a world in which only the cluster's nodes have names. */
-import { lookUp, notFound } from '../net/index.ts';
+import dns from 'node:dns';
+import { promisify } from 'node:util';
+import { lookUp, notFound, ownerOf } from '../net/index.ts';
 
-type Callback = (error: Error | null, ...found: unknown[]) => void;
-interface Options {
-  readonly all?: boolean;
-}
+type Callback = (error: unknown, ...found: unknown[]) => void;
+type Options = { readonly all?: boolean; readonly ttl?: boolean } | null;
+type Question = (name: string, options?: never) => object;
 
 function found(name: string): string {
   const address = lookUp(name);
   if (address === null) throw notFound(name);
   return address;
 }
-function lookupResult(name: string, options: Options | number | undefined): unknown {
-  const one = { address: found(name), family: 4 };
-  return typeof options === 'object' && options.all === true ? [one] : one;
+/** Nodes have one address each, and no other records. */
+function noRecord(hostname: string): never {
+  const code = lookUp(hostname) === null ? 'ENOTFOUND' : 'ENODATA';
+  throw Object.assign(new Error(`query ${code} ${hostname}`), { code, hostname });
 }
 
-// oxlint-disable typescript/require-await: callers expect promises.
-export const dnsPromises = {
-  lookup: async (name: string, options?: Options) => lookupResult(name, options),
-  resolve: async (name: string) => [found(name)],
-  resolve4: async (name: string) => [found(name)],
-  resolve6: async (name: string): Promise<string[]> => {
-    throw Object.assign(notFound(name), { code: 'ENODATA', syscall: 'queryAaaa' });
+const questions: Record<string, Question> = {
+  lookup(name, options?: Options) {
+    const one = { address: found(name), family: 4 };
+    return options?.all === true ? [one] : one;
   },
-  reverse: async (address: string) => [address],
-  setDefaultResultOrder() {},
-  getDefaultResultOrder: () => 'verbatim',
-  getServers: () => [],
-  setServers() {},
+  resolve: (name, type: string = 'A') => (type === 'A' ? [found(name)] : noRecord(name)),
+  resolve4: (name, options?: Options) => [
+    options?.ttl === true ? { address: found(name), ttl: 60 } : found(name),
+  ],
+  reverse: (address) => [ownerOf(address) ?? noRecord(address)],
 };
-// oxlint-enable typescript/require-await
+for (const record of [
+  '6',
+  'Any',
+  'Caa',
+  'Cname',
+  'Mx',
+  'Naptr',
+  'Ns',
+  'Ptr',
+  'Soa',
+  'Srv',
+  'Txt',
+]) {
+  questions[`resolve${record}`] = noRecord;
+}
 
-function answer(callback: Callback, work: () => readonly unknown[]): void {
-  let values: readonly unknown[];
-  try {
-    values = work();
-  } catch (error) {
-    process.nextTick(callback, error);
-    return;
+const withPromise = (ask: Question) => (name: string, options?: never) =>
+  new Promise<object>((resolve) => resolve(ask(name, options)));
+
+function withCallback(ask: Question): unknown {
+  const promised = withPromise(ask);
+  const call = (name: string, ...rest: unknown[]) => {
+    const callback = rest.pop() as Callback;
+    promised(name, rest[0] as never).then(
+      (all) =>
+        process.nextTick(callback, null, ...(Array.isArray(all) ? [all] : Object.values(all))),
+      (error: unknown) => process.nextTick(callback, error),
+    );
+  };
+  return Object.assign(call, { [promisify.custom]: promised });
+}
+
+function moduleOf(answering: (ask: Question) => unknown): object {
+  const calls = {
+    ...Object.fromEntries(Object.entries(questions).map(([name, ask]) => [name, answering(ask)])),
+    setDefaultResultOrder() {},
+    getDefaultResultOrder: () => 'verbatim',
+    getServers: () => [],
+    setServers() {},
+  };
+  class Resolver {
+    cancel(): void {}
   }
-  process.nextTick(callback, null, ...values);
+  Object.assign(Resolver.prototype, calls);
+  const constants = Object.entries(dns).filter(([name]) => name === name.toUpperCase());
+  return { ...Object.fromEntries(constants), ...calls, Resolver };
 }
 
-const resolve4 = (name: string, ...rest: unknown[]) =>
-  answer(rest.at(-1) as Callback, () => [[found(name)]]);
-
-export const dnsModule = {
-  promises: dnsPromises,
-  lookup(name: string, ...rest: unknown[]) {
-    const options = rest.length > 1 ? (rest[0] as Options) : undefined;
-    answer(rest.at(-1) as Callback, () => {
-      const result = lookupResult(name, options);
-      return Array.isArray(result) ? [result] : Object.values(result as object);
-    });
-  },
-  resolve: resolve4,
-  resolve4,
-  resolve6: (name: string, ...rest: unknown[]) =>
-    answer(rest.at(-1) as Callback, () => {
-      throw Object.assign(notFound(name), { code: 'ENODATA', syscall: 'queryAaaa' });
-    }),
-  setDefaultResultOrder() {},
-  getDefaultResultOrder: () => 'verbatim',
-  getServers: () => [],
-  setServers() {},
-  ADDRCONFIG: 1024,
-  ALL: 256,
-  V4MAPPED: 2048,
-  NOTFOUND: 'ENOTFOUND',
-  NODATA: 'ENODATA',
-};
+export const dnsPromises = moduleOf(withPromise);
+export const dnsModule = { ...moduleOf(withCallback), promises: dnsPromises };

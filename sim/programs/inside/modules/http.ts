@@ -1,8 +1,8 @@
 /** Node's real http over simulated sockets: only connections, agents and dates are ours. */
 import http, { type RequestOptions } from 'node:http';
-import type { Duplex } from 'node:stream';
 import { running } from '../../turn.ts';
 import { makeListener, net, type Server as Listening } from '../net/index.ts';
+import { overlay } from '../overlay.ts';
 import { encrypt, tls } from './tls.ts';
 
 type Answered = (response: http.IncomingMessage) => void;
@@ -26,29 +26,29 @@ class ServerResponse extends http.ServerResponse {
   }
 }
 
-class Agent extends http.Agent {
-  readonly defaultPort: number = 80;
-  readonly protocol: Kind = 'http:';
-  override createConnection(...given: unknown[]): Duplex {
-    return net.connect(...given);
+/** A function, as Node's: older packages call it on their own `this`. */
+function agentOf(protocol: Kind, defaultPort: number, connect: typeof net.connect) {
+  function Agent(this: unknown, options?: object): unknown {
+    const self =
+      this instanceof Agent ? this : (Object.create(Agent.prototype as object) as object);
+    Reflect.apply(http.Agent, self, [options]);
+    return Object.assign(self, { protocol, defaultPort });
   }
+  const Base = protocol === 'http:' ? http.Agent : PlainAgent;
+  Object.setPrototypeOf(Agent.prototype, Base.prototype);
+  Object.assign(Agent.prototype as object, { createConnection: connect });
+  return Object.setPrototypeOf(Agent, Base) as typeof http.Agent;
 }
-
-class SecureAgent extends Agent {
-  override readonly defaultPort = 443;
-  override readonly protocol = 'https:';
-  override createConnection(...given: unknown[]): Duplex {
-    return tls.connect(...given);
-  }
-}
+const PlainAgent: typeof http.Agent = agentOf('http:', 80, net.connect);
+const SecureAgent = agentOf('https:', 443, tls.connect);
 
 /** The agent of the program that asks, as Node makes it for itself. */
-function ownAgent(kind: Kind): Agent {
+function ownAgent(kind: Kind): http.Agent {
   const { agents } = running().own;
-  const known = agents.get(kind) as Agent | undefined;
+  const known = agents.get(kind) as http.Agent | undefined;
   if (known !== undefined) return known;
   const options = { keepAlive: true, scheduling: 'lifo', timeout: 5000 } as const;
-  const made = kind === 'https:' ? new SecureAgent(options) : new Agent(options);
+  const made = kind === 'https:' ? new SecureAgent(options) : new PlainAgent(options);
   agents.set(kind, made);
   return made;
 }
@@ -62,12 +62,13 @@ function withAgent(kind: Kind, given: readonly unknown[]): unknown[] {
   const options = hasOptions
     ? Object.assign(Object.create(Object.getPrototypeOf(asked) as object) as object, asked)
     : {};
-  all.splice(place, hasOptions ? 1 : 0, { ...options, _defaultAgent: ownAgent(kind) });
+  const { globalAgent } = (kind === 'http:' ? httpModule : httpsModule) as typeof http;
+  all.splice(place, hasOptions ? 1 : 0, { ...options, _defaultAgent: globalAgent });
   return all;
 }
 
 function Server(this: unknown, options?: object | Answered, listener?: Answered): unknown {
-  return makeServer(options, listener);
+  return Object.setPrototypeOf(makeServer(options, listener), (new.target ?? Server).prototype);
 }
 Server.prototype = http.Server.prototype;
 
@@ -118,7 +119,7 @@ function moduleOf(kind: Kind): object {
   const isSecure = kind === 'https:';
   const made = {
     ...http,
-    Agent: isSecure ? SecureAgent : Agent,
+    Agent: isSecure ? SecureAgent : PlainAgent,
     ClientRequest,
     ServerResponse,
     Server: isSecure ? SecureServer : Server,
@@ -126,14 +127,9 @@ function moduleOf(kind: Kind): object {
     request,
     get,
   };
-  return Object.defineProperty(made, 'globalAgent', {
-    enumerable: true,
-    configurable: true,
-    get: () => ownAgent(kind),
-    set(agent: Agent) {
-      running().own.agents.set(kind, agent);
-    },
-  });
+  return overlay(
+    Object.defineProperty(made, 'globalAgent', { enumerable: true, get: () => ownAgent(kind) }),
+  );
 }
 
 export const httpModule = moduleOf('http:');

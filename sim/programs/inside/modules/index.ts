@@ -15,15 +15,17 @@ import url from 'node:url';
 import util from 'node:util';
 import zlib from 'node:zlib';
 import * as turns from '../../turn.ts';
-import { running } from '../../turn.ts';
 import { asyncHooksModule } from '../async-context.ts';
 import { simulatedConsole } from '../console.ts';
 import { fsModule, fsPromises } from '../fs/index.ts';
+import { nameBuiltins } from '../loader.ts';
+import { overlay } from '../overlay.ts';
 import { net } from '../net/index.ts';
 import { nameModules, simulatedProcess } from '../process.ts';
 import { assertions, consumers, streamPromises, timerPromises } from '../promises/index.ts';
 import * as timers from '../timers.ts';
-import { cryptoModule } from './crypto.ts';
+import { cryptoModule } from '../crypto/index.ts';
+import { http2Module } from '../http2/index.ts';
 import { dgramModule } from './dgram.ts';
 import { dnsModule, dnsPromises } from './dns.ts';
 import { httpModule, httpsModule } from './http.ts';
@@ -35,10 +37,12 @@ import { tls } from './tls.ts';
 import { SimulatedBlob, SimulatedFile } from '../blob.ts';
 import { webStreams } from './web.ts';
 
-const real = { constants, events, path, punycode, querystring, stream, tty, url, util };
+const real = { constants, events, path, punycode, querystring, stream, url, util };
 /** What only newer versions of Node have would make runs differ between them. */
 const oldZlib = Object.fromEntries(
-  Object.entries(zlib).filter(([name]) => !/zstd|crc32/i.test(name)),
+  Object.getOwnPropertyNames(zlib)
+    .filter((name) => !/zstd/i.test(name))
+    .map((name) => [name, Reflect.get(zlib, name)]),
 );
 
 function withAssertions(original: object): object {
@@ -55,6 +59,7 @@ const modules = new Map<string, unknown>(
     buffer: { ...buffer, Blob: SimulatedBlob, File: SimulatedFile },
     sys: util,
     'path/posix': path.posix,
+    'path/win32': path.win32,
     'util/types': util.types,
     diagnostics_channel: diagnosticsChannel,
     string_decoder: stringDecoder,
@@ -69,7 +74,9 @@ const modules = new Map<string, unknown>(
     fs: fsModule,
     'fs/promises': fsPromises,
     http: httpModule,
+    http2: http2Module,
     https: httpsModule,
+    module: moduleModule,
     net,
     os: osModule,
     perf_hooks: perfHooksModule,
@@ -81,37 +88,27 @@ const modules = new Map<string, unknown>(
     timers: { ...timers, clearInterval: timers.clearTimeout, promises: timerPromises },
     'timers/promises': timerPromises,
     tls,
+    tty: { ...tty, isatty: () => false },
     v8: v8Module,
     vm: vmModule,
   }),
 );
 
-/** `require` in a bundle: packages that all programs share, then built-in modules. */
+// Tracers, mocks and graceful-fs put their own functions in the place of these modules'.
+for (const name of ['crypto', 'dns', 'fs', 'net', 'os', 'tls']) {
+  modules.set(name, overlay(modules.get(name) as object));
+}
+
+/** A module of Node; undefined: none has that name. */
 export function find(name: string): unknown {
   if (name === 'schism:turn') return turns;
-  const { shared } = running().birth;
-  if (shared.has(name)) return shared.get(name);
+  // Without its prefix this is a package.
+  if (name === 'sqlite') return undefined;
   const id = name.startsWith('node:') ? name.slice(5) : name;
-  const known = modules.get(id);
-  if (known !== undefined) return known;
-  if (id === 'stream/web') return webStreams();
-  const refused = refusedModule(id);
-  if (refused !== null) {
-    modules.set(id, refused);
-    return refused;
-  }
-  if (id.endsWith('.node')) {
-    const why = 'a native add-on, which cannot run in a simulation';
-    throw new Error(
-      `${name} is ${why}: use a package in JavaScript, or a stand-in for the service`,
-    );
-  }
-  const sentence = `Cannot find module '${name}': it is neither in the bundle nor a module of Node`;
-  throw Object.assign(new Error(sentence), { code: 'MODULE_NOT_FOUND' });
+  return id === 'stream/web' ? webStreams() : (modules.get(id) ?? refusedModule(id));
 }
-Object.assign(find, { resolve: (name: string) => name, cache: {}, main: undefined });
 
-modules.set('module', moduleModule(find));
+nameBuiltins(find);
 nameModules(find);
 
 /** Every module that is simulated, for the list in the docs. */

@@ -2,36 +2,29 @@
 import module from 'node:module';
 import vm from 'node:vm';
 import { running, turn } from '../../turn.ts';
+import { Loader } from '../loader.ts';
 
-type Find = (name: string) => unknown;
-
-/** The simulated place of a package's file: what reads it finds it there. */
-function resolve(name: string): string {
-  if (module.isBuiltin(name)) return name;
-  const [folder = '/'] = running().birth.folders;
-  const path = module.createRequire(`${folder}/program.js`).resolve(name).replaceAll('\\', '/');
-  const packaged = path.lastIndexOf('/node_modules/');
-  return packaged < 0 ? path : `/app${path.slice(packaged)}`;
+function createRequire(from: string | URL): (name: string) => unknown {
+  const place = decodeURI(new URL(from, 'file:///').pathname);
+  return new Loader(place.endsWith('/') ? `${place}index.js` : place).require;
 }
 
-export function moduleModule(find: Find): object {
-  function Module(): void {}
-  const own = Object.assign(Module, {
-    createRequire: () => Object.assign((name: string) => find(name), { resolve }),
-    _load: find,
-    _resolveFilename: (name: string) => name,
-    _nodeModulePaths: () => [],
-    _extensions: {},
-    _cache: {},
-    builtinModules: module.builtinModules,
-    isBuiltin: module.isBuiltin,
-    register() {},
-    syncBuiltinESMExports() {},
-    findSourceMap: () => undefined,
-    enableCompileCache() {},
-  });
-  return Object.assign(own, { Module: own });
-}
+function Module(): void {}
+export const moduleModule = Object.assign(Module, {
+  Module,
+  createRequire,
+  _load: (name: string) => createRequire(running().birth.file)(name),
+  _resolveFilename: (name: string) => name,
+  _nodeModulePaths: () => [],
+  _extensions: {},
+  _cache: {},
+  builtinModules: module.builtinModules,
+  isBuiltin: module.isBuiltin,
+  register() {},
+  syncBuiltinESMExports() {},
+  findSourceMap: () => undefined,
+  enableCompileCache() {},
+});
 
 type Sandbox = Record<string, unknown>;
 const MARK = '__simulated';

@@ -1,17 +1,20 @@
 /**
  * Modules that leave the simulation: loading them does no harm, for many packages never use them.
  */
+import { MessageChannel, MessagePort } from '../message-channel.ts';
+import { refusal } from '../refusal.ts';
 
 export const refusals: Readonly<Record<string, string>> = {
   child_process: 'it starts another process; make that a program of the cluster',
   cluster: 'it forks processes; give the program a count instead',
-  worker_threads: 'it starts a thread, whose timing nobody could repeat',
-  http2: 'HTTP/2 is not simulated; offer HTTP/1.1 to the client',
+  worker_threads:
+    'it starts a thread, whose timing nobody could repeat; do its work in the program',
   inspector: 'it debugs the real process',
   'inspector/promises': 'it debugs the real process',
   repl: 'it reads a terminal',
   wasi: 'it reaches the files of this machine',
   trace_events: 'it traces the real process',
+  domain: 'it changes every emitter of the real process; use AsyncLocalStorage',
   sqlite: 'it writes to the disk of this machine',
 };
 /** What these say of themselves when nothing was started. */
@@ -26,32 +29,30 @@ const calm: Readonly<Record<string, unknown>> = {
   worker: undefined,
   workers: {},
   constants: {},
+  MessageChannel,
+  MessagePort,
+  url: () => undefined,
   markAsUncloneable: () => {},
   markAsUntransferable: () => {},
 };
 
-/** The module whose members refuse when they are called; null: this one is not refused. */
-export function refusedModule(name: string): object | null {
-  const reason = refusals[name];
-  if (reason === undefined) return null;
-  const refuse = (member: string) => () => {
-    throw new Error(`${name}.${member} cannot run in a simulation: ${reason}`);
-  };
-  return new Proxy(
-    {},
-    {
-      get(_target, key) {
-        if (typeof key === 'symbol' || key === '__esModule' || key === 'default') return undefined;
-        if (Object.hasOwn(calm, key)) return calm[key];
-        const no = refuse(key);
-        // Packages extend these classes when they are loaded.
-        if (!/^[A-Z]/.test(key)) return no;
-        return class {
-          constructor() {
-            no();
-          }
-        };
-      },
+/** What `import * as` has to find; any other name is refused as well. */
+const members = ['spawn', 'spawnSync', 'exec', 'execSync', 'execFile', 'execFileSync', 'fork'];
+members.push('Worker', 'Session', 'open', 'start', 'WASI', 'DatabaseSync', 'create');
+
+/** The module whose members refuse when they are called; undefined: this one is not refused. */
+export function refusedModule(name: string): object | undefined {
+  if (!Object.hasOwn(refusals, name)) return undefined;
+  // No arrow: packages extend these as classes when they are loaded.
+  const refuse = (member: string) =>
+    function () {
+      throw refusal(`${name}.${member} cannot run in a simulation: ${refusals[name]}`);
+    };
+  const known = { ...Object.fromEntries(members.map((one) => [one, refuse(one)])), ...calm };
+  return new Proxy(known, {
+    get(target, key): unknown {
+      if (typeof key === 'symbol' || key in target) return Reflect.get(target, key);
+      return ['__esModule', 'default', 'then'].includes(key) ? undefined : refuse(key);
     },
-  );
+  });
 }

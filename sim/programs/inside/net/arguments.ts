@@ -14,6 +14,8 @@ export interface Options {
   /** A Unix socket: reached on the same node only. */
   readonly path?: string;
   readonly timeout?: number;
+  readonly keepAlive?: boolean;
+  readonly keepAliveInitialDelay?: number;
   readonly allowHalfOpen?: boolean;
   readonly highWaterMark?: number;
   readonly signal?: AbortSignal;

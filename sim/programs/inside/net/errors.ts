@@ -1,6 +1,6 @@
 /** Errors of the network, with the fields by which programs tell them apart. */
 
-import { running } from '../../turn.ts';
+import { advise } from '../refusal.ts';
 
 const numbers: Readonly<Record<string, number>> = {
   EADDRINUSE: -98,
@@ -29,18 +29,9 @@ export function networkError(
   return Object.assign(error, { errno: numbers[code] ?? -1, code, syscall, address, port });
 }
 
-/** Says once in each life how the cluster gets a host of that name. */
-function advise(hostname: string): void {
-  const { own, world } = running();
-  const key = `not found: ${hostname}`;
-  if (own.modules.has(key)) return;
-  own.modules.set(key, true);
-  const advice = 'add a program of that name, or a stand-in for it (run: http)';
-  world.print('stderr', `no host of this cluster is called ${hostname}: ${advice}`);
-}
-
 export function notFound(hostname: string): NetworkError {
-  advise(hostname);
+  const advice = 'add a program of that name, or a stand-in for it (run: http)';
+  advise(`no host of this cluster is called ${hostname}: ${advice}`);
   const error = new Error(`getaddrinfo ENOTFOUND ${hostname}`) as NetworkError;
   return Object.assign(error, {
     errno: -3008,

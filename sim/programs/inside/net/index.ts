@@ -1,12 +1,12 @@
 /** node:net as programs see it. */
+import { BlockList, isIP, isIPv4, isIPv6, SocketAddress } from 'node:net';
 import { normalize, type Options } from './arguments.ts';
-import { addressFamily } from './names.ts';
 import { NetServer } from './server.ts';
 import { Socket } from './socket.ts';
 
 export { makeListener, receive, type Server } from './server.ts';
 export { Socket } from './socket.ts';
-export { lookUp, ownAddress } from './names.ts';
+export { lookUp, ownAddress, ownerOf } from './names.ts';
 export { networkError, notFound } from './errors.ts';
 
 const connect = (...given: unknown[]): Socket => {
@@ -20,16 +20,6 @@ function Server(this: unknown, ...given: unknown[]): unknown {
 }
 Server.prototype = NetServer.prototype;
 
-class BlockList {
-  addAddress(): void {}
-  addRange(): void {}
-  addSubnet(): void {}
-  check(): boolean {
-    return false;
-  }
-  readonly rules: readonly string[] = [];
-}
-
 export const net = {
   Socket,
   Stream: Socket,
@@ -39,9 +29,10 @@ export const net = {
   createConnection: connect,
   createServer: (options?: Options, listener?: (socket: Socket) => void) =>
     new NetServer(options, listener),
-  isIP: (text: unknown) => addressFamily(String(text)),
-  isIPv4: (text: unknown) => addressFamily(String(text)) === 4,
-  isIPv6: (text: unknown) => addressFamily(String(text)) === 6,
+  isIP,
+  isIPv4,
+  isIPv6,
+  SocketAddress,
   getDefaultAutoSelectFamily: () => false,
   setDefaultAutoSelectFamily() {},
   getDefaultAutoSelectFamilyAttemptTimeout: () => 250,

@@ -4,7 +4,8 @@
  */
 import type { NodeId, OpenStream } from '../../../engine/index.ts';
 import { running } from '../../turn.ts';
-import type { Item, Opening, Part } from '../part.ts';
+import { PROBE, type Item, type Opening, type Part } from '../part.ts';
+import type { KeepAlive } from './keep-alive.ts';
 import type { Socket } from './socket.ts';
 import { transmit } from './loopback.ts';
 
@@ -35,6 +36,7 @@ export class Link {
   private hasFinished = false;
   private isClosed = false;
   isReset = false;
+  keepAlive: KeepAlive | null = null;
 
   constructor(socket: Socket) {
     this.socket = socket;
@@ -75,6 +77,9 @@ export class Link {
     this.told = this.read;
     this.send({ key: this.key, up: this.isOpener, items, got: this.read });
   }
+  probe(): void {
+    this.send({ key: this.key, up: this.isOpener, items: [], got: PROBE });
+  }
   private send(part: Part): void {
     transmit(this.peer, part);
   }
@@ -101,6 +106,8 @@ export class Link {
     }
     this.taken = Math.max(this.taken, part.got);
     for (const item of part.items) this.take(item);
+    if (part.got === PROBE) this.speakLater();
+    this.keepAlive?.restart();
     if (this.resumeWriter !== null && this.sent - this.taken < WINDOW) {
       const resume = this.resumeWriter;
       this.resumeWriter = null;
@@ -160,6 +167,7 @@ export class Link {
    */
   close(isConnecting: boolean): void {
     this.isClosed = true;
+    this.keepAlive?.stop();
     if (!this.isOpen || this.isReset) return;
     if (isConnecting || this.hasUnread) this.reset();
     else this.finish();

@@ -2,7 +2,7 @@
 import { EventEmitter } from 'node:events';
 import type { NodeId } from '../../../engine/index.ts';
 import { running } from '../../turn.ts';
-import type { Opening, Part } from '../part.ts';
+import { PROBE, type Opening, type Part } from '../part.ts';
 import { expectPort, isGiven, normalize, type Options } from './arguments.ts';
 import { networkError } from './errors.ts';
 import { LOOPBACK } from './names.ts';
@@ -141,7 +141,7 @@ export function receive(from: NodeId, part: Part): void {
   const server = opening === null ? undefined : it.servers.get(opening.port);
   if (opening !== null && server !== undefined && mayTalk(server, opening)) {
     welcome(server, from, part, opening);
-  } else if (part.items.some((item) => item !== null)) {
+  } else if (part.got === PROBE || part.items.some((item) => item !== null)) {
     // Nobody listens, or a former life of this node did.
     transmit(from, { key: part.key, up: !part.up, reset: true, items: [], got: 0 });
   }

@@ -1,11 +1,13 @@
 /** net.Socket over streams of the engine. */
+import { isIP } from 'node:net';
 import { Duplex } from 'node:stream';
 import { running } from '../../turn.ts';
 import { setImmediate, type Timer } from '../timers.ts';
 import { expectPlace, isGiven, normalize, type Options } from './arguments.ts';
 import { networkError, notFound } from './errors.ts';
+import { KeepAlive } from './keep-alive.ts';
 import { Link } from './link.ts';
-import { addressFamily, lookUp, ownAddress, ownerOf } from './names.ts';
+import { lookUp, LOOPBACK, ownAddress, ownerOf } from './names.ts';
 
 /** So long a kernel asks an address that does not answer. */
 const GIVE_UP_MS = 127_000;
@@ -29,7 +31,7 @@ export class Socket extends Duplex {
   holds = true;
   /** Set by a server that has accepted it. */
   server?: unknown;
-  declare readonly link: Link;
+  declare link: Link;
   private idle: Timer | null = null;
   private patience: Timer | null = null;
   /** The name by which a server is to prove itself. */
@@ -43,7 +45,7 @@ export class Socket extends Duplex {
       ...(options.signal === undefined ? {} : { signal: options.signal }),
       ...(options.highWaterMark === undefined ? {} : { highWaterMark: options.highWaterMark }),
     });
-    Object.defineProperty(this, 'link', { value: new Link(this), enumerable: false });
+    Object.defineProperty(this, 'link', { value: new Link(this), writable: true });
   }
   get readyState(): string {
     if (this.connecting) return 'opening';
@@ -59,19 +61,27 @@ export class Socket extends Duplex {
     const [options, callback] = normalize(given);
     expectPlace(options);
     if (callback !== null) this.once('connect', callback);
+    if (this.destroyed) {
+      // Simple clients connect the same socket again when it has closed.
+      (this as unknown as { _undestroy(): void })._undestroy();
+      this.link = new Link(this);
+      this.pending = true;
+    }
     this.connecting = true;
+    if (options.keepAlive === true) this.setKeepAlive(true, options.keepAliveInitialDelay);
     if (options.timeout !== undefined) this.setTimeout(options.timeout);
     process.nextTick(() => {
       if (!this.destroyed) this.reach(options);
     });
     return this;
   }
-  private reach({ host = 'localhost', port, path, lookup }: Options): void {
+  private reach({ host: named, port, path, lookup }: Options): void {
+    const host = named || 'localhost';
     if (isGiven(path)) {
-      this.openTo(running().id, path, LOOPBACK_NAME);
+      this.openTo(running().id, path, LOOPBACK);
       return;
     }
-    if (lookup === undefined || lookUp(host) !== null) {
+    if (!isGiven(lookup) || lookUp(host) !== null) {
       this.found(host, lookUp(host), Number(port));
       return;
     }
@@ -89,7 +99,7 @@ export class Socket extends Duplex {
       this.destroy(error);
       return;
     }
-    if (addressFamily(host) === 0) this.emit('lookup', null, address, 4, host);
+    if (isIP(host) === 0) this.emit('lookup', null, address, 4, host);
     const peer = ownerOf(address);
     if (peer !== null) this.openTo(peer, port, address);
     // An address outside of the cluster is silence.
@@ -246,23 +256,28 @@ export class Socket extends Duplex {
   address(): object {
     return { address: this.localAddress, port: this.localPort, family: 'IPv4' };
   }
-  // Their effects lie below what is simulated.
+  // Its effect lies below what is simulated.
   setNoDelay(): this {
     return this;
   }
-  setKeepAlive(): this {
+  setKeepAlive(isOn = false, delayMs = 0): this {
+    const { link } = this;
+    link.keepAlive?.stop();
+    // The kernel counts whole seconds, and takes none for two hours: longer than runs are.
+    link.keepAlive = isOn && delayMs >= 1000 ? new KeepAlive(this, delayMs) : null;
+    link.keepAlive?.restart();
     return this;
   }
   ref(): this {
     this.holds = true;
     this.patience?.ref();
+    this.link.keepAlive?.restart();
     return this;
   }
   unref(): this {
     this.holds = false;
     this.patience?.unref();
+    this.link.keepAlive?.stop();
     return this;
   }
 }
-
-const LOOPBACK_NAME = '127.0.0.1';

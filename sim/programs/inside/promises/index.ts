@@ -5,31 +5,27 @@
 import assert from 'node:assert';
 import stream, { Duplex } from 'node:stream';
 import { webPart } from '../modules/web.ts';
+import { refusal } from '../refusal.ts';
 import { clearTimeout, setTimeout } from '../timers.ts';
 import { compose, from } from './streams.ts';
 
+export { consumers } from './consumers.ts';
 export { once, on } from './events.ts';
-export {
-  chunks,
-  compose,
-  consumers,
-  from,
-  operators,
-  pipeline,
-  streamPromises,
-} from './streams.ts';
+export { chunks, compose, from, operators, pipeline, streamPromises } from './streams.ts';
 export { promisify } from './promisify.ts';
 export { timerPromises } from './timers.ts';
 
-/** Marks the error that awaiting a promise of the host throws. */
+/** Marks a promise of the host that a program awaited, and the error that this throws. */
 export const HOST_PROMISE = Symbol('a promise of the host');
 
 /** `then` of the host's promises, while a program runs. */
-export function refuseThen(): never {
+export function refuseThen(this: object): never {
+  // oxlint-disable-next-line oxc/no-this-in-exported-function: it becomes a method.
+  Object.assign(this, { [HOST_PROMISE]: true });
   const sentence =
     'Node itself made this promise, and it cannot settle inside a simulation: ' +
     'use the form with a callback, or the synchronous one';
-  throw Object.assign(new Error(sentence), { [HOST_PROMISE]: true });
+  throw Object.assign(refusal(sentence), { [HOST_PROMISE]: true });
 }
 
 const realFrom = (Duplex as unknown as { from(source: unknown): Duplex }).from;
@@ -124,6 +120,8 @@ export const toWeb = (...given: [never]): unknown => webPart('streams').toWeb(..
 export const fromWeb = (...given: [never]): unknown => webPart('streams').fromWeb(...given);
 export const writableToWeb = (...given: [never]): unknown =>
   webPart('streams').writableToWeb(...given);
+export const writableFromWeb = (...given: [never]): unknown =>
+  webPart('streams').writableFromWeb(...given);
 
 const realFinished = stream.finished as unknown as (...given: unknown[]) => () => void;
 

@@ -15,8 +15,10 @@ import { running } from '../../turn.ts';
 
 /** Each program has a pool of connections of its own. */
 function ownAgent(): Agent {
-  const { agents } = running().own;
-  const known = agents.get('fetch') as Agent | undefined;
+  const { agents, globals } = running().own;
+  // Where `setGlobalDispatcher` of the program's own undici has put one.
+  const chosen = globals[Symbol.for('undici.globalDispatcher.1')];
+  const known = (chosen ?? agents.get('fetch')) as Agent | undefined;
   const agent = known ?? new Agent();
   agents.set('fetch', agent);
   return agent;
@@ -37,10 +39,16 @@ class OwnWebSocket extends WebSocket {
   }
 }
 
+class OwnEventSource extends EventSource {
+  constructor(url: string | URL, options?: object) {
+    super(url, { dispatcher: ownAgent(), ...options });
+  }
+}
+
 export const webClient = {
   fetch,
   CloseEvent,
-  EventSource,
+  EventSource: OwnEventSource,
   FormData,
   Headers,
   MessageEvent,

@@ -1,6 +1,7 @@
 /** Web streams: those of Node settle by promises of the host, these by promises of the realm. */
 import * as polyfill from 'web-streams-polyfill';
-import { Readable, type Writable } from 'node:stream';
+import { Readable, Writable, type Duplex } from 'node:stream';
+import zlib from 'node:zlib';
 import { chunks } from '../promises/index.ts';
 
 type Chunk = unknown;
@@ -49,7 +50,30 @@ const TextDecoderStream = encoding(() => {
   return (chunk) => decoder.decode(chunk as Uint8Array, { stream: true });
 });
 
+function compression(formats: Readonly<Record<string, () => Duplex>>) {
+  return class {
+    readonly readable: polyfill.ReadableStream;
+    readonly writable: polyfill.WritableStream;
+    constructor(format: string) {
+      const stream = formats[format]?.();
+      if (stream === undefined) throw new TypeError(`There is no format '${format}'`);
+      this.readable = toWeb(stream);
+      this.writable = writableToWeb(stream);
+    }
+  };
+}
+
 export const webStreams = {
+  CompressionStream: compression({
+    gzip: zlib.createGzip,
+    deflate: zlib.createDeflate,
+    'deflate-raw': zlib.createDeflateRaw,
+  }),
+  DecompressionStream: compression({
+    gzip: zlib.createGunzip,
+    deflate: zlib.createInflate,
+    'deflate-raw': zlib.createInflateRaw,
+  }),
   ReadableStream: polyfill.ReadableStream,
   ReadableStreamDefaultReader: polyfill.ReadableStreamDefaultReader,
   ReadableStreamBYOBReader: polyfill.ReadableStreamBYOBReader,
@@ -74,8 +98,8 @@ export function toWeb(readable: Readable): polyfill.ReadableStream {
     async pull(controller) {
       const { value, done } = await iterator.next();
       if (done === true) controller.close();
-      else if (typeof value === 'string') controller.enqueue(value);
-      else controller.enqueue(new Uint8Array(value as Uint8Array));
+      else if (!Buffer.isBuffer(value)) controller.enqueue(value);
+      else controller.enqueue(new Uint8Array(value));
     },
     async cancel() {
       readable.destroy();
@@ -114,6 +138,17 @@ export function writableToWeb(writable: Writable): polyfill.WritableStream {
       }),
     close: () => new Promise<void>((resolve) => writable.end(() => resolve())),
     abort: (reason) => void writable.destroy(reason as Error),
+  });
+}
+
+/** Writable.fromWeb */
+export function writableFromWeb(stream: polyfill.WritableStream, options: object = {}): Writable {
+  const writer = stream.getWriter();
+  return new Writable({
+    ...options,
+    write: (chunk, _encoding, done) => void writer.write(chunk).then(() => done(), done),
+    final: (done) => void writer.close().then(() => done(), done),
+    destroy: (error, done) => void writer.abort(error).then(() => done(error), done),
   });
 }
 

@@ -1,6 +1,11 @@
 /** node:crypto whose chance comes from the node's own seed, and whose threads answer at once. */
 import crypto from 'node:crypto';
+import { promisify } from 'node:util';
 import { running } from '../../turn.ts';
+import { drawPrivateKey, seededBytes, sign, unseeded, type KeyOptions } from './keys.ts';
+import { subtle } from './subtle.ts';
+
+export { CryptoKey } from './subtle.ts';
 
 type Callback = (error: unknown, value?: unknown) => void;
 type Work = (...given: unknown[]) => unknown;
@@ -61,39 +66,43 @@ const randomInt: Work = (first, second) => {
   return least + Math.floor(running().random() * (most - least));
 };
 
-/** Keys would differ from run to run: the native generators cannot be given a seed. */
-function refuse(name: string): Work {
-  return () => {
-    throw new Error(
-      `crypto.${name} is not simulated, for its keys would differ from run to run: ` +
-        'read a key from a file or from the environment',
-    );
+type Encodings = Partial<Record<`${'public' | 'private'}KeyEncoding`, { format: 'jwk' }>>;
+
+function generateKeyPairSync(type: string, options: KeyOptions & Encodings = {}) {
+  const key = drawPrivateKey(type, options);
+  const encoded = (one: crypto.KeyObject, how?: { format: 'jwk' }) =>
+    how === undefined ? one : one.export(how);
+  return {
+    publicKey: encoded(crypto.createPublicKey(key), options.publicKeyEncoding),
+    privateKey: encoded(key, options.privateKeyEncoding),
   };
 }
+function generateKeyPair(...given: unknown[]): void {
+  const callback = given.pop() as Work;
+  const { publicKey, privateKey } = generateKeyPairSync(...(given as [string]));
+  process.nextTick(callback, null, publicKey, privateKey);
+}
+Object.assign(generateKeyPair, {
+  [promisify.custom]: (...given: [string]) =>
+    new Promise((resolve) => resolve(generateKeyPairSync(...given))),
+});
+const generateKeySync: Work = (_type, options) =>
+  crypto.createSecretKey(seededBytes((options as { length: number }).length >> 3));
 
-const digestName = (algorithm: unknown) => {
-  const name = typeof algorithm === 'string' ? algorithm : (algorithm as { name: string }).name;
-  return name.replace('-', '').toLowerCase();
-};
-const subtle: Record<string, Work> = {
-  // oxlint-disable-next-line typescript/require-await: callers expect a promise.
-  async digest(algorithm, data) {
-    const bytes = ArrayBuffer.isView(data)
-      ? new Uint8Array(data.buffer, data.byteOffset, data.byteLength)
-      : new Uint8Array(data as ArrayBuffer);
-    const hash = crypto.createHash(digestName(algorithm)).update(bytes).digest();
-    return hash.buffer.slice(hash.byteOffset, hash.byteOffset + hash.length);
-  },
-};
-const onThreads = ['importKey', 'exportKey', 'generateKey', 'sign', 'verify', 'encrypt', 'decrypt'];
-for (const name of [...onThreads, 'deriveKey', 'deriveBits', 'wrapKey', 'unwrapKey']) {
-  subtle[name] = () =>
-    Promise.reject(
-      new Error(
-        `crypto.subtle.${name} works on threads and is not simulated: ` +
-          "use node:crypto's own functions",
-      ),
-    );
+/** Node's own, but for the signature at the end. */
+function createSign(hash: string): crypto.Sign {
+  const signer = crypto.createSign(hash);
+  const parts: Buffer[] = [];
+  return Object.assign(signer, {
+    update(data: string, encoding?: BufferEncoding) {
+      parts.push(Buffer.from(data, encoding));
+      return signer;
+    },
+    sign(key: unknown, encoding?: BufferEncoding) {
+      const signature = sign(hash, Buffer.concat(parts), key);
+      return encoding === undefined ? signature : signature.toString(encoding);
+    },
+  });
 }
 
 export const webCrypto = { getRandomValues: fill, randomUUID, subtle };
@@ -109,11 +118,19 @@ export const cryptoModule: Record<string, unknown> = {
   randomInt: either(randomInt),
   randomFillSync: fill,
   randomFill: answered(fill as Work),
+  createSign,
+  generateKey: answered(generateKeySync),
+  generateKeySync,
+  generateKeyPair,
+  generateKeyPairSync,
+  sign: either(sign as Work),
+  verify: either(crypto.verify as Work),
 };
-for (const name of ['pbkdf2', 'scrypt', 'hkdf', 'generatePrime', 'checkPrime']) {
+for (const name of ['pbkdf2', 'scrypt', 'hkdf', 'checkPrime']) {
   cryptoModule[name] = answered(real[`${name}Sync`] as Work);
 }
-for (const name of ['generateKeyPair', 'generateKeyPairSync', 'generateKey', 'generateKeySync']) {
-  cryptoModule[name] = refuse(name);
+for (const name of ['generatePrime', 'generatePrimeSync']) {
+  cryptoModule[name] = () => {
+    throw unseeded(`crypto.${name}`);
+  };
 }
-for (const name of ['sign', 'verify']) cryptoModule[name] = either(real[name] as Work);

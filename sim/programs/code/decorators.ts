@@ -2,29 +2,24 @@
  * Frameworks that inject by type read the types of constructors from metadata, which only a
  * compiler of TypeScript writes: the one that the user's own project has.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
+import { BundleError } from './build.ts';
+import { foldersWith } from './located.ts';
 
 interface Compiler {
   transpileModule?(text: string, options: object): { readonly outputText: string };
 }
 
-const OPTION = /^\s*"emitDecoratorMetadata"\s*:\s*(true|false)/m;
-
-/** The tsconfig.json that holds for a file; null: there is none. */
-function nearest(folder: string): string | null {
-  const file = join(folder, 'tsconfig.json');
-  if (existsSync(file)) return file;
-  return folder === dirname(folder) ? null : nearest(dirname(folder));
-}
+const OPTION = /(?:^|[{,])\s*"emitDecoratorMetadata"\s*:\s*(true|false)/m;
 
 /** Whether a tsconfig, or else the one that it extends, asks for metadata. */
 function asks(config: string): boolean {
   const text = readFileSync(config, 'utf8');
   const said = OPTION.exec(text)?.[1];
   if (said !== undefined) return said === 'true';
-  const extended = /^\s*"extends"\s*:\s*"([^"]+)"/m.exec(text)?.[1];
+  const extended = /(?:^|[{,])\s*"extends"\s*:\s*"([^"]+)"/m.exec(text)?.[1];
   if (extended === undefined) return false;
   try {
     return asks(createRequire(config).resolve(extended));
@@ -37,8 +32,8 @@ function asks(config: string): boolean {
 /** The text with the metadata of its decorators; null: it needs none. */
 export function withMetadata(path: string, text: string): string | null {
   if (!/\.[cm]?tsx?$/.test(path) || !/^\s*@\w/m.test(text)) return null;
-  const config = nearest(dirname(path));
-  if (config === null || !asks(config)) return null;
+  const [folder] = foldersWith('tsconfig.json', path);
+  if (folder === undefined || !asks(join(folder, 'tsconfig.json'))) return null;
   const compilerOptions = {
     target: 'es2022',
     module: 'esnext',
@@ -61,8 +56,8 @@ function compilerFor(path: string): Compiler {
     // Said below.
   }
   if (compiler.transpileModule !== undefined) return compiler;
-  throw new Error(
-    'tsconfig.json asks for emitDecoratorMetadata, which takes the package typescript in ' +
-      'version 5 or 6 beside this file: npm install --save-dev typescript@5',
+  throw new BundleError(
+    `${path}: tsconfig.json asks for emitDecoratorMetadata, which takes the package ` +
+      'typescript in version 5 or 6 beside this file: npm install --save-dev typescript@5',
   );
 }

@@ -1,0 +1,86 @@
+/** Several files as one text: those that wait at their top, and the stand-ins. */
+import { build, type BuildOptions, type Loader, type Plugin } from 'esbuild';
+import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { errorsOf, optionsIn, refusalOf, toRun, withInterop, type Text } from './build.ts';
+import { withMetadata } from './decorators.ts';
+import { placeOf, type Folders } from './located.ts';
+
+/** A stand-in with all that it imports: calls within one text are faster than between modules. */
+export function bundleWhole(file: string, folders: Folders): Promise<Text> {
+  return bundle(folders, { entryPoints: [file], format: 'cjs', external: ['*.node'] });
+}
+
+/** The files for which `isInside` holds, as the body of a function that answers a promise. */
+export async function bundleWaiting(
+  file: string,
+  folders: Folders,
+  isInside: (name: string, importer: string) => boolean,
+): Promise<Text> {
+  const others: Plugin = {
+    name: 'others',
+    setup({ onResolve, onLoad }) {
+      onResolve({ filter: /.*/ }, ({ path: name, importer, kind }) => {
+        const how = kind === 'dynamic-import' ? 'import' : 'require';
+        if (name === file || isInside(how === 'import' ? `import:${name}` : name, importer))
+          return null;
+        const place = JSON.stringify(placeOf(importer, folders));
+        return { path: `at(${place}).${how}(${JSON.stringify(name)})`, namespace: 'other' };
+      });
+      onLoad({ filter: /.*/, namespace: 'other' }, ({ path }) => ({
+        contents: `module.exports = __loader.${path};`,
+      }));
+    },
+  };
+  const stdin = { contents: `import ${JSON.stringify(file)};`, resolveDir: folders[0] };
+  const text = await bundle(folders, { stdin, format: 'esm', keepNames: true, plugins: [others] });
+  // Few functions have lost their names, and to name one is slow.
+  const code = text.code.replace(/^var __name = \((\w+), (\w+)\) => /m, '$&$1.name === $2 ? $1 : ');
+  return { ...text, code: `return (async () => { ${code}\n})();` };
+}
+
+async function bundle(folders: Folders, options: BuildOptions): Promise<Text> {
+  const [root] = folders;
+  const { outputFiles } = await build({
+    ...options,
+    ...optionsIn(root),
+    ...toRun,
+    bundle: true,
+    define: {
+      __filename: '__place.filename',
+      __dirname: '__place.dirname',
+      'import.meta': '__place',
+    },
+    plugins: [...(options.plugins ?? []), located(folders)],
+  }).catch((error: unknown) => {
+    throw refusalOf(errorsOf(error), root);
+  });
+  const text = (ending: string) =>
+    outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? '';
+  return { code: withInterop(text('.js')), map: text('.map') };
+}
+
+const ASKS = /\b__(?:dir|file)name\b|\bimport\.meta\b/;
+/** Comments and directives stay the first of a file. */
+const HEAD = /^(?:#!.*|\s+|\/\/.*|\/\*[^]*?\*\/|'use \w+'(?:;|(?=\s))|"use \w+"(?:;|(?=\s)))*/;
+
+/** Each file of a bundle has a place of its own: some read others that lie beside them. */
+function located(folders: Folders): Plugin {
+  return {
+    name: 'located',
+    setup({ onLoad }) {
+      onLoad({ filter: /\.[cm]?[jt]sx?$/, namespace: 'file' }, ({ path }) => {
+        const written = readFileSync(path, 'utf8');
+        const text = withMetadata(path, written) ?? written;
+        if (text === written && !ASKS.test(text)) return null;
+        const place = JSON.stringify(placeOf(path, folders));
+        const contents = text.replace(
+          HEAD,
+          (head) => `${head}var __place = __loader.at(${place}).meta;`,
+        );
+        const loader = (/tsx?$/.exec(path)?.[0] ?? 'jsx') as Loader;
+        return { contents, loader, resolveDir: dirname(path) };
+      });
+    },
+  };
+}

@@ -1,0 +1,217 @@
+/**
+ * The code of one program: its files and those of its packages, each a module as in Node. What its
+ * text names is made ready at once, what it names while it runs is looked up then.
+ */
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { extname } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Source, Sources } from '../inside/loader.ts';
+import type { Program } from '../inside/instance.ts';
+import type { Realm } from '../realm.ts';
+import { asNobody } from '../turn.ts';
+import { BundleError, observePath, type Text } from './build.ts';
+import { bundleWaiting, bundleWhole } from './bundle.ts';
+import { convert } from './convert.ts';
+import { graphOf, importedPath, withDependents, type Listed } from './graph.ts';
+import { foldersOf, packageOf, pathOf, placeOf, type Folders } from './located.ts';
+
+const standInsPath = fileURLToPath(new URL('../stand-ins/', import.meta.url));
+const SCRIPT = /\.[cm]?[jt]sx?$/;
+const made = new Map<string, Code>();
+
+/** The same answer until somebody changes one of the files. */
+export async function codeOf(file: string, realm: Realm): Promise<Code> {
+  const known = made.get(file);
+  if (known?.isCurrent === true) return known;
+  if (!existsSync(file)) throw new BundleError(`Could not resolve "${file}"`);
+  const code = new Code(realpathSync(file), realm);
+  await code.prepare();
+  made.set(file, code);
+  return code;
+}
+
+export class Code implements Sources {
+  readonly folders: Folders;
+  isClient = false;
+  /** The files of packages that the program's own files name. */
+  readonly imported = new Set<Source>();
+  /** Which package names which. */
+  private readonly needs: (readonly [string, string])[] = [];
+  private readonly file: string;
+  private readonly realm: Realm;
+  /** Files of the simulator that serve every life. */
+  private readonly ours = new Set([observePath]);
+  private readonly listed = new Map<string, Listed>();
+  private readonly texts = new Map<string, Text>();
+  private readonly sources = new Map<string, Source>();
+  private readonly paths = new Map<string, string>();
+  private readonly answers = new Map<string, Map<string, Source | null>>();
+  private readonly changed = new Map<string, number | undefined>();
+
+  constructor(file: string, realm: Realm) {
+    this.file = file;
+    this.realm = realm;
+    this.folders = foldersOf(file);
+  }
+  get main(): Source {
+    return this.sourceAt(this.file);
+  }
+  get isCurrent(): boolean {
+    return [...this.changed].every(([path, time]) => changeOf(path) === time);
+  }
+  /** These packages, and all that name one of them. */
+  withDependents(packages: Iterable<string>): Set<string> {
+    return withDependents(packages, this.needs);
+  }
+
+  async prepare(): Promise<void> {
+    const { file, folders, listed, texts } = this;
+    // A stand-in keeps its state in what `start` makes.
+    const starts = file.startsWith(standInsPath) ? [file.replace(/main(?=\.\w+$)/, 'start')] : [];
+    for (const start of starts) {
+      texts.set(start, await bundleWhole(start, folders));
+      this.ours.add(start);
+      this.imported.add(this.sourceAt(start));
+    }
+    const waiting = this.discover(file, starts);
+    const edges = [...listed].flatMap(([path, { imports }]) =>
+      [...imports.values()].map((other) => [path, other] as const),
+    );
+    const inside = withDependents(waiting, edges);
+    if (inside.size > 0) {
+      const isInside = (name: string, from: string) =>
+        inside.has(listed.get(from)?.imports.get(name) ?? '');
+      texts.set(file, await bundleWaiting(file, folders, isInside));
+    }
+    for (const [from, to] of edges) {
+      const [who, what] = [this.sourceAt(from), this.sourceAt(to)];
+      if (inside.has(to) || (what.package === null && !what.isOurs)) continue;
+      if (who.package === null || inside.has(from)) this.imported.add(what);
+      else if (what.package !== null) this.needs.push([who.package, what.package]);
+    }
+    for (const path of listed.keys()) {
+      this.changed.set(path, changeOf(path));
+      const source = this.sourceAt(path);
+      // A debugger sets its breakpoints before anything runs.
+      if (source.package === null && texts.has(path)) source.compiled();
+    }
+  }
+
+  /** Converts a file and all that it names; answers those that wait at their top. */
+  private discover(file: string, external: readonly string[] = []): string[] {
+    const { files, isClient } = graphOf(file, this.folders, external);
+    this.isClient ||= isClient;
+    const fresh = [...files].filter(([path]) => !this.listed.has(path));
+    for (const [path, one] of fresh) this.listed.set(path, one);
+    const paths = fresh
+      .filter(([path, { isModern }]) => SCRIPT.test(path) && (isModern || !this.isPlain(path)))
+      .map(([path]) => path);
+    for (const [path, text] of convert(paths, this.folders[0])) this.texts.set(path, text);
+    return paths.filter((path) => !this.texts.has(path));
+  }
+  private isPlain(path: string): boolean {
+    return /\.c?js$/.test(path) && packageOf(path, this.folders) !== null;
+  }
+
+  resolve(name: string, from: string): Source | null {
+    let known = this.answers.get(from);
+    if (known === undefined) this.answers.set(from, (known = new Map()));
+    let source = known.get(name);
+    if (source === undefined) {
+      const path = asNobody(() => this.lookUp(name, from));
+      known.set(name, (source = path === null ? null : this.sourceAt(path)));
+    }
+    return source;
+  }
+  private lookUp(asked: string, place: string): string | null {
+    const real = (one: string) => this.paths.get(one) ?? pathOf(one, this.folders);
+    const from = real(place);
+    const listed = this.listed.get(from);
+    const named = listed?.imports.get(asked);
+    if (named !== undefined) return named;
+    const written = asked.replace(/^import:/, '');
+    const simulated = /^(?:[./]|file:)/.test(written)
+      ? decodeURI(new URL(written, `file://${place}`).pathname)
+      : null;
+    if (simulated !== null && !simulated.startsWith('/app/')) return null;
+    const name = simulated === null || written.startsWith('.') ? written : real(simulated);
+    const imported = () => importedPath(name, from, this.folders[0]);
+    // The metadata of decorators imports what the graph took for a type.
+    const isImport = written !== asked || (listed?.isModern === true && /\.m?tsx?$/.test(from));
+    const first = isImport && simulated === null ? imported() : null;
+    try {
+      return first ?? createRequire(from).resolve(name);
+    } catch (error) {
+      const isAbsent = (error as { code?: string }).code === 'MODULE_NOT_FOUND';
+      return isAbsent && this.isPlain(from) && simulated === null ? null : imported();
+    }
+  }
+
+  private sourceAt(path: string): Source {
+    const known = this.sources.get(path);
+    if (known !== undefined) return known;
+    const { folders, listed } = this;
+    const place =
+      path === observePath ? '/app/node_modules/schism/observe.js' : placeOf(path, folders);
+    const isOurs = this.ours.has(path);
+    let program: Program | undefined;
+    const compile = () => {
+      const text = this.textOf(path, place);
+      const code = source.isModern ? `"use strict";${text.code}` : text.code;
+      return this.realm.compile({ ...text, code, file: place, folders });
+    };
+    const source: Source = {
+      place,
+      isOurs,
+      package: isOurs ? null : packageOf(path, folders),
+      get isModern() {
+        return listed.get(path)?.isModern ?? isOurs;
+      },
+      compiled: () => (program ??= asNobody(compile)),
+    };
+    this.sources.set(path, source);
+    this.paths.set(place, path);
+    return source;
+  }
+
+  private textOf(path: string, place: string): Text {
+    const ready = this.texts.get(path);
+    if (ready !== undefined) return ready;
+    const bytes = readFileSync(path);
+    const value = valueOf(extname(path), bytes);
+    if (value !== null) return { code: `module.exports = ${value};` };
+    const code = bytes.toString().replace(/^#!/, '//');
+    const isListed = this.listed.has(path);
+    const mayImport = isListed
+      ? /^(?![ \t]*(?:\/?\*|\/\/)).*\bimport\s*\(/m
+      : /(?:^|[;}])\s*(?:import|export)\b|\bimport\s*\(/m;
+    if (this.isPlain(path) && this.listed.get(path)?.isModern !== true && !mayImport.test(code))
+      return { code };
+    const [root] = this.folders;
+    let failure = `${place} has await at its top: import it by a name that is written out`;
+    try {
+      if (!isListed) this.discover(path);
+    } catch (error) {
+      // What it names in vain is told when it asks for it.
+      if (!(error instanceof BundleError)) throw error;
+    }
+    try {
+      const text = this.texts.get(path) ?? convert([path], root).get(path);
+      if (text !== undefined) return text;
+    } catch (error) {
+      if (!(error instanceof BundleError)) throw error;
+      failure = error.message.replaceAll(path, place);
+    }
+    return { code: `throw new SyntaxError(${JSON.stringify(failure)});` };
+  }
+}
+
+const changeOf = (path: string) => statSync(path, { throwIfNoEntry: false })?.mtimeMs;
+
+/** An expression for a file of data; null: it is code. */
+function valueOf(ending: string, bytes: Buffer): string | null {
+  if (ending === '.json') return `JSON.parse(${JSON.stringify(bytes.toString().trim())})`;
+  if (ending === '.txt') return JSON.stringify(bytes.toString());
+  return ending === '.wasm' ? `Buffer.from("${bytes.toString('base64')}", "base64")` : null;
+}

@@ -1,0 +1,59 @@
+/** TypeScript and ES modules as CommonJS, file by file. */
+import { buildSync, type BuildOptions } from 'esbuild';
+import { readFileSync } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
+import { errorsOf, optionsIn, refusalOf, toRun, withInterop, type Text } from './build.ts';
+import { withMetadata } from './decorators.ts';
+
+/** Files with `await` at their top cannot be converted: they are missing from the answer. */
+export function convert(paths: readonly string[], root: string): Map<string, Text> {
+  const texts = new Map<string, Text>();
+  const plain: string[] = [];
+  for (const path of paths) {
+    const contents = /\.[cm]?tsx?$/.test(path)
+      ? withMetadata(path, readFileSync(path, 'utf8'))
+      : null;
+    if (contents === null) plain.push(path);
+    else {
+      const stdin = { contents, sourcefile: basename(path), resolveDir: dirname(path) };
+      fill(texts, [path], root, () => ({ stdin, entryNames: '0' }));
+    }
+  }
+  fill(texts, plain, root, (some) => ({
+    entryPoints: some.map((path, i) => ({ in: path, out: String(i) })),
+  }));
+  return texts;
+}
+
+/** The outputs of `inputs` are named by their positions. */
+function fill(
+  texts: Map<string, Text>,
+  paths: readonly string[],
+  root: string,
+  inputs: (paths: readonly string[]) => BuildOptions,
+): void {
+  if (paths.length === 0) return;
+  try {
+    const { outputFiles } = buildSync({
+      ...inputs(paths),
+      ...optionsIn(root),
+      ...toRun,
+      format: 'cjs',
+      // Only with this do imports move in front of all other statements.
+      treeShaking: true,
+      define: { 'import.meta': '__loader.meta' },
+    });
+    const outputs = new Map(outputFiles.map(({ path, text }) => [basename(path), text]));
+    for (const [i, path] of paths.entries()) {
+      const code = withInterop(outputs.get(`${i}.js`) ?? '');
+      texts.set(path, { code, map: outputs.get(`${i}.js.map`) ?? '' });
+    }
+  } catch (error) {
+    const errors = errorsOf(error);
+    const waiting = errors.filter(({ text }) => text.startsWith('Top-level await'));
+    const left = new Set(waiting.map(({ location }) => resolve(root, location?.file ?? '')));
+    const rest = paths.filter((path) => !left.has(path));
+    if (rest.length === paths.length) throw refusalOf(errors, root);
+    fill(texts, rest, root, inputs);
+  }
+}

@@ -1,0 +1,101 @@
+/** Which files a file imports, as far as its text says it. */
+import { buildSync, type Message } from 'esbuild';
+import { dirname, resolve } from 'node:path';
+import { errorsOf, observePath, optionsIn, refusalOf } from './build.ts';
+import { packageOf, type Folders } from './located.ts';
+
+export interface Listed {
+  readonly isModern: boolean;
+  /** From names as they are written to paths; those of `import()` begin with `import:`. */
+  readonly imports: ReadonlyMap<string, string>;
+}
+
+export interface Graph {
+  readonly files: ReadonlyMap<string, Listed>;
+  /** Whether anything in it calls `operation`. */
+  readonly isClient: boolean;
+}
+
+const following = {
+  bundle: true,
+  metafile: true,
+  format: 'esm',
+  alias: { schism: observePath, 'schism/observe': observePath },
+} as const;
+
+/** What is `external` is not followed. */
+export function graphOf(file: string, folders: Folders, external: readonly string[]): Graph {
+  const [root] = folders;
+  try {
+    const { metafile, outputFiles } = buildSync({
+      ...optionsIn(root),
+      ...following,
+      entryPoints: [file],
+      external: ['*.node', '*.wasm', ...external],
+    });
+    const files = new Map<string, Listed>();
+    for (const [input, { format, imports: all }] of Object.entries(metafile.inputs)) {
+      const found = all.filter((one) => one.external !== true);
+      const imports = new Map(
+        found.map(({ kind, path, original = path }) => [
+          kind === 'dynamic-import' ? `import:${original}` : original,
+          pathIn(root, path),
+        ]),
+      );
+      files.set(pathIn(root, input), { isModern: format === 'esm', imports });
+    }
+    const isClient = /function operation\d*\(\.\.\.given/.test(outputFiles[0]?.text ?? '');
+    return { files, isClient };
+  } catch (error) {
+    const errors = errorsOf(error);
+    const more = errors.flatMap((one) => leftToNode(one, folders) ?? []);
+    if (more.every((name) => external.includes(name))) throw refusalOf(errors, root);
+    return graphOf(file, folders, [...new Set([...external, ...more])]);
+  }
+}
+
+/** esbuild writes the attributes of an import behind its path. */
+const pathIn = (root: string, input: string) => resolve(root, input.replace(/ with \{.*\}$/, ''));
+
+/**
+ * Packages ask for others that need not be there, and have files that no bundler takes: what is
+ * wrong with those is told when somebody loads them.
+ */
+function leftToNode({ text, location }: Message, folders: Folders): string | null {
+  if (location === null) return null;
+  const path = resolve(folders[0], location.file);
+  if (packageOf(path, folders) === null) return null;
+  return /^Could not resolve "([^*]+)"$/.exec(text)?.[1] ?? path;
+}
+
+const endings = ['.js', '.mjs', '.cjs', '.jsx', '.ts', '.mts', '.cts', '.tsx', '.json'];
+
+/** What `import` of that name means in a file; null: nothing. */
+export function importedPath(name: string, from: string, root: string): string | null {
+  try {
+    const { metafile } = buildSync({
+      ...optionsIn(root),
+      ...following,
+      stdin: { contents: `import(${JSON.stringify(name)})`, resolveDir: dirname(from) },
+      loader: Object.fromEntries(endings.map((ending) => [ending, 'empty'])),
+    });
+    const [found] = metafile.inputs['<stdin>']?.imports ?? [];
+    return found === undefined || found.external === true ? null : resolve(root, found.path);
+  } catch (error) {
+    errorsOf(error);
+    return null;
+  }
+}
+
+/** `some`, and all that need one of them, however indirectly. */
+export function withDependents(
+  some: Iterable<string>,
+  needs: Iterable<readonly [who: string, what: string]>,
+): Set<string> {
+  const dependents = new Map<string, Set<string>>();
+  for (const [who, what] of needs)
+    dependents.set(what, (dependents.get(what) ?? new Set()).add(who));
+  const all = new Set(some);
+  for (const one of all) for (const who of dependents.get(one) ?? []) all.add(who);
+  return all;
+}

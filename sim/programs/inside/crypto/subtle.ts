@@ -1,0 +1,204 @@
+/** crypto.subtle by the synchronous functions of node:crypto: Node's own works on threads. */
+import crypto, { type CipherGCMTypes, type JsonWebKey, type KeyObject } from 'node:crypto';
+import { refusal } from '../refusal.ts';
+import { drawPrivateKey, seededBytes, sign, type KeyOptions } from './keys.ts';
+
+type Bytes = ArrayBufferView | ArrayBuffer;
+interface Algorithm
+  extends
+    KeyOptions,
+    Partial<Record<'iv' | 'counter' | 'additionalData' | 'salt' | 'info', Bytes>> {
+  readonly name: string;
+  readonly hash?: Named;
+  readonly length?: number;
+  readonly tagLength?: number;
+  readonly saltLength?: number;
+  readonly iterations?: number;
+  readonly public?: CryptoKey;
+}
+type Named = Algorithm | string;
+type Use = [algorithm: Named, extractable: boolean, usages: readonly string[]];
+
+function whole(named: Named): Algorithm {
+  const given = typeof named === 'string' ? { name: named } : named;
+  return { ...given, name: given.name.toUpperCase().replace('ED25', 'Ed25').replace('-V1', '-v1') };
+}
+const hashOf = (named: Named = '') => whole(named).name.replace('-', '');
+const bufferOf = (bytes: Bytes = Buffer.alloc(0)) =>
+  ArrayBuffer.isView(bytes)
+    ? Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+    : Buffer.from(bytes);
+const refused = (what: string) =>
+  refusal(`crypto.subtle: ${what} is not simulated; use the functions of node:crypto`);
+
+export class CryptoKey {
+  readonly #object: KeyObject;
+  readonly type: string;
+  readonly algorithm: Algorithm;
+  readonly extractable: boolean;
+  readonly usages: readonly string[];
+
+  constructor(object: KeyObject, ...[named, extractable, usages]: Use) {
+    const { hash, ...algorithm } = whole(named);
+    const { symmetricKeySize: size, asymmetricKeyDetails: { modulusLength } = {} } = object;
+    this.#object = object;
+    this.type = object.type;
+    this.algorithm = {
+      ...algorithm,
+      ...(hash === undefined ? {} : { hash: whole(hash) }),
+      ...(size === undefined ? {} : { length: 8 * size }),
+      ...(modulusLength === undefined ? {} : { modulusLength }),
+    };
+    this.extractable = extractable;
+    this.usages = usages;
+  }
+  get [Symbol.toStringTag](): string {
+    return 'CryptoKey';
+  }
+  /** The key itself, if it may be used so. */
+  open(usage: string): KeyObject {
+    if (usage === 'export' ? this.extractable : this.usages.includes(usage)) return this.#object;
+    throw new DOMException(`Unable to use this key to ${usage}`, 'InvalidAccessError');
+  }
+}
+
+const isSecret = (name: string) => /^(?:HMAC|AES|PBKDF2|HKDF)/.test(name);
+const bitsOf = ({ length, hash }: Algorithm) =>
+  length ?? (/384|512/.test(hashOf(hash)) ? 1024 : 512);
+
+function imported(
+  format: string,
+  data: Bytes | JsonWebKey,
+  { name, namedCurve = '' }: Algorithm,
+): KeyObject {
+  if (format === 'jwk') {
+    const key = data as JsonWebKey;
+    if (key.k !== undefined) return crypto.createSecretKey(key.k, 'base64url');
+    return (key.d === undefined ? crypto.createPublicKey : crypto.createPrivateKey)({
+      key,
+      format,
+    });
+  }
+  const key = bufferOf(data as Bytes);
+  if (format === 'spki') return crypto.createPublicKey({ key, format: 'der', type: format });
+  if (format === 'pkcs8') return crypto.createPrivateKey({ key, format: 'der', type: format });
+  if (isSecret(name)) return crypto.createSecretKey(key);
+  const text = (from: number, to?: number) => key.toString('base64url', from, to);
+  const half = (key.length + 1) / 2;
+  const point = name.startsWith('EC')
+    ? { kty: 'EC', crv: namedCurve, x: text(1, half), y: text(half) }
+    : { kty: 'OKP', crv: name, x: text(0) };
+  return crypto.createPublicKey({ key: point, format: 'jwk' });
+}
+
+/** What sign and verify of node:crypto are to be told. */
+function signing(named: Named, key: CryptoKey, usage: string) {
+  const { name, hash, saltLength } = { ...whole(named), ...key.algorithm };
+  const padding = name === 'RSA-PSS' ? crypto.constants.RSA_PKCS1_PSS_PADDING : undefined;
+  const how = { key: key.open(usage), dsaEncoding: 'ieee-p1363', padding, saltLength } as const;
+  return { hash: name.startsWith('Ed') ? null : hashOf(hash), how };
+}
+const hmac = (key: CryptoKey, usage: string, data: Bytes) =>
+  crypto.createHmac(hashOf(key.algorithm.hash), key.open(usage)).update(bufferOf(data)).digest();
+
+function crypt(usage: 'encrypt' | 'decrypt', named: Named, key: CryptoKey, data: Bytes): Buffer {
+  const { name, iv, counter, additionalData, tagLength = 128 } = whole(named);
+  if (!/^AES-(?:GCM|CBC|CTR)$/.test(name)) throw refused(name);
+  const kind = `aes-${key.algorithm.length}-${name.slice(4).toLowerCase()}` as CipherGCMTypes;
+  const authTagLength = name === 'AES-GCM' ? tagLength / 8 : 0;
+  const how = [kind, key.open(usage), bufferOf(iv ?? counter), { authTagLength }] as const;
+  const bytes = bufferOf(data);
+  if (usage === 'encrypt') {
+    const cipher = crypto.createCipheriv(...how);
+    if (authTagLength > 0) cipher.setAAD(bufferOf(additionalData));
+    const parts = [cipher.update(bytes), cipher.final()];
+    return Buffer.concat(authTagLength > 0 ? [...parts, cipher.getAuthTag()] : parts);
+  }
+  try {
+    const decipher = crypto.createDecipheriv(...how);
+    const end = bytes.length - authTagLength;
+    if (authTagLength > 0)
+      decipher.setAuthTag(bytes.subarray(end)).setAAD(bufferOf(additionalData));
+    return Buffer.concat([decipher.update(bytes.subarray(0, end)), decipher.final()]);
+  } catch {
+    throw new DOMException('The data cannot be decrypted with this key', 'OperationError');
+  }
+}
+
+function derive(named: Named, key: KeyObject, bits: number | null = null): Buffer {
+  const { name, hash, salt, info, iterations = 1, public: other } = whole(named);
+  const size = (bits ?? 0) / 8;
+  if (other !== undefined) {
+    const secret = crypto.diffieHellman({ privateKey: key, publicKey: other.open('export') });
+    return bits === null ? secret : secret.subarray(0, size);
+  }
+  return name === 'HKDF'
+    ? Buffer.from(crypto.hkdfSync(hashOf(hash), key, bufferOf(salt), bufferOf(info), size))
+    : crypto.pbkdf2Sync(key.export(), bufferOf(salt), iterations, size, hashOf(hash));
+}
+
+const atOnce = {
+  digest: (named: Named, data: Bytes) =>
+    crypto.createHash(hashOf(named)).update(bufferOf(data)).digest(),
+  importKey: (format: string, data: Bytes | JsonWebKey, ...use: Use) =>
+    new CryptoKey(imported(format, data, whole(use[0])), ...use),
+  exportKey(format: 'jwk' | 'raw' | 'spki' | 'pkcs8', key: CryptoKey) {
+    const object = key.open('export');
+    if (format === 'spki' || format === 'pkcs8')
+      return object.export({ format: 'der', type: format });
+    const jwk = object.export({ format: 'jwk' });
+    if (format === 'jwk') return { key_ops: key.usages, ext: true, ...jwk };
+    const parts = [jwk.k, jwk.x, jwk.y].map((part = '') => Buffer.from(part, 'base64url'));
+    return Buffer.concat(jwk.kty === 'EC' ? [Buffer.of(4), ...parts] : parts);
+  },
+  generateKey(...[named, extractable, usages]: Use) {
+    const algorithm = whole(named);
+    if (isSecret(algorithm.name)) {
+      return new CryptoKey(
+        crypto.createSecretKey(seededBytes(bitsOf(algorithm) / 8)),
+        named,
+        extractable,
+        usages,
+      );
+    }
+    const key = drawPrivateKey(
+      algorithm.name.toLowerCase().replace(/^(rsa|ec).*/, '$1'),
+      algorithm,
+    );
+    const open = usages.filter((usage) => ['verify', 'encrypt', 'wrapKey'].includes(usage));
+    const secret = usages.filter((usage) => !open.includes(usage));
+    return {
+      publicKey: new CryptoKey(crypto.createPublicKey(key), named, true, open),
+      privateKey: new CryptoKey(key, named, extractable, secret),
+    };
+  },
+  sign(named: Named, key: CryptoKey, data: Bytes) {
+    if (key.type === 'secret') return hmac(key, 'sign', data);
+    const { hash, how } = signing(named, key, 'sign');
+    return sign(hash, bufferOf(data), how);
+  },
+  verify(named: Named, key: CryptoKey, signature: Bytes, data: Bytes) {
+    if (key.type === 'secret') return hmac(key, 'verify', data).equals(bufferOf(signature));
+    const { hash, how } = signing(named, key, 'verify');
+    return crypto.verify(hash, bufferOf(data), how, bufferOf(signature));
+  },
+  encrypt: crypt.bind(null, 'encrypt'),
+  decrypt: crypt.bind(null, 'decrypt'),
+  deriveBits: (named: Named, key: CryptoKey, bits?: number) =>
+    derive(named, key.open('deriveBits'), bits),
+  deriveKey(named: Named, key: CryptoKey, ...use: Use) {
+    const bytes = derive(named, key.open('deriveKey'), bitsOf(whole(use[0])));
+    return new CryptoKey(crypto.createSecretKey(bytes), ...use);
+  },
+  wrapKey: () => Promise.reject(refused('wrapKey')),
+  unwrapKey: () => Promise.reject(refused('unwrapKey')),
+};
+
+export const subtle: Record<string, unknown> = {};
+for (const [name, work] of Object.entries(atOnce)) {
+  subtle[name] = (...given: unknown[]) =>
+    new Promise((resolve) => {
+      const result: unknown = Reflect.apply(work, null, given);
+      resolve(Buffer.isBuffer(result) ? new Uint8Array(result).buffer : result);
+    });
+}

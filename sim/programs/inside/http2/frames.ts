@@ -1,0 +1,40 @@
+/** Frames of HTTP/2 as lines of JSON: both ends are simulated, and a trace can be read. */
+
+export type Headers = Readonly<Record<string, unknown>>;
+type Field = readonly [name: string, value: string];
+
+export interface Frame {
+  readonly type:
+    'SETTINGS' | 'HEADERS' | 'DATA' | 'TRAILERS' | 'RST_STREAM' | 'PING' | 'PONG' | 'GOAWAY';
+  /** The stream; of a GOAWAY the last one that was taken. */
+  readonly id?: number;
+  readonly fields?: readonly Field[];
+  /** Bytes as latin1 text. */
+  readonly data?: string;
+  readonly isLast?: boolean;
+  readonly code?: number;
+  readonly settings?: object;
+}
+
+/** How each end begins. */
+export const PREFACE = '{"type":"SETTINGS"';
+
+export const failure = (code: string, message: string): Error =>
+  Object.assign(new Error(message), { code: `ERR_HTTP2_${code}` });
+
+export function fieldsOf(headers: Headers): Field[] {
+  return Object.entries(headers).flatMap(([name, values]) =>
+    [values ?? []].flat().map((value: unknown): Field => [name.toLowerCase(), String(value)]),
+  );
+}
+
+export function headersOf(fields: readonly Field[]): Headers {
+  const headers = Object.create(null) as Record<string, unknown>;
+  for (const [name] of fields) {
+    const values = fields.filter(([other]) => other === name).map(([, value]) => value);
+    if (name === ':status') headers[name] = Number(values[0]);
+    else
+      headers[name] = name === 'set-cookie' ? values : values.join(name === 'cookie' ? '; ' : ', ');
+  }
+  return headers;
+}

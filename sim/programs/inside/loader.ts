@@ -1,0 +1,150 @@
+/** `require` and `import.meta`: each file is evaluated once in a life, or once for all lives. */
+import { posix } from 'node:path';
+import { running, turn } from '../turn.ts';
+import type { Instance, Program } from './instance.ts';
+import { refusal } from './refusal.ts';
+
+/** A file of a program or of one of its packages. */
+export interface Source {
+  /** `/app/src/worker.ts` */
+  readonly place: string;
+  /** The name of its package; null: it is in none. */
+  readonly package: string | null;
+  /** The simulator's own: it serves every life, whatever it does. */
+  readonly isOurs: boolean;
+  /** Whether it was written as an ES module. */
+  readonly isModern: boolean;
+  compiled(): Program;
+}
+
+export interface Sources {
+  readonly main: Source;
+  /** What `name` or `import:name` means in the file at a place; null: nothing. */
+  resolve(name: string, from: string): Source | null;
+}
+
+/** What all lives of a program have in common. */
+export interface Shared {
+  readonly sources: Sources;
+  /** The life in which shared files are evaluated, and stay. */
+  keeper: Instance | null;
+  /** The names of the packages that are shared. */
+  readonly packages: Set<string>;
+  /** Looks on while a file is evaluated. */
+  watch: ((source: Source, evaluate: () => void) => void) | null;
+}
+
+export interface Module {
+  exports: unknown;
+  loaded: boolean;
+  readonly [more: string]: unknown;
+}
+
+let builtin: (name: string) => unknown = () => undefined;
+/** Says who knows the modules of Node. */
+export function nameBuiltins(find: typeof builtin): void {
+  builtin = find;
+}
+
+const namespaces = new WeakSet();
+
+/** What the code of one file is given; converted code knows it as `__loader`. */
+export class Loader {
+  private readonly place: string;
+  private ownMeta: object | undefined;
+  readonly require: (name: string) => unknown;
+
+  constructor(place: string) {
+    this.place = place;
+    const require = (name: string) => builtin(name) ?? load(this.find(name), place);
+    require.resolve = (name: string) =>
+      builtin(name) === undefined ? this.find(name).place : name;
+    require.cache = {};
+    require.extensions = { '.js': require, '.json': require };
+    require.main = running().own.main;
+    this.require = require;
+  }
+  import(given: unknown): unknown {
+    const name = String(given);
+    return builtin(name) ?? load(this.find(name, 'import:'), this.place);
+  }
+  at(place: string): Loader {
+    return new Loader(place);
+  }
+  isModern(exports: object): boolean {
+    return namespaces.has(exports);
+  }
+  get meta(): object {
+    const { place: filename } = this;
+    const url = new URL(`file://${filename}`).href;
+    const resolve = (name: string) => {
+      if (builtin(name) !== undefined) return name.replace(/^(?:node:)?/, 'node:');
+      return new URL(/^[./]/.test(name) ? name : this.find(name).place, url).href;
+    };
+    const main = filename === running().birth.file;
+    return (this.ownMeta ??= { url, filename, dirname: posix.dirname(filename), main, resolve });
+  }
+  private find(name: string, how = ''): Source {
+    const source = running().birth.shared?.sources.resolve(how + name, this.place) ?? null;
+    if ((source?.place ?? name).endsWith('.node')) {
+      throw refusal(
+        `${name} is a native add-on, which cannot run in a simulation: ` +
+          'use a package in JavaScript, or a stand-in for the service',
+      );
+    }
+    if (source !== null) return source;
+    const code = `${how === '' ? '' : 'ERR_'}MODULE_NOT_FOUND`;
+    const error = new Error(`Cannot find module '${name}'\nRequire stack:\n- ${this.place}`);
+    throw Object.assign(error, { code, requireStack: [this.place] });
+  }
+}
+
+/** The exports of a file, for which the file at `parent` asks. */
+export function load(source: Source, parent: string): unknown {
+  const it = running();
+  const { keeper, packages, watch } = it.birth.shared as Shared;
+  const isShared = source.isOurs || (source.package !== null && packages.has(source.package));
+  const owner = isShared && keeper !== null ? keeper : it;
+  const { files } = owner.own;
+  if (!files.has(source)) {
+    const work = () => void evaluate(source, parent);
+    // No life may notice that it is the first to ask for a shared file.
+    turn.current = owner;
+    try {
+      if (watch === null) work();
+      else watch(source, work);
+    } catch (error) {
+      files.delete(source);
+      throw error;
+    } finally {
+      turn.current = it;
+    }
+  }
+  const { exports } = files.get(source) as Module;
+  if (source.isModern) namespaces.add(exports as object);
+  return exports;
+}
+
+/** Runs a file from its top; the main one has no parent, and may answer a promise. */
+export function evaluate(source: Source, parent: string | null): unknown {
+  const { own } = running();
+  const { place } = source;
+  const path = posix.dirname(place);
+  const module: Module = {
+    id: parent === null ? '.' : place,
+    filename: place,
+    path,
+    exports: {},
+    loaded: false,
+    parent: parent === null ? null : { id: parent, filename: parent },
+    children: [],
+    paths: [],
+    require: (name: string) => loader.require(name),
+  };
+  if (parent === null) own.main = module;
+  own.files.set(source, module);
+  const loader = new Loader(place);
+  const result = source.compiled()(module.exports, loader.require, module, place, path, loader);
+  module.loaded = true;
+  return result;
+}

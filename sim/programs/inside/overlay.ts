@@ -1,0 +1,54 @@
+/** Objects that all programs have in common, though what one changes on them only that one sees. */
+import { running, turn } from '../turn.ts';
+
+type Table = Record<PropertyKey, unknown>;
+interface Changes {
+  /** Those of the program that asks; undefined: it has none. */
+  read(): Table | undefined;
+  write(key: PropertyKey): Table;
+}
+
+const overlays = new WeakSet();
+
+// A proxy may not call fixed what differs from one caller to the next.
+const { defineProperty } = Object;
+Object.defineProperty = (owner, key, how) =>
+  defineProperty(owner, key, overlays.has(owner as object) ? { ...how, configurable: true } : how);
+
+function changesOf(common: object): Changes {
+  const read = () => turn.current?.own.patches.get(common);
+  const write = () => {
+    const own = read() ?? {};
+    running().own.patches.set(common, own);
+    return own;
+  };
+  return { read, write };
+}
+
+export function overlay<Kind extends object>(common: Kind, changes = changesOf(common)): Kind {
+  const holder = (key: PropertyKey) => {
+    const own = changes.read();
+    return own !== undefined && Object.hasOwn(own, key) ? own : (common as Table);
+  };
+  const changed = (key: PropertyKey) => {
+    running().own.changes++;
+    return changes.write(key);
+  };
+  const proxy: Kind = new Proxy(Object.create(Object.getPrototypeOf(common) as object) as Kind, {
+    get: (_target, key) => holder(key)[key],
+    has: (_target, key) => key in holder(key),
+    set(target, key, value, receiver) {
+      if (receiver !== proxy) return Reflect.set(target, key, value, receiver);
+      return Reflect.set(changed(key), key, value);
+    },
+    defineProperty: (_target, key, how) => Reflect.defineProperty(changed(key), key, how),
+    deleteProperty: (_target, key) => Reflect.deleteProperty(changes.read() ?? {}, key),
+    ownKeys: () => [...new Set([common, changes.read() ?? {}].flatMap(Reflect.ownKeys))],
+    getOwnPropertyDescriptor(_target, key) {
+      const found = Reflect.getOwnPropertyDescriptor(holder(key), key);
+      return found === undefined ? undefined : { ...found, configurable: true };
+    },
+  });
+  overlays.add(proxy);
+  return proxy;
+}

@@ -1,0 +1,15 @@
+/** What the simulation cannot do is printed, too: packages catch errors and keep them secret. */
+import { running } from '../turn.ts';
+
+/** Prints a sentence once in each life. */
+export function advise(sentence: string): void {
+  const { own, world } = running();
+  if (own.modules.has(sentence)) return;
+  own.modules.set(sentence, true);
+  world.print('stderr', sentence);
+}
+
+export function refusal(sentence: string): Error {
+  advise(sentence);
+  return new Error(sentence);
+}

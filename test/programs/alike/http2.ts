@@ -1,0 +1,64 @@
+/** HTTP/2: what streams and sessions tell, at both ends. */
+import http2, {
+  type ClientHttp2Session,
+  type ClientHttp2Stream,
+  type Http2Server,
+} from 'node:http2';
+import type { AddressInfo } from 'node:net';
+import { heard, type Cases, type Say } from './case.ts';
+
+async function talk(server: Http2Server, work: (session: ClientHttp2Session) => Promise<unknown>) {
+  await heard(server.listen(0, '127.0.0.1'), 'listening');
+  const session = http2.connect(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  await work(session);
+  session.close();
+  await heard(server.close(), 'close');
+}
+
+async function tell(stream: ClientHttp2Stream, say: Say): Promise<void> {
+  let body = '';
+  stream.on('response', (headers) => say(headers[':status'], headers['set-cookie']));
+  stream.on('trailers', ({ sum }) => say('trailers', sum));
+  stream.on('error', ({ message }) => say(message));
+  await heard(
+    stream.setEncoding('utf8').on('data', (text) => (body += text)),
+    'close',
+  );
+  say(body.length, body.slice(0, 9), stream.rstCode);
+}
+
+export const http2Cases: Cases = {
+  'HTTP/2 carries headers, long bodies and trailers'(say) {
+    const server = http2.createServer((request, response) => {
+      say(request.method, request.url, request.httpVersion);
+      response.addTrailers({ sum: 7 });
+      request.pipe(response.writeHead(201, { 'Set-Cookie': ['a', 'b'] }));
+    });
+    return talk(server, async (session) => {
+      await tell(session.request({ ':method': 'PUT' }).end('é\n'.repeat(70_000)), say);
+      await tell(session.request({ ':path': '/empty' }), say);
+    });
+  },
+  'an HTTP/2 stream is refused or cancelled, and its session goes on'(say) {
+    const server = http2.createServer();
+    return talk(server, async (session) => {
+      server.once('stream', (stream) => stream.on('error', () => {}).close(7));
+      await tell(session.request(), say);
+      const asked = session.request();
+      const taken = (await heard(server, 'stream')) as http2.ServerHttp2Stream;
+      asked.close(http2.constants.NGHTTP2_CANCEL);
+      await heard(taken, 'close');
+      say(taken.aborted, taken.rstCode, await new Promise((done) => session.ping(done)));
+    });
+  },
+  'an HTTP/2 session that is closed finishes its streams'(say) {
+    const server = http2.createServer().on('stream', (stream) => {
+      stream.session?.close();
+      setTimeout(() => stream.end('late'), 20);
+    });
+    return talk(server, async (session) => {
+      await tell(session.request(), say);
+      say(session.closed);
+    });
+  },
+};
