@@ -2,6 +2,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { without } from '../../sim/advisor/doctor/families.ts';
+import { catalogue } from '../../sim/registry/index.ts';
+import { openScenario } from '../../sim/registry/open.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { ask, scenarioOf } from '../helpers/doctor.ts';
 
@@ -27,7 +30,7 @@ consistency_requirement: linearizable`);
   );
 });
 
-test('where a handler always throws nothing is said to hold, and the code is to be mended', async () => {
+test('where a handler always throws nothing is said to hold', async () => {
   writeFileSync(
     join(folder, 'throws.cjs'),
     `exports.protocol = { name: 'throws', onMessage: {}, onRequest() {},
@@ -39,3 +42,22 @@ test('where a handler always throws nothing is said to hold, and the code is to 
   expect(out).not.toMatch(/\? +yes|other\s+seed/);
   expect(out).toMatch(/What to change\s+mend the code/);
 });
+
+async function ofPrograms(more: string) {
+  writeFileSync(
+    join(folder, 'clock.mjs'),
+    `let last = 0;
+     setInterval(() => { if (Date.now() < last) throw new Error('no'); last = Date.now(); }, 50);`,
+  );
+  const text = `name: two clocks\nduration: 1s\nprograms: { app: { run: ./clock.mjs, count: 2 } }`;
+  const opened = await openScenario(`${text}\n${more}`, join(folder, 'clock.yaml'), catalogue);
+  if (!opened.ok) throw new Error(opened.problems[0]?.message);
+  return opened.open;
+}
+
+test('faults find programs by their names, in experiments and in a schedule', async () => {
+  const { scenario, catalogue: known } = await ofPrograms('schedule: [crash app-1]');
+  expect(ask('clocks', scenario, known).answer).toBe('no');
+  expect(ask('partition', scenario, known).remedies[0]?.change).toContain("[['app-1'], ['app-2']]");
+  expect(without(scenario, 'nodes').schedule).toEqual([]);
+}, 120_000);

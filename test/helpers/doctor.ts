@@ -21,7 +21,7 @@ export function scenarioOf(text: string): Scenario {
 }
 
 /** The same seed as `schism doctor` takes. */
-export function ask(question: Finding['name'], scenario: Scenario): Finding {
-  const patient = new Patient(scenario, catalogue, String(scenario.seed ?? 1));
+export function ask(question: Finding['name'], scenario: Scenario, known = catalogue): Finding {
+  const patient = new Patient(scenario, known, String(scenario.seed ?? 1));
   return questions[question](patient, new Cause(patient));
 }

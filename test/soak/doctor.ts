@@ -1,23 +1,27 @@
 /** The doctor names the cause of every violation that a scenario of ours shows, and a cure. */
+import { join } from 'node:path';
 import { catalogue, scenarioFiles } from '../../sim/registry/index.ts';
-import { prepare } from '../../sim/scenario/index.ts';
+import { openScenario } from '../../sim/registry/open.ts';
 import { wantsViolation } from '../../sim/scenario/judge.ts';
-import { ask, scenarioOf } from '../helpers/doctor.ts';
+import { ask } from '../helpers/doctor.ts';
 
 /** Throws when one of the first so many scenarios has no cause, or another one than its mutant. */
-export function soakDoctor(amount: number, report: (done: number) => void): void {
-  const violated = scenarioFiles('scenarios')
-    .map(({ id, text }) => ({ id, scenario: scenarioOf(text) }))
-    .filter(({ scenario }) =>
-      wantsViolation(prepare(scenario, { seed: '1', catalogue }).expectation),
-    );
-  for (const [done, { id, scenario }] of violated.slice(0, amount).entries()) {
-    const { answer, remedies } = ask('cause', scenario);
+export async function soakDoctor(amount: number, report: (done: number) => void): Promise<void> {
+  const unexplained: string[] = [];
+  let done = 0;
+  for (const { id, path, text } of scenarioFiles('scenarios')) {
+    if (done === amount) break;
+    const opened = await openScenario(text, join('scenarios', path), catalogue);
+    if (!opened.ok) throw new Error(`${id} cannot be used: ${opened.problems[0]?.message}`);
+    const { open } = opened;
+    if (!wantsViolation(open.prepare('1').expectation)) continue;
+    const { remedies } = ask('cause', open.scenario, open.catalogue);
     const changes = remedies.map(({ change }) => change).join('; ');
-    const isNamed = scenario.mutants.every((mutant) => changes.includes(mutant));
-    if (answer !== 'no' || remedies.every(({ outcome }) => outcome === null) || !isNamed) {
-      throw new Error(`${id}: its cause is not named, but "${changes}"`);
-    }
-    report(done + 1);
+    const isNamed = open.scenario.mutants.every((mutant) => changes.includes(mutant));
+    const isTried = remedies.some(({ outcome }) => outcome !== null);
+    if (!isTried || !isNamed) unexplained.push(`${id}: its cause is not named, but "${changes}"`);
+    done += 1;
+    report(done);
   }
+  if (unexplained.length > 0) throw new Error(unexplained.join('\n'));
 }

@@ -12,7 +12,11 @@ const families: readonly (readonly [Family, culprit: string, change: string])[] 
   ['partitions', 'a cut of the network', 'let nobody be cut off: it does not survive a partition'],
   ['nodes', 'a node that fails', 'let no node fail: it does not survive that'],
   ['disks', 'a disk that fails', 'use disks that keep what they have confirmed'],
-  ['messages', 'messages lost or doubled', 'see to it that every message arrives, and once'],
+  [
+    'messages',
+    'messages that are lost, late or doubled, or a broken connection',
+    'see to it that every message arrives, and once',
+  ],
 ];
 
 /** One error may hide another, and that one a third. */
@@ -62,11 +66,19 @@ export class Cause {
       return run === null ? [] : [{ change, run }];
     });
     if (mended.length > 0) return mended;
-    return families.flatMap(([family, culprit, text]): Cure[] => {
+    const spared = families.flatMap(([family, culprit, text]): Cure[] => {
       const run = this.runWithout(family);
       if (run === null) return [];
       return [{ change: { text, culprit, about: 'faults', scenario: run.scenario }, run }];
     });
+    if (spared.length > 0 || patient.scenario.schedule.length === 0) return spared;
+    const free = { ...patient.scenario, schedule: [], after_schedule: 'continue' as const };
+    const run = wellRun(patient, free, own);
+    const text = 'mend the code: it relies on usual timing, and holds without the schedule';
+    const culprit = 'the order and timing of events in its schedule';
+    return run === null
+      ? []
+      : [{ change: { text, culprit, about: 'faults', scenario: free }, run }];
   }
 
   /** The same run without the faults of a family, if it holds then; else null. */

@@ -30,7 +30,7 @@ export function clocks(patient: Patient, cause: Cause): Finding {
     const remedies = [...cause.cures.map(remedyOf), { change, outcome: outcomeOf(spared) }];
     return finding('clocks', QUESTION, 'no', evidence, remedies);
   }
-  const late: Fault = { pause: ['n1'] };
+  const late: Fault = { pause: own.watch.nodeIds.slice(0, 1) };
   // Whoever is late for another reason tells whether it takes a clock to do the harm.
   const controls = [patient.variant([]), patient.variant([late])];
   const comparison = compare(patient, patient.variant(moreSkew(patient, bound)), controls);
@@ -78,18 +78,18 @@ function howSkewed(bound: number | null): string {
   return `with clocks that drift by ${driftOf(bound)} ppm both ways${jump}`;
 }
 
-function moreSkew({ scenario, course }: Patient, bound: number | null): Fault[] {
+function moreSkew({ own, course }: Patient, bound: number | null): Fault[] {
+  const ids = own.watch.nodeIds;
   const ppm = driftOf(bound);
-  const skew: Fault[] = [{ 'clock-drift': { nodes: ['n1'], ppm } }];
-  if (scenario.cluster_config.nodes > 1) {
-    skew.push({ 'clock-drift': { nodes: ['n2'], ppm: -ppm } });
+  const skew: Fault[] = [{ 'clock-drift': { nodes: ids.slice(0, 1), ppm } }];
+  if (ids.length > 1) {
+    skew.push({ 'clock-drift': { nodes: ids.slice(1, 2), ppm: -ppm } });
   }
   // A jump is no drift: leases do not claim to survive it.
   if (bound !== null) return skew;
-  const { nodes } = scenario.cluster_config;
   // One that is set back shows times that it has shown before.
-  const back = { nodes: [`n${nodes}`], by: `-${Math.ceil(course.from / 2)}ms` };
+  const back = { nodes: ids.slice(-1), by: `-${Math.ceil(course.from / 2)}ms` };
   skew.push({ 'clock-step': back });
-  if (nodes > 1) skew.push({ 'clock-step': { nodes: ['n1'], by: '5s' } });
+  if (ids.length > 1) skew.push({ 'clock-step': { nodes: ids.slice(0, 1), by: '5s' } });
   return skew;
 }

@@ -1,5 +1,5 @@
 /** Families of faults, and a scenario without those of one family. */
-import { parseStep, type Scenario } from '../../scenario/index.ts';
+import { hostNames, parseStep, type Scenario } from '../../scenario/index.ts';
 import { faultOf } from '../../scenario/timeline.ts';
 
 type Fault = ReturnType<typeof faultOf>;
@@ -51,8 +51,8 @@ export function familyOf(kind: string): Family | null {
 const drawnOf: Readonly<Record<Family, readonly string[]>> = {
   clocks: ['clocks'],
   partitions: ['partitions'],
-  messages: ['messages'],
-  nodes: ['crashes', 'pauses'],
+  messages: ['messages', 'connections'],
+  nodes: ['crashes', 'pauses', 'kills', 'upgrades'],
   disks: ['disks'],
   liars: ['liars'],
 };
@@ -124,6 +124,7 @@ function faultIn(step: Scenario['schedule'][number], scenario: Scenario): Fault 
   const { cluster_config: cluster, workload } = scenario;
   const names = {
     nodes: cluster.nodes,
+    hosts: scenario.programs === undefined ? undefined : hostNames(scenario.programs),
     regions: cluster.regions ?? [],
     clients: workload?.clients ?? 0,
   };

@@ -26,7 +26,11 @@ export function fencing(patient: Patient, { cures }: Cause): Finding {
   }
   const paused = deposed(patient, 'pause');
   if (!paused.run.watch.isLed && !own.watch.isLed) {
-    const text = `nobody ever leads, so nobody has to be fenced off: ${outcomeOf(paused.run)}`;
+    const why =
+      patient.scenario.programs === undefined
+        ? 'nobody ever leads, so nobody has to be fenced off'
+        : 'no program tells the simulator that it leads, so only a rule can judge that';
+    const text = `${why}: ${outcomeOf(paused.run)}`;
     return finding('fencing', QUESTION, 'does not apply', [seen(text)]);
   }
   const trials = [

@@ -27,14 +27,17 @@ export function partition(patient: Patient, cause: Cause): Finding {
     evidence.push(seen(`its own run was over before a cut had lost a message: ${endOf(own)}`));
     return finding('partition', QUESTION, 'unknown', evidence);
   }
-  const run = patient.run(patient.variant([{ partition: [['{minority}'], ['{majority}']] }]));
+  // Two nodes have no minority.
+  const isPair = own.watch.nodeIds.length === 2;
+  const [one = '', other = ''] = isPair ? own.watch.nodeIds : ['{minority}', '{majority}'];
+  const run = patient.run(patient.variant([{ partition: [[one], [other]] }]));
   const who = run.watch.isLed ? 'the leader and a minority' : 'a minority';
-  const outcome = `with ${who} cut off: ${outcomeOf(run)}`;
+  const outcome = `with ${isPair ? one : who} cut off: ${outcomeOf(run)}`;
   evidence.push(seen('in its own run no message was lost to a cut'), seen(outcome));
   const { from, to, end } = patient.course;
   const change =
     'try one: add to faults ' +
-    `{ at: ${from}ms, partition: [['{minority}'], ['{majority}']], for: ${to - from}ms }` +
+    `{ at: ${from}ms, partition: [['${one}'], ['${other}']], for: ${to - from}ms }` +
     (scenario.duration < 1000 * end ? `, and set duration to ${end}ms` : '');
   return finding('partition', QUESTION, 'no', evidence, [{ change, outcome: outcomeOf(run) }]);
 }

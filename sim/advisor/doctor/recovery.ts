@@ -41,7 +41,9 @@ export function recovery(patient: Patient, { well }: Cause): Finding {
   const shown = own.violated === null ? own : well?.run;
   if (own.violated !== null) evidence.push(seen(`its own run: ${endOf(own)}`));
   if (own.watch.faults.size === 0) evidence.push(seen('its own run met no fault'));
-  else if (shown !== undefined) evidence.push(seen(servedText(shown, shown !== own)));
+  else if (shown !== undefined && shown.measured.served.length + shown.measured.unserved > 0) {
+    evidence.push(seen(servedText(shown, shown !== own)));
+  }
   const isServed = shown === undefined || isRecovered(patient, shown);
   if (!isServed) {
     for (const { text, scenario: mended } of mends(patient)) {

@@ -81,6 +81,11 @@ export class Watch implements RunObserver {
     return nodes.flatMap(({ status }, node) => (status === 'down' ? [nodeIds[node] ?? ''] : []));
   }
 
+  /** Programs have names of their own. */
+  get nodeIds(): readonly string[] {
+    return this.world?.nodeIds ?? [];
+  }
+
   private look(world: WorldView, node: number): void {
     const { state, status } = world.nodes[node] as WorldView['nodes'][number];
     const observed = state === null || status === 'down' ? null : world.protocol.observe(state);
