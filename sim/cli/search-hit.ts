@@ -15,9 +15,11 @@ import type { Found } from '../search/index.ts';
 import type { Shrunk } from '../shrink/index.ts';
 import { writeKept, type KeptPaths, type Place } from './kept-files.ts';
 import type { LiveLine } from './live-line.ts';
+import { retold } from './retold.ts';
 import { ordersOf, type SearchPlan } from './search-plan.ts';
 import type { Session } from './session.ts';
 import { shrinkCatch } from './shrinking.ts';
+import type { Tale } from './story.ts';
 
 export interface Hit {
   readonly found: Found;
@@ -31,6 +33,7 @@ export interface Hit {
   readonly lengths: readonly number[];
   /** Null when no scenario alone leads to the violation. */
   readonly kept: Kept | null;
+  readonly tale: Tale | null;
   /** What it needs that the scenario leaves open: `max_entries: 1`. */
   readonly knobs: readonly string[];
   readonly paths: KeptPaths | null;
@@ -105,12 +108,12 @@ export function keepHit(
 ): Hit {
   const { subject, violation, peace } = caught;
   const kept = keptOf({ caught, shrunk });
+  const tale = kept && retold(kept.bytes, subject.catalogue);
   const paths =
-    kept &&
-    writeKept({ ...kept, catalogue: subject.catalogue }, placeOf(plan, where.out), where.session);
+    kept && writeKept({ ...kept, ...(tale && { tale }) }, placeOf(plan, where.out), where.session);
   const { expectation } = plan.subject.prepare(plan.seed);
   const isExpected = mayViolate(expectation, violation.invariant);
   const isInPeace = peace !== undefined;
   const knobs = kept === null ? [] : knobsIn(subject, kept.text);
-  return { found, isExpected, shrunk, isInPeace, lengths, kept, knobs, paths };
+  return { found, isExpected, shrunk, isInPeace, lengths, kept, tale, knobs, paths };
 }

@@ -1,11 +1,11 @@
 /** What a search is told to do, checked: its scenario, its budget, its strategies. */
 import { openScenario } from '../registry/open.ts';
 import { catalogue } from '../registry/index.ts';
-import type { Problem } from '../scenario/index.ts';
+import { PROGRAMS, type Problem } from '../scenario/index.ts';
 import { wantsViolation } from '../scenario/judge.ts';
 import { searchOf, scheduleProblem } from '../property/hunt.ts';
 import type { Subject } from '../property/subject.ts';
-import type { Search } from '../search/index.ts';
+import { defaultProbes, type Probe, type Search } from '../search/index.ts';
 import type { CrewOrders } from './crew.ts';
 import { attempts } from './attempts.ts';
 import { UsageError } from './exit.ts';
@@ -115,6 +115,15 @@ export function unsearchable(subject: Subject, seed: string): string[] {
 /** Whether the scenario wants something to be violated. */
 export function expectsViolation({ subject, seed }: Pick<SearchPlan, 'subject' | 'seed'>): boolean {
   return wantsViolation(subject.prepare(seed).expectation);
+}
+
+/** Programs show no roles, epochs or logs: abstract states and most probes say nothing of them. */
+export function hasPrograms({ scenario }: Subject): boolean {
+  return scenario.protocol === PROGRAMS;
+}
+
+export function probesOf(subject: Subject): readonly Probe[] {
+  return defaultProbes.filter(({ id }) => !hasPrograms(subject) || id === 'restart');
 }
 
 /** What workers make the same search from. */

@@ -1,17 +1,17 @@
 /** The result of a search for people. */
 import { endingIn } from '../engine/index.ts';
 import { begin } from '../property/notes.ts';
-import { defaultProbes } from '../search/index.ts';
 import { mayLie } from '../scenario/index.ts';
 import { failureText } from './failure.ts';
 import { keptText } from './kept-files.ts';
 import type { SearchResult } from './search-command.ts';
 import type { Hit } from './search-hit.ts';
-import { expectsViolation, type SearchPlan } from './search-plan.ts';
+import { expectsViolation, hasPrograms, probesOf, type SearchPlan } from './search-plan.ts';
 import type { SearchFlags } from './search.ts';
 import type { Session } from './session.ts';
 import { list } from '../faults/words.ts';
 import { count } from './story/words.ts';
+import { taleText } from './tale.ts';
 
 /** What is known before the search: above all its seed. */
 export function printSearchHead(
@@ -69,7 +69,8 @@ function hitText({ seconds, plan }: SearchResult, hit: Hit, session: Session): s
     lines.push(`  Needs ${list(hit.knobs)}, which the scenario leaves open`);
   if (hit.isInPeace) lines.push('  Then all faults end, and time goes on by itself');
   if (kept === null) lines.push('  No trace: no scenario says what the plan of this run did');
-  return `${block}\n${lines.join('\n')}\n\n`;
+  const story = hit.tale && hasPrograms(plan.subject) ? `${taleText(hit.tale, session)}\n` : '';
+  return `${story}${block}\n${lines.join('\n')}\n\n`;
 }
 
 /** `  Shrunk 61 → 12 events (340 tries, 0.2 s); without any one of them nothing is violated` */
@@ -106,15 +107,17 @@ function verdict(result: SearchResult, { paint }: Session): string {
 
 /** How much was looked at, and what was not. */
 function explored({ ledger, plan }: SearchResult): string {
-  const never = defaultProbes.filter(({ id }) => (ledger.probes.get(id) ?? 0) === 0);
+  const never = probesOf(plan.subject).filter(({ id }) => (ledger.probes.get(id) ?? 0) === 0);
   const timed = ledger.arms.get('swarm')?.runs ?? 0;
   const { protocol } = plan.subject.prepare(plan.seed).world;
   const isInTime = protocol.assumesSynchrony === true && ledger.arms.has('crashes');
   const rows: (readonly [string, string])[] = [
     [
       'Explored',
-      `${count(ledger.runs, 'run')}, ${number(ledger.events)} events, ` +
-        `${number(ledger.states.size)} distinct abstract states at their ends`,
+      `${count(ledger.runs, 'run')}, ${number(ledger.events)} events` +
+        (hasPrograms(plan.subject)
+          ? ''
+          : `, ${number(ledger.states.size)} distinct abstract states at their ends`),
     ],
     ['Bounds', boundsText(plan)],
     [
@@ -140,21 +143,22 @@ function explored({ ledger, plan }: SearchResult): string {
 export function boundsText(plan: Pick<SearchPlan, 'search' | 'subject'>): string {
   const { horizon, crashes, drops, duplicates, partitions, lies, operations, maxEpoch } =
     plan.search.scope;
-  const told = mayLie(plan.subject.scenario.network_assumptions) ? ` ${lies} lies,` : '';
+  const told = mayLie(plan.subject.scenario.network_assumptions) ? `, ${lies} lies` : '';
   return (
     `${horizon} events a run; ${crashes} crashes, ${drops} lost and ${duplicates} repeated ` +
-    `messages, ${partitions} cuts,${told} ${operations} operations, epochs up to ${maxEpoch}`
+    `messages, ${partitions} cuts${told}` +
+    (hasPrograms(plan.subject) ? '' : `, ${operations} operations, epochs up to ${maxEpoch}`)
   );
 }
 
-function coverage({ ledger }: SearchResult): string {
+function coverage({ ledger, plan }: SearchResult): string {
   const arms = [...ledger.arms].toSorted(([, a], [, b]) => b.runs - a.runs);
   const rows = arms.map(([name, { runs, events, hits }]) => {
     const average = Math.round(events / runs);
     const found = hits === 0 ? '' : `, ${count(hits, 'violation')}`;
     return [name, `${count(runs, 'run')} of ${average} events on average${found}`] as const;
   });
-  const probes = defaultProbes.map(({ id, title }) => {
+  const probes = probesOf(plan.subject).map(({ id, title }) => {
     return [id, `at the end of ${count(ledger.probes.get(id) ?? 0, 'run')}: ${title}`] as const;
   });
   return `${table(rows, 16)}\n${table(probes, 16)}`;

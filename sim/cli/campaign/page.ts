@@ -61,9 +61,10 @@ function filesPart({ paths, id }: Reviewed, trace: string, folder: string): Mark
 ${link('Step through it', paths?.page)}${link('Scenario', paths?.scenario)}</p>`;
 }
 
-function coveragePart({ timeline, arms, scenarios }: Summary): Markup {
+function coveragePart({ timeline, now, arms, scenarios }: Summary): Markup {
   const ranked = [...arms].toSorted(([, a], [, b]) => b.runs - a.runs);
   const bands = ranked.map(([name]) => ({ name, countAt: (at: Point) => at.arms[name] ?? 0 }));
+  const states = { name: 'states', countAt: (at: Point) => at.states };
   const heads = ['Runs', 'Events', 'Failing runs', 'Processor time'];
   const cells = ({ runs, events, failures, cpuMs }: Tally) =>
     [runs, events, failures].map(number).concat(timeText(cpuMs));
@@ -74,11 +75,11 @@ function coveragePart({ timeline, arms, scenarios }: Summary): Markup {
   const byScenario = [...scenarios].map(([file, one]) => [
     file,
     ...cells(one),
-    `${one.states.level > 0 ? '≈ ' : ''}${number(one.states.count)}`,
+    one.states.count === 0 ? '–' : `${one.states.level > 0 ? '≈ ' : ''}${number(one.states.count)}`,
     `${one.probes.size} of ${one.target.probes.length}`,
   ]);
   return markup`<h2>Coverage</h2><div class="charts">
-${chart('Distinct end states', timeline, [{ name: 'states', countAt: ({ states }) => states }])}
+${now.states > 0 ? chart('Distinct end states', timeline, [states]) : ''}
 ${chart('Probes reached', timeline, [{ name: 'probes', countAt: ({ probes }) => probes }])}
 ${chart('Runs by strategy', timeline, bands)}</div>
 ${tablePart(['Strategy', ...heads], byArm)}

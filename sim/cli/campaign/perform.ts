@@ -12,6 +12,7 @@ import { failureText } from '../failure.ts';
 import { processIo } from '../io.ts';
 import { retold } from '../retold.ts';
 import { attemptAt, keptOf, lengthOf } from '../search-hit.ts';
+import { hasPrograms, probesOf } from '../search-plan.ts';
 import { sessionOf } from '../session.ts';
 import { portfolioNamed } from '../strategies.ts';
 import { taleText } from '../tale.ts';
@@ -35,7 +36,10 @@ export async function perform(
   const about = ({ invariant, message }: Violation) => {
     return { invariant, message, isExpected: mayViolate(expectation, invariant) };
   };
-  if (job.shrink === undefined) return play(job, search, about, onRun);
+  if (job.shrink === undefined) {
+    const played = play(job, { ...search, probes: probesOf(subject) }, about, onRun);
+    return hasPrograms(subject) ? { ...played, states: [] } : played;
+  }
   const { run } = job.shrink;
   // From the first run on, for an arm may learn from one run to the next.
   const { found } = exploreBatch(search, 0, run + 1, (number) => {

@@ -4,12 +4,17 @@ import { join, relative } from 'node:path';
 import { scenarioCode, type Manifest, type Target } from '../../campaign/index.ts';
 import { searchOf } from '../../property/hunt.ts';
 import type { Subject } from '../../property/subject.ts';
-import { PROGRAMS, type Problem } from '../../scenario/index.ts';
-import { defaultProbes } from '../../search/index.ts';
+import type { Problem } from '../../scenario/index.ts';
 import { attempts } from '../attempts.ts';
 import { isFolder } from '../files.ts';
 import { scenarioText } from '../run-command.ts';
-import { expectsViolation, openSubject, unsearchable } from '../search-plan.ts';
+import {
+  expectsViolation,
+  hasPrograms,
+  openSubject,
+  probesOf,
+  unsearchable,
+} from '../search-plan.ts';
 import { boundsText } from '../search-report.ts';
 import type { Session } from '../session.ts';
 
@@ -61,21 +66,18 @@ export async function targetsOf(
 async function targetOf(file: string, subject: Subject, seed: string): Promise<Target> {
   const search = searchOf(subject, { seed });
   const { arms, blocks } = search.portfolio;
-  const isPrograms = subject.scenario.protocol === PROGRAMS;
-  // Programs have neither leaders nor logs that a probe could see.
-  const probes = defaultProbes.filter(({ id }) => !isPrograms || id === 'restart');
   return {
     file,
     name: subject.scenario.name,
     code: await scenarioCode(file),
     expectsViolation: expectsViolation({ subject, seed }),
-    batchEvents: isPrograms ? BATCH_EVENTS.programs : BATCH_EVENTS.protocol,
+    batchEvents: hasPrograms(subject) ? BATCH_EVENTS.programs : BATCH_EVENTS.protocol,
     arms: [...arms, ...blocks.map(({ arm }) => ({ arm, weight: 0 }))].map(({ arm, weight }) => ({
       name: arm.name,
       weight: Math.max(LEAST_WEIGHT, weight),
       runEvents: search.scope.horizon * (['swarm', 'crashes'].includes(arm.name) ? TIMED : 1),
     })),
-    probes: probes.map(({ id, title }) => ({ id, title })),
+    probes: probesOf(subject).map(({ id, title }) => ({ id, title })),
     bounds: boundsText({ search, subject }),
   };
 }

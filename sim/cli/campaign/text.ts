@@ -92,10 +92,9 @@ export function doubtText({ file, text }: Doubt): string {
 
 export function exploredText({ total, now, scenarios, atMs, manifest }: Summary): string {
   const about = [...scenarios.values()].some(({ states }) => states.level > 0) ? 'about ' : '';
-  return (
-    `${runsText(total.runs, manifest)}, ${many(total.events, 'event')}, ` +
-    `${about}${many(now.states, 'end state')} in ${timeText(atMs)}`
-  );
+  const counts = [runsText(total.runs, manifest), many(total.events, 'event')];
+  if (now.states > 0) counts.push(`${about}${many(now.states, 'end state')}`);
+  return `${counts.join(', ')} in ${timeText(atMs)}`;
 }
 
 export function runsText(done: number, { runs }: Manifest): string {

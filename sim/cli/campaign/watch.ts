@@ -87,11 +87,12 @@ export class Watch {
   private progressText(): string {
     const { summary, load, isInOvertime } = this.watched.sitting;
     if (isInOvertime) return `the time is over; shrinking ${many(load.openJobs, 'last run')}`;
+    const { states } = summary.now;
     const newest = this.newest === undefined ? '' : `, last ${this.newest}`;
     return [
       runsText(summary.total.runs, summary.manifest),
       load.workers === 0 ? 'no workers' : `${number(this.rate)}/s`,
-      many(summary.now.states, 'state'),
+      states > 0 ? many(states, 'state') : many(summary.total.events, 'event'),
       `${many(summary.findings.all.length, 'finding')}${newest}`,
     ].join('  ');
   }

@@ -44,6 +44,12 @@ test('two commands lead to findings in a protocol and in programs, and each repl
   for (const replay of replays) expect(shell(replay, 0)).toContain('violated');
 });
 
+test('a search of programs tells their story, and says nothing of leaders and epochs', () => {
+  const said = shell('npx --no schism search scenarios/counter.yaml --seed 1 --coverage', 1);
+  expect(said).toMatch(/Violation of always\/together.*Why/s);
+  expect(said).not.toMatch(/a node leads|epoch|abstract states/);
+});
+
 test('--queue says which packages it needs', async () => {
   const work = `npx --no schism campaign work --queue redis://127.0.0.1:${await freePort()}`;
   expect(shell(work, 2)).toContain('npm install bullmq ioredis');
