@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { connect, createCampaign, freshIdentity } from '../../sim/campaign/index.ts';
 import { LocalBackend, QueueBackend, Sitting } from '../../sim/campaign/index.ts';
 import type { Backend, Job, Listener, Manifest, OpenBackend } from '../../sim/campaign/index.ts';
+import type { Tally } from '../../sim/campaign/index.ts';
 import { manifestOf } from '../../sim/cli/campaign/running.ts';
 import { settingsOf } from '../../sim/cli/campaign/settings.ts';
 import { processIo } from '../../sim/cli/io.ts';
@@ -20,20 +21,30 @@ import { exploreBatch } from '../../sim/search/index.ts';
 import { ownRedis } from '../outside/campaign/own-redis.ts';
 import { isInstalled } from '../outside/redis/real-redis.ts';
 
-/** Runs of a turn: enough for batches of full size. */
-const RUNS = 8000;
+interface Spent {
+  wallMs: number;
+  cpuMs: number;
+}
+
+/** Batches in which each worker warms up. */
+const WARM = 4;
+/** Of one set-up, about: the number of its batches follows from the speed of the machine. */
+const TURN_MS = 5000;
 /** A further turn begins only if it would end within this time. */
-const BUDGET_MS = 105_000;
+const BUDGET_MS = 100_000;
 
 const text = 'name: clean Raft\nprotocol: raft\ncluster_config: { nodes: 3 }\n';
 
 export async function campaignBench(): Promise<object> {
+  const until = performance.now() + BUDGET_MS;
   const store = mkdtempSync(join(tmpdir(), 'schism-bench-'));
   const file = join(store, 'raft.yaml');
   writeFileSync(file, text);
-  const flags = { seed: '1', runs: String(RUNS) };
   const mistakes = { problems: [], places: [] };
-  const manifest = await manifestOf([file], flags, sessionOf(processIo(), {}), mistakes);
+  const whole = await manifestOf([file], { seed: '1' }, sessionOf(processIo(), {}), mistakes);
+  // One strategy, so that a few batches warm up all that is measured.
+  const targets = whole.targets.map((target) => ({ ...target, arms: target.arms.slice(0, 1) }));
+  const manifest = { ...whole, targets };
   const redis = isInstalled ? await ownRedis() : null;
   const server = redis && (await connect(redis.url, console.error));
   const pool = (jobs: string) => settingsOf({ jobs }, []).pool;
@@ -55,7 +66,7 @@ export async function campaignBench(): Promise<object> {
     }
   };
   try {
-    return await compare([...setUps, { name: 'plain loop', turn: loop }]);
+    return await compare(setUps, loop, until);
   } finally {
     await Promise.all(setUps.map(({ backend }) => backend.close()));
     server?.redis.disconnect();
@@ -64,10 +75,11 @@ export async function campaignBench(): Promise<object> {
   }
 }
 
-/** Each turn is a whole campaign, but the workers stay, as they do through a night. */
+/** Each turn is a campaign of its own, but the workers stay, as they do through a night. */
 class SetUp {
   readonly name: string;
   readonly backend: Backend;
+  /** Those of the last turn. */
   jobs: Job[] = [];
   private readonly store: string;
   private readonly manifest: Manifest;
@@ -80,48 +92,70 @@ class SetUp {
     this.backend = open(this.listener);
   }
 
-  async turn(seed: string): Promise<void> {
+  async turn(seed: string, batches: number): Promise<Tally> {
     this.jobs = [];
     const campaign = createCampaign(this.store, { ...this.manifest, ...freshIdentity(), seed });
     const backend = (listener: Listener): Backend => {
       Object.assign(this.listener, listener);
       const submit = (job: Job) => {
+        if (this.jobs.length === batches) return;
         this.jobs.push(job);
         this.backend.submit(job, false);
       };
       return { workers: 0, submit, withdraw() {}, close: () => Promise.resolve() };
     };
-    const sitting = new Sitting(campaign, { backend, timeMs: null, onEntry() {}, onTick() {} });
+    let left = batches;
+    const onEntry = () => --left === 0 && sitting.interrupt();
+    const sitting: Sitting = new Sitting(campaign, { backend, timeMs: null, onEntry, onTick() {} });
     await sitting.run();
-    if (sitting.summary.total.runs !== RUNS) throw new Error(`${this.name} has lost runs`);
+    return sitting.summary.total;
   }
 }
 
-/** With the last of them. */
-async function compare(all: readonly { name: string; turn(seed: string): unknown }[]) {
-  const began = performance.now();
-  const rows = all.map((setUp) => ({ setUp, wallMs: 0, cpuMs: 0 }));
-  for (const setUp of all) await setUp.turn('warm-up');
-  let turns = 0;
+/** `cpu_in_batches` is taken within one set-up, so a changing load does not move it. */
+async function compare(setUps: readonly SetUp[], loop: () => void, until: number) {
+  const plain = { wallMs: 0, cpuMs: 0 };
+  const warming = { ...plain };
+  const rows = setUps.map((setUp) => ({ setUp, ...plain, runs: 0, inBatchesMs: 0 }));
+  const warm = (setUp: SetUp) => setUp.turn('warm-up', WARM * Math.max(1, setUp.backend.workers));
+  await Promise.all(setUps.map(warm));
+  await timed(warming, loop);
+  let batchMs = warming.wallMs / WARM;
+  let played = 0;
   do {
+    const batches = 2 * Math.ceil(TURN_MS / batchMs / 2);
     for (const row of rows) {
-      const [wallMs, cpuMs] = [performance.now(), processorMs()];
-      await row.setUp.turn(String(turns));
-      row.wallMs += performance.now() - wallMs;
-      row.cpuMs += processorMs() - cpuMs;
+      const { runs, cpuMs } = await timed(row, () => row.setUp.turn(String(played), batches));
+      row.runs += runs;
+      row.inBatchesMs += cpuMs;
     }
-    turns++;
-  } while (performance.now() - began + sum(rows.map((row) => row.wallMs)) / turns < BUDGET_MS);
-  const rate = (ms: number) => Math.round((1000 * turns * RUNS) / ms);
-  const times = (ms: number, loopMs = NaN) => Number((loopMs / ms).toFixed(2));
-  const rates = rows.map(({ setUp: { name }, wallMs, cpuMs }) => ({
-    name,
-    runs_per_second: rate(wallMs),
-    times_the_loop: times(wallMs, rows.at(-1)?.wallMs),
-    runs_per_cpu_second: rate(cpuMs),
-    times_the_loop_by_cpu: times(cpuMs, rows.at(-1)?.cpuMs),
+    await timed(plain, loop);
+    played += batches;
+    batchMs = plain.wallMs / played;
+  } while (performance.now() + (rows.length + 1) * TURN_MS < until);
+  const ratio = (one: number, other: number) => Number((one / other).toFixed(2));
+  const runs = rows[0]?.runs ?? 0;
+  const ratesOf = ({ wallMs, cpuMs }: Spent) => ({
+    runs_per_second: Math.round((1000 * runs) / wallMs),
+    runs_per_cpu_second: Math.round((1000 * runs) / cpuMs),
+  });
+  if (rows.some((row) => row.runs !== runs)) throw new Error('the set-ups played different runs');
+  const campaigns = rows.map((row) => ({
+    name: row.setUp.name,
+    ...ratesOf(row),
+    times_the_loop: ratio(plain.wallMs, row.wallMs),
+    times_the_loop_by_cpu: ratio(plain.cpuMs, row.cpuMs),
+    cpu_in_batches: ratio(row.inBatchesMs, row.cpuMs),
   }));
-  return { runs: turns * RUNS, load: loadavg()[0], rates };
+  return { runs, load: loadavg()[0], plain_loop: ratesOf(plain), campaigns };
+}
+
+async function timed<Result>(spent: Spent, work: () => Result): Promise<Awaited<Result>> {
+  const [wallMs, cpuMs] = [performance.now(), processorMs()];
+  const result = await work();
+  spent.wallMs += performance.now() - wallMs;
+  spent.cpuMs += processorMs() - cpuMs;
+  return result;
 }
 
 /** Of this process and its living children, which only Linux tells: in hundredths of a second. */
