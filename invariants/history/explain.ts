@@ -41,7 +41,7 @@ function isTransaction({ input }: Operation): boolean {
 }
 
 /** A transaction's steps; of long lists only the end, which tells them apart. */
-export function describeTransaction({ input, output, outcome }: Operation): string {
+function describeTransaction({ input, output, outcome }: Operation): string {
   const ops = outcome === 'ok' ? output : (input as TransactionInput).ops;
   const steps = (ops as readonly MicroOperation[]).map(([f, key, value]) => {
     if (f !== 'r') return `${f === 'w' ? 'write' : f} ${key} ${show(value)}`;

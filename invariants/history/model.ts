@@ -1,5 +1,4 @@
 /** What a sequential object is: the specification a history is held against. */
-import type { Operation } from '../../sim/history/operation.ts';
 import type { Value } from '../../sim/history/vocabulary.ts';
 
 /**
@@ -100,11 +99,6 @@ export interface Foresight<State> {
   isDead(before: State, after: State, operation: number): boolean;
 }
 
-/** The operations that count: those that failed never happened. */
-export function mayHaveHappened(operation: Operation): boolean {
-  return operation.outcome !== 'fail';
-}
-
 /** A primitive that is equal for equal values: a key for a Map. */
 export function valueKey(value: Value): string | number | bigint | boolean | null {
   if (typeof value === 'string') return `"${value}`;
@@ -114,6 +108,8 @@ export function valueKey(value: Value): string | number | bigint | boolean | nul
 /** JSON with the names of objects in order, so that equal content gives equal text. */
 export function canonical(value: unknown): string {
   if (typeof value === 'bigint') return String(value);
+  // A text for each of millions of numbers would take gigabytes.
+  if (Array.isArray(value) && value.every(Number.isFinite)) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'undefined';
   const entries = Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));

@@ -61,7 +61,7 @@ export interface Budget {
   readonly mayContinue: () => boolean;
 }
 
-export const defaultConfigurations = 2_000_000;
+const defaultConfigurations = 2_000_000;
 
 export function budgetOf({
   configurations = defaultConfigurations,

@@ -104,7 +104,7 @@ function strengthLine({ strongest }: TransactionResult): string {
 }
 
 /** `c1   12 … 15   write 3` */
-export function operationLine(operation: Operation, model: Checked['model']): string {
+function operationLine(operation: Operation, model: Checked['model']): string {
   const end = operation.outcome === 'info' ? '?' : String(operation.completedAt);
   const when = `${operation.invokedAt} … ${end}`;
   const what = describeOperation(operation, asModel(model));
