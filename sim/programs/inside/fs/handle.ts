@@ -1,7 +1,7 @@
 /** FileHandle: an open file whose methods answer with promises. */
 import { calls } from './calls.ts';
 import * as files from './files.ts';
-import { ReadStream, WriteStream } from './streams.ts';
+import { ReadStream, WriteStream, type Reading, type Writing } from './streams.ts';
 
 type Bytes = NodeJS.ArrayBufferView;
 type Given<Name extends 'readFile' | 'writeFile' | 'appendFile'> =
@@ -60,10 +60,10 @@ export class FileHandle {
   datasync(): Promise<void> {
     return this.sync();
   }
-  createReadStream(options: object = {}): InstanceType<typeof ReadStream> {
+  createReadStream(options: object = {}): Reading {
     return new ReadStream('', { ...options, fd: this.fd });
   }
-  createWriteStream(options: object = {}): InstanceType<typeof WriteStream> {
+  createWriteStream(options: object = {}): Writing {
     return new WriteStream('', { ...options, fd: this.fd });
   }
   async *readLines(): AsyncGenerator<string> {

@@ -3,7 +3,7 @@ import { Readable, Writable } from 'node:stream';
 import { closeSync, openSync, readSync, sync, writeSync } from './files.ts';
 import type { PathLike } from './tree.ts';
 
-interface Options {
+export interface Options {
   readonly flags?: string;
   readonly mode?: number;
   readonly encoding?: BufferEncoding;
@@ -49,11 +49,11 @@ function callable<Stream extends Reading | Writing>({ prototype }: { prototype: 
   return Stream as unknown as Made<Stream>;
 }
 
-class Reading extends Readable {
+export class Reading extends Readable {
   declare readonly path: PathLike;
   declare fd: number | null;
   declare bytesRead: number;
-  declare private readonly options: Options;
+  declare readonly options: Options;
 
   override _construct(done: Done): void {
     attempt(done, () => {
@@ -88,11 +88,11 @@ class Reading extends Readable {
   }
 }
 
-class Writing extends Writable {
+export class Writing extends Writable {
   declare readonly path: PathLike;
   declare fd: number | null;
   declare bytesWritten: number;
-  declare private readonly options: Options;
+  declare readonly options: Options;
 
   override _construct(done: Done): void {
     attempt(done, () => {
