@@ -7,8 +7,13 @@ import { build } from 'esbuild';
 const root = join(import.meta.dirname, '..');
 
 /** Commands that never start quickly, and the runtime of programs: the bundle does without. */
-const elsewhere = /(?:-command|\/index)\.ts$/;
+const elsewhere = /(?:-command|\/commands|programs\/index)\.ts$/;
 const needed = /\/(?:run|validate)-command\.ts$/;
+
+/** zod would compile a checker for each schema, which does not pay for a few files. */
+const prelude = `'use strict';
+const bundleUrl = require('node:url').pathToFileURL(__filename).href;
+globalThis.__zod_globalConfig = { jitless: true };`;
 
 /** @type {import('esbuild').Plugin} */
 const onlyQuickCommands = {
@@ -17,9 +22,7 @@ const onlyQuickCommands = {
     // zod's messages in other languages are never shown.
     bundler.onLoad({ filter: /zod.v4.locales.index\.js$/ }, () => ({ contents: '' }));
     bundler.onResolve({ filter: elsewhere }, ({ kind, path }) => {
-      const isCommand = path.endsWith('-command.ts') && !needed.test(path);
-      const isLeftOut = isCommand || /\/(?:programs|campaign)\//.test(path);
-      return kind === 'dynamic-import' && isLeftOut ? { path, external: true } : null;
+      return kind === 'dynamic-import' && !needed.test(path) ? { path, external: true } : null;
     });
   },
 };
@@ -29,10 +32,10 @@ const onlyQuickCommands = {
  * @param {string} folder two or three levels below the root, so that it finds package.json
  */
 export async function bundleCli(folder) {
-  const { metafile } = await build({
+  const { metafile, outputFiles } = await build({
     absWorkingDir: root,
     entryPoints: ['sim/cli/start.ts'],
-    outfile: join(folder, 'bundle.cjs'),
+    write: false,
     bundle: true,
     platform: 'node',
     format: 'cjs',
@@ -42,15 +45,19 @@ export async function bundleCli(folder) {
     plugins: [onlyQuickCommands],
     supported: { 'dynamic-import': false },
     define: { 'import.meta.url': 'bundleUrl' },
-    banner: {
-      js: `'use strict';const bundleUrl = require('node:url').pathToFileURL(__filename).href;`,
-    },
+    banner: { js: prelude },
     minifyWhitespace: true,
     minifySyntax: true,
     lineLimit: 500,
     metafile: true,
     logLevel: 'error',
   });
+  // Pure ASCII is read without decoding, into half the memory; esbuild leaves regexps as they are.
+  const text = (outputFiles[0]?.text ?? '').replaceAll(
+    /[\u0080-\uffff]/g,
+    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+  writeFileSync(join(folder, 'bundle.cjs'), text);
   const packages = Object.keys(metafile.inputs).flatMap(
     (path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? [],
   );

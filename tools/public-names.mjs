@@ -78,7 +78,7 @@ function factsOf(type, at, isDefinition, depth = 0) {
   if (type.symbol?.name.startsWith('Zod')) return [`${at}: ${type.symbol.name}`];
   const calls = [...type.getCallSignatures(), ...type.getConstructSignatures()];
   if (!isDefinition && !isAnonymous && calls.length === 0) return text();
-  const signatures = calls.map((call) => `${at}${signatureOf(call)}`);
+  const signatures = calls.flatMap((call) => signaturesOf(call, at));
   if (depth === DEEPEST) return calls.length > 0 ? signatures : [`${at}: object`];
   const members = type
     .getProperties()
@@ -96,16 +96,16 @@ function factsOf(type, at, isDefinition, depth = 0) {
   return all.length > 0 ? all : text();
 }
 
-/** As it is declared, where the compiler would spell out a whole scenario; without names. */
-function signatureOf(call) {
+/** One for each number of arguments. As declared: the compiler would spell out whole scenarios. */
+function signaturesOf(call, at) {
   const written = (node, type) =>
     node?.type?.getText().replaceAll(/\s+/g, ' ') ?? checker.typeToString(type, undefined, FORMAT);
-  const parameters = call.parameters.map((one) => {
-    const node = one.valueDeclaration;
-    const mark = node && checker.isOptionalParameter(node) ? '?' : '';
-    return `${written(node, checker.getTypeOfSymbol(one))}${mark}`;
-  });
-  return `(${parameters.join(', ')}): ${written(call.declaration, call.getReturnType())}`;
+  const types = call.parameters.map((one) =>
+    written(one.valueDeclaration, checker.getTypeOfSymbol(one)),
+  );
+  const result = written(call.declaration, call.getReturnType());
+  const counts = [...types.keys(), types.length].slice(call.minArgumentCount);
+  return counts.map((count) => `${at}(${types.slice(0, count).join(', ')}): ${result}`);
 }
 
 function isPublic({ name, valueDeclaration: node }) {

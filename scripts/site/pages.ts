@@ -1,5 +1,5 @@
 /** The README and all that its links lead to, as files of the site. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { isFolder } from '../../sim/cli/files.ts';
 
@@ -13,7 +13,8 @@ export function pagesOf(root: string): Map<string, string | Uint8Array> {
   return files;
 
   function add(target: string): string {
-    const path = isFolder(join(root, target)) ? posix.join(target, 'README.md') : target;
+    const readme = posix.join(target, 'README.md');
+    const path = existsSync(join(root, readme)) ? readme : target.replace(/\/$/, '');
     const place = placeOf(path);
     if (!files.has(place)) {
       // Pages link to each other in circles.
@@ -24,6 +25,12 @@ export function pagesOf(root: string): Map<string, string | Uint8Array> {
   }
 
   function contentOf(path: string): string | Uint8Array {
+    if (isFolder(join(root, path))) {
+      const links = readdirSync(join(root, path)).map(
+        (name) => `- [${name}](${add(`${path}/${name}`)})`,
+      );
+      return `# ${path}\n\n${links.join('\n')}\n`;
+    }
     const bytes = readFileSync(join(root, path));
     if (isBinary(path)) return bytes;
     if (!path.endsWith('.md')) {
@@ -41,7 +48,7 @@ export function pagesOf(root: string): Map<string, string | Uint8Array> {
 
 const isBinary = (path: string) => /\.(?:png|svg|msgpack)$/.test(path);
 
-/** A source file is shown as a page. */
+/** A source file or a folder is shown as a page. */
 function placeOf(path: string): string {
   if (isBinary(path)) return `public/${path}`;
   return path.endsWith('.md') ? path.replace('README', 'index') : `${path.replaceAll('.', '-')}.md`;

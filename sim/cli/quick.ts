@@ -21,7 +21,7 @@ export function quickStart(bundle: string): typeof Start | null {
   // V8 knows its cache by the length of the source alone.
   const cache = `${bundle}.${kind}-${process.version}-${fs.statSync(bundle).mtimeMs}.cache`;
   const cachedData = attempt(() => fs.readFileSync(cache));
-  const source = `(function (module, require, __filename) {${fs.readFileSync(bundle, 'utf8')}\n})`;
+  const source = `(function (module, require, __filename) {${fs.readFileSync(bundle, 'ascii')}\n})`;
   const script = new Script(source, { filename: bundle, cachedData });
   if (script.cachedDataRejected !== false) {
     // At the end, when V8 has also compiled the functions that were called.

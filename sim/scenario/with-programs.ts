@@ -41,6 +41,8 @@ export type ProgramsSection = z.output<typeof section>;
 
 /** The programs that a text names; null: none, or none that can be read. */
 export function programsIn(text: string): ProgramsSection | null {
+  // Asked of every scenario, several times: most need not be parsed for it.
+  if (!/program|\\/.test(text)) return null;
   const known = section.safeParse(withPrograms(readSource(text, '').data));
   return known.success ? known.data : null;
 }

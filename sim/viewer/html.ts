@@ -9,7 +9,7 @@ import { packTrace } from './pack-trace.ts';
 import { isWholeAndSound, lastEvents } from './window.ts';
 
 /** Where the build puts the page (scripts/build-viewer.mjs). */
-export function bundlePath(): string {
+function bundlePath(): string {
   return fileURLToPath(new URL('sim/viewer/bundle/viewer.html', packageRoot()));
 }
 

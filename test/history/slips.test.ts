@@ -20,6 +20,13 @@ test('trailing commas change nothing, and commas in strings stay', () => {
 });
 
 test.each([
+  ['{“process”:0}', 'smart quote'],
+  ['[{“process”: 0}]', 'smart quote'],
+  ['', 'empty'],
+  [`// mine\n${first}`, 'comment'],
+  [`\`\`\`json\n${first}`, 'Markdown'],
+  ['0;:invoke;:write;1', 'CSV'],
+  [`"${first.replaceAll('"', '""')}"`, 'CSV'],
   [`${first}\n{"process":0,"type":“ok”}`, 'smart quote'],
   [`${first}\n{"process":NaN}`, 'no NaN'],
   ['{:process 0 :type :invoke :f :write :value “a”}', 'smart quote'],

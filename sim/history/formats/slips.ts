@@ -3,7 +3,7 @@
 const slips = [
   [/^\s*$/, 'it is empty'],
   [/^\s*```/, 'delete the fence of the Markdown code block'],
-  [/^\s*(?:\/[/*]|# )/, 'delete the comment'],
+  [/^\s*(?:\/[/*]|# )[^]*\n\s*[[{]/, 'delete the comment'],
   [/^\s*"[[{]|^.*[,;"]:?invoke[,;"]/, 'a spreadsheet has saved it as CSV; save it as plain text'],
 ] as const;
 
