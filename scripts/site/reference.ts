@@ -63,13 +63,16 @@ function fields(): string {
 }
 
 /** A schema with all that it refers to, chooses among, or is a collection of. */
-function partsOf(schema: Schema | boolean | undefined): Schema[] {
-  if (typeof schema !== 'object') return [];
+function partsOf(schema: Schema | boolean | undefined, seen = new Set<Schema>()): Schema[] {
+  if (typeof schema !== 'object' || seen.has(schema)) return [];
+  seen.add(schema);
   const { $ref = '', allOf = [], anyOf = [], oneOf = [], items, additionalProperties } = schema;
   const named = whole.definitions?.[$ref.replace('#/definitions/', '')];
   return [
     schema,
-    ...[named, ...allOf, ...anyOf, ...oneOf, items, additionalProperties].flatMap(partsOf),
+    ...[named, ...allOf, ...anyOf, ...oneOf, items, additionalProperties].flatMap((part) =>
+      partsOf(part, seen),
+    ),
   ];
 }
 

@@ -1,5 +1,4 @@
 /** Seeds as people write them. */
-import { randomInt } from 'node:crypto';
 import { UsageError } from './exit.ts';
 
 /** One number has one name, however it is written; any word is a seed, too. */
@@ -14,6 +13,8 @@ export function parseSeed(text: string, source = '--seed'): string {
 
 /** A seed that nobody chose, short enough to be copied by hand. */
 export function freshSeed(): string {
+  // Loaded only now: most starts do without it.
+  const { randomInt } = process.getBuiltinModule('node:crypto');
   return String(randomInt(0x1_0000_0000));
 }
 

@@ -2,8 +2,6 @@
  * Somebody's own code may never return, and then no signal is heard: the thread is busy. Another
  * thread looks whether it is still in the same call, and ends the process if so.
  */
-import { url as debuggerUrl } from 'node:inspector';
-import { Worker } from 'node:worker_threads';
 import { calls } from './calls.ts';
 
 /** Milliseconds between two looks: a call may take so long, and at most twice as long. */
@@ -30,9 +28,11 @@ let isWatching = false;
  * under a debugger, where a call takes as long as somebody looks at it.
  */
 export function watchCalls(module: string): void {
-  if (isWatching || debuggerUrl() !== undefined) return;
+  if (isWatching || process.getBuiltinModule('node:inspector').url() !== undefined) return;
   isWatching = true;
   calls.counter = new Int32Array(new SharedArrayBuffer(4));
   const workerData = { counter: calls.counter, patience: PATIENCE, module };
+  // Loaded only now: most starts do without it.
+  const { Worker } = process.getBuiltinModule('node:worker_threads');
   new Worker(looking, { eval: true, workerData }).unref();
 }

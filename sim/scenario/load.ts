@@ -38,6 +38,10 @@ export function loadScenario(text: string, { file, catalogue }: LoadOptions): Lo
     const problem = source.locate({ path: [], at: 'value', message });
     return { ok: false, problems: [problem] };
   }
+  const first = scenarioSchema.safeParse(data);
+  if (first.success && meaningProblems(data, catalogue).length === 0) {
+    return { ok: true, scenario: first.data };
+  }
   mendSpelling(data as Record<string, unknown>, catalogue);
   const located = [...shapeProblems(scenarioSchema, data), ...meaningProblems(data, catalogue)];
   if (located.length > 0) {

@@ -2,7 +2,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { gzipSync } from 'node:zlib';
 import { packageRoot } from '../registry/version.ts';
 import type { PageSource, PageTrace } from './model/source.ts';
 import { packTrace } from './pack-trace.ts';
@@ -29,5 +28,7 @@ export function pageOf(source: PageSource): string {
 export function embedded(path: string, bytes: Uint8Array): PageTrace {
   const isChecked = isWholeAndSound(bytes);
   const held = isChecked ? packTrace(lastEvents(bytes)) : bytes;
+  // Loaded only now: most starts do without it.
+  const { gzipSync } = process.getBuiltinModule('node:zlib');
   return { name: basename(path), data: gzipSync(held, { level: 9 }).toString('base64'), isChecked };
 }
