@@ -15,7 +15,7 @@ export function pagesOf(root: string): Map<string, string | Uint8Array> {
   function add(target: string): string {
     const readme = posix.join(target, 'README.md');
     const path = existsSync(join(root, readme)) ? readme : target.replace(/\/$/, '');
-    const place = placeOf(path);
+    const place = isFolder(join(root, path)) ? `${path}/index.md` : placeOf(path);
     if (!files.has(place)) {
       // Pages link to each other in circles.
       files.set(place, '');
@@ -33,10 +33,8 @@ export function pagesOf(root: string): Map<string, string | Uint8Array> {
     }
     const bytes = readFileSync(join(root, path));
     if (isBinary(path)) return bytes;
-    if (!path.endsWith('.md')) {
-      const code = `~~~~${posix.extname(path).slice(1)}\n${bytes.toString()}~~~~`;
-      return `---\nsearch: false\n---\n\n# ${path}\n\n${code}\n`;
-    }
+    // The mark tells a browser the encoding where the server does not.
+    if (!path.endsWith('.md')) return `\ufeff${bytes.toString()}`;
     return bytes
       .toString()
       .replaceAll(/^<!--.*-->\n/gm, '')
@@ -48,10 +46,10 @@ export function pagesOf(root: string): Map<string, string | Uint8Array> {
 
 const isBinary = (path: string) => /\.(?:png|svg|msgpack)$/.test(path);
 
-/** A source file or a folder is shown as a page. */
+/** A source file is served as plain text. */
 function placeOf(path: string): string {
   if (isBinary(path)) return `public/${path}`;
-  return path.endsWith('.md') ? path.replace('README', 'index') : `${path.replaceAll('.', '-')}.md`;
+  return path.endsWith('.md') ? path.replace('README', 'index') : `public/${path}.txt`;
 }
 
 /** The README's table of pages: a group for each row. */
