@@ -90,6 +90,7 @@ function footprintOf(it: Instance): () => string {
   }
   return () => {
     const listeners = own.events.eventNames().map((name) => own.events.listenerCount(name));
-    return JSON.stringify([uses, own.changes, own.agents.size, listeners, own.process['env']]);
+    const changes = [own.changes, own.agents.size, typeof own.prepareStackTrace];
+    return JSON.stringify([uses, changes, listeners, own.process['env']]);
   };
 }

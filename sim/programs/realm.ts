@@ -71,7 +71,6 @@ export class Realm {
       Object.defineProperty(context, name, { value, writable: true, configurable: true });
     }
     lendLateGlobals();
-    (own['Error'] as typeof Error).stackTraceLimit = FRAMES;
     turn.loadPart = this.partLoader(inside);
     const step = () => turn.current?.step();
     context['__step'] = step;
@@ -150,7 +149,7 @@ export class Realm {
     const before = turn.current;
     const { stackTraceLimit } = Error;
     const highWaterMark = getDefaultHighWaterMark(false);
-    Error.stackTraceLimit = FRAMES;
+    Error.stackTraceLimit = (this.names['Error'] as typeof Error).stackTraceLimit = FRAMES;
     setDefaultHighWaterMark(false, HIGH_WATER_MARK);
     turn.current = turn.last = it;
     try {

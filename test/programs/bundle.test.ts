@@ -112,6 +112,7 @@ test('a package may put names on the global object, and lack what is optional', 
   write({
     'node_modules/polyfill/package.json': manifest('./index.js'),
     'node_modules/polyfill/index.js': `
+      try { require('./faster.node'); } catch {}
       globalThis.polyfilled = { by: 'polyfill' };
       exports.more = () => import('not-installed')
         .catch(({ code }) => /MODULE_NOT_FOUND/.test(code));`,

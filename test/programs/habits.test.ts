@@ -78,6 +78,49 @@ test.each([
      net.createServer((other) => other.end('again')).listen(80, () => socket.connect(80));`,
     'again',
   ],
+  [
+    'servers and responses are made of an object of the caller',
+    `const [web, plain, response] = [http.Server, net.Server, http.ServerResponse].map((Kind) => {
+       const own = Object.create(Kind.prototype);
+       Kind.call(own, {});
+       return own;
+     });
+     console.log(web.listen(80).listening, plain.listen(81).listening, response.statusCode);`,
+    'true true 200',
+  ],
+  [
+    'a program writes its stacks itself, from its own frames',
+    `const before = new Error().stack.split('\\n')[0];
+     Error.prepareStackTrace = (error, frames) => frames.length;
+     console.log(before, new Error().stack);`,
+    'Error 1',
+  ],
+  [
+    'a channel of diagnostics has no subscribers of other lives',
+    `const { subscribe, channel } = require('diagnostics_channel');
+     subscribe('a', (word) => console.log(word));
+     setTimeout(() => channel('a').publish('once'));
+     setInterval(() => {}, 1000);`,
+    'once',
+  ],
+  [
+    'a logger may wrap process.emit and listen for workers, and the environment holds text',
+    `require('cluster').on('message', () => {});
+     process.env.A = 1;
+     process.emit = function (name) { console.log(name, typeof this.on, typeof this.env.A); };`,
+    'exit function string',
+  ],
+  [
+    'a server turns a connection to TLS on its way',
+    `net.createServer((socket) => new (require('tls').TLSSocket)(socket, { isServer: true })
+       .on('secure', () => console.log('secure'))).listen(25, () => net.connect(25));`,
+    'secure',
+  ],
+  [
+    'consumers read a stream of the web',
+    `console.log(await require('stream/consumers').text(new Response('text').body));`,
+    'text',
+  ],
 ])('%s', async (_name, text, expected) => {
   const { said, violation } = await runPrograms({ one: head + text });
   expect(violation).toBe(null);

@@ -22,24 +22,30 @@ export interface Builtins {
   /** The files that it has evaluated, and the first of them. */
   readonly files: Map<Source, Module>;
   main: Module | undefined;
+  isLoadingPackage: boolean;
   /** What it has put on modules of Node, and how often it changed anything that is overlaid. */
   readonly patches: Map<object, Record<PropertyKey, unknown>>;
   changes: number;
+  prepareStackTrace?: unknown;
   /** Takes out of Node's modules what would stay there after its end. */
   readonly releases: (() => void)[];
 }
 
-export interface OwnProcess extends Record<PropertyKey, unknown> {
+interface OwnProcess extends Record<PropertyKey, unknown> {
   emit(event: string, ...given: unknown[]): boolean;
   exitCode: unknown;
 }
+
+const asText: ProxyHandler<object> = {
+  set: (env, name, value) => Reflect.set(env, name, String(value)),
+};
 
 export function createBuiltins(it: Instance): Builtins {
   const { birth } = it;
   const events = new EventEmitter();
   const process: OwnProcess = {
     emit: (event, ...given) => events.emit(event, ...given),
-    env: { ...birth.env },
+    env: new Proxy({ ...birth.env }, asText),
     argv: ['/usr/bin/node', birth.file, ...birth.args],
     execArgv: [],
     exitCode: undefined,
@@ -56,6 +62,7 @@ export function createBuiltins(it: Instance): Builtins {
     modules: new Map(),
     files: new Map(),
     main: undefined,
+    isLoadingPackage: false,
     patches: new Map(),
     changes: 0,
     releases: [],

@@ -4,7 +4,7 @@ import { DOOR, type Door } from '../observe.ts';
 import { running } from '../turn.ts';
 
 /** Data as a trace can keep it; what is no data is refused where it is shown. */
-export function plain(value: unknown, place: string, depth = 0): Plain {
+function plain(value: unknown, place: string, depth = 0): Plain {
   if (depth > 50) throw new TypeError(`${place} is too deep, or contains itself`);
   switch (typeof value) {
     case 'string':

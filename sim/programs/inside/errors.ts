@@ -3,7 +3,7 @@
  * the same, and stacks name the program's own frames only.
  */
 import { inspect } from 'node:util';
-import { turn } from '../turn.ts';
+import { running, turn } from '../turn.ts';
 
 type Class = abstract new (...given: never[]) => unknown;
 const ordinary = Function.prototype[Symbol.hasInstance];
@@ -66,7 +66,26 @@ export function prepareStackTrace(error: unknown, frames: readonly NodeJS.CallSi
   const own = frames.map(frameText).filter((text) => text !== null);
   return [head, ...own.slice(0, 10).map((text) => `    at ${text}`)].join('\n');
 }
-Error.prepareStackTrace = prepareStackTrace;
+
+type Prepare = typeof prepareStackTrace;
+const filtering = new WeakSet<Prepare>([prepareStackTrace]);
+
+/** A program may write its stacks itself, from its own frames. */
+Object.defineProperty(Error, 'prepareStackTrace', {
+  configurable: true,
+  get: () => turn.current?.own.prepareStackTrace ?? prepareStackTrace,
+  set(given: Prepare | null | undefined) {
+    const prepare = given ?? prepareStackTrace;
+    const filtered: Prepare = (error, frames) =>
+      prepare(
+        error,
+        frames.filter((frame) => frame.getFileName()?.startsWith('/app/')),
+      );
+    filtering.add(filtered);
+    const chosen = filtering.has(prepare) ? prepare : filtered;
+    running().own.prepareStackTrace = chosen === prepareStackTrace ? undefined : chosen;
+  },
+});
 
 /** What is told of something that was thrown, whatever it is. */
 export function stackOf(error: unknown): string {

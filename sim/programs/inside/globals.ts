@@ -5,6 +5,7 @@ import { simulatedConsole } from './console.ts';
 import { simulatedDate } from './date.ts';
 import { MessageChannel, MessagePort } from './message-channel.ts';
 import { CryptoKey, webCrypto } from './crypto/index.ts';
+import { PerformanceObserver } from './modules/system.ts';
 import { webClient, webStreams } from './modules/web.ts';
 import { overlay } from './overlay.ts';
 import { performance } from './performance.ts';
@@ -75,6 +76,7 @@ export const globals: Readonly<Record<string, unknown>> = {
   FinalizationRegistry: SilentRegistry,
   MessageChannel,
   MessagePort,
+  PerformanceObserver,
   WeakRef: KeptRef,
   WebAssembly: simulatedWasm,
   clearImmediate,

@@ -11,6 +11,7 @@ import { writtenImage, type Tree } from './fs/tree.ts';
 import type { Shared } from './loader.ts';
 import { isWaiting, type Holding } from './idle.ts';
 import { Machine } from './machine.ts';
+import { emit } from './process.ts';
 import { Timers, type Call, type Immediate } from './timers.ts';
 import type { Server, Socket } from './net/index.ts';
 import { nobody, type End, type World } from './part.ts';
@@ -172,10 +173,9 @@ export class Instance extends Machine {
   /** What ends a process in Node ends this one: exit(), or an error that nobody caught. */
   fail(error: unknown): void {
     if (this.end !== null) return;
-    const { process } = this.own;
     try {
-      process.emit('uncaughtExceptionMonitor', error, 'uncaughtException');
-      if (process.emit('uncaughtException', error, 'uncaughtException')) return;
+      emit('uncaughtExceptionMonitor', error, 'uncaughtException');
+      if (emit('uncaughtException', error, 'uncaughtException')) return;
       this.finish({ code: 1, error: stackOf(error) });
     } catch (second) {
       this.finish({ code: 7, error: stackOf(second) });
@@ -187,7 +187,7 @@ export class Instance extends Machine {
     const before = turn.current;
     turn.current = this;
     try {
-      if (!this.own.process.emit('unhandledRejection', reason, promise)) this.fail(reason);
+      if (!emit('unhandledRejection', reason, promise)) this.fail(reason);
     } catch (error) {
       this.fail(error);
     } finally {
@@ -206,7 +206,7 @@ export class Instance extends Machine {
     if (process['_exiting'] === true) return;
     process['_exiting'] = true;
     try {
-      process.emit('exit', end.code);
+      emit('exit', end.code);
     } catch {
       // It ends already; what its last words say changes nothing.
     }

@@ -105,11 +105,12 @@ export function load(source: Source, parent: string): unknown {
   const { keeper, packages, watch } = it.birth.shared as Shared;
   const isShared = source.isOurs || (source.package !== null && packages.has(source.package));
   const owner = isShared && keeper !== null ? keeper : it;
-  const { files } = owner.own;
+  const { files, isLoadingPackage } = owner.own;
   if (!files.has(source)) {
     const work = () => void evaluate(source, parent);
     // No life may notice that it is the first to ask for a shared file.
     turn.current = owner;
+    owner.own.isLoadingPackage = source.package !== null;
     try {
       if (watch === null) work();
       else watch(source, work);
@@ -118,6 +119,7 @@ export function load(source: Source, parent: string): unknown {
       throw error;
     } finally {
       turn.current = it;
+      owner.own.isLoadingPackage = isLoadingPackage;
     }
   }
   const { exports } = files.get(source) as Module;

@@ -126,3 +126,7 @@ export const simulatedProcess: object = overlay(common, {
 export function nameModules(find: (name: string) => unknown): void {
   common['getBuiltinModule'] = find;
 }
+
+/** By `process.emit`, which packages replace to hear of the end. */
+export const emit = (event: string, ...given: unknown[]): boolean =>
+  (simulatedProcess as Builtins['process']).emit(event, ...given);

@@ -10,6 +10,7 @@ export function advise(sentence: string): void {
 }
 
 export function refusal(sentence: string): Error {
-  advise(sentence);
+  // While they load, packages try what they can do without: a native add-on, for one.
+  if (!running().own.isLoadingPackage) advise(sentence);
   return new Error(sentence);
 }

@@ -20,7 +20,7 @@ const named = <Kind extends Error>(error: Kind, code: string): Kind & Coded => {
 };
 
 /** `what` continues "must be": of type function, an instance of URL. */
-export function wrongType(name: string, what: string, value: unknown): Coded {
+function wrongType(name: string, what: string, value: unknown): Coded {
   const sentence = `The "${name}" argument must be ${what}. ${received(value)}`;
   return named(new TypeError(sentence), 'ERR_INVALID_ARG_TYPE');
 }

@@ -1,30 +1,30 @@
 /** Node's real http over simulated sockets: only connections, agents and dates are ours. */
 import http, { type RequestOptions } from 'node:http';
+import { inherits } from 'node:util';
 import { running } from '../../turn.ts';
 import { makeListener, net, type Server as Listening } from '../net/index.ts';
 import { overlay } from '../overlay.ts';
 import { encrypt, tls } from './tls.ts';
 
-type Answered = (response: http.IncomingMessage) => void;
 type Kind = 'http:' | 'https:';
 interface Internals {
   _storeHeader(firstLine: string, headers: unknown): void;
 }
 
 /** The real one writes the date of the real clock. */
-class ServerResponse extends http.ServerResponse {
-  constructor(request: http.IncomingMessage) {
-    super(request);
-    this.sendDate = false;
-  }
-  _storeHeader(firstLine: string, headers: unknown): void {
-    const given = typeof headers === 'object' && headers !== null ? Object.keys(headers) : [];
-    const hasDate = this.hasHeader('date') || given.some((name) => name.toLowerCase() === 'date');
-    const date = `Date: ${new Date().toUTCString()}\r\n`;
-    const line = hasDate ? firstLine : firstLine + date;
-    (http.ServerResponse.prototype as unknown as Internals)._storeHeader.call(this, line, headers);
-  }
+function ServerResponse(this: http.ServerResponse, ...given: unknown[]): void {
+  Reflect.apply(http.ServerResponse, this, given);
+  this.sendDate = false;
 }
+inherits(ServerResponse, http.ServerResponse);
+Object.assign(ServerResponse.prototype as object, {
+  _storeHeader(this: http.ServerResponse, firstLine: string, headers: unknown): void {
+    const given = Array.isArray(headers) ? headers.flat() : Object.keys(headers ?? {});
+    const hasDate = this.hasHeader('date') || given.some((name) => /^date$/i.test(String(name)));
+    const line = hasDate ? firstLine : `${firstLine}Date: ${new Date().toUTCString()}\r\n`;
+    (http.ServerResponse.prototype as unknown as Internals)._storeHeader.call(this, line, headers);
+  },
+});
 
 /** A function, as Node's: older packages call it on their own `this`. */
 function agentOf(protocol: Kind, defaultPort: number, connect: typeof net.connect) {
@@ -67,21 +67,18 @@ function withAgent(kind: Kind, given: readonly unknown[]): unknown[] {
   return all;
 }
 
-function Server(this: unknown, options?: object | Answered, listener?: Answered): unknown {
-  return Object.setPrototypeOf(makeServer(options, listener), (new.target ?? Server).prototype);
-}
-Server.prototype = http.Server.prototype;
-
-function makeServer(options?: object | Answered, listener?: Answered): http.Server {
-  const asked = typeof options === 'object' && options !== null ? options : {};
-  const call = typeof options === 'function' ? options : listener;
-  const server = new http.Server(
-    { ServerResponse, ...asked } as http.ServerOptions,
-    call as http.RequestListener,
-  );
-  makeListener(server as unknown as Listening);
-  server.on('listening', () => stopPolling(server));
-  return server;
+function serverOf(isSecure: boolean): (...given: unknown[]) => http.Server {
+  function Server(this: unknown, options?: unknown, listener?: unknown): http.Server {
+    const server =
+      this instanceof http.Server ? this : (Object.create(http.Server.prototype) as http.Server);
+    const [asked, call] = typeof options === 'function' ? [{}, options] : [options, listener];
+    Reflect.apply(http.Server, server, [{ ServerResponse, ...(asked as object) }, call]);
+    makeListener(Object.assign(server as unknown as Listening, { expectsTls: isSecure }));
+    if (isSecure) server.prependListener('connection', encrypt);
+    return server.on('listening', () => stopPolling(server));
+  }
+  Server.prototype = http.Server.prototype;
+  return Server;
 }
 
 /** The real server looks for slow requests by a timer of the host. */
@@ -91,17 +88,6 @@ function stopPolling(server: http.Server): void {
     if (symbol.description === 'http.server.connectionsCheckingInterval') fields[symbol]?.close?.();
   }
 }
-
-function makeSecureServer(options?: object | Answered, listener?: Answered): http.Server {
-  const server = makeServer(options, listener) as http.Server & { expectsTls?: boolean };
-  server.expectsTls = true;
-  server.prependListener('connection', encrypt);
-  return server;
-}
-function SecureServer(this: unknown, options?: object | Answered, listener?: Answered): unknown {
-  return makeSecureServer(options, listener);
-}
-SecureServer.prototype = http.Server.prototype;
 
 /** A module whose requests take the agent of that kind. */
 function moduleOf(kind: Kind): object {
@@ -117,13 +103,14 @@ function moduleOf(kind: Kind): object {
     return made;
   };
   const isSecure = kind === 'https:';
+  const Server = serverOf(isSecure);
   const made = {
     ...http,
     Agent: isSecure ? SecureAgent : PlainAgent,
     ClientRequest,
     ServerResponse,
-    Server: isSecure ? SecureServer : Server,
-    createServer: isSecure ? makeSecureServer : makeServer,
+    Server,
+    createServer: (...given: unknown[]) => Server(...given),
     request,
     get,
   };

@@ -3,7 +3,6 @@ import assert from 'node:assert';
 import strictAssert from 'node:assert/strict';
 import buffer from 'node:buffer';
 import constants from 'node:constants';
-import diagnosticsChannel from 'node:diagnostics_channel';
 import events from 'node:events';
 import path from 'node:path';
 import punycode from 'node:punycode';
@@ -27,6 +26,7 @@ import * as timers from '../timers.ts';
 import { cryptoModule } from '../crypto/index.ts';
 import { http2Module } from '../http2/index.ts';
 import { dgramModule } from './dgram.ts';
+import { diagnosticsModule } from './diagnostics.ts';
 import { dnsModule, dnsPromises } from './dns.ts';
 import { httpModule, httpsModule } from './http.ts';
 import { moduleModule, vmModule } from './loaders.ts';
@@ -61,7 +61,7 @@ const modules = new Map<string, unknown>(
     'path/posix': path.posix,
     'path/win32': path.win32,
     'util/types': util.types,
-    diagnostics_channel: diagnosticsChannel,
+    diagnostics_channel: diagnosticsModule,
     string_decoder: stringDecoder,
     assert: Object.assign(withAssertions(assert), { strict }),
     'assert/strict': strict,

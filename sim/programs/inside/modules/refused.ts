@@ -29,6 +29,11 @@ const calm: Readonly<Record<string, unknown>> = {
   worker: undefined,
   workers: {},
   constants: {},
+  // Loggers listen for workers, of which none ever comes.
+  on() {},
+  once() {},
+  off() {},
+  removeListener() {},
   MessageChannel,
   MessagePort,
   url: () => undefined,

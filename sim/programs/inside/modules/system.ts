@@ -51,7 +51,7 @@ export const v8Module = {
   writeHeapSnapshot: () => '',
 };
 
-class PerformanceObserver {
+export class PerformanceObserver {
   observe(): void {}
   disconnect(): void {}
   takeRecords(): readonly unknown[] {

@@ -39,7 +39,10 @@ class TLSSocket extends Socket {
     this.tlsName = options.servername ?? options.host ?? 'localhost';
     encrypt(this);
     this.once('connect', () => this.emit('secureConnect'));
-    if (socket instanceof Socket) return encrypt(socket);
+    if (socket instanceof Socket) {
+      process.nextTick(() => socket.emit('secure'));
+      return encrypt(socket);
+    }
     // Packages look there for the class by which Node wraps streams that are no sockets.
     if (socket) Object.assign(this, { _handle: { _parentWrap: socket } });
   }

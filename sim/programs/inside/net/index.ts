@@ -1,7 +1,8 @@
 /** node:net as programs see it. */
+import { EventEmitter } from 'node:events';
 import { BlockList, isIP, isIPv4, isIPv6, SocketAddress } from 'node:net';
 import { normalize, type Options } from './arguments.ts';
-import { NetServer } from './server.ts';
+import { NetServer, setUpServer, type Serving } from './server.ts';
 import { Socket } from './socket.ts';
 
 export { makeListener, receive, type Server } from './server.ts';
@@ -14,14 +15,17 @@ const connect = (...given: unknown[]): Socket => {
   return new Socket(options).connect(...given);
 };
 
-/** Some packages make a server without `new`. */
-function Server(this: unknown, ...given: unknown[]): unknown {
-  return Reflect.construct(NetServer, given, new.target ?? NetServer);
+/** Some packages make a server without `new`, or of their own `this`. */
+function Server(this: unknown, ...given: Serving): NetServer {
+  if (!(this instanceof NetServer)) return new NetServer(...given);
+  Reflect.apply(EventEmitter, this, []);
+  setUpServer(this, ...given);
+  return this;
 }
 Server.prototype = NetServer.prototype;
 
 export const net = {
-  Socket,
+  Socket: new Proxy(Socket, { apply: (_class, _self, [options]) => new Socket(options) }),
   Stream: Socket,
   Server,
   BlockList,

@@ -113,18 +113,23 @@ export function makeListener(server: Server): void {
 
 type Listener = (socket: Socket) => void;
 
+export type Serving = [
+  options?: (Options & { pauseOnConnect?: boolean }) | Listener | undefined,
+  listener?: Listener | undefined,
+];
+
 export class NetServer extends EventEmitter {
-  readonly allowHalfOpen: boolean;
-  readonly pauseOnConnect: boolean;
-  constructor(options?: (Options & { pauseOnConnect?: boolean }) | Listener, listener?: Listener) {
+  constructor(...given: Serving) {
     super();
-    const asked = typeof options === 'object' && options !== null ? options : {};
-    const call = typeof options === 'function' ? options : listener;
-    this.allowHalfOpen = asked.allowHalfOpen ?? false;
-    this.pauseOnConnect = asked.pauseOnConnect ?? false;
-    if (call !== undefined) this.on('connection', call);
-    makeListener(this as unknown as Server);
+    setUpServer(this, ...given);
   }
+}
+
+export function setUpServer(server: NetServer, ...[options, listener]: Serving): void {
+  const [asked, call] = typeof options === 'function' ? [{}, options] : [options, listener];
+  const { allowHalfOpen = false, pauseOnConnect = false } = asked ?? {};
+  if (call !== undefined) server.on('connection', call);
+  makeListener(Object.assign(server as Server, { allowHalfOpen, pauseOnConnect }));
 }
 
 /** A part of a connection has arrived: at its socket, or at a server when it opens one. */

@@ -1,12 +1,10 @@
 /** node:stream/consumers with promises of the realm. */
 import type { Readable } from 'node:stream';
-import { gather } from './streams.ts';
 
 async function bytesOf(source: Readable): Promise<Buffer> {
-  const all = await gather(source);
-  return Buffer.concat(
-    all.map((chunk) => (typeof chunk === 'string' ? Buffer.from(chunk) : (chunk as Buffer))),
-  );
+  const all: Buffer[] = [];
+  for await (const chunk of source) all.push(Buffer.from(chunk as string));
+  return Buffer.concat(all);
 }
 
 /** node:stream/consumers */

@@ -182,7 +182,7 @@ export const operators: Readonly<Record<string, (this: Readable, ...given: never
   },
 };
 
-export async function gather(readable: Readable): Promise<Chunk[]> {
+async function gather(readable: Readable): Promise<Chunk[]> {
   const all: Chunk[] = [];
   for await (const chunk of chunks(readable)) all.push(chunk);
   return all;
