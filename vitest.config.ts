@@ -13,11 +13,17 @@ const own = Object.entries(manifest.exports).flatMap(([name, target]) => {
   return [{ find: new RegExp(`^${pattern}$`), replacement }];
 });
 
+const root = fileURLToPath(new URL('.', import.meta.url)).replaceAll('\\', '/');
+const sources = new RegExp(`^${root.replaceAll(/\W/g, '\\$&')}(?:sim|protocols|invariants)/`);
+
 export default defineConfig({
   resolve: { alias: own },
   test: {
     include: ['test/**/*.test.ts'],
     pool: 'forks',
+    // Node loads the sources itself: vitest makes every use of an import a call of a getter.
+    execArgv: ['--import', 'tsx'],
+    server: { deps: { external: [sources] } },
     maxWorkers: 2,
     // Modules keep no state that a test could leave behind, so files share what is loaded.
     isolate: false,

@@ -1,20 +1,20 @@
 /** What a part of a connection says, in words: the name of its event, and what stands behind. */
-import type { Item, Part } from './inside/part.ts';
+import { PROBE, type Item, type Part } from './inside/part.ts';
 import { readSayings, unknownSaying, type Saying } from './words/index.ts';
 import { redisName } from './words/redis.ts';
 
 export type { Item };
 
-type Said = Pick<Part, 'items' | 'up' | 'reset'>;
+type Said = Pick<Part, 'items' | 'up' | 'reset'> & { readonly got?: number };
 
 /** The name of the event: the command or method, so that it stays the same from run to run. */
-export function nameOfPart({ items, up, reset }: Said): string {
+export function nameOfPart({ items, up, reset, got }: Said): string {
   if (reset === true) return 'Reset';
   const data = items.findLast((item) => typeof item === 'string');
   if (data !== undefined)
     return redisName(data, up) ?? readSayings(data, up, 1)?.[0]?.name ?? 'Data';
   const last = items.at(-1);
-  if (last === undefined) return 'Window';
+  if (last === undefined) return got === PROBE ? 'KeepAlive' : 'Window';
   if (last === null) return 'End';
   return last === true ? 'Accept' : 'Connect';
 }

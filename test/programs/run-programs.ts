@@ -2,8 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { WorldView } from '../../sim/engine/index.ts';
-import type { ProgramState } from '../../sim/programs/index.ts';
+import type { LogEvent } from '../../sim/engine/index.ts';
 import { catalogue } from '../../sim/registry/index.ts';
 import { openScenario } from '../../sim/registry/open.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
@@ -44,16 +43,11 @@ export async function runFile(text: string, file: string, seed: string): Promise
   const opened = await openScenario(text, file, catalogue);
   if (!opened.ok) throw new Error(opened.problems.map(({ message }) => message).join('\n'));
   const said: string[] = [];
-  const heard = new Map<string, readonly string[]>();
-  const listen = ({ nodes }: Pick<WorldView, 'nodes'>) => {
-    for (const { id, state } of nodes) {
-      const lines = (state as ProgramState | null)?.said ?? [];
-      if (lines !== heard.get(id)) said.push(...lines.map((line) => `${id}: ${line}`));
-      heard.set(id, lines);
-    }
+  const prepared = opened.open.prepare(seed);
+  const onLog = (node: number, { event, context }: LogEvent) => {
+    if (event === 'printed')
+      said.push(`${prepared.world.hosts?.[node]}: ${context?.['text'] as string}`);
   };
-  const run = runScenario(opened.open.prepare(seed), {
-    observers: [{ begin: listen, afterEvent: listen }],
-  });
+  const run = runScenario(prepared, { observers: [{ onLog, afterEvent() {} }] });
   return { said, violation: run.violation?.message ?? null, hash: run.hash, events: run.events };
 }

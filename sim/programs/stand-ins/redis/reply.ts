@@ -32,7 +32,15 @@ export const push = (...items: Reply[]): Reply => ({ kind: 'push', items });
 export const errorReply = (text: string): Shaped => ({ kind: 'error', text });
 
 /** A command refuses. The text is the whole answer: `ERR syntax error`. */
-export class Refusal extends Error {}
+export class Refusal extends Error {
+  constructor(text: string) {
+    // It is an answer, and its stack would cost more than the command.
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
+    super(text);
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+}
 
 export const isError = (reply: Reply): reply is { kind: 'error'; text: string } =>
   typeof reply === 'object' && reply !== null && 'kind' in reply && reply.kind === 'error';
