@@ -56,6 +56,18 @@ test('requests with their answers, output, what is shown, faults and ends are to
   await expect(told.join('\n')).toMatchFileSnapshot('../golden/program-story.txt');
 });
 
+test('HTTP/2 is told by method, path and status', async () => {
+  const told = await story(
+    {
+      server: "require('http2').createServer((_, answer) => answer.end('x')).listen(80);",
+      client: "require('http2').connect('http://server').request({ ':path': '/a' }).resume();",
+    },
+    {},
+  );
+  expect(told[1]).toContain('client tells server: GET /a (stream 1)');
+  expect(told[2]).toContain('server tells client: 200 (stream 1)');
+});
+
 test('what cannot be had of programs, or of protocols alone, is said in a sentence', async () => {
   const raft = await cli(['replay', '--inspect', 'traces/raft/ack-before-fsync.msgpack']);
   expect(raft.err).toBe('--inspect: is for scenarios with programs; this trace is of raft\n');

@@ -1,5 +1,6 @@
 /** What a text on a connection says, by the protocols that people know best. */
 import { readHttp } from './http.ts';
+import { readHttp2 } from './http2.ts';
 import { readMqtt } from './mqtt.ts';
 import { readPostgres } from './postgres.ts';
 import { readRedis } from './redis.ts';
@@ -8,7 +9,14 @@ import { readWebSocket } from './web-socket.ts';
 
 export { shortText, type Saying } from './saying.ts';
 
-const readers: readonly Reader[] = [readRedis, readHttp, readPostgres, readMqtt, readWebSocket];
+const readers: readonly Reader[] = [
+  readRedis,
+  readHttp,
+  readHttp2,
+  readPostgres,
+  readMqtt,
+  readWebSocket,
+];
 
 /** Null: no protocol that is known here; `up`: said by the end that connected. */
 export function readSayings(data: string, up: boolean, most = 20): readonly Saying[] | null {

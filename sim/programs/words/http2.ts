@@ -1,0 +1,20 @@
+/** HTTP/2 as it is simulated. Answers come in any order, so each frame is told with its stream. */
+import { shortText, type Reader, type Saying } from './saying.ts';
+
+const FRAME = /^\{"type":"(SETTINGS|HEADERS|DATA|TRAILERS|RST_STREAM|PING|PONG|GOAWAY)",/;
+const FIELD = /\["(?::method|:path|:status|(grpc-status))","([^"]*)"\]/g;
+
+export const readHttp2: Reader = (data, _up, most) => {
+  if (!FRAME.test(data)) return null;
+  return data.split('\n', most).flatMap((line): Saying[] => {
+    const name = FRAME.exec(line)?.[1];
+    if (name === undefined) return [];
+    const id = /"id":(\d{1,10})/.exec(line)?.[1];
+    const fields = [...line.matchAll(FIELD)].flatMap(([, label, value]) => [label ?? [], value]);
+    const what = shortText(fields.flat().join(' '), 80);
+    const stream = id === undefined ? '' : `(stream ${id})`;
+    const isRoutine = what === '' && name !== 'RST_STREAM' && name !== 'GOAWAY';
+    const [words, told] = [`${what} ${stream}`.trim(), `${what || name} ${stream}`];
+    return [{ name, words, told, part: 'notice', isRoutine }];
+  });
+};
