@@ -14,14 +14,15 @@ const own = Object.entries(manifest.exports).flatMap(([name, target]) => {
 });
 
 const root = fileURLToPath(new URL('.', import.meta.url)).replaceAll('\\', '/');
-const sources = new RegExp(`^${root.replaceAll(/\W/g, '\\$&')}(?:sim|protocols|invariants)/`);
+const core = 'protocols|invariants|sim/(?:engine|faults|history|scenario|trace|search|shrink)';
+const sources = new RegExp(`^${root.replaceAll(/\W/g, '\\$&')}(?:${core})/`);
 
 export default defineConfig({
   resolve: { alias: own },
   test: {
     include: ['test/**/*.test.ts'],
     pool: 'forks',
-    // Node loads the sources itself: vitest makes every use of an import a call of a getter.
+    // Node loads the core itself: vitest makes every use of an import a call of a getter.
     execArgv: ['--import', 'tsx'],
     server: { deps: { external: [sources] } },
     maxWorkers: 2,
