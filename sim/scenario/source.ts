@@ -48,7 +48,7 @@ export function readSource(text: string, file: string): Source {
   if (junk !== null)
     return only(
       'expected YAML in UTF-8 or UTF-16, found a control character or another encoding: ' +
-        'save the file as UTF-8',
+        'is this a YAML file? Then save the file as UTF-8',
       ...junk,
     );
   const abyss = firstAbyss(lines);

@@ -22,6 +22,7 @@ test('trailing commas change nothing, and commas in strings stay', () => {
 test.each([
   ['{“process”:0}', 'smart quote'],
   ['[{“process”: 0}]', 'smart quote'],
+  ['', 'empty'],
   [`// mine\n${first}`, 'comment'],
   [`\`\`\`json\n${first}`, 'Markdown'],
   ['0;:invoke;:write;1', 'CSV'],

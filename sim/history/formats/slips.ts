@@ -1,6 +1,7 @@
 /** Why a text that looks like a history is none: what editors and spreadsheets do to one. */
 
 const slips = [
+  [/^\s*$/, 'it is empty'],
   [/^\s*```/, 'delete the fence of the Markdown code block'],
   [/^\s*(?:\/[/*]|# )[^]*\n\s*[[{]/, 'delete the comment'],
   [/^\s*"[[{]|^.*[,;"]:?invoke[,;"]/, 'a spreadsheet has saved it as CSV; save it as plain text'],

@@ -1,0 +1,119 @@
+/** action.yml, as docs/ci.md uses it, against a stand-in of GitHub's interface on loopback. */
+import { once } from 'node:events';
+import { readdirSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { text as textOf } from 'node:stream/consumers';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { blocks, packed, Project } from './project.ts';
+
+interface Action {
+  readonly inputs: Record<string, { readonly default: string }>;
+  readonly runs: {
+    steps: [{ run: string; env: Record<string, string> }, { with: { path: string } }];
+  };
+}
+
+/** More than a page of them, and each imitates ours. */
+const OTHERS = 120;
+const comments = Array.from({ length: OTHERS }, (_, id) => ({
+  id,
+  body: '<!-- schism: schism -->',
+  user: { type: 'User' },
+}));
+
+function answer(method: string, { pathname, searchParams }: URL, sent: string): [number, unknown] {
+  const route = `${method} ${pathname.replace('/repos/some/project/issues/', '')}`;
+  const [page, size] = [Number(searchParams.get('page')), Number(searchParams.get('per_page'))];
+  if (route === 'GET 7/comments') return [200, comments.slice((page - 1) * size, page * size)];
+  const { body } = JSON.parse(sent) as { body: string };
+  if (body.length > 65_536) return [422, {}];
+  const id =
+    route === 'POST 7/comments' ? comments.length : Number(route.replace('PATCH comments/', ''));
+  if (Number.isNaN(id)) return [404, {}];
+  comments[id] = { id, body, user: { type: 'Bot' } };
+  return [method === 'POST' ? 201 : 200, comments[id]];
+}
+
+const host = createServer((request, response) => {
+  const { method = '', url = '', headers } = request;
+  const isAllowed = method === 'GET' || headers.authorization === 'Bearer may-write';
+  void textOf(request).then((sent) => {
+    const [status, value] = isAllowed ? answer(method, new URL(url, address()), sent) : [403, {}];
+    response.writeHead(status).end(JSON.stringify(value));
+  });
+});
+const address = () => `http://127.0.0.1:${(host.address() as AddressInfo).port}`;
+const own = () => comments.slice(OTHERS).map(({ body }) => body);
+
+const project = new Project();
+beforeAll(async () => {
+  await once(host.listen(0, '127.0.0.1'), 'listening');
+  await project.run(`npm install --save-dev "${await packed()}" && npx --no schism init --no-ci`);
+  project.write('event.json', '{ "pull_request": { "number": 7 } }');
+  const text = project.read('scenarios/leader-crash.yaml').replace('# mutants', 'mutants');
+  project.write('bad/a $b.YML', text.replace(/^name:.*/m, `name: "\`\`\` @everybody <b>"`));
+  project.write('bad/unusable.yaml', 'name: nothing else');
+});
+afterAll(() => void host.close());
+
+/** Does what a runner does with the first step; returns its log, and the folder to upload. */
+async function job(code: number, given: Record<string, string> = {}) {
+  const [path = ''] = /(?<=uses: )\.\/.*/.exec(blocks('docs/ci.md', 'yaml')[0] ?? '') ?? [];
+  const { inputs, runs } = parse(project.read(`${path}/action.yml`)) as Action;
+  const [step, upload] = runs.steps;
+  const filled = (text: string) =>
+    text
+      .replace(
+        /\$\{\{ inputs\.(\w+) }}/,
+        (_all, name: string) => given[name] ?? inputs[name]?.default ?? '',
+      )
+      .replace(/\$\{\{ github.token }}/, 'may-write');
+  for (const file of ['summary.md', 'outputs']) project.write(file, '');
+  const log = await project.run(step.run, code, {
+    ...Object.fromEntries(Object.entries(step.env).map(([name, text]) => [name, filled(text)])),
+    GITHUB_ACTIONS: 'true',
+    GITHUB_ACTION_PATH: join(project.folder, path),
+    GITHUB_API_URL: address(),
+    GITHUB_REPOSITORY: 'some/project',
+    GITHUB_EVENT_PATH: 'event.json',
+    GITHUB_OUTPUT: 'outputs',
+    GITHUB_STEP_SUMMARY: 'summary.md',
+  });
+  const [output = ''] = /(?<=steps\.run\.outputs\.)\w+/.exec(upload.with.path) ?? [];
+  return { log, artefact: new URLSearchParams(project.read('outputs').trim()).get(output) ?? '' };
+}
+
+test('scenarios that pass begin no comment', async () => {
+  await job(0);
+  expect(project.read('summary.md')).toContain('1 of 1 scenarios passed');
+  expect(own()).toEqual([]);
+});
+
+test('without the right to comment, the job fails and its summary has the story', async () => {
+  const { log } = await job(1, { scenarios: 'bad', token: 'of-a-fork' });
+  expect(log).toMatch(/^::warning::.*pull-requests: write/m);
+  expect(project.read('summary.md')).toContain('Violation of raft');
+});
+
+test('a failure is told in a comment, and its trace is the artefact', async () => {
+  const { artefact } = await job(1, { scenarios: 'scenarios\nbad\n' });
+  const [body = ''] = own();
+  expect(body).toMatch(/2 of 3 scenarios did not pass[^]*Violation of raft[^]*missing key/);
+  expect(body).toContain('\n    ``` @everybody <b>\n');
+  const kept = readdirSync(join(project.folder, artefact), { recursive: true, encoding: 'utf8' });
+  expect(kept.toSorted()).toEqual(['2', join('2', 'a-b-1.html'), join('2', 'a-b-1.msgpack')]);
+  const [replay = ''] = /npx --no schism replay .*/.exec(body) ?? [];
+  expect(await project.run(replay)).toContain('the same run');
+});
+
+test('a later success rewrites that comment', async () => {
+  await job(0);
+  expect(own()).toEqual([expect.stringContaining('1 of 1 scenarios passed')]);
+});
+
+test('a job that finds no scenario fails', async () => {
+  expect((await job(2, { scenarios: 'out' })).log).toContain('no scenario found');
+});

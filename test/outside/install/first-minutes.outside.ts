@@ -1,0 +1,134 @@
+/** What the guide says to somebody who has installed the package is done to the letter. */
+import { readFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { beforeAll, expect, test } from 'vitest';
+import { blocks, checkout, packed, pinned, Project, tool } from './project.ts';
+
+const project = new Project();
+const scenario = 'scenarios/leader-crash.yaml';
+const [init = '', ...commands] = blocks('docs/install.md', 'sh')[2]?.trim().split('\n') ?? [];
+let tarball = '';
+let told = '';
+beforeAll(async () => {
+  tarball = await packed();
+  await project.run(`npm install --save-dev "${tarball}" ${pinned('@types/node')}`);
+  told = await project.run(init);
+});
+
+test('what init writes fails with the change that it names, and passes without', async () => {
+  expect(told.match(/(?<=^ {2}).*/gm)).toEqual(commands);
+  const text = project.read(scenario);
+  project.write(scenario, text.replace(/# (?=.*\n$)/, ''));
+  for (const command of commands) {
+    const said = await project.run(command, 1);
+    expect(said).toMatch(/becomes leader[^]*Violation of raft/);
+    const [replay = ''] = /npx --no schism replay \S+/.exec(said) ?? [];
+    expect(await project.run(replay)).toContain('the same run');
+    const [page = ''] = /out.\S+\.html/.exec(said) ?? [];
+    expect(project.read(page).includes('"text":"Violation of raft')).toBe(true);
+  }
+  project.write(scenario, text);
+  const steps = project.read('.github/workflows/scenarios.yml').match(/(?<=- run: ).*/g) ?? [];
+  expect(steps).toHaveLength(3);
+  for (const step of steps) await project.run(step);
+});
+
+test('the language server of editors finds the schema by the line that init writes', async () => {
+  const load = createRequire(join(checkout.folder, 'tools/package.json'));
+  const { getLanguageService } = load('yaml-language-server') as {
+    getLanguageService: (host: object) => {
+      configure(settings: object): void;
+      doValidation(document: unknown, isKubernetes: boolean): Promise<{ message: string }[]>;
+    };
+  };
+  const { TextDocument } = load('vscode-languageserver-textdocument') as {
+    TextDocument: { create(...parts: unknown[]): unknown };
+  };
+  const service = getLanguageService({
+    schemaRequestService: (url: string) => readFile(new URL(url), 'utf8'),
+    workspaceContext: {
+      resolveRelativePath: (path: string, from: string) => new URL(path, from).href,
+    },
+  });
+  service.configure({ validate: true, customTags: [] });
+  const { href } = pathToFileURL(join(project.folder, scenario));
+  const problems = (version: number, text: string) =>
+    service.doValidation(TextDocument.create(href, 'yaml', version, text), false);
+  expect(await problems(1, project.read(scenario))).toEqual([]);
+  const [slip] = await problems(2, project.read(scenario).replace('latency_ms', 'latancy'));
+  expect(slip?.message).toContain('latancy');
+});
+
+test('every example of an import runs, and has its types under node16 and bundler', async () => {
+  const examples = [...blocks('docs/api.md', 'ts'), ...blocks('docs/search.md', 'ts')];
+  const files = examples.map((_text, i) => `example-${i}.mts`);
+  for (const [i, file] of files.entries()) project.write(file, examples[i] ?? '');
+  const tsc = [tool('typescript/bin/tsc'), '--strict --target es2023 --types node', ...files].join(
+    ' ',
+  );
+  await project.run(`${tsc} --module preserve --moduleResolution bundler --noEmit --skipLibCheck`);
+  await project.run(`${tsc} --module node16 --moduleResolution node16`);
+  for (const file of files) await project.run(`node ${file.replace('.mts', '.mjs')}`);
+});
+
+test('Raft with one rule changed is found out, and its page can fork', async () => {
+  const page = 'docs/own-protocol.md';
+  project.write('any-log.mjs', blocks(page, 'js')[0] ?? '');
+  project.write('any-log.yaml', blocks(page, 'yaml')[0] ?? '');
+  const said = await project.run(blocks(page, 'sh')[0] ?? '', 1);
+  expect(said).toContain('raft/leader-completeness is violated');
+  const view = 'npx --no schism view --story --html page.html out/any-log-1.msgpack';
+  expect(await project.run(view)).toBe('page.html\n');
+});
+
+test('the scenario of the guide holds', async () => {
+  project.write('split.yaml', blocks('docs/scenarios.md', 'yaml')[0] ?? '');
+  for (const line of blocks('docs/scenarios.md', 'sh')[0]?.trim().split('\n') ?? []) {
+    expect(await project.run(line)).not.toBe('');
+  }
+});
+
+test('the commands for campaigns without a queue work, with a smaller budget', async () => {
+  const lines =
+    blocks('docs/campaigns.md', 'sh')
+      .join('')
+      .match(/^npx (?!.*--queue).*/gm) ?? [];
+  expect(lines.length).toBeGreaterThanOrEqual(3);
+  for (const line of lines) {
+    const small = line.replace(/--(?:time|runs) \S+/, '--runs 100').replace('2/4', '1/1');
+    await project.run(small, 0, { SCHISM_SEED: '1' });
+  }
+});
+
+test('publint and attw find nothing wrong with the tarball', async () => {
+  expect(await checkout.run(`npx --no publint run --strict "${tarball}"`)).toContain('All good');
+  const flags = '--profile esm-only --no-definitely-typed --include-entrypoints protocols/raft';
+  await checkout.run(`${tool('@arethetypeswrong/cli/dist/index.js')} "${tarball}" ${flags}`);
+});
+
+test('no public name has disappeared or changed its type (if meant: npm run api)', async () => {
+  const today = new Set((await checkout.run('node tools/api.mjs --print')).split('\n'));
+  const promised = checkout.read('test/released/types.txt').split('\n');
+  expect(promised.filter((fact) => !today.has(fact))).toEqual([]);
+});
+
+test('a protocol in TypeScript runs, or says that this Node needs tsx', async () => {
+  await project.run('npx --no schism init own --protocol');
+  const readsTypes = Boolean(Reflect.get(process.features, 'typescript'));
+  const said = await project.run('npx --no schism own/scenarios/lock.yaml', readsTypes ? 0 : 2);
+  expect(said).toContain(readsTypes ? 'passed' : 'this Node reads TypeScript with tsx only');
+});
+
+// Last, for the types above have to do without vitest.
+test('a trace becomes a test, which fails until the error is mended', async () => {
+  await project.run(`npm install --save-dev ${pinned('vitest')}`);
+  const trace = join(checkout.folder, 'traces/raft/commit-old-term.msgpack');
+  await project.run(`npx --no schism trace export --format vitest "${trace}" --out found.test.ts`);
+  const command = 'npx --no vitest run found --testTimeout 600000';
+  expect(await project.run(command, 1)).toContain('raft/leader-completeness is violated');
+  const mended = project.read('found.test.ts').replace(/^mutants:.*\n(?: +- .*\n)*/m, '');
+  project.write('found.test.ts', mended);
+  expect(await project.run(command)).toContain('1 passed');
+});

@@ -1,0 +1,100 @@
+/** A user's project in an empty folder, and the package as a tarball or a git repository. */
+import { exec } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, dirname, join, relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, expect, vi } from 'vitest';
+
+const root = join(import.meta.dirname, '../../..');
+const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'schism-install-')));
+vi.setConfig({ testTimeout: 900_000, hookTimeout: 900_000 });
+afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+
+type Env = Record<string, string | undefined>;
+
+/** A user's shell: nothing of the npm script, the test runner or the CI job that started us. */
+const ours =
+  /^(?:npm_(?:life|package|command|config_lo[cg])|VITEST|GITHUB_|NODE_(?:ENV|PATH)$|CI$)/;
+const shell: Env = {
+  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !ours.test(name))),
+  PATH: process.env['PATH']
+    ?.split(delimiter)
+    .filter((path) => !path.endsWith('.bin'))
+    .join(delimiter),
+  NO_COLOR: '1',
+  npm_config_audit: 'false',
+  npm_config_prefer_offline: 'true',
+  npm_config_update_notifier: 'false',
+};
+
+export class Project {
+  readonly folder: string;
+  readonly env: Env = { ...shell };
+
+  constructor(folder: string = mkdtempSync(join(scratch, 'my projéct '))) {
+    this.folder = folder;
+    if (folder !== root) this.write('package.json', '{ "name": "mine", "private": true }\n');
+  }
+
+  read(file: string): string {
+    return readFileSync(join(this.folder, file), 'utf8');
+  }
+
+  write(file: string, text: string): void {
+    mkdirSync(dirname(join(this.folder, file)), { recursive: true });
+    writeFileSync(join(this.folder, file), text);
+  }
+
+  /** All that a command prints; it has to end with `code`. */
+  async run(command: string, code = 0, env: Env = {}): Promise<string> {
+    const options = { cwd: this.folder, env: { ...this.env, ...env }, maxBuffer: Infinity };
+    const [status, text] = await new Promise<[unknown, string]>((done) => {
+      exec(command, options, (error, out, err) =>
+        done([error === null ? 0 : error.code, out + err]),
+      );
+    });
+    expect(status, `${command}\n${text}`).toBe(code);
+    return text;
+  }
+}
+
+export const checkout = new Project(root);
+
+/** The command of a package in tools/. */
+export const tool = (path: string) => `node "${join(root, 'tools/node_modules', path)}"`;
+
+/** The code blocks of one language on a page of the repository. */
+export function blocks(page: string, language: string): string[] {
+  const block = new RegExp(`(?<=^\`\`\`${language}\n)[^]*?(?=^\`\`\`)`, 'gm');
+  return checkout.read(page).match(block) ?? [];
+}
+
+/** Packages at the versions with which this repository is tested. */
+export function pinned(...names: string[]): string {
+  const lock = JSON.parse(checkout.read('package-lock.json')) as { packages: Record<string, Env> };
+  return names
+    .map((name) => `${name}@${lock.packages[`node_modules/${name}`]?.['version']}`)
+    .join(' ');
+}
+
+export async function packed(): Promise<string> {
+  await checkout.run('npm run tools');
+  await checkout.run(`npm pack --pack-destination "${scratch}"`);
+  return join(scratch, readdirSync(scratch).find((name) => name.endsWith('.tgz')) ?? '');
+}
+
+/** URL and commit of a repository with the sources as they are now, committed or not. */
+export async function repository(): Promise<string> {
+  const copy = new Project(join(scratch, 'schism.git'));
+  const made = /node_modules|^(?:\.git|\.cache|dist|out|site)$/;
+  cpSync(root, copy.folder, {
+    recursive: true,
+    filter: (path) => !made.test(relative(root, path)),
+  });
+  const author = '-c user.name=test -c user.email=test@example.com -c commit.gpgsign=false';
+  await copy.run(`git init -q && git add -A && git ${author} commit -qm sources`);
+  const commit = await copy.run('git rev-parse HEAD');
+  return `git+${pathToFileURL(copy.folder).href}#${commit.trim()}`;
+}

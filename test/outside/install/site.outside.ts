@@ -1,0 +1,52 @@
+/** The documentation site is built, served on loopback below a path, and read in Chromium. */
+import { preview } from 'vite';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
+import { checkout, Project } from './project.ts';
+
+const site = new Project();
+const base = '/schism/';
+beforeAll(async () => {
+  await checkout.run(`npm run site -- "${site.folder}" --base ${base}`);
+});
+
+test.each([
+  ['flags', '--no-ci'],
+  ['fields', 'partition_probability'],
+  ['fields', 'options of raft'],
+  ['names', 'commit-old-term'],
+])('the reference of %s has %s', (page, word) => {
+  expect(site.read(`reference/${page}.html`).includes(word)).toBe(true);
+});
+
+if (chromiumPath === null) console.log(missing);
+
+test.skipIf(chromiumPath === null)('search, gallery and lessons ask no other host', async () => {
+  const server = await preview({
+    configFile: false,
+    appType: 'mpa',
+    base,
+    build: { outDir: site.folder },
+    preview: { host: '127.0.0.1', port: 0 },
+  });
+  const browser = await launch();
+  onTestFinished(async () => {
+    await browser.close();
+    await server.close();
+  });
+  const [home = ''] = server.resolvedUrls?.local ?? [];
+  const { page, complaints } = await openPage(browser, home);
+  page.setDefaultTimeout(120_000);
+  // Until then the page is static, and its buttons do nothing.
+  await page.waitForFunction("'__vue_app__' in document.querySelector('#app')");
+  await page.click('#local-search button');
+  await page.fill('#localsearch-input', 'pnpm Yarn settings');
+  await page.click('a.result[href*="install"]');
+  await page.waitForSelector('h1:has-text("Install and begin")');
+  await page.click('header a:has-text("Errors found")');
+  await page.waitForSelector('main:has-text("liferaft")');
+  await page.click('header a:has-text("Lessons")');
+  await page.click('a.begin');
+  await page.waitForSelector('.teaching');
+  expect(complaints.filter((one) => !one.startsWith(`request: ${home}`))).toEqual([]);
+});

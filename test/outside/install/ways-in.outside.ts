@@ -1,0 +1,111 @@
+/** Each way of docs/install.md, in an empty folder, up to the examples of the README. */
+import { delimiter, dirname } from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { fetchSecondNode, versions } from '../../../scripts/second-node.mjs';
+import { blocks, checkout, packed, pinned, Project, repository, tool } from './project.ts';
+
+const page = 'docs/install.md';
+const sources = { tarball: '', git: '' };
+let registry = '';
+beforeAll(async () => {
+  sources.tarball = await packed();
+  sources.git = await repository();
+  registry = (await checkout.run('npm --silent config get registry')).trim();
+});
+
+const managers = {
+  npm: 'npm',
+  pnpm: tool('pnpm/bin/pnpm.cjs'),
+  'yarn 1': tool('yarn/bin/yarn.js'),
+  'yarn 4': tool('@yarnpkg/cli-dist/bin/yarn.js'),
+};
+type Manager = keyof typeof managers;
+
+/** The programs of the README's example need these. */
+const clients = pinned('ioredis', 'redlock');
+
+async function installed(manager: Manager, source: 'tarball' | 'git', major: number) {
+  const project = new Project();
+  if (!process.version.startsWith(`v${major}.`)) {
+    const node = fetchSecondNode(versions.find((version) => version.startsWith(`${major}.`)));
+    project.env['PATH'] = `${dirname(node ?? '')}${delimiter}${project.env['PATH']}`;
+  }
+  expect(await project.run('node --version')).toContain(`v${major}.`);
+  const filled = (text: string) =>
+    text
+      .replace('/path/to/schism-0.1.0.tgz', sources.tarball)
+      .replace(/git\+https:\S+/, sources.git);
+  const [pnpmSettings = '', yarnSettings = ''] = blocks(page, 'yaml');
+  if (manager === 'pnpm' && source === 'git')
+    project.write('pnpm-workspace.yaml', filled(pnpmSettings));
+  // Yarn has a registry of its own by default.
+  if (manager === 'yarn 1') project.env['YARN_REGISTRY'] = registry;
+  if (manager === 'yarn 4') {
+    project.write(
+      '.yarnrc.yml',
+      `${yarnSettings}npmRegistryServer: ${registry}\nenableTelemetry: false\n`,
+    );
+  }
+  const [name = ''] = manager.split(' ');
+  const lines = blocks(page, 'sh')[source === 'git' ? 1 : 0]?.split('\n') ?? [];
+  const line = lines.find((one) => one.startsWith(`${name} `)) ?? '';
+  await project.run(`${filled(line).replace(name, managers[manager])} ${clients}`);
+  return project;
+}
+
+/** The commands that `init` tells to type. */
+async function begin(project: Project, manager: Manager, flags = ''): Promise<string[]> {
+  const said = await project.run(`npx --no schism init ${flags}`);
+  return (said.match(/(?<=^ {2}).*/gm) ?? []).map((command) =>
+    command
+      .replace(/^(?:pnpm|yarn)/, managers[manager])
+      .replaceAll(/(?<=-dev .*)(?:vitest|tsx)/g, (name) => pinned(name)),
+  );
+}
+
+/** The README's test of programs, with the Redis stand-in: it fails, and its run replays. */
+async function findsTwoHolders(project: Project, runner: 'vitest' | 'node:test'): Promise<void> {
+  const [example = ''] = blocks('README.md', 'ts');
+  project.write('worker.ts', checkout.read('scenarios/programs/lock/worker.ts'));
+  const file = runner === 'vitest' ? 'one.test.ts' : 'one.test.mjs';
+  project.write(file, example.replace("'vitest'", `'${runner}'`));
+  const command = runner === 'vitest' ? 'npx --no vitest run --testTimeout 600000' : 'node --test';
+  const [seed] = /(?<=SCHISM_SEED=)\d+/.exec(checkout.read('README.md')) ?? [];
+  const said = await project.run(`${command} ${file}`, 1, {
+    SCHISM_SEED: seed,
+    SCHISM_TIME: '300s',
+  });
+  const [replay = ''] = /npx --no schism replay \S+/.exec(said) ?? [];
+  expect(replay, said).not.toBe('');
+  expect(await project.run(replay)).toMatch(/the same run[^]*one.holder/);
+}
+
+test.each([
+  ['npm', 'tarball', 22, 'vitest'],
+  ['pnpm', 'tarball', 20, 'vitest'],
+  ['yarn 1', 'tarball', 22, 'node:test'],
+  ['yarn 4', 'tarball', 24, 'node:test'],
+  ['npm', 'git', 20, 'node:test'],
+  ['pnpm', 'git', 24, 'node:test'],
+] as const)(
+  '%s installs from %s, and all works on Node %i with %s',
+  async (manager, source, major, runner) => {
+    const project = await installed(manager, source, major);
+
+    const [first = ''] =
+      /(?<=^ {2})schism \S+/m.exec(await project.run('npx --no schism help')) ?? [];
+    const [receipt = 'none'] = /seed 42 .* hash \w+/.exec(checkout.read('README.md')) ?? [];
+    expect(await project.run(`npx --no ${first}`)).toContain(receipt);
+
+    const commands = await begin(project, manager, runner === 'vitest' ? '--protocol' : '');
+    expect(commands).toHaveLength(runner === 'vitest' ? 3 : 2);
+    for (const command of commands)
+      await project.run(command.replace('vitest run', '$& --testTimeout 600000'));
+    if (runner === 'vitest') await project.run(`${tool('typescript/bin/tsc')} -p .`);
+
+    await findsTwoHolders(project, runner);
+
+    project.write('required.cjs', blocks(page, 'js')[0] ?? '');
+    expect(await project.run('node required.cjs')).toContain('true');
+  },
+);
