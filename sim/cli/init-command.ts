@@ -90,8 +90,7 @@ function withScenario(folder: string, flags: InitFlags, install: string): Beginn
         '.github/workflows/campaign.yml': nightlyWorkflow.replace(npm.install, install),
       }),
     },
-    // tsx reads TypeScript for Node 20.
-    packages: protocol ? ['vitest', ownFastCheck(), 'tsx'] : [],
+    packages: protocol ? ['vitest', ownFastCheck()] : [],
     commands: [`npx --no schism ${protocol ? ownScenario : scenario}`, test],
     outlook:
       `Both pass. To see a failure, uncomment the last line of ${scenario}.\n` +

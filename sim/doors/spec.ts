@@ -20,6 +20,7 @@ export { advise, outputOf, type Advice, type AdviceOutput } from '../advisor/adv
 export {
   calculateQuorum,
   validateCluster,
+  validateCluster as validateClusterConfig,
   type ClusterAnswer,
   type ClusterQuestion,
 } from '../advisor/cluster.ts';

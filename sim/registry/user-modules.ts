@@ -1,8 +1,8 @@
 /** A user's own protocol: a module that a scenario names by its path. */
 import { existsSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { dirname, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type * as Tsx from 'tsx/esm/api';
 import { z } from 'zod';
 import type { AnyProtocol, Invariant } from '../engine/index.ts';
 import { guardedEntry, guardedInvariants, guardedProtocol } from './guard.ts';
@@ -254,19 +254,16 @@ function like(value: unknown): z.ZodType {
 
 type Module = Readonly<Record<string, unknown>>;
 
-interface Tsx {
-  readonly tsImport: (url: string, from: string) => Promise<Module>;
-}
-
-/** Node reads TypeScript by itself from 22.18 on; before with the tsx of the user's project. */
+/** Node reads TypeScript by itself from 22.18 on; before, tsx does. */
 async function importModule(path: string): Promise<Module> {
   const { href } = pathToFileURL(path);
   try {
     return (await import(href)) as Module;
   } catch (error) {
-    const tsx = codeOf(error) === TYPESCRIPT ? tsxBeside(path) : null;
-    if (tsx === null) throw error;
-    const { tsImport } = (await import(tsx)) as Tsx;
+    if (codeOf(error) !== TYPESCRIPT) throw error;
+    // By a name that is computed, so that the page is bundled without it.
+    const tsx = ['tsx', 'esm', 'api'].join('/');
+    const { tsImport } = (await import(tsx)) as typeof Tsx;
     return tsImport(href, import.meta.url);
   }
 }
@@ -274,22 +271,9 @@ async function importModule(path: string): Promise<Module> {
 /** What Node says of a file whose kind it does not know. */
 const TYPESCRIPT = 'ERR_UNKNOWN_FILE_EXTENSION';
 
-/** As a module: its other build does not find its own files. */
-function tsxBeside(path: string): string | null {
-  try {
-    const found = createRequire(path).resolve('tsx/esm/api');
-    return pathToFileURL(found.replace(/\.cjs$/, '.mjs')).href;
-  } catch {
-    return null;
-  }
-}
-
 /** The first line of what was thrown; of a syntax error the second says what and where. */
 function adviceFor(error: unknown, path: string): string {
   if (!existsSync(path)) return 'there is no such file beside the scenario';
-  if (codeOf(error) === TYPESCRIPT) {
-    return 'this Node reads TypeScript with tsx only; npm install tsx, or take Node 22.18';
-  }
   const text = error instanceof Error ? error.message : String(error);
   const [first = '', second = ''] = text.split('\n').filter((line) => line.trim() !== '');
   return first.trimEnd().endsWith(':') ? `${first.trimEnd()} ${second.trim()}` : first;

@@ -10,6 +10,7 @@ import { chosenIds, knownInvariants } from './requirements.ts';
 import type { Scenario } from './schema.ts';
 import type { TimelineEntryConfig } from './schema-faults.ts';
 import type { BeatConfig } from './schema-lesson.ts';
+import { hostNames } from './schema-programs.ts';
 import type { InitialNodeConfig, ScheduleStepConfig } from './schema-schedule.ts';
 import { hint } from './suggest.ts';
 
@@ -40,7 +41,7 @@ export function checkMeaning(
   if (cluster === undefined) return problems;
   const names: Names = {
     nodes: cluster.nodes,
-    hosts: catalogue.protocols.get(sections.protocol ?? '')?.hosts,
+    hosts: sections.programs && hostNames(sections.programs),
     regions: cluster.regions ?? [],
     clients: sections.workload?.clients ?? 0,
   };

@@ -8,9 +8,8 @@ export interface Hunt extends Allowed {
   readonly subjectOf: (plan: Plan) => Subject;
   readonly runs: number;
   readonly seed: number;
-  /** Milliseconds that are left: for all, and of them for shrinking. */
-  readonly leftMs: () => number;
-  readonly shrinkMs: number;
+  /** None of the time is kept for shrinking: a long story is worth more than none. */
+  readonly isLate: () => boolean;
 }
 
 export interface Hunted {
@@ -30,11 +29,11 @@ export interface Quarry extends Shrunk {
 }
 
 export async function hunt(order: Hunt): Promise<Hunted> {
-  const { subjectOf, leftMs, shrinkMs } = order;
+  const { subjectOf, isLate } = order;
   let runs = 0;
   let doubt: string | null = null;
   // A test that has run nothing says nothing: the first run is played to its end.
-  const isOver = () => runs > 0 && leftMs() <= shrinkMs;
+  const isOver = () => runs > 0 && isLate();
   while (runs < order.runs && !isOver()) {
     const seed = order.seed + runs;
     const plan = drawPlan(order, seed);
@@ -42,7 +41,6 @@ export async function hunt(order: Hunt): Promise<Hunted> {
     if (run.reason === 'interrupted') break;
     runs++;
     if (run.violation !== null) {
-      const isLate = () => leftMs() <= 0;
       const again = (other: Plan) => play(subjectOf(other), seed, isLate).violation;
       const shrunk = shrinkPlan(plan, run.violation, again, isLate);
       const about = { subject: subjectOf(shrunk.plan), seed: String(seed) };

@@ -1,7 +1,8 @@
 /** `simulate`: people's own programs under faults, as one line of a test. */
 import { callerOf } from './caller.ts';
 import type { SimulateOptions } from './options.ts';
-import type { Simulated } from './simulated.ts';
+// Loaded with the test's file, not within the few seconds that a runner gives to the test.
+import { simulated, type Simulated } from './simulated.ts';
 import { Told } from './told.ts';
 
 export type { FaultName } from './faults.ts';
@@ -20,8 +21,6 @@ export async function simulate<const Name extends string>(
   const caller = callerOf(simulate);
   const asked: { stack?: string } = {};
   Error.captureStackTrace(asked, simulate);
-  // Loaded only now: whoever imports the package for something else does not wait for all of it.
-  const { simulated } = await import('./simulated.ts');
   try {
     return await simulated(options, caller, since);
   } catch (error) {

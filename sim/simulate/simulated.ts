@@ -22,8 +22,7 @@ export interface Simulated {
   readonly seed: number;
 }
 
-/** The part of the time that shrinking has, and what the files of a run take at most. */
-const FOR_SHRINKING = 0.15;
+/** What the files of a run take at most. */
 const FOR_FILES_MS = 300;
 /** A test that passes with fewer runs is told that it has not looked far. */
 const FEW_RUNS = 20;
@@ -40,10 +39,9 @@ export async function simulated(
   const { eventually, timeMs } = order;
   const seed = order.seed ?? seedOf(SCHISM_SEED);
   const ofPlan = await scenarioOf(order, folder, caller);
-  const leftMs = () => timeMs - FOR_FILES_MS - (performance.now() - since);
-  const shrinkMs = timeMs * FOR_SHRINKING;
+  const isLate = () => performance.now() - since > timeMs - FOR_FILES_MS;
   const needsEnd = Object.keys(eventually).length > 0;
-  const hunted = await hunt({ ...order, subjectOf: ofPlan, needsEnd, seed, leftMs, shrinkMs });
+  const hunted = await hunt({ ...order, subjectOf: ofPlan, needsEnd, seed, isLate });
   if (hunted.doubt !== null) throw new Told(`inconclusive: ${hunted.doubt}`);
   if (hunted.found !== null) throw failureOf(hunted.found, hunted.runs, caller);
   if (hunted.runs < Math.min(FEW_RUNS, order.runs)) console.warn(fewRunsText(hunted.runs));
@@ -71,16 +69,13 @@ async function scenarioOf(
   const bundled = () =>
     withCluster({ programs, folder, always, eventually, histories }, catalogue).catch(refused);
   const test = caller === null ? 'a test' : relative('.', caller);
+  const name = `the programs of ${test}`;
+  const common = { name, programs: written, consistency_requirement: consistency };
+  const head = movedText(writeYaml({ ...common, beyond_tolerance: true }), folder, '.');
   const subjectWith = (known: Catalogue, { drafts, durationMs }: Plan): Subject => {
-    const text = writeYaml({
-      name: `the programs of ${test}`,
-      programs: written,
-      consistency_requirement: consistency,
-      duration: `${durationMs}ms`,
-      ...(drafts.length === 0 ? {} : { faults: timelineOf(drafts, programs) }),
-      beyond_tolerance: true,
-    });
-    return subjectOf(movedText(text, folder, '.'), 'scenario.yaml', known);
+    const faults = drafts.length === 0 ? {} : { faults: timelineOf(drafts, programs) };
+    const text = head + writeYaml({ duration: `${durationMs}ms`, ...faults });
+    return subjectOf(text, 'scenario.yaml', known);
   };
   const plain = async () => ({
     ...subjectWith(await bundled(), { drafts: [], durationMs: order.durationMs }),

@@ -63,7 +63,7 @@ export const layers: readonly Layer[] = [
       'protocols',
       'invariants',
     ]),
-    packages: ['fastest-levenshtein', 'zod'],
+    packages: ['fastest-levenshtein', 'tsx', 'zod'],
   },
   {
     folder: 'sim/property',

@@ -6,6 +6,9 @@ import { foreseeCounter } from '../rules/foresee-counter.ts';
 import { type Whole, plus } from './whole.ts';
 
 /** A sum per key; an add may answer the sum after it. */
+export function counter(initial?: number): Model<number, CounterInput, CounterOutput>;
+/** Sums that no number holds exactly are bigints. */
+export function counter(initial?: Whole): Model<Whole, CounterInput, CounterOutput>;
 export function counter(initial: Whole = 0): Model<Whole, CounterInput, CounterOutput> {
   return {
     name: 'counter',

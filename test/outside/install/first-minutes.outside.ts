@@ -114,11 +114,9 @@ test('no public name has disappeared or changed its type (if meant: npm run api)
   expect(promised.filter((fact) => !today.has(fact))).toEqual([]);
 });
 
-test('a protocol in TypeScript runs, or says that this Node needs tsx', async () => {
+test('a protocol in TypeScript runs with nothing else installed', async () => {
   await project.run('npx --no schism init own --protocol');
-  const readsTypes = Boolean(Reflect.get(process.features, 'typescript'));
-  const said = await project.run('npx --no schism own/scenarios/lock.yaml', readsTypes ? 0 : 2);
-  expect(said).toContain(readsTypes ? 'passed' : 'this Node reads TypeScript with tsx only');
+  expect(await project.run('npx --no schism own/scenarios/lock.yaml')).toContain('passed');
 });
 
 // Last, for the types above have to do without vitest.
