@@ -57,11 +57,13 @@ test('a finding is new, then known, then has a variant, then is gone', async () 
   expect(out.match(/finished · 100 runs/g)).toHaveLength(5);
 });
 
-test('a campaign that was cut short is not what the next one is compared with', async () => {
+test('a campaign that was cut short or played nothing makes no finding new again', async () => {
   const store = fresh();
   await sit(pretended(store, { runs: 100, started: '2001-01-01' }));
   await sit(pretended(store, { started: '2001-01-02' }), { answer: quiet, interruptAfter: 1 });
-  await sit(pretended(store, { runs: 100, started: '2001-01-03' }));
+  const answer = (): Outcome => ({ type: 'lost', why: 'it hangs', isOurs: false });
+  await sit(pretended(store, { started: '2001-01-03' }), { answer });
+  await sit(pretended(store, { runs: 100, started: '2001-01-04' }));
   expect((await resultOf(store, 'status')).findings).toMatchObject([{ novelty: 'known' }]);
 });
 

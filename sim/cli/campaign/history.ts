@@ -52,7 +52,10 @@ export class History {
         const had = candidates.filter(({ manifest }) =>
           manifest.targets.some((one) => one.file === file),
         );
-        const last = had.findLastIndex((one) => !this.summaryOf(one).isCutShort);
+        const last = had.findLastIndex((one) => {
+          const { isCutShort, scenarios } = this.summaryOf(one);
+          return !isCutShort && scenarios.get(file)?.runs !== 0;
+        });
         const meant = since === undefined ? had.slice(Math.max(0, last)) : had;
         return [file, meant.map((one) => this.summaryOf(one))];
       }),

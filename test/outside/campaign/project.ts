@@ -17,7 +17,9 @@ const children: ChildProcess[] = [];
 vi.setConfig({ testTimeout: 400_000 });
 afterEach(() => children.splice(0).forEach((child) => child.kill('SIGKILL')));
 // What is built starts several times as fast as the sources, and is what users run.
-execFileSync('npx', ['--no', '--', 'tsc', '-p', 'tsconfig.build.json'], { cwd: root });
+execFileSync('npx', ['--no', '--', 'tsc', '-p', 'tsconfig.build.json', '--declaration', 'false'], {
+  cwd: root,
+});
 
 const lock = transformSync(readFileSync(join(root, 'test/examples/lock.ts')), { loader: 'ts' });
 
