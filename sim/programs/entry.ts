@@ -12,6 +12,7 @@ import { always, eventually, type Rules } from './judges.ts';
 import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
 import { hostsOf, programsProtocol, type Seat } from './protocol.ts';
 import { standIns } from './stand-ins/index.ts';
+import { missingPeer } from './stand-ins/peers.ts';
 
 export interface Cluster {
   readonly programs: ProgramsConfig;
@@ -38,6 +39,8 @@ function runnable({ run, args, options }: ProgramConfig, folder: string): Runnab
       `there is no stand-in "${run}": a file begins with ./, and there are ${known}`,
     );
   }
+  const missing = missingPeer(run);
+  if (missing !== null) throw new BundleError(missing);
   const checked = schema.safeParse(options);
   if (!checked.success) {
     const [issue] = checked.error.issues;

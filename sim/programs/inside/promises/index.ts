@@ -20,7 +20,7 @@ export const HOST_PROMISE = Symbol('a promise of the host');
 
 /** `then` of the host's promises, while a program runs. */
 export function refuseThen(this: object): never {
-  // oxlint-disable-next-line oxc/no-this-in-exported-function: it becomes a method.
+  // oxlint-disable-next-line oxc/no-this-in-exported-function -- it becomes a method.
   Object.assign(this, { [HOST_PROMISE]: true });
   const sentence =
     'Node itself made this promise, and it cannot settle inside a simulation: ' +

@@ -1,0 +1,29 @@
+/**
+ * Packages that stand-ins need. Their versions are checked here and not by npm, which would refuse
+ * to install Schism beside an older one that a project has for its own use.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+
+const peers: Readonly<Record<string, readonly [name: string, least: string]>> = {
+  mqtt: ['aedes', '1.0.0'],
+  postgres: ['@electric-sql/pglite', '0.6.3'],
+};
+
+/** What has to be installed for a stand-in, in a sentence; null: nothing. */
+export function missingPeer(standIn: string, versionOf = installedVersion): string | null {
+  const [name, least] = peers[standIn] ?? [];
+  if (name === undefined || least === undefined) return null;
+  const found = versionOf(name);
+  if (found !== null && found.localeCompare(least, 'en', { numeric: true }) >= 0) return null;
+  const needs = `${name} ${least} or later${found === null ? '' : `, not ${found}`}`;
+  return `the stand-in ${standIn} needs ${needs}: npm install --save-dev ${name}@latest`;
+}
+
+function installedVersion(name: string): string | null {
+  const folders = createRequire(import.meta.url).resolve.paths(name) ?? [];
+  const file = folders.map((folder) => join(folder, name, 'package.json')).find(existsSync);
+  if (file === undefined) return null;
+  return (JSON.parse(readFileSync(file, 'utf8')) as { readonly version: string }).version;
+}
