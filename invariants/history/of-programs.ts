@@ -15,6 +15,7 @@ interface Note {
   readonly input: unknown;
   readonly outcome: 'ok' | 'fail' | 'info';
   readonly output: unknown;
+  readonly noData?: string;
 }
 interface State {
   readonly operations?: { readonly version: number; since(count: number): readonly Note[] };
@@ -103,6 +104,9 @@ class Recorded implements Monitor {
     open.delete(note.id);
     const end = { completedAt: at, completeEvent: world.eventIndex };
     const { type } = before.input as { readonly type: string };
+    if (note.noData !== undefined && !silent.has(type) && type !== 'acquire') {
+      throw new ModuleError(name, `operation(${show(before.input)})`, note.noData);
+    }
     const output = silent.has(type) ? null : note.output;
     operations[begun.index] =
       note.outcome === 'ok'
@@ -111,7 +115,7 @@ class Recorded implements Monitor {
   }
 
   atStop(): Finding | null {
-    const history = inOurWords(this.operations);
+    const history = inOurWords(asWritten(this.operations));
     if (isTooEarly(history)) return null;
     const read = readJsonLines(writeJsonLines(history));
     const [problem] = read.problems;
@@ -133,7 +137,7 @@ class Recorded implements Monitor {
         ? new ModuleError('programs', 'consistency', error)
         : error;
     }
-    this.judged = result.verdict !== 'unknown';
+    this.judged = result.verdict !== 'unknown' && history.some(({ outcome }) => outcome === 'ok');
     const { counterexample } = result;
     if (result.verdict !== 'invalid') return null;
     const facts = (counterexample?.positions ?? []).map((position): Fact => {
@@ -167,6 +171,22 @@ function isTooEarly(history: History): boolean {
   const isRead = (one: Operation): boolean => typeOf(one) === 'read';
   const isUnread = (one: Operation): boolean => isRead(one) && (one.output ?? null) === null;
   return history.every(isRead) || history.every((one) => typeOf(one) === 'add' || isUnread(one));
+}
+
+/** HTTP and Redis do not tell 7 from '7': an answer means the one that somebody has written. */
+function asWritten(history: History): History {
+  const textOf = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
+  const values = history.flatMap((one) => {
+    const { value, to } = one.input as { readonly value?: unknown; readonly to?: unknown };
+    return ['write', 'put', 'cas', 'enqueue'].includes(typeOf(one)) ? [value ?? to] : [];
+  });
+  const exact = new Set(values.map((value) => JSON.stringify(value)));
+  const byText = new Map(values.map((value) => [textOf(value), value]));
+  return history.map((one) => {
+    const { output = null } = one;
+    if (output === null || typeOf(one) === 'cas' || exact.has(JSON.stringify(output))) return one;
+    return { ...one, output: byText.get(textOf(output)) ?? output };
+  });
 }
 
 /** What programs say in their own words: get and put, add 1, a swap that is true. */

@@ -44,7 +44,9 @@ export function crash(world: World, index: number): boolean {
   const stream = world.draws.streams.actor(index);
   const choose = (bound: number) => world.draws.draw(stream, world.now, bound);
   const { disk, state } = node;
-  disk.crash(choose, () => world.protocol.tear?.(state as object, disk.durable, choose));
+  disk.crash(choose, () =>
+    world.protocol.tear?.(state as object, disk.writes[0]?.fields ?? null, choose),
+  );
   stop(world, node);
   return true;
 }

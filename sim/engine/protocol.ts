@@ -213,12 +213,12 @@ export interface Protocol<State, Message extends { type: string }, Timer extends
    */
   onStop?(state: State, effects: Effects<Message, Timer>): void;
   /**
-   * The durable fields after a crash that tears what was not synced. Left out: each field of the
-   * last write is old or new.
+   * The durable fields after a crash that tears what was not synced; `syncing` is the oldest write
+   * under way. Left out: each field of the last write is old or new.
    */
   tear?(
     state: State,
-    durable: Partial<State> | null,
+    syncing: Partial<State> | null,
     choose: (bound: number) => number,
   ): Partial<State>;
   /** How many versions of its program there are, for updates while it runs. Left out: one. */

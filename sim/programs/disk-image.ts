@@ -15,6 +15,10 @@ export interface ImageEntry {
 /** By absolute path; a directory comes before what is in it. */
 export type DiskImage = ReadonlyMap<string, ImageEntry>;
 
+/** As a new life finds it: nothing of it can tear any more. */
+export const settled = (image: DiskImage): DiskImage =>
+  new Map([...image].map(([path, { beneath: _, ...entry }]) => [path, entry]));
+
 /** A disk as a part of a node's state. */
 export class StoredDisk implements Forkable {
   image: DiskImage;

@@ -110,47 +110,50 @@ class Always implements Monitor {
   }
 }
 
-/** Asked again after each fault: since the last one it must have come true once. */
+/**
+ * It must hold at some moment in the second half of the time after the last fault: before that, a
+ * program may still show what was so until the fault.
+ */
 class Eventually implements Monitor {
   judged = false;
   private readonly title: string;
   private readonly rule: Rule;
   private readonly names: readonly string[];
-  private heldAt = -1;
+  private readonly memory: Memory;
+  /** When it last ceased to hold. */
+  private heldUntil = -1;
   private said: boolean | string = false;
 
-  constructor(title: string, rule: Rule, names: readonly string[]) {
+  constructor(title: string, rule: Rule, names: readonly string[], memory = new Memory()) {
     this.title = title;
     this.rule = rule;
     this.names = names;
+    this.memory = memory;
   }
   afterEvent(world: WorldView): null {
-    if (this.heldAt >= world.lastFaultAt && this.heldAt >= 0) return null;
+    if (!this.memory.look(world)) return null;
+    if (this.said === true) this.heldUntil = world.now;
     this.said = ask(this.rule, seen(world, this.names));
-    if (this.said === true) this.heldAt = world.now;
     return null;
   }
   atEnd(world: WorldView): Finding | null {
-    if (this.heldAt >= world.lastFaultAt && this.heldAt >= 0) {
-      this.judged = true;
-      return null;
-    }
-    if (world.faultsPending > 0 || world.now < world.lastFaultAt + PATIENCE_US) return null;
-    this.judged = true;
-    const ms = Math.round((world.now - world.lastFaultAt) / 1000);
-    const after = world.lastFaultAt > 0 ? `in the ${ms} ms after the last fault` : `in ${ms} ms`;
+    const { now, lastFaultAt, faultsPending } = world;
+    const holds = this.said === true || this.heldUntil > (lastFaultAt + now) / 2;
+    this.judged = holds || (faultsPending === 0 && now >= lastFaultAt + PATIENCE_US);
+    if (holds || !this.judged) return null;
+    const ms = (us: number) => `${Math.round(us / 1000)} ms`;
+    const calm = lastFaultAt > 0 ? `the ${ms(now - lastFaultAt)} after the last fault` : ms(now);
+    const what =
+      this.heldUntil >= lastFaultAt
+        ? `has not been true since ${ms(this.heldUntil)}`
+        : `never came true in ${calm}`;
     const why = typeof this.said === 'string' ? `: ${this.said}` : '';
-    const memory = new Memory();
-    memory.look(world);
-    return {
-      message: `"${this.title}" never came true ${after}${why}`,
-      facts: memory.facts(world),
-    };
+    return { message: `"${this.title}" ${what}${why}`, facts: this.memory.facts(world) };
   }
   fork(): Eventually {
-    const copy = new Eventually(this.title, this.rule, this.names);
+    const copy = new Eventually(this.title, this.rule, this.names, this.memory.fork());
     copy.judged = this.judged;
-    copy.heldAt = this.heldAt;
+    copy.heldUntil = this.heldUntil;
     copy.said = this.said;
     return copy;
   }

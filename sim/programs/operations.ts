@@ -10,6 +10,8 @@ export interface Note {
   readonly input: Plain;
   readonly outcome: 'ok' | 'fail' | 'info';
   readonly output: Plain;
+  /** Why the answer could not be kept. */
+  readonly noData?: string;
 }
 interface Link {
   readonly note: Note;

@@ -9,7 +9,7 @@ import type {
   Observation,
   Plain,
 } from '../engine/index.ts';
-import { StoredDisk, type DiskImage } from './disk-image.ts';
+import { settled, StoredDisk, type DiskImage } from './disk-image.ts';
 import { describePart } from './describe.ts';
 import { takeStepsInTime } from './endless.ts';
 import type { Ready } from './host.ts';
@@ -17,7 +17,7 @@ import type { Hosts } from './inside/instance.ts';
 import type { Datagram, End, Part } from './inside/part.ts';
 import { Memory, type Input, type Moment } from './history.ts';
 import { Life } from './life.ts';
-import { Operations } from './operations.ts';
+import { Operations, type Note } from './operations.ts';
 import { shortText } from './words/index.ts';
 
 /** What runs on one node. */
@@ -48,6 +48,8 @@ export interface ProgramState {
   said: readonly string[];
   /** What it did as a client of others. */
   readonly operations: Operations;
+  /** Syncs for which it would stand still, and the operations that end only after each. */
+  blocked: { readonly token: number; readonly ends: Note[] }[];
   ended: End | null;
   /** It has been asked to end: when it does, its node is down. */
   isStopping?: true;
@@ -89,6 +91,7 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
         shown: NOTHING,
         said: [],
         operations: new Operations(),
+        blocked: [],
         ended: null,
       };
       take(state, { kind: 'start' }, effects);
@@ -101,13 +104,18 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
         const seat = byId.get(effects.self) as Seat;
         state.life = begin(seat, state.life.written(), effects, memory);
         state.ended = null;
+        state.blocked = [];
         state.shown = NOTHING;
         take(state, { kind: 'start' }, effects);
       },
     },
     onRequest() {},
-    onPersisted: (state: ProgramState, _token: number, effects: Actions) =>
-      take(state, { kind: 'synced' }, effects),
+    onPersisted(state: ProgramState, token: number, effects: Actions): void {
+      if (state.blocked[0]?.token === token) {
+        for (const note of state.blocked.shift()?.ends ?? []) state.operations.add(note);
+      }
+      take(state, { kind: 'synced' }, effects);
+    },
     observe,
     summary: ({ said }: ProgramState) => said.at(-1) ?? '',
     describe: ({ items = [], datagram, stream }: Message) =>
@@ -128,11 +136,12 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       state.disk.replace(written);
       effects.persist({ barrier: false });
     },
+    // What follows a sync that is under way has not happened: the program would have waited.
     tear: (
-      { life }: ProgramState,
-      durable: { readonly disk: StoredDisk } | null,
+      { life, disk }: ProgramState,
+      syncing: { readonly disk: StoredDisk } | null,
       choose: (bound: number) => number,
-    ) => ({ disk: (durable?.disk ?? new StoredDisk()).torn(life.written(), choose) }),
+    ) => ({ disk: disk.torn(syncing?.disk.image ?? life.written(), choose) }),
     takeSteps: (step: () => boolean) =>
       takeStepsInTime(
         step,
@@ -150,7 +159,7 @@ function begin(seat: Seat, disk: DiskImage, effects: Actions, memory: Memory): L
     Math.min(effects.version ?? 0, versions.length - 1)
   ] as Ready;
   const seed = effects.choose(0x1_0000_0000);
-  return Life.begin(realm, memory, { ...ready, id, env, args, hosts, seed, disk });
+  return Life.begin(realm, memory, { ...ready, id, env, args, hosts, seed, disk: settled(disk) });
 }
 
 /** Messages have the names of what they say, and one handler takes them all. */
@@ -187,12 +196,17 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
       effects.send(act.to, { type: 'Datagram', datagram: act.datagram });
     } else {
       state.disk.replace(act.image);
-      effects.persist({ barrier: act.waits });
+      const token = effects.persist({ barrier: act.waits });
+      if (act.waits) state.blocked.push({ token, ends: [] });
     }
   }
   state.said = said;
   for (const text of said) effects.log({ event: 'printed', context: { text } });
-  for (const note of notes) state.operations.add(note);
+  for (const note of notes) {
+    const sync = note.input === null ? state.blocked.at(-1) : undefined;
+    if (sync === undefined) state.operations.add(note);
+    else sync.ends.push(structuredClone(note));
+  }
   if (shown !== null) state.shown = shown;
   if (end !== null) {
     state.ended = end;

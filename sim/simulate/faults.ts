@@ -105,11 +105,21 @@ function entriesOf(draft: Draft, programs: ProgramsConfig): FaultPlan {
     }
     case 'disk':
       return [{ ...when, disk: { nodes, problem: variant & 1 ? 'full' : 'failing' } }];
-    case 'torn-write':
-      return [
+    case 'torn-write': {
+      // A sync is over too soon for a crash to meet it by chance.
+      const slowMs = variant & 1 ? Math.min(atMs, 500) : 0;
+      const by = `${slowMs}ms`;
+      const slow = {
+        at: `${atMs - slowMs}ms`,
+        for: by,
+        disk: { nodes, problem: 'slow' as const, by },
+      };
+      const torn = [
         { at, disk: { nodes, problem: kind } },
         { ...when, crash: nodes },
       ];
+      return slowMs === 0 ? torn : [slow, ...torn];
+    }
     default:
       return [faultEntry({ ...draft, kind }, hosts)];
   }

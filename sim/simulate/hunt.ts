@@ -1,4 +1,5 @@
 /** Timed runs under faults that are drawn from successive seeds, until a rule is broken. */
+import type { ProgramState } from '../programs/index.ts';
 import type { Subject } from '../property/subject.ts';
 import { runScenario, type ScenarioRun } from '../trace/run-scenario.ts';
 import { drawPlan, type Allowed, type Plan } from './faults.ts';
@@ -6,6 +7,7 @@ import { shrinkPlan, type Shrunk } from './shrink-plan.ts';
 
 export interface Hunt extends Allowed {
   readonly subjectOf: (plan: Plan) => Subject;
+  readonly consistency: string;
   readonly runs: number;
   readonly seed: number;
   /** None of the time is kept for shrinking: a long story is worth more than none. */
@@ -46,16 +48,25 @@ export async function hunt(order: Hunt): Promise<Hunted> {
       const about = { subject: subjectOf(shrunk.plan), seed: String(seed) };
       return { runs, doubt: null, found: { ...shrunk, ...about, before: plan.drafts.length } };
     }
-    if (runs === 1 || doubt !== null) doubt = doubtOf(run);
+    if (runs === 1 || doubt !== null) doubt = doubtOf(run, order.consistency);
     // Runners want to be heard between two runs.
     await new Promise((resume) => setImmediate(resume));
   }
   return { runs, doubt, found: null };
 }
 
-function doubtOf({ reason, events, world }: ScenarioRun): string | null {
+function doubtOf({ reason, events, world }: ScenarioRun, consistency: string): string | null {
   if (reason === 'events') {
     return `a run is cut short after ${events} events; give it a shorter duration`;
+  }
+  const isClient = world.nodes.some(
+    ({ state }) => ((state as ProgramState | null)?.operations.version ?? 0) > 0,
+  );
+  if (isClient && world.unjudged.includes(`programs/${consistency}`)) {
+    return (
+      `no run recorded operations that can be judged as ${consistency}; ` +
+      'are the names of hosts right, and are both writes and reads answered?'
+    );
   }
   const open = world.unjudged.find((id) => id.startsWith('eventually/'));
   if (open === undefined) return null;

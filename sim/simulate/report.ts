@@ -49,6 +49,7 @@ export function failureOf(found: Quarry, runs: number, caller: string | null): T
       '',
       taleText(tale, session),
       ...factsOf(violation),
+      ...(invariant.startsWith('eventually/') ? [SLOW] : []),
       ...advice(found, runs),
       '',
       ...(paths === null ? notes : rowsOf(paths, seed)),
@@ -75,6 +76,8 @@ function advice({ before, plan, isMinimal }: Quarry, runs: number): string[] {
 
 export const fewRunsText = (runs: number): string =>
   [`simulate had time for ${count(runs, 'run')} only. For more, say`, ...longer].join('\n');
+
+const SLOW = "  If programs wait for long time-outs, give runs more virtual time: duration: '5m'";
 
 const longer = [
   "    time: '30s'                  in the options of simulate, and",

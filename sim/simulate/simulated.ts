@@ -70,7 +70,12 @@ async function scenarioOf(
     withCluster({ programs, folder, always, eventually, histories }, catalogue).catch(refused);
   const test = caller === null ? 'a test' : relative('.', caller);
   const name = `the programs of ${test}`;
-  const common = { name, programs: written, consistency_requirement: consistency };
+  const hasRules = Object.keys({ ...always, ...eventually }).length > 0;
+  const common = {
+    name: hasRules ? `${name} (its rules are judged by the test only)` : name,
+    programs: written,
+    consistency_requirement: consistency,
+  };
   const head = movedText(writeYaml({ ...common, beyond_tolerance: true }), folder, '.');
   const subjectWith = (known: Catalogue, { drafts, durationMs }: Plan): Subject => {
     const faults = drafts.length === 0 ? {} : { faults: timelineOf(drafts, programs) };

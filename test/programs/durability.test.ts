@@ -96,3 +96,12 @@ test('output by its number, opendir and promisified calls answer as in Node', as
     'one: a 100600',
   ]);
 });
+
+test.each([
+  ["fs.writeFileSync('/data/a', 'N', { flush: true })", ''],
+  ["fs.writeFileSync('/data/b', 'N', { flush: true }); fs.renameSync('/data/b', '/data/a')", 'old'],
+])('a crash within the sync of %s leaves %j', async (work, left) => {
+  const slow = { at: '500ms', disk: { nodes: 'one', problem: 'slow', by: '1s' } };
+  const later = `${synced} setTimeout(() => { ${work} }, 900);`;
+  expect(await after(later, [slow, disk('torn-write'), crash])).toBe(left);
+});

@@ -37,3 +37,35 @@ test('a copy that is made before the answer is linearizable', async () => {
   const { violation } = await runPrograms({ first: store(0), second: store(0), client });
   expect(violation).toBe(null);
 });
+
+const alone = (text: string, rest = {}) =>
+  runPrograms({ one: `import { operation } from 'schism/observe'; ${text}` }, rest);
+
+test('an answer that is no data is a mistake of a read, and not of a write', async () => {
+  const write = "await operation('write', 'x', 1, () => ({ method() {} })).catch(() => {});";
+  expect((await alone(`${write} operation('read', 'x', () => null)`)).violation).toContain(
+    'read x',
+  );
+  await expect(alone("operation('read', 'x', () => ({ method() {} }))")).rejects.toThrow(
+    'the answer.method is a function',
+  );
+});
+
+test.each([
+  ["'7'", "new Response('7')"],
+  ['7', "'7'"],
+])('%s that comes back as %s is what was written', async (value, answer) => {
+  const write = `await operation('write', 'x', ${value}, () => {});`;
+  expect((await alone(`${write} operation('read', 'x', () => ${answer})`)).violation).toBe(null);
+});
+
+test('an operation that syncs has not ended when a crash meets its sync', async () => {
+  const text = `
+    import fs from 'node:fs';
+    await operation('read', 'x', () => (fs.existsSync('/data/x') ? 1 : null));
+    await operation('write', 'x', 1, () => fs.writeFileSync('/data/x', '1', { flush: true }));`;
+  const faults = (kind: string) => [{ at: '50ms', [kind]: 'one', for: '1s' }];
+  const met = await alone(text, { disk: { sync_ms: 100 }, faults: faults('crash') });
+  expect(met.violation).toBe(null);
+  expect((await alone(text, { faults: faults('wipe') })).violation).toContain('read x');
+});

@@ -159,3 +159,25 @@ test('a test that could not fail does not pass', async () => {
     'inconclusive: eventually/never never came true',
   );
 });
+
+test('operations of which none was answered show nothing', async () => {
+  const text = `
+    import { operation } from 'schism/observe';
+    await operation('write', 'x', 1, () => fetch('http://mistyped')).catch(() => {});`;
+  const programs = { one: { run: program('astray', text) } };
+  await expect(simulate({ ...patient, programs })).rejects.toThrow('inconclusive: no run recorded');
+});
+
+test('what was true for a moment only has not come true', async () => {
+  const run = program('brief', 'observe({ up: true }); setTimeout(observe, 200, { up: false });');
+  const message = await messageOf(
+    simulate({
+      ...patient,
+      programs: { one: { run } },
+      faults: [],
+      eventually: { up: ({ one }) => one.every(({ up }) => up === true) },
+    }),
+  );
+  leftBy(message);
+  expect(message).toContain('"up" has not been true since 200 ms');
+});

@@ -51,8 +51,13 @@ const door: Door = {
     return id;
   },
   end(id, outcome, output) {
-    const answer = plain(output, 'the answer');
-    running().world.note({ id, input: null, outcome, output: answer });
+    const { world } = running();
+    try {
+      world.note({ id, input: null, outcome, output: plain(output, 'the answer') });
+    } catch (error) {
+      // The program would catch it as a failure of its call: whoever judges the answer complains.
+      world.note({ id, input: null, outcome, output: null, noData: (error as Error).message });
+    }
   },
 };
 Object.defineProperty(globalThis, DOOR, { value: door });

@@ -269,7 +269,7 @@ export class Instance extends Machine {
 
   /** All that it has written so far, synced or not; null: it has not touched its disk. */
   get cached(): DiskImage | null {
-    return this.written ?? (this.own.modules.get('disk') as Tree | undefined)?.image(true) ?? null;
+    return this.written ?? (this.own.modules.get('disk') as Tree | undefined)?.image() ?? null;
   }
 
   /** Syncs end in the order in which they began. */

@@ -187,8 +187,8 @@ function persist(descriptor: number, waits: boolean, done: () => void): void {
   if (isOutput(descriptor)) throw fileError('EINVAL', 'fsync');
   const { inode } = fileOf(descriptor, 'fsync');
   expectSpace('fsync');
+  running().persist(disk().image(inode), waits, done);
   inode.sync();
-  running().persist(disk().image(false), waits, done);
 }
 /** Whatever the program says afterwards waits for the disk, as it would have waited itself. */
 export function syncNow(descriptor: number): void {

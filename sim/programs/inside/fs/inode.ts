@@ -81,15 +81,17 @@ export class Inode {
     this.synced = this.content;
     this.uncut = null;
   }
-  /** As a disk keeps it: all that was written, or what was synced only. */
-  toEntry(isWhole: boolean): ImageEntry {
+  /** As a disk keeps it: all that was written, unless it is another file that is being synced. */
+  toEntry(syncing?: Inode): ImageEntry {
     const { kind, mode, changed } = this;
     if (kind === 'link') return { kind, mode, changed, target: this.target };
     if (kind === 'directory') return { kind, mode, changed };
     const synced = this.synced ?? NOTHING;
-    if (!isWhole || this.uncut === null) return { kind, mode, changed, bytes: synced };
+    if ((syncing ?? this) !== this || this.uncut === null)
+      return { kind, mode, changed, bytes: synced };
     const beneath = synced.subarray(0, this.uncut);
-    return { kind, mode, changed, bytes: Buffer.from(this.content), beneath };
+    const bytes = syncing === this ? this.content : Buffer.from(this.content);
+    return { kind, mode, changed, bytes, beneath };
   }
 }
 
@@ -98,13 +100,13 @@ const NOTHING = Buffer.alloc(0);
 /** Stands where a program has deleted a file of its code: that one is hidden, and lives on. */
 export const REMOVED = new Inode('file', 0, 0, 0);
 
-/** All entries below a directory, by their paths. */
-export function imageOf(root: Inode, isWhole: boolean): DiskImage {
+/** All entries below a directory, by their paths; of files other than `only`, what was synced. */
+export function imageOf(root: Inode, only?: Inode): DiskImage {
   const image = new Map<string, ImageEntry>();
   const walk = (directory: Inode, path: string) => {
     for (const [name, inode] of directory.entries ?? []) {
       const place = `${path}/${name}`;
-      if (!inode.isCode && inode !== REMOVED) image.set(place, inode.toEntry(isWhole));
+      if (!inode.isCode && inode !== REMOVED) image.set(place, inode.toEntry(only));
       if (inode.entries !== null) walk(inode, place);
     }
   };

@@ -126,8 +126,8 @@ export class Tree {
     return [...own, ...packaged].toSorted((a, b) => (a < b ? -1 : 1));
   }
 
-  image(isWhole: boolean): DiskImage {
-    return imageOf(this.root, isWhole);
+  image(only?: Inode): DiskImage {
+    return imageOf(this.root, only);
   }
 }
 
@@ -143,5 +143,5 @@ export function disk(): Tree {
 /** All that the program has written, synced or not; null: it has not touched its disk. */
 export function writtenImage(): DiskImage | null {
   const tree = running().own.modules.get('disk') as Tree | undefined;
-  return tree === undefined ? null : tree.image(true);
+  return tree === undefined ? null : tree.image();
 }
