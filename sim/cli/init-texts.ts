@@ -21,7 +21,7 @@ expect: holds
 
 # To see a failure, uncomment the last line: followers then accept entries
 # without checking that their log matches the leader's.
-# mutants: [no-prev-check]
+#mutants: [no-prev-check]
 `;
 
 export const testText = (hasVitest: boolean) => `\

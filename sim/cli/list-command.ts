@@ -8,6 +8,7 @@ import { ExitCode } from './exit.ts';
 import { listed, type Listed, type ListFlags } from './list.ts';
 import type { Session } from './session.ts';
 import { packageRoot } from '../registry/version.ts';
+import { programsIn } from '../scenario/index.ts';
 
 /** One thing; more than `name` and `text` is for machines. */
 interface Item {
@@ -67,9 +68,16 @@ async function scenarios(): Promise<Item[]> {
   const items: Item[] = [];
   for (const { id, path, text } of scenarioFiles(folder)) {
     const file = join(folder, path);
-    const opened = await openScenario(text, file, catalogue);
-    const sentence = opened.ok ? opened.open.scenario.name : 'not valid: see schism validate';
+    const sentence = (await nameIn(text, file)) ?? 'not valid: see schism validate';
     items.push({ name: id, text: sentence, file });
   }
   return items;
+}
+
+async function nameIn(text: string, file: string): Promise<string | undefined> {
+  // To open programs is to run them, and needs their packages.
+  const programs = programsIn(text);
+  if (programs !== null) return programs.name;
+  const opened = await openScenario(text, file, catalogue);
+  return opened.ok ? opened.open.scenario.name : undefined;
 }

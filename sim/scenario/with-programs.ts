@@ -31,6 +31,7 @@ export function withPrograms(data: unknown): unknown {
 }
 
 const section = z.object({
+  name: z.string().optional().catch(undefined),
   programs: schema,
   always: rulesModule.optional(),
   eventually: rulesModule.optional(),

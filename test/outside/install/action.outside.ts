@@ -53,7 +53,7 @@ beforeAll(async () => {
   await once(host.listen(0, '127.0.0.1'), 'listening');
   await project.run(`npm install --save-dev "${await packed()}" && npx --no schism init --no-ci`);
   project.write('event.json', '{ "pull_request": { "number": 7 } }');
-  const text = project.read('scenarios/leader-crash.yaml').replace('# mutants', 'mutants');
+  const text = project.read('scenarios/leader-crash.yaml').replace('#mutants', 'mutants');
   project.write('bad/a $b.YML', text.replace(/^name:.*/m, `name: "\`\`\` @everybody <b>"`));
   project.write('bad/unusable.yaml', 'name: nothing else');
 });

@@ -20,7 +20,7 @@ beforeAll(async () => {
 test('what init writes fails with the change that it names, and passes without', async () => {
   expect(told.match(/(?<=^ {2}).*/gm)).toEqual(commands);
   const text = project.read(scenario);
-  project.write(scenario, text.replace(/# (?=.*\n$)/, ''));
+  project.write(scenario, text.replace(/#(?=.*\n$)/, ''));
   for (const command of commands) {
     const said = await project.run(command, 1);
     expect(said).toMatch(/becomes leader[^]*Violation of raft/);
