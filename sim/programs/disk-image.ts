@@ -16,8 +16,11 @@ export interface ImageEntry {
 export type DiskImage = ReadonlyMap<string, ImageEntry>;
 
 /** As a new life finds it: nothing of it can tear any more. */
-export const settled = (image: DiskImage): DiskImage =>
-  new Map([...image].map(([path, { beneath: _, ...entry }]) => [path, entry]));
+export function settled(image: DiskImage): DiskImage {
+  const found = new Map<string, ImageEntry>();
+  for (const [path, { beneath: _, ...entry }] of image) found.set(path, entry);
+  return found;
+}
 
 /** A disk as a part of a node's state. */
 export class StoredDisk implements Forkable {

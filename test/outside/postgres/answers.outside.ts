@@ -64,7 +64,8 @@ describe('the stand-in for Postgres', () => {
   const stopping: (() => unknown)[] = [];
   const poolOf = (port: number) => {
     const pool = new Pool({ port, host: '127.0.0.1', user: 'postgres', max: 4 });
-    stopping.unshift(() => pool.end());
+    // `end` does not wait for its connections, which may still hear that the server stops.
+    stopping.unshift(() => pool.on('error', () => {}).end());
     return pool;
   };
   let ours: Pool;

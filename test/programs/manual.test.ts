@@ -1,0 +1,22 @@
+/** The examples of docs/programs.md, as the page has them. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { temporaryFolder } from '../cli/harness.ts';
+import { runFile, runPrograms } from './run-programs.ts';
+
+const folder = temporaryFolder();
+const blocks = readFileSync('docs/programs.md', 'utf8').matchAll(/```(?:yaml|ts)\n([^]*?)```/g);
+const [scenario = '', rules = '', client = ''] = [...blocks].map(([, text]) => text);
+
+test('the scenario breaks the rule of the page (seed 7)', async () => {
+  writeFileSync(`${folder}/rules.ts`, rules);
+  const text = scenario.replace('./worker.ts', resolve('scenarios/programs/lock/worker.ts'));
+  const { violation } = await runFile(text, `${folder}/lock.yaml`, '7');
+  expect(violation).toBe('it does not hold: one holder');
+});
+
+test('the operations find a store that keeps nothing', async () => {
+  const store = "require('http').createServer((_, answer) => answer.end()).listen(80);";
+  expect((await runPrograms({ store, client })).violation).toContain('read x');
+});
