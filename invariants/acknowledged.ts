@@ -1,8 +1,7 @@
 /** Recovery point: what was acknowledged before a failover is there behind it. */
-import { finish, hashPlain, mix } from '../sim/engine/hash.ts';
-import type { Finding, Invariant, Monitor } from '../sim/engine/monitor.ts';
-import type { WorldView } from '../sim/engine/view.ts';
-import type { Log, LogEntry } from '../protocols/common/log.ts';
+import { finish, hashPlain, mix } from '../sim/engine/index.ts';
+import type { Finding, Invariant, Monitor, WorldView } from '../sim/engine/index.ts';
+import type { Log, LogEntry } from '../protocols/common/index.ts';
 
 /** An entry of a replicated log; a null request stands for none. */
 export type LoggedEntry = LogEntry & {

@@ -1,7 +1,6 @@
 /** Bounded liveness of protocols with a leader: once faults are over, it decides before long. */
-import { finish, mix, mixNumber } from '../sim/engine/hash.ts';
-import type { Fact, Finding, Monitor } from '../sim/engine/monitor.ts';
-import type { WorldView } from '../sim/engine/view.ts';
+import { finish, mix, mixNumber } from '../sim/engine/index.ts';
+import type { Fact, Finding, Monitor, WorldView } from '../sim/engine/index.ts';
 
 /** What a node leads (a term, a ballot; 0: nothing), and how far it is. */
 export interface Mark {

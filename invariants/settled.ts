@@ -1,6 +1,5 @@
 /** Eventual properties: what must be true once nobody has done or broken anything for a while. */
-import type { Finding, Monitor } from '../sim/engine/monitor.ts';
-import type { WorldView } from '../sim/engine/view.ts';
+import type { Finding, Monitor, WorldView } from '../sim/engine/index.ts';
 
 export interface Settling {
   /** Differs from before when the node with this state has begun something new; O(1). */

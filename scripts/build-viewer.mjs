@@ -35,6 +35,13 @@ const withoutNode = {
   },
 };
 
+// A door names all of its room: a module of which nothing is used is left out.
+const rolldownOptions = {
+  treeshake: {
+    moduleSideEffects: (/** @type {string} */ id) => /page\/|preact|zod.v4.classic/.test(id),
+  },
+};
+
 /** @satisfies {import('vite').InlineConfig} */
 const common = {
   configFile: /** @type {const} */ (false),
@@ -49,6 +56,7 @@ async function workerText() {
     plugins: [withoutNode],
     build: {
       write: false,
+      rolldownOptions,
       target: 'es2022',
       lib: { entry: 'sim/viewer/fork/worker.ts', formats: ['iife'], name: 'schismWorker' },
     },
@@ -69,7 +77,13 @@ try {
     plugins: [withoutNode, viteSingleFile()],
     define: { ...common.define, SCHISM_WORKER: JSON.stringify(worker) },
     oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
-    build: { outDir: folder, emptyOutDir: false, target: 'es2022', modulePreload: false },
+    build: {
+      outDir: folder,
+      emptyOutDir: false,
+      target: 'es2022',
+      modulePreload: false,
+      rolldownOptions,
+    },
   });
   renameSync(join(folder, 'index.html'), join(bundle, 'viewer.html'));
 } finally {

@@ -7,8 +7,8 @@ import { build } from 'esbuild';
 const root = join(import.meta.dirname, '..');
 
 /** Commands that never start quickly, and the runtime of programs: the bundle does without. */
-const elsewhere = /(?:-command|\/commands|programs\/index)\.ts$/;
-const needed = /\/(?:run|validate)-command\.ts$/;
+const elsewhere = /(?:command|refresh|programs\/index)\.ts$/;
+const needed = /\W(?:run|validate)$/;
 
 /** zod would compile a checker for each schema, which does not pay for a few files. */
 const prelude = `'use strict';
@@ -21,8 +21,10 @@ const onlyQuickCommands = {
   setup(bundler) {
     // zod's messages in other languages are never shown.
     bundler.onLoad({ filter: /zod.v4.locales.index\.js$/ }, () => ({ contents: '' }));
-    bundler.onResolve({ filter: elsewhere }, ({ kind, path }) => {
-      return kind === 'dynamic-import' && !needed.test(path) ? { path, external: true } : null;
+    bundler.onResolve({ filter: elsewhere }, ({ kind, path, resolveDir }) => {
+      return kind === 'dynamic-import' && !needed.test(join(resolveDir, path, '..'))
+        ? { path, external: true }
+        : null;
     });
   },
 };

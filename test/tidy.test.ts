@@ -2,7 +2,9 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { checkRooms } from './tidy/rooms.ts';
 import { check } from './tidy/rules.ts';
+import { read } from './tidy/source.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const folders = ['sim', 'protocols', 'invariants', 'test', 'lint', 'scripts', 'types'];
@@ -18,9 +20,9 @@ const files = folders
   // A user's project, written as users write.
   .filter((path) => !path.startsWith('test/outside/packages/project/'))
   .toSorted((a, b) => (a < b ? -1 : 1))
-  .map((path) => ({ path, text: readFileSync(`${root}${path}`, 'utf8') }));
+  .map((path) => read({ path, text: readFileSync(`${root}${path}`, 'utf8') }));
 
 test('every file keeps the rules of the style guide', () => {
-  const findings = files.flatMap((file) => check(file));
+  const findings = [...files.flatMap(check), ...checkRooms(files)];
   expect(findings.map(({ path, line, message }) => `${path}:${line} ${message}`)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 // What the package exports, as the compiler sees it: names, their summaries, and their types.
 
-import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import ts from 'typescript';
 
 export const root = join(import.meta.dirname, '..');
@@ -12,9 +12,10 @@ const sources = Object.entries(JSON.parse(readFileSync(join(root, 'package.json'
   .flatMap(([subpath, target]) => {
     const path = subpath.replace('.', 'schism');
     const file = join(root, target.default.replace(/dist\/(.*)js$/, '$1ts'));
-    const stars = path.includes('*') ? readdirSync(dirname(file)).toSorted() : [''];
-    return stars.map((star) => [path, file].map((text) => text.replace('*', star.slice(0, -3))));
-  });
+    const stars = path.includes('*') ? readdirSync(file.split('*')[0]).toSorted() : [''];
+    return stars.map((star) => [path, file].map((text) => text.replace('*', star)));
+  })
+  .filter(([, file]) => existsSync(file));
 
 const { config } = ts.readConfigFile(join(root, 'tsconfig.build.json'), ts.sys.readFile);
 const { options } = ts.parseJsonConfigFileContent(config, ts.sys, root);

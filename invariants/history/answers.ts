@@ -1,8 +1,7 @@
 /** Whether answers have the shape that the words of a workload give them (vocabulary.ts). */
-import type { Command, Plain } from '../../sim/engine/protocol.ts';
-import type { ClientHistory } from '../../sim/history/recorder.ts';
-import { inModelWords } from '../../sim/history/translate.ts';
-import type { BankInput, TransactionInput } from '../../sim/history/vocabulary.ts';
+import type { Command, Plain } from '../../sim/engine/index.ts';
+import { inModelWords } from '../../sim/history/index.ts';
+import type { BankInput, ClientHistory, TransactionInput } from '../../sim/history/index.ts';
 import { tell } from './explain.ts';
 import { show } from './model.ts';
 import { modelOf, type OperationsKind } from './requirements.ts';

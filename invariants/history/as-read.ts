@@ -1,8 +1,9 @@
 /** Judges a history as its format means it: keys apart, and reads of null that may tell nothing. */
-import type { CheckResult, TransactionResult } from './index.ts';
-import { levels } from './index.ts';
-import type { ReadHistory } from '../../sim/history/formats/problem.ts';
-import type { History, Operation } from '../../sim/history/operation.ts';
+import type { CheckResult } from './result.ts';
+import type { TransactionResult } from './transactions/check-list-append.ts';
+import { levels } from './transactions/levels.ts';
+import type { ReadHistory } from '../../sim/history/formats/index.ts';
+import type { History, Operation } from '../../sim/history/index.ts';
 
 type Judge = (history: History) => CheckResult;
 

@@ -1,10 +1,9 @@
 /** Eventual convergence: seen from inside (replicas) and from outside (reads). */
-import type { History } from '../../sim/history/operation.ts';
+import type { History, Value } from '../../sim/history/index.ts';
 import { evidenceOf } from './evidence.ts';
 import { tell } from './explain.ts';
 import { shrink } from './minimize.ts';
 import { type Model, canonical, valueKey } from './model.ts';
-import type { Value } from '../../sim/history/vocabulary.ts';
 import { type CheckOptions, type CheckResult, type Verdict, budgetOf } from './result.ts';
 import { weakenFor } from './weaken.ts';
 

@@ -1,6 +1,5 @@
 /** Who read whose write: histories of reads and unique writes as transactions with sources. */
-import type { History } from '../../sim/history/operation.ts';
-import type { MicroOperation, TransactionInput, Value } from '../../sim/history/vocabulary.ts';
+import type { History, MicroOperation, TransactionInput, Value } from '../../sim/history/index.ts';
 import { item } from './arrays.ts';
 import { type Model, show, valueKey } from './model.ts';
 

@@ -1,6 +1,10 @@
 /** Who left what others saw: so that a counterexample shows the writer of each value read in it. */
-import type { Operation } from '../../sim/history/operation.ts';
-import type { MicroOperation, TransactionInput, Value } from '../../sim/history/vocabulary.ts';
+import type {
+  MicroOperation,
+  Operation,
+  TransactionInput,
+  Value,
+} from '../../sim/history/index.ts';
 import { type Model, canonical } from './model.ts';
 
 /** Texts that are equal for the same value at the same place. */

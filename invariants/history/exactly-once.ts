@@ -1,6 +1,6 @@
 /** Exactly once: no request takes effect twice, however often it was sent. */
-import type { Command } from '../../sim/engine/protocol.ts';
-import type { ClientHistory } from '../../sim/history/recorder.ts';
+import type { Command } from '../../sim/engine/index.ts';
+import type { ClientHistory } from '../../sim/history/index.ts';
 import type { CheckResult } from './result.ts';
 import type { OperationsKind } from './requirements.ts';
 

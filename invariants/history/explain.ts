@@ -1,6 +1,5 @@
 /** Words for counterexamples: operations and the real-time order between them. */
-import type { Operation } from '../../sim/history/operation.ts';
-import type { MicroOperation, TransactionInput } from '../../sim/history/vocabulary.ts';
+import type { MicroOperation, Operation, TransactionInput } from '../../sim/history/index.ts';
 import { type Model, show } from './model.ts';
 
 /** An operation with its client: `c1's write 3`. */

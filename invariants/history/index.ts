@@ -6,30 +6,15 @@
  * if (result.verdict === 'invalid') console.log(result.counterexample?.because.join('\n'));
  * ```
  */
-import type { History } from '../../sim/history/operation.ts';
-import { checkCausal } from './causal/check.ts';
-import { checkConvergence } from './convergence.ts';
-import { checkLinearizable } from './linearizable/check.ts';
-import { checkFinalValues, hasFinalValue } from './eventual/index.ts';
-import type { Model } from './model.ts';
-import type { CheckOptions, CheckResult } from './result.ts';
-import { checkSequential } from './sequential/check.ts';
-import { type SessionGuarantee, checkSession, sessionGuarantees } from './session.ts';
-import { checkListAppend } from './transactions/check-list-append.ts';
-import { checkRegisterLevel, registerLevels } from './transactions/register-levels.ts';
-import { bounds, checkByBounds } from './transactions/levels-bounded.ts';
-import { checkRwRegister } from './transactions/check-rw-register.ts';
-import { levels } from './transactions/levels.ts';
-import { checkLevelBetween, levelsBetween } from './transactions/levels-between.ts';
-import { consistencyNamed, levelNamed } from './transactions/level-names.ts';
-
-export type { Access, Foreseen, Foresight, Model } from './model.ts';
-export type { CheckOptions, CheckResult, Counterexample, Verdict } from './result.ts';
-export { checkCausal, checkLinearizable, checkSequential, checkSession };
-export { checkConvergence, checkListAppend, checkRwRegister, levels, sessionGuarantees };
+export { judgeAsRead } from './as-read.ts';
+export { checkCausal } from './causal/check.ts';
 export type { CausalLevel } from './causal/patterns.ts';
-export { type Replica, checkReplicas } from './convergence.ts';
-export type { TransactionResult } from './transactions/check-list-append.ts';
+export { check, consistencies, ConsistencyError } from './check.ts';
+export type { CheckRequest, TransactionModel } from './check.ts';
+export { checkConvergence, checkReplicas, type Replica } from './convergence.ts';
+export { describeOperation } from './explain.ts';
+export { checkLinearizable } from './linearizable/check.ts';
+export type { Access, Foreseen, Foresight, Model } from './model.ts';
 export { appendString } from './models/append-string.ts';
 export { bank } from './models/bank.ts';
 export { counter } from './models/counter.ts';
@@ -39,120 +24,12 @@ export { queue } from './models/queue.ts';
 export { casRegister, map, register } from './models/register.ts';
 export { set } from './models/set.ts';
 export { transactions } from './models/transaction.ts';
-
-/** Histories of transactions are checked by what they do, not against a sequential model. */
-export type TransactionModel = 'list-append' | 'rw-register';
-
-/** Consistency levels of single operations; transactions also take the names of `levels`. */
-export const consistencies = [
-  'linearizable',
-  'sequential',
-  'causal',
-  'causal-convergence',
-  'causal-memory',
-  'weak-causal',
-  'session',
-  ...sessionGuarantees,
-  'eventual',
-] as const;
-
-export interface CheckRequest extends CheckOptions {
-  /** Default: linearizable, for transactions strict-serializable. */
-  readonly consistency?: string;
-  /** For eventual: from when on no update was under way. */
-  readonly quiescentAt?: number;
-}
-
-/** The consistency cannot be asked of that model, or its name is not known. */
-export class ConsistencyError extends Error {}
-
-/**
- * Checks a history against a model. Complexity and source of each checker: README.md. Throws a
- * ConsistencyError when the consistency is unknown or makes no sense for the model.
- */
-export function check<State, Input, Output>(
-  history: History<Input, Output>,
-  model: Model<State, Input, Output> | TransactionModel,
-  request: CheckRequest = {},
-): CheckResult {
-  if (model === 'list-append' || model === 'rw-register') {
-    return checkTransactions(history, model, request);
-  }
-  const consistency = consistencyNamed(request.consistency ?? 'linearizable');
-  const any = model as Model;
-  if (consistency === 'eventual' && hasFinalValue(any)) {
-    return checkFinalValues(history, any, request);
-  }
-  switch (consistency) {
-    case 'linearizable':
-      return checkLinearizable(history, any, request);
-    case 'sequential':
-      return checkSequential(history, any, request);
-    default:
-  }
-  if (any.access === undefined && (consistencies as readonly string[]).includes(consistency)) {
-    throw new ConsistencyError(
-      `${consistency} can be told of registers only, not of ${any.name}: ` +
-        `expected linearizable${hasFinalValue(any) ? ', eventual' : ''} or sequential`,
-    );
-  }
-  switch (consistency) {
-    case 'causal':
-    case 'causal-convergence':
-      return checkCausal(history, any, 'CCv', request);
-    case 'causal-memory':
-      return checkCausal(history, any, 'CM', request);
-    case 'weak-causal':
-      return checkCausal(history, any, 'CC', request);
-    case 'session':
-      return checkSession(history, any, sessionGuarantees, request);
-    case 'eventual':
-      return checkConvergence(history, any, request);
-    default:
-  }
-  if (!(sessionGuarantees as readonly string[]).includes(consistency)) {
-    throw new ConsistencyError(`${consistency}: expected one of ${consistencies.join(', ')}`);
-  }
-  return checkSession(history, any, [consistency as SessionGuarantee], request);
-}
-
-/** What single operations call linearizable, transactions call strictly serializable. */
-const sameForTransactions: Readonly<Record<string, string>> = {
-  linearizable: 'strict-serializable',
-  sequential: 'strong-session-serializable',
-};
-
-function checkTransactions(
-  history: History,
-  model: TransactionModel,
-  request: CheckRequest,
-): CheckResult {
-  const asked = request.consistency ?? 'strict-serializable';
-  if (model === 'rw-register') {
-    if (asked === 'causal' || asked === 'causal-convergence')
-      return checkCausal(history, null, 'CCv', request);
-    if (asked === 'causal-memory') return checkCausal(history, null, 'CM', request);
-    if (asked === 'weak-causal') return checkCausal(history, null, 'CC', request);
-    if (asked === 'session') return checkSession(history, null, sessionGuarantees, request);
-  }
-  const level = sameForTransactions[asked] ?? levelNamed(asked);
-  if (model === 'list-append' && levelsBetween.includes(level)) {
-    return checkLevelBetween(history, level, request);
-  }
-  if (model === 'rw-register' && registerLevels.includes(level)) {
-    return checkRegisterLevel(history, level, request);
-  }
-  if (!levels.some(({ name }) => name === level)) {
-    const bounded = checkByBounds(level, (consistency) =>
-      checkTransactions(history, model, { ...request, consistency }),
-    );
-    if (bounded !== null) return bounded;
-    const between = [...registerLevels, ...Object.keys(bounds)];
-    const names = [...levels.map(({ name }) => name), ...between].join(', ');
-    throw new ConsistencyError(`${asked}: expected one of ${names} for ${model}`);
-  }
-  const options = { ...request, level };
-  return model === 'list-append'
-    ? checkListAppend(history, options)
-    : checkRwRegister(history, options);
-}
+export { historyInvariants } from './monitor.ts';
+export { recordedHistory } from './of-programs.ts';
+export { plainKey } from './plain-key.ts';
+export type { CheckOptions, CheckResult, Counterexample, Verdict } from './result.ts';
+export { checkSequential } from './sequential/check.ts';
+export { checkSession, sessionGuarantees } from './session.ts';
+export { checkListAppend, type TransactionResult } from './transactions/check-list-append.ts';
+export { checkRwRegister } from './transactions/check-rw-register.ts';
+export { levels } from './transactions/levels.ts';

@@ -1,5 +1,5 @@
 /** Makes counterexamples small, for every checker alike. */
-import type { History, Operation } from '../../sim/history/operation.ts';
+import type { History, Operation } from '../../sim/history/index.ts';
 import { item } from './arrays.ts';
 import type { EvidenceOf } from './evidence.ts';
 import type { Budget, Counterexample } from './result.ts';

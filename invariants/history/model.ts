@@ -1,5 +1,5 @@
 /** What a sequential object is: the specification a history is held against. */
-import type { Value } from '../../sim/history/vocabulary.ts';
+import type { Value } from '../../sim/history/index.ts';
 
 /**
  * A sequential, deterministic object. Only `step` is needed; every other member is an optional hook

@@ -1,8 +1,6 @@
 /** History checkers as invariants of a run: what clients saw is judged when it ends. */
-import type { Fact, Finding, Invariant, Monitor } from '../../sim/engine/monitor.ts';
-import type { WorldView } from '../../sim/engine/view.ts';
-import { Recorder } from '../../sim/history/recorder.ts';
-import type { ClientHistory } from '../../sim/history/recorder.ts';
+import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
+import { Recorder, type ClientHistory } from '../../sim/history/index.ts';
 import { checkExactlyOnce } from './exactly-once.ts';
 import { misshapenIn } from './answers.ts';
 import { tell } from './explain.ts';

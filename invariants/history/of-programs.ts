@@ -1,12 +1,13 @@
 /** What ordinary programs recorded by `operation`, judged like any other history. */
-import { ModuleError } from '../../sim/engine/assert.ts';
-import type { Fact, Finding, Invariant, Monitor } from '../../sim/engine/monitor.ts';
-import type { WorldView } from '../../sim/engine/view.ts';
-import { readJsonLines, writeJsonLines } from '../../sim/history/formats/json-lines.ts';
-import type { History, Operation } from '../../sim/history/operation.ts';
+import { ModuleError } from '../../sim/engine/index.ts';
+import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
+import { readJsonLines, writeJsonLines } from '../../sim/history/formats/index.ts';
+import type { History, Operation } from '../../sim/history/index.ts';
 import { judgeAsRead } from './as-read.ts';
 import { tell } from './explain.ts';
-import { type CheckResult, ConsistencyError, check, models } from './index.ts';
+import type { CheckResult } from './result.ts';
+import { check, ConsistencyError } from './check.ts';
+import { models } from './models/index.ts';
 import { type Model, show } from './model.ts';
 
 /** As programs note it: `input` begins an operation, null ends it. */

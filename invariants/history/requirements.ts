@@ -1,8 +1,6 @@
 /** The consistency levels of the specification, each as a check of what clients saw in a run. */
-import type { ClientHistory } from '../../sim/history/recorder.ts';
-import { inModelWords } from '../../sim/history/translate.ts';
-import type { History } from '../../sim/history/operation.ts';
-import type { OperationsConfig } from '../../sim/history/workload.ts';
+import { inModelWords } from '../../sim/history/index.ts';
+import type { ClientHistory, History, OperationsConfig } from '../../sim/history/index.ts';
 import { checkCausal } from './causal/check.ts';
 import { checkConvergence } from './convergence.ts';
 import { checkLinearizable } from './linearizable/check.ts';

@@ -1,6 +1,5 @@
 /** What every history checker answers: valid, invalid with a counterexample, or unknown. */
-import type { History } from '../../sim/history/operation.ts';
-import type { Value } from '../../sim/history/vocabulary.ts';
+import type { History, Value } from '../../sim/history/index.ts';
 
 export type Verdict = 'valid' | 'invalid' | 'unknown';
 

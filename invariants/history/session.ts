@@ -1,5 +1,5 @@
 /** Session guarantees of reads and unique writes. */
-import type { History } from '../../sim/history/operation.ts';
+import type { History } from '../../sim/history/index.ts';
 import { checkDependencies } from './causal/check.ts';
 import { item } from './arrays.ts';
 import { someCycle } from './cycle.ts';

@@ -1,5 +1,5 @@
 /** The order of a history's events as small integers, which the searches work on. */
-import type { History } from '../../sim/history/operation.ts';
+import type { History } from '../../sim/history/index.ts';
 import { at, floatAt, item } from './arrays.ts';
 
 /** The position of an operation that never returned: after everything. */

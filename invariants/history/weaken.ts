@@ -1,10 +1,10 @@
 /** How an operation can be made to claim less, for each kind of history. */
-import type { Operation } from '../../sim/history/operation.ts';
 import type {
   MicroOperation,
+  Operation,
   TransactionInput,
   TransactionOutput,
-} from '../../sim/history/vocabulary.ts';
+} from '../../sim/history/index.ts';
 import { type Weaken, asInfo } from './minimize.ts';
 import type { Model } from './model.ts';
 

@@ -3,8 +3,8 @@
  * Modular Approach to Fault-Tolerant Broadcasts, TR 94-1425, 1994. Links are taken to be reliable,
  * as there: what the network loses is not sent again.
  */
-import type { Protocol } from '../../sim/engine/protocol.ts';
-import { leaderless } from '../common/leaderless.ts';
+import type { Protocol } from '../../sim/engine/index.ts';
+import { leaderless } from '../common/index.ts';
 import {
   describeMessage,
   idOf,

@@ -1,5 +1,5 @@
 /** Posts, and the places that a sequencer gives them. */
-import type { Effects, NodeId } from '../../sim/engine/protocol.ts';
+import type { Effects, NodeId } from '../../sim/engine/index.ts';
 
 /** How many posts of each node: a vector clock that counts posts only. */
 export type Counts = { readonly [node: NodeId]: number };

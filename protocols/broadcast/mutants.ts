@@ -1,5 +1,5 @@
-/** The bank of broadcasts that come in another order than they promise. */
-import { withErrors, type RuleMutant } from '../common/mutant.ts';
+/** Mutants: broadcasts that come in another order than they promise. */
+import { withErrors, type RuleMutant } from '../common/index.ts';
 import { broadcast, type Broadcast } from './index.ts';
 import { paperRules, type BroadcastRules } from './rules.ts';
 import type { Order } from './state.ts';

@@ -1,5 +1,5 @@
 /** Broadcast for the eye: what each node has read, in its order. */
-import type { Panel, PanelCell } from '../../sim/engine/panel.ts';
+import type { Panel, PanelCell } from '../../sim/engine/index.ts';
 import type { Post } from './messages.ts';
 
 export const broadcastPanel: Panel = {
@@ -19,3 +19,5 @@ export const broadcastPanel: Panel = {
     return { cells };
   },
 };
+
+export const panels = { broadcast: broadcastPanel };

@@ -1,5 +1,5 @@
 /** When a post may be delivered: Hadzilacos and Toueg, TR 94-1425, 1994, §3. */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import type { Counts, Post } from './messages.ts';
 
 export const paperRules = {

@@ -1,5 +1,5 @@
 /** Who tells whom: what a broadcast costs, and how long it takes. */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import type { BroadcastEffects, BroadcastMessage, Post } from './messages.ts';
 import type { BroadcastState } from './state.ts';
 

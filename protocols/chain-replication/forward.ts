@@ -1,5 +1,5 @@
 /** §2: updates go down the chain, in order and without gaps; word of the tail comes back up. */
-import type { NodeId, WriteToken } from '../../sim/engine/protocol.ts';
+import type { NodeId, WriteToken } from '../../sim/engine/index.ts';
 import type { ChainEffects, Entry, Forward, Gap, Stored } from './messages.ts';
 import type { ChainRules } from './rules.ts';
 import { isHead, isTail, masterOf, predecessorOf, successorOf, type ChainState } from './state.ts';

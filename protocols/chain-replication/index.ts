@@ -1,6 +1,6 @@
 /** Chain replication: which handler serves which message. The README maps sections to files. */
-import type { Observation, Protocol } from '../../sim/engine/protocol.ts';
-import { Log } from '../common/log.ts';
+import type { Observation, Protocol } from '../../sim/engine/index.ts';
+import { Log } from '../common/index.ts';
 import { onForward, onGap, onPersisted, onStored, recover } from './forward.ts';
 import { newMachine } from './machine.ts';
 import {

@@ -1,5 +1,5 @@
 /** An empty state machine with these options. */
-import { Machine } from '../common/state-machine.ts';
+import { Machine } from '../common/index.ts';
 import type { ChainOptions } from './options.ts';
 
 export function newMachine({ deduplicate, dedupWindowMs }: ChainOptions): Machine {

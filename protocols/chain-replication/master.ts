@@ -3,7 +3,7 @@
  * end. The paper assumes that it never fails (a replicated service stands behind it); here it is
  * one node with a disk, and while it is down the chain stays as it is.
  */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import { advance, announceHandOver, sendAgain } from './forward.ts';
 import type {
   Alive,

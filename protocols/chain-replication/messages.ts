@@ -1,6 +1,6 @@
 /** The messages of chain replication: along the chain, and between chain and master. */
-import type { Effects, NodeId, RequestId } from '../../sim/engine/protocol.ts';
-import type { LoggedCommand } from '../common/sessions.ts';
+import type { Effects, NodeId, RequestId } from '../../sim/engine/index.ts';
+import type { LoggedCommand } from '../common/index.ts';
 
 /** One update of the history (Hist); `term` is the epoch of the head that put it there. */
 export type Entry = {

@@ -1,5 +1,5 @@
-/** The bank of mutants of chain replication: one deliberate, documented error each. */
-import { withErrors, type RuleMutant } from '../common/mutant.ts';
+/** The mutants of chain replication: one deliberate, documented error each. */
+import { withErrors, type RuleMutant } from '../common/index.ts';
 import { chainReplication, type ChainReplication } from './index.ts';
 import { paperRules, type ChainRules } from './rules.ts';
 

@@ -1,6 +1,6 @@
 /** A chain for the eye: who is head and tail, and how far each server has the updates. */
-import type { Panel } from '../../sim/engine/panel.ts';
-import { logPanel } from '../common/log-panel.ts';
+import type { Panel } from '../../sim/engine/index.ts';
+import { logPanel } from '../common/index.ts';
 import { isHead, isMaster, isTail, type ChainState } from './state.ts';
 
 export const chainPanel: Panel = {
@@ -24,3 +24,5 @@ function roleOf(state: ChainState): string {
   if (configuration.chain.includes(self)) return 'middle';
   return isMaster(state) ? 'master' : 'out of the chain';
 }
+
+export const panels = { 'chain-replication': chainPanel };

@@ -1,5 +1,5 @@
 /** §2: updates go to the head, queries to the tail; it is the tail that answers both. */
-import type { NodeId, Request } from '../../sim/engine/protocol.ts';
+import type { NodeId, Request } from '../../sim/engine/index.ts';
 import { append } from './forward.ts';
 import type { ChainEffects, Confirmed } from './messages.ts';
 import type { ChainRules } from './rules.ts';

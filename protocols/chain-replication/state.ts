@@ -1,7 +1,6 @@
 /** What a node remembers, and what its place in the chain is. */
-import type { NodeId, RequestId, WriteToken } from '../../sim/engine/protocol.ts';
-import type { Log } from '../common/log.ts';
-import type { Machine } from '../common/state-machine.ts';
+import type { NodeId, RequestId, WriteToken } from '../../sim/engine/index.ts';
+import type { Log, Machine } from '../common/index.ts';
 import type { Configuration, Entry } from './messages.ts';
 import type { ChainOptions } from './options.ts';
 

@@ -8,7 +8,7 @@ import type {
   NodeId,
   Request,
   Response,
-} from '../../sim/engine/protocol.ts';
+} from '../../sim/engine/index.ts';
 import { defaultRetry, retryDelayMs, type RetryConfig } from './retry.ts';
 
 /** An alias, so that it counts as plain data. */

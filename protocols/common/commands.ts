@@ -1,5 +1,5 @@
 /** What the key-value store can be asked, and how it answers. */
-import type { Command, Plain, Response } from '../../sim/engine/protocol.ts';
+import type { Command, Plain, Response } from '../../sim/engine/index.ts';
 import type { SharedMap } from './shared-map.ts';
 
 /** One step of a transaction: append to a list, write, or read (with null for the answer). */

@@ -3,21 +3,21 @@
  * an outer one, which asks them as a client does. Messages and timers carry the name of their
  * group, what it writes lies in a part of the node's disk. The registry injects the inner one.
  */
-import { pick } from '../../sim/engine/clone.ts';
-import type {
-  AnyMessage,
-  AnyProtocol,
-  ClientId,
-  Command,
-  Effects,
-  LogEvent,
-  NodeId,
-  Plain,
-  RequestId,
-  Response,
-  Signature,
-  WriteToken,
-} from '../../sim/engine/protocol.ts';
+import {
+  pick,
+  type AnyMessage,
+  type AnyProtocol,
+  type ClientId,
+  type Command,
+  type Effects,
+  type LogEvent,
+  type NodeId,
+  type Plain,
+  type RequestId,
+  type Response,
+  type Signature,
+  type WriteToken,
+} from '../../sim/engine/index.ts';
 import type { Answer, Ask, Group, HostEffects, HostMessage } from './groups.ts';
 import type { HostState, Inner, Pending } from './groups.ts';
 

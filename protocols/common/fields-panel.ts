@@ -1,5 +1,5 @@
 /** The panel of small protocols: the numbers and words that every node keeps, field by field. */
-import type { Panel, PanelCell } from '../../sim/engine/panel.ts';
+import type { Panel, PanelCell } from '../../sim/engine/index.ts';
 
 export const fieldsPanel: Panel = {
   columns: 'field',

@@ -1,5 +1,5 @@
 /** What protocols have in common that tell a peer now and then what they know. */
-import type { Effects, NodeId } from '../../sim/engine/protocol.ts';
+import type { Effects, NodeId } from '../../sim/engine/index.ts';
 
 /** Somebody else; undefined when there is nobody. */
 export function drawPeer<Message, Timer extends string>(

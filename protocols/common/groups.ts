@@ -8,7 +8,7 @@ import type {
   RequestId,
   Response,
   WriteToken,
-} from '../../sim/engine/protocol.ts';
+} from '../../sim/engine/index.ts';
 
 /** A group of the inner protocol, by its name. */
 export interface Group {

@@ -1,5 +1,5 @@
 /** The panel of protocols that keep the log of `log.ts`: Raft, primary and backups, a chain. */
-import type { Panel, PanelCell } from '../../sim/engine/panel.ts';
+import type { Panel, PanelCell } from '../../sim/engine/index.ts';
 
 /** The fields that are looked for; a protocol has some of them. */
 interface Traced {

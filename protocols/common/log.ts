@@ -3,8 +3,8 @@
  * and only truncate-then-append pays for a copy. Positions begin at 1; a compacted prefix leaves
  * its last index and term behind.
  */
-import type { Forkable, LogView, Plain } from '../../sim/engine/protocol.ts';
-import { finish, hashPlain, mix } from '../../sim/engine/hash.ts';
+import { finish, hashPlain, mix } from '../../sim/engine/index.ts';
+import type { Forkable, LogView, Plain } from '../../sim/engine/index.ts';
 
 /** What every entry has; it must be plain and is never changed once appended. */
 export interface LogEntry {

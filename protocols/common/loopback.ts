@@ -1,6 +1,5 @@
 /** Messages to oneself: handled in the same event, right after the handler that sent them. */
-import { assert } from '../../sim/engine/assert.ts';
-import type { Effects, Protocol, WriteToken } from '../../sim/engine/protocol.ts';
+import { assert, type Effects, type Protocol, type WriteToken } from '../../sim/engine/index.ts';
 
 type Tagged = { readonly type: string };
 

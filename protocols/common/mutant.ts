@@ -1,8 +1,8 @@
 /** What is known of a mutant: one deliberate error that somebody really made, and how to see it. */
-import { assert } from '../../sim/engine/assert.ts';
+import { assert } from '../../sim/engine/index.ts';
 
 export interface Mutant {
-  /** As in the bank of documented bugs. */
+  /** As scenarios and the command line write it. */
   readonly id: string;
   /** The error in one sentence. */
   readonly description: string;
@@ -14,7 +14,7 @@ export interface Mutant {
   readonly minNodes: number;
   /** Where it happened. */
   readonly sources: readonly string[];
-  /** Why another invariant sees it before the one that the bank of bugs names. */
+  /** Why another invariant sees it before the one that its sources name. */
   readonly remark?: string;
   /** Equivalent to the clean protocol, and why: nothing may catch it. */
   readonly control?: string;
@@ -52,10 +52,10 @@ export interface RuleMutant<Rules> extends Mutant {
   readonly rules: Partial<Rules>;
 }
 
-/** The mutants of a bank with these ids, which must exist. */
-export function chosen<Kind extends Mutant>(bank: readonly Kind[], ids: readonly string[]): Kind[] {
+/** The mutants with these ids, which must exist. */
+export function chosen<Kind extends Mutant>(all: readonly Kind[], ids: readonly string[]): Kind[] {
   return ids.map((id) => {
-    const mutant = bank.find((candidate) => candidate.id === id);
+    const mutant = all.find((candidate) => candidate.id === id);
     assert(mutant !== undefined, `there is a mutant ${id}`);
     return mutant;
   });
@@ -64,8 +64,8 @@ export function chosen<Kind extends Mutant>(bank: readonly Kind[], ids: readonly
 /** The rules with the errors of these mutants; as they are for none. Ids must exist. */
 export function withErrors<Rules>(
   paperRules: Rules,
-  bank: readonly (Mutant & { readonly rules?: Partial<Rules> })[],
+  all: readonly (Mutant & { readonly rules?: Partial<Rules> })[],
   ids: readonly string[],
 ): Rules {
-  return chosen(bank, ids).reduce((rules, mutant) => ({ ...rules, ...mutant.rules }), paperRules);
+  return chosen(all, ids).reduce((rules, mutant) => ({ ...rules, ...mutant.rules }), paperRules);
 }

@@ -3,8 +3,8 @@
  * with its answer, so that a duplicate is answered and not applied again. Part of the replicated
  * state: every replica decides alike, for time here is what leaders stamped into the log.
  */
-import { finish, hashPlain, mix, mixString } from '../../sim/engine/hash.ts';
-import type { ClientId, Command, RequestId, Response } from '../../sim/engine/protocol.ts';
+import { finish, hashPlain, mix, mixString } from '../../sim/engine/index.ts';
+import type { ClientId, Command, RequestId, Response } from '../../sim/engine/index.ts';
 import { SharedMap } from './shared-map.ts';
 
 /** A request as the log holds it. */

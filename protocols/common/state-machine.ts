@@ -2,9 +2,8 @@
  * The state machine that every consensus protocol replicates: a key-value store with client
  * sessions. What it does depends on the sequence of apply() calls only, so replicas agree.
  */
-import { deepFreeze } from '../../sim/engine/clone.ts';
-import { finish, hashPlain, mix, mixString } from '../../sim/engine/hash.ts';
-import type { Forkable, Plain, Response } from '../../sim/engine/protocol.ts';
+import { deepFreeze, finish, hashPlain, mix, mixString } from '../../sim/engine/index.ts';
+import type { Forkable, Plain, Response } from '../../sim/engine/index.ts';
 import { execute, type Values } from './commands.ts';
 import { defaultDedupWindowMs, idempotencyKey } from './retry.ts';
 import { Sessions, type LoggedCommand, type Session } from './sessions.ts';

@@ -1,7 +1,6 @@
 /** A map inside a node's state: it copies and hashes itself in O(1). */
-import { deepFreeze } from '../../sim/engine/clone.ts';
-import { finish, hashPlain, mix, mixString } from '../../sim/engine/hash.ts';
-import type { Forkable, Plain } from '../../sim/engine/protocol.ts';
+import { deepFreeze, finish, hashPlain, mix, mixString } from '../../sim/engine/index.ts';
+import type { Forkable, Plain } from '../../sim/engine/index.ts';
 import { SharedMap } from './shared-map.ts';
 
 let versions = 0;

@@ -3,8 +3,8 @@
  * the others what it has, all of it or (Almeida et al. 2018, §6, "causal delta-merging") all
  * changes that the other has not acknowledged, in their order: so what arrives never leaves a gap.
  */
-import type { NodeId } from '../../sim/engine/protocol.ts';
-import { drawPeer } from '../common/gossip.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
+import { drawPeer } from '../common/index.ts';
 import { hear } from './hybrid-clock.ts';
 import type { ConflictEffects, Deltas, KeyedItem, Whole } from './messages.ts';
 import type { ConflictRules } from './rules.ts';

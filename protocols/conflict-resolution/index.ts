@@ -1,7 +1,6 @@
 /** Replicas that write on their own and merge: which handler serves which message. */
-import type { Protocol } from '../../sim/engine/protocol.ts';
-import { leaderless } from '../common/leaderless.ts';
-import { Table } from '../common/table.ts';
+import type { Protocol } from '../../sim/engine/index.ts';
+import { leaderless, Table } from '../common/index.ts';
 import { onAcknowledge, onGossip, onGossipTimer, restartGossip } from './gossip.ts';
 import { clockAtStart } from './hybrid-clock.ts';
 import { describeMessage, type ConflictMessage, type ConflictTimer } from './messages.ts';
@@ -9,6 +8,8 @@ import type { ConflictOptions } from './options.ts';
 import { anywhereClient, onRequest } from './requests.ts';
 import { paperRules, type ConflictRules } from './rules.ts';
 import type { ConflictState } from './state.ts';
+
+export { resolveConflictLww, type TimestampedValue } from './lww.ts';
 
 export type ConflictResolution = Protocol<
   ConflictState,

@@ -1,5 +1,5 @@
 /** Last writer wins: of two versions the one with the later timestamp (Thomas, TODS 1979). */
-import type { NodeId, Plain } from '../../sim/engine/protocol.ts';
+import type { NodeId, Plain } from '../../sim/engine/index.ts';
 
 /** A value, when it was written by its writer's clock, and by whom. */
 export interface TimestampedValue<Value extends Plain = Plain> {

@@ -1,5 +1,5 @@
 /** The messages of gossip: whole states, or what has changed since the last acknowledgement. */
-import type { Effects, Plain } from '../../sim/engine/protocol.ts';
+import type { Effects, Plain } from '../../sim/engine/index.ts';
 import type { HybridClock } from './hybrid-clock.ts';
 import type { Vector } from './vectors.ts';
 

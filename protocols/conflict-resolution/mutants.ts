@@ -1,6 +1,6 @@
-/** The bank of mutants of conflict resolution: one deliberate, documented error each. */
-import type { Plain } from '../../sim/engine/protocol.ts';
-import { withErrors, type RuleMutant } from '../common/mutant.ts';
+/** The mutants of conflict resolution: one deliberate, documented error each. */
+import type { Plain } from '../../sim/engine/index.ts';
+import { withErrors, type RuleMutant } from '../common/index.ts';
 import { tick } from './hybrid-clock.ts';
 import { conflictResolution, type ConflictResolution } from './index.ts';
 import { paperRules, type ConflictRules } from './rules.ts';

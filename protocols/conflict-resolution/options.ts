@@ -1,5 +1,5 @@
 /** What can be chosen about replicas that write on their own and merge later. */
-import { settleMsOf } from '../common/gossip.ts';
+import { settleMsOf } from '../common/index.ts';
 import type { ClockKind } from './hybrid-clock.ts';
 import type { TypeName } from './types/index.ts';
 

@@ -1,6 +1,5 @@
 /** Replicated types for the eye: what a client would read under each key, replica by replica. */
-import type { Panel, PanelCell } from '../../sim/engine/panel.ts';
-import type { Plain } from '../../sim/engine/protocol.ts';
+import type { Panel, PanelCell, Plain } from '../../sim/engine/index.ts';
 import { replicatedTypes, type TypeName } from './types/index.ts';
 
 interface Traced {
@@ -25,3 +24,5 @@ export const replicaPanel: Panel = {
     return { cells };
   },
 };
+
+export const panels = { 'conflict-resolution': replicaPanel };

@@ -1,6 +1,6 @@
 /** Updates and reads: whoever is asked answers at once, and tells the others later. */
-import type { Plain, Request } from '../../sim/engine/protocol.ts';
-import { clientOf } from '../common/client.ts';
+import type { Plain, Request } from '../../sim/engine/index.ts';
+import { clientOf } from '../common/index.ts';
 import { timestampOf } from './hybrid-clock.ts';
 import type { ConflictEffects } from './messages.ts';
 import type { ConflictRules } from './rules.ts';

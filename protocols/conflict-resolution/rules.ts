@@ -2,7 +2,7 @@
  * What the protocol is made from (`conflictResolution`); a mutant is the same protocol with one of
  * them replaced.
  */
-import type { Plain } from '../../sim/engine/protocol.ts';
+import type { Plain } from '../../sim/engine/index.ts';
 import { tick, type ClockKind, type HybridClock } from './hybrid-clock.ts';
 import type { ConflictOptions } from './options.ts';
 import { replicatedTypes } from './types/index.ts';

@@ -1,6 +1,6 @@
 /** What a replica remembers. */
-import type { NodeId, Plain } from '../../sim/engine/protocol.ts';
-import type { Table } from '../common/table.ts';
+import type { NodeId, Plain } from '../../sim/engine/index.ts';
+import type { Table } from '../common/index.ts';
 import type { HybridClock } from './hybrid-clock.ts';
 import type { Item, KeyedItem } from './messages.ts';
 import type { ConflictOptions } from './options.ts';

@@ -3,9 +3,8 @@
  * TOCS 3(1), 1985. The nodes are branches of a bank that pay each other; the snapshot must show
  * all the money that there is, also what is on its way.
  */
-import type { NodeId, Protocol } from '../../sim/engine/protocol.ts';
-import { drawPeer } from '../common/gossip.ts';
-import { leaderless } from '../common/leaderless.ts';
+import type { NodeId, Protocol } from '../../sim/engine/index.ts';
+import { drawPeer, leaderless } from '../common/index.ts';
 import { isNext, onReceipt, put, resend } from './links.ts';
 import { describeMessage, type CutEffects, type CutMessage, type CutTimer } from './messages.ts';
 import type { CutOptions, CutState } from './state.ts';

@@ -2,17 +2,9 @@
  * Chandy and Lamport assume channels that lose nothing and keep the order (§2.1). These links make
  * them of a network that does neither: numbered, repeated until acknowledged, taken in order.
  */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import type { Body, CutEffects } from './messages.ts';
-import type { CutState } from './state.ts';
-
-export interface Link {
-  /** Not yet acknowledged, the oldest first; the first has the number `acknowledged` + 1. */
-  outgoing: Body[];
-  acknowledged: number;
-  /** The number of the latest that has arrived in order. */
-  received: number;
-}
+import type { CutState, Link } from './state.ts';
 
 /** On disk before it is sent: what this node has paid it no longer has. */
 export function put(state: CutState, to: NodeId, body: Body, effects: CutEffects): void {

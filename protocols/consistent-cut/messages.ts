@@ -1,5 +1,5 @@
 /** Money on its way, markers between it, and the parcels that carry both in order. */
-import type { Effects } from '../../sim/engine/protocol.ts';
+import type { Effects } from '../../sim/engine/index.ts';
 
 export type Body =
   | { readonly kind: 'payment'; readonly amount: number }

@@ -1,5 +1,5 @@
-/** The bank of snapshots that do not add up. */
-import { withErrors, type RuleMutant } from '../common/mutant.ts';
+/** Mutants: snapshots that do not add up. */
+import { withErrors, type RuleMutant } from '../common/index.ts';
 import { consistentCut, paperRules, type ConsistentCut, type CutRules } from './index.ts';
 
 export const cutMutants: readonly RuleMutant<CutRules>[] = [

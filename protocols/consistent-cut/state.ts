@@ -1,6 +1,6 @@
 /** A branch of a bank: its money, its links to the others, and what it has recorded. */
-import type { NodeId } from '../../sim/engine/protocol.ts';
-import type { Link } from './links.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
+import type { Body } from './messages.ts';
 
 export type CutOptions = {
   /** What every node has at first. */
@@ -26,4 +26,12 @@ export interface CutState {
   links: Record<NodeId, Link>;
   recording: Recording | null;
   readonly options: CutOptions;
+}
+
+export interface Link {
+  /** Not yet acknowledged, the oldest first; the first has the number `acknowledged` + 1. */
+  outgoing: Body[];
+  acknowledged: number;
+  /** The number of the latest that has arrived in order. */
+  received: number;
 }

@@ -2,7 +2,7 @@
  * The acceptor: Paxos Made Simple §2.2. It answers whoever asks, for only members of a slot's
  * configuration are asked. "Persist before you promise": answers wait for the disk.
  */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import type { Ballot } from './ballot.ts';
 import { tellChosen } from './catch-up.ts';
 import type {
@@ -14,14 +14,8 @@ import type {
   SlotProposal,
 } from './messages.ts';
 import type { MultiPaxosRules } from './rules.ts';
-import {
-  follow,
-  hearOf,
-  reject,
-  restartElectionTimer,
-  stepDown,
-  type MultiPaxosState,
-} from './state.ts';
+import { hearOf, type MultiPaxosState } from './state.ts';
+import { follow, reject, restartElectionTimer, stepDown } from './following.ts';
 
 /** Phase 1b. */
 export function onPrepare(

@@ -2,14 +2,14 @@
  * Learners that lag behind ask for what they have missed: slot by slot, or a snapshot when the
  * slots are gone (Paxos Made Live §5.5; PMMC §4.2 calls it state transfer).
  */
-import { deepFreeze } from '../../sim/engine/clone.ts';
-import type { NodeId } from '../../sim/engine/protocol.ts';
-import { Machine } from '../common/state-machine.ts';
+import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
+import { Machine } from '../common/index.ts';
 import { isLearner } from './configuration.ts';
 import { decide, learn } from './learner.ts';
 import type { CatchUp, CaughtUp, InstallSnapshot, MultiPaxosEffects } from './messages.ts';
 import type { MultiPaxosRules } from './rules.ts';
-import { stepDown, type MultiPaxosState } from './state.ts';
+import type { MultiPaxosState } from './state.ts';
+import { stepDown } from './following.ts';
 
 /** Somebody says how far it is. Whether to ask is decided when it has stayed so for a while. */
 export function noteAhead(state: MultiPaxosState, node: NodeId, decided: number): void {

@@ -1,5 +1,5 @@
 /** What clients ask: a leader proposes it, or answers a read when it holds the master's lease. */
-import type { Plain, Request, Response } from '../../sim/engine/protocol.ts';
+import type { Plain, Request, Response } from '../../sim/engine/index.ts';
 import { holdsLease } from './lease.ts';
 import type { MultiPaxosEffects } from './messages.ts';
 import { proposeMore } from './proposer/propose.ts';

@@ -2,7 +2,7 @@
  * Who accepts in which slot, and how many of them are a quorum. The configuration of a slot is
  * known when all slots up to α before it are decided (Paxos Made Simple §3, end).
  */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import type { Configuration } from './messages.ts';
 import type { MultiPaxosRules } from './rules.ts';
 import type { MultiPaxosState } from './state.ts';

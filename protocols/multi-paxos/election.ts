@@ -2,21 +2,15 @@
  * Who leads: Paxos Made Simple §2.4. A proposer that hears nothing from a leader begins phase 1;
  * one that is pre-empted waits for a random time, from an interval that doubles (PMMC §3).
  */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import { askAnyone, askIfBehind, noteAhead } from './catch-up.ts';
 import { isProposer } from './configuration.ts';
 import { grantLease } from './lease.ts';
 import type { Heartbeat, MultiPaxosEffects, Rejected } from './messages.ts';
 import { startCampaign } from './proposer/prepare.ts';
 import type { MultiPaxosRules } from './rules.ts';
-import {
-  follow,
-  hearOf,
-  reject,
-  restartElectionTimer,
-  stepDown,
-  type MultiPaxosState,
-} from './state.ts';
+import { hearOf, type MultiPaxosState } from './state.ts';
+import { follow, reject, restartElectionTimer, stepDown } from './following.ts';
 
 export function onElectionTimeout(
   rules: MultiPaxosRules,

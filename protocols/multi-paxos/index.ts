@@ -1,7 +1,6 @@
 /** Multi-Paxos: which handler serves which message. The README maps the papers to files. */
-import type { LogView, Observation, Protocol, WriteToken } from '../../sim/engine/protocol.ts';
-import { defaultClient } from '../common/client.ts';
-import { Machine } from '../common/state-machine.ts';
+import type { LogView, Observation, Protocol, WriteToken } from '../../sim/engine/index.ts';
+import { defaultClient, Machine } from '../common/index.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { epochOf, noBallot } from './ballot.ts';
 import { onCatchUp, onCaughtUp, onInstallSnapshot } from './catch-up.ts';
@@ -29,7 +28,8 @@ import { onOwnPromise, onPromised } from './proposer/prepare.ts';
 import { count, onAccepted, proposeMore } from './proposer/propose.ts';
 import { paperRules, type MultiPaxosRules } from './rules.ts';
 import { Slots } from './slots.ts';
-import { restartElectionTimer, type MultiPaxosState } from './state.ts';
+import type { MultiPaxosState } from './state.ts';
+import { restartElectionTimer } from './following.ts';
 
 export type MultiPaxos = Protocol<
   MultiPaxosState,

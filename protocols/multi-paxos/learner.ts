@@ -2,7 +2,7 @@
  * Phase 3, learning what is chosen: Paxos Made Simple §2.3. The proposer is the distinguished
  * learner and tells the others; then the state machine applies the slots in their order (§3).
  */
-import type { Response } from '../../sim/engine/protocol.ts';
+import type { Response } from '../../sim/engine/index.ts';
 import { epochOf } from './ballot.ts';
 import { withoutOld } from './configuration.ts';
 import type { Learn, MultiPaxosEffects, Proposal, Value } from './messages.ts';

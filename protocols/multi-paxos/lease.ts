@@ -4,7 +4,7 @@
  * may answer reads from its own state. Timers are used, not clocks' readings, so that a clock that
  * is set does no harm; one that runs too fast or slow does, beyond the margin.
  */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import { isAcceptQuorum, isPreparedForAll, openConfigurations } from './configuration.ts';
 import type { Ballot } from './ballot.ts';
 import type { Granted, MultiPaxosEffects } from './messages.ts';

@@ -2,8 +2,8 @@
  * The messages of the three phases (Paxos Made Simple §2.2, §2.3), of leaders, and of learners that
  * lag behind; a reply is a message of its own.
  */
-import type { Command, Effects, NodeId, RequestId } from '../../sim/engine/protocol.ts';
-import type { MachineSnapshot } from '../common/state-machine.ts';
+import type { Command, Effects, NodeId, RequestId } from '../../sim/engine/index.ts';
+import type { MachineSnapshot } from '../common/index.ts';
 import { describeBallot, type Ballot } from './ballot.ts';
 
 /** A client's request as a value holds it; `stamp` is the leader's clock (ms) when it came in. */

@@ -1,5 +1,5 @@
 /** What can be chosen about a cluster of Multi-Paxos, in milliseconds and counts. */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 
 export interface MultiPaxosOptions {
   /** Who may lead. Null: whoever accepts in the latest configuration. */

@@ -1,6 +1,6 @@
 /** Multi-Paxos for the eye: slots with ballots, what is accepted, what is chosen, and the holes. */
-import type { Panel, PanelCell } from '../../sim/engine/panel.ts';
-import { requestText } from '../common/log-panel.ts';
+import type { Panel, PanelCell } from '../../sim/engine/index.ts';
+import { requestText } from '../common/index.ts';
 import { describeBallot, type Ballot } from './ballot.ts';
 import type { Proposal, Value } from './messages.ts';
 import type { InFlight, MultiPaxosState } from './state.ts';
@@ -59,3 +59,5 @@ function quorumOf({ options, configurations, nodes }: Traced): number {
   const acceptors = configurations[0]?.acceptors ?? nodes;
   return options.acceptQuorum ?? Math.floor(acceptors.length / 2) + 1;
 }
+
+export const panels = { 'multi-paxos': multiPaxosPanel };

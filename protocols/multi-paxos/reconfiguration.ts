@@ -1,5 +1,5 @@
 /** Changes of the configuration, in force α slots after they are chosen: Paxos Made Simple §3. */
-import type { Command, NodeId, Request } from '../../sim/engine/protocol.ts';
+import type { Command, NodeId, Request } from '../../sim/engine/index.ts';
 import { latestConfiguration } from './configuration.ts';
 import type { MultiPaxosEffects } from './messages.ts';
 import type { MultiPaxosRules } from './rules.ts';

@@ -4,7 +4,7 @@
  * PMMC: van Renesse and Altinbuken, Paxos Made Moderately Complex, 2015; PML: Chandra, Griesemer
  * and Redstone, Paxos Made Live, 2007; FPaxos: Howard, Malkhi and Spiegelman, Flexible Paxos, 2016.
  */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import { ballotOf, roundOf, type Ballot } from './ballot.ts';
 import type { Proposal, SlotProposal, Value } from './messages.ts';
 import type { MultiPaxosOptions } from './options.ts';

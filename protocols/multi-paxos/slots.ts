@@ -2,8 +2,7 @@
  * Proposals by slot, with holes and a forgotten beginning. It copies itself cheaply: copies share
  * one array, a new last slot is amortised O(1), and only a change in the middle pays for a copy.
  */
-import type { Forkable, Plain } from '../../sim/engine/protocol.ts';
-import { finish, hashPlain, mix } from '../../sim/engine/hash.ts';
+import { finish, hashPlain, mix, type Forkable, type Plain } from '../../sim/engine/index.ts';
 import { noBallot, type Ballot } from './ballot.ts';
 import type { Proposal, SlotProposal } from './messages.ts';
 

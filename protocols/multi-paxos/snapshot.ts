@@ -1,5 +1,5 @@
 /** Snapshots and truncation: Paxos Made Live §5.5; each node takes its own of what it applied. */
-import { deepFreeze } from '../../sim/engine/clone.ts';
+import { deepFreeze } from '../../sim/engine/index.ts';
 import type { MultiPaxosEffects, Snapshot } from './messages.ts';
 import type { MultiPaxosState } from './state.ts';
 

@@ -1,17 +1,9 @@
 /** What a node remembers, role by role, and the few steps that all roles share. */
-import type { NodeId } from '../../sim/engine/protocol.ts';
-import type { Machine } from '../common/state-machine.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
+import type { Machine } from '../common/index.ts';
 import type { Ballot } from './ballot.ts';
-import type {
-  Configuration,
-  LoggedRequest,
-  MultiPaxosEffects,
-  Proposal,
-  Snapshot,
-  Value,
-} from './messages.ts';
+import type { Configuration, LoggedRequest, Proposal, Snapshot, Value } from './messages.ts';
 import type { MultiPaxosOptions } from './options.ts';
-import type { MultiPaxosRules } from './rules.ts';
 import type { Slots } from './slots.ts';
 
 /** A proposer that leads, one that is in phase 1, and everyone else. */
@@ -97,66 +89,4 @@ export interface MultiPaxosState {
 
 export function hearOf(state: MultiPaxosState, ballot: Ballot): void {
   if (ballot > state.seen) state.seen = ballot;
-}
-
-/** Timeouts are drawn anew each time, and after spoilt campaigns from a longer interval. */
-export function restartElectionTimer(
-  rules: MultiPaxosRules,
-  state: MultiPaxosState,
-  effects: MultiPaxosEffects,
-): void {
-  const [least, most] = rules.electionTimeout(state.options, state.failures);
-  effects.setTimer('election', least, most);
-}
-
-/** Somebody with a higher ballot is at work: this node proposes nothing any more. */
-export function stepDown(
-  rules: MultiPaxosRules,
-  state: MultiPaxosState,
-  effects: MultiPaxosEffects,
-): void {
-  if (state.role === 'follower') return;
-  if (state.role === 'leader') {
-    effects.cancelTimer('heartbeat');
-    effects.cancelTimer('master');
-  }
-  state.role = 'follower';
-  if (state.leaderId === effects.self) state.leaderId = null;
-  state.promises = [];
-  state.adopted = {};
-  state.proposals = {};
-  // What waits has been proposed nowhere, so it can be refused without a doubt.
-  for (const { request } of state.waiting) {
-    effects.respond(request, { type: 'error', code: 'LEADER_NOT_FOUND' });
-  }
-  state.waiting = [];
-  state.leasedRound = -1;
-  restartElectionTimer(rules, state, effects);
-}
-
-/** A proposer with this ballot is at work; the node waits for what it brings about. */
-export function follow(
-  rules: MultiPaxosRules,
-  state: MultiPaxosState,
-  leaderId: NodeId,
-  ballot: Ballot,
-  effects: MultiPaxosEffects,
-): void {
-  hearOf(state, ballot);
-  if (state.role !== 'follower' && ballot > state.ballot) stepDown(rules, state, effects);
-  if (state.role !== 'follower') return;
-  state.leaderId = leaderId;
-  state.failures = 0;
-  restartElectionTimer(rules, state, effects);
-}
-
-/** A proposal is old: whoever made it should know. */
-export function reject(
-  rules: MultiPaxosRules,
-  to: NodeId,
-  ballot: Ballot,
-  promised: Ballot,
-  effects: MultiPaxosEffects,
-): void {
-  if (rules.answersRejections) effects.send(to, { type: 'Rejected', ballot, promised });
 }

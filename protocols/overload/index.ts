@@ -3,8 +3,8 @@
  * its cause has gone (Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021).
  * Each request takes `serviceMs`; whoever has waited for `patienceMs` has given up, or asked again.
  */
-import type { Protocol, RequestId } from '../../sim/engine/protocol.ts';
-import { leaderless } from '../common/leaderless.ts';
+import type { Protocol, RequestId } from '../../sim/engine/index.ts';
+import { leaderless } from '../common/index.ts';
 
 export type OverloadOptions = {
   readonly serviceMs: number;

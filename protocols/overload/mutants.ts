@@ -1,5 +1,5 @@
-/** The bank of errors that keep an overload alive. */
-import { withErrors, type RuleMutant } from '../common/mutant.ts';
+/** Mutants: errors that keep an overload alive. */
+import { withErrors, type RuleMutant } from '../common/index.ts';
 import { overload, paperRules, type Overload, type OverloadRules } from './index.ts';
 
 export const overloadMutants: readonly RuleMutant<OverloadRules>[] = [

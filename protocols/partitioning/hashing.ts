@@ -1,5 +1,5 @@
 /** Positions of keys and of nodes: 32-bit hashes, the same on every machine. */
-import { finish, mix, mixString } from '../../sim/engine/hash.ts';
+import { finish, mix, mixString } from '../../sim/engine/index.ts';
 
 /** Keys and nodes hash apart, so that a node is not placed on a key of its own name. */
 const KEYS = 0x6b657973;

@@ -1,5 +1,5 @@
 /** Jump consistent hashing (Lamping, Veach 2014): no memory, but nodes only come and go last. */
-import { finish, mix } from '../../sim/engine/hash.ts';
+import { finish, mix } from '../../sim/engine/index.ts';
 import { hashOfKey } from './hashing.ts';
 
 /** 2862933555777941757, the paper's multiplier of a 64-bit linear congruential generator. */

@@ -1,5 +1,5 @@
 /** Consistent hashing: keys and virtual nodes on one ring (Karger et al., STOC 1997). */
-import { assert } from '../../sim/engine/assert.ts';
+import { assert } from '../../sim/engine/index.ts';
 import { hashOfKey, hashOfPlace } from './hashing.ts';
 
 export interface RingOptions {

@@ -1,10 +1,10 @@
 /** Garbage collection: Castro and Liskov, §4.3. Checkpoints, their proofs, and the watermarks. */
-import { deepFreeze } from '../../sim/engine/clone.ts';
+import { deepFreeze } from '../../sim/engine/index.ts';
 import { digestOfState } from './digest.ts';
 import type { Checkpoint, PbftEffects } from './messages.ts';
 import type { PbftRules } from './rules.ts';
 import { isCheckpointSigned } from './signatures.ts';
-import type { MachineSnapshot } from '../common/state-machine.ts';
+import type { MachineSnapshot } from '../common/index.ts';
 import {
   broadcast,
   faultsOf,

@@ -11,9 +11,8 @@ import type {
   Request,
   Response,
   Signature,
-} from '../../sim/engine/protocol.ts';
-import type { ClientOptions } from '../common/client.ts';
-import { retryDelayMs } from '../common/retry.ts';
+} from '../../sim/engine/index.ts';
+import { retryDelayMs, type ClientOptions } from '../common/index.ts';
 import { requestPayload } from './messages.ts';
 import type { PbftOptions } from './options.ts';
 import { isReadOnly } from './read-only.ts';

@@ -2,7 +2,7 @@
  * Digests (§3): 64 bits of a structural hash. The model takes them for collision-free, as the paper
  * does; no adversary here computes collisions.
  */
-import { finish, hashPlain, hex32, mixString } from '../../sim/engine/hash.ts';
+import { finish, hashPlain, hex32, mixString } from '../../sim/engine/index.ts';
 import type { Batch } from './messages.ts';
 
 /** The digest of a null request (§4.4). */

@@ -3,7 +3,7 @@
  * execution (§5.1) the batch after that is executed as soon as it is prepared, and undone when a
  * new view puts another in its place.
  */
-import type { Response } from '../../sim/engine/protocol.ts';
+import type { Response } from '../../sim/engine/index.ts';
 import type { Assignment, Batch, PbftEffects, SignedRequest } from './messages.ts';
 import { takeCheckpoint } from './checkpoint.ts';
 import type { PbftRules } from './rules.ts';

@@ -1,7 +1,6 @@
 /** PBFT: which handler serves which message. The README maps sections of the paper to files. */
-import type { Observation, Protocol } from '../../sim/engine/protocol.ts';
-import { Log } from '../common/log.ts';
-import { Machine } from '../common/state-machine.ts';
+import type { Observation, Protocol } from '../../sim/engine/index.ts';
+import { Log, Machine } from '../common/index.ts';
 import { genesis, onCheckpoint, recallVotes } from './checkpoint.ts';
 import { pbftClient } from './client.ts';
 import { executeCommitted, executeTentatively } from './execution.ts';
@@ -12,10 +11,10 @@ import { advance, onPrePrepare, onVote, propose } from './normal-case.ts';
 import { defaultOptions, type PbftOptions } from './options.ts';
 import { answerReads } from './read-only.ts';
 import { onRelay, onRequest } from './requests.ts';
-import { paperRules, type PbftRules } from './rules.ts';
+import { paperRules, quorumOf, type PbftRules } from './rules.ts';
 import { fetchState, onBatch, onFetchBatch, onFetchState, onState } from './state-transfer.ts';
 import { announceStatus, onStatus, onStatusTimer } from './status.ts';
-import { isPrimary, primaryOf, quorumOf, type Executed, type PbftState } from './state.ts';
+import { isPrimary, primaryOf, type Executed, type PbftState } from './state.ts';
 import { superviseStatus, supervise } from './timers.ts';
 import { announceViewChange, onViewChange, onViewChangeTimer } from './view-change.ts';
 

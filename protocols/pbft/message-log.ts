@@ -2,8 +2,7 @@
  * The message log (§4.2): what a replica has received and sent for each sequence number between
  * the watermarks. Copies share its list; slots are replaced, never changed.
  */
-import { finish, hashPlain, mix } from '../../sim/engine/hash.ts';
-import type { Forkable, Plain } from '../../sim/engine/protocol.ts';
+import { finish, hashPlain, mix, type Forkable, type Plain } from '../../sim/engine/index.ts';
 import type { Batch, Commit, OrderHeader, Prepare, PreparedCertificate } from './messages.ts';
 
 /** What is known of one sequence number. Immutable. */

@@ -6,8 +6,8 @@ import type {
   NodeId,
   RequestId,
   Signature,
-} from '../../sim/engine/protocol.ts';
-import type { MachineSnapshot } from '../common/state-machine.ts';
+} from '../../sim/engine/index.ts';
+import type { MachineSnapshot } from '../common/index.ts';
 
 /**
  * §4.1: ⟨REQUEST, o, t, c⟩ signed by c, or with an authenticator (§5.2); a client's sequence number

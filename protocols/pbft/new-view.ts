@@ -1,5 +1,5 @@
 /** New views: Castro and Liskov, §4.4. How a view begins, and how everybody checks that. */
-import { deepFreeze } from '../../sim/engine/clone.ts';
+import { deepFreeze } from '../../sim/engine/index.ts';
 import { reach } from './checkpoint.ts';
 import { nullDigest } from './digest.ts';
 import { reviseTentative } from './execution.ts';
@@ -15,7 +15,7 @@ import type {
 } from './messages.ts';
 import { acceptOrder, noteAssigned, onPrePrepare } from './normal-case.ts';
 import { relayWaiting } from './requests.ts';
-import { areDistinct, type PbftRules } from './rules.ts';
+import { areDistinct, quorumOf, type PbftRules } from './rules.ts';
 import {
   isNewViewSigned,
   isOrderSigned,
@@ -28,7 +28,6 @@ import {
   broadcast,
   isPrimary,
   primaryOf,
-  quorumOf,
   slotAt,
   type CertifiedCheckpoint,
   type PbftState,

@@ -8,17 +8,9 @@ import type {
   Vote,
 } from './messages.ts';
 import type { Slot } from './message-log.ts';
-import type { PbftRules } from './rules.ts';
+import { quorumOf, type PbftRules } from './rules.ts';
 import { isOrderSigned, signOrder, signVote } from './signatures.ts';
-import {
-  addWaiting,
-  broadcast,
-  faultsOf,
-  isPrimary,
-  quorumOf,
-  slotAt,
-  type PbftState,
-} from './state.ts';
+import { addWaiting, broadcast, faultsOf, isPrimary, slotAt, type PbftState } from './state.ts';
 
 /** The primary gives what waits its places, unless so much is under way that it collects first. */
 export function propose(rules: PbftRules, state: PbftState, effects: PbftEffects): void {

@@ -1,6 +1,6 @@
 /** PBFT for the eye: how far each sequence number has come, with its votes against the quorum. */
-import type { Panel, PanelCell } from '../../sim/engine/panel.ts';
-import { requestText } from '../common/log-panel.ts';
+import type { Panel, PanelCell } from '../../sim/engine/index.ts';
+import { requestText } from '../common/index.ts';
 import type { Slot } from './message-log.ts';
 import type { OrderHeader, Vote } from './messages.ts';
 import { faultsTolerated, isPrimary, type PbftState } from './state.ts';
@@ -50,3 +50,5 @@ function cellOf(slot: Slot, quorum: number, view: number): PanelCell {
 function isSame(vote: Vote, order: OrderHeader): boolean {
   return vote.view === order.view && vote.digest === order.digest;
 }
+
+export const panels = { pbft: pbftPanel };

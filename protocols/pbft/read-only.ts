@@ -2,7 +2,7 @@
  * Read-only requests (§5.1): what only reads is asked of all replicas once, outside the order;
  * asked again, it is an ordinary request.
  */
-import type { Request } from '../../sim/engine/protocol.ts';
+import type { Request } from '../../sim/engine/index.ts';
 import type { PbftEffects, SignedRequest } from './messages.ts';
 import type { PbftOptions } from './options.ts';
 import type { PbftRules } from './rules.ts';

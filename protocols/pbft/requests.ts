@@ -1,5 +1,5 @@
 /** How requests come in (§4.1): the primary orders them, a backup relays them and watches. */
-import type { Request } from '../../sim/engine/protocol.ts';
+import type { Request } from '../../sim/engine/index.ts';
 import { repeatReply } from './execution.ts';
 import type { PbftEffects, Relay, SignedRequest } from './messages.ts';
 import { isReadOnly, onRead } from './read-only.ts';

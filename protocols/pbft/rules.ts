@@ -2,15 +2,15 @@
  * The rules of the paper, one function each. The protocol is made from them (`pbft(rules)`), and a
  * mutant is the same protocol with one of them replaced.
  */
-import type { ClientEffects, NodeId, Request, Response } from '../../sim/engine/protocol.ts';
-import type { Machine } from '../common/state-machine.ts';
+import type { ClientEffects, NodeId, Request, Response } from '../../sim/engine/index.ts';
+import type { Machine } from '../common/index.ts';
 import { digestOf } from './digest.ts';
 import type { Slot } from './message-log.ts';
 import { requestPayload } from './messages.ts';
 import type { Assignment, OrderHeader, Prepare, SignedRequest, Vote } from './messages.ts';
 import type { PbftOptions } from './options.ts';
 import { authenticate, isRequestSigned, isVoteSigned } from './signatures.ts';
-import { primaryOf, type CertifiedCheckpoint, type PbftState } from './state.ts';
+import { faultsOf, primaryOf, type CertifiedCheckpoint, type PbftState } from './state.ts';
 import { viewChangeRules } from './view-change-rules.ts';
 
 /** §4.2: with n = 3f + 1 these are 2f + 1; any two of them share a correct replica. */
@@ -153,4 +153,8 @@ export type PbftRules = {
 /** Whether the names are those of different replicas. */
 export function areDistinct(replicas: readonly NodeId[]): boolean {
   return new Set(replicas).size === replicas.length;
+}
+
+export function quorumOf(rules: PbftRules, state: Pick<PbftState, 'nodes'>): number {
+  return rules.quorum(state.nodes.length, faultsOf(state));
 }

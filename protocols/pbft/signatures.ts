@@ -5,7 +5,7 @@ import type {
   NodeId,
   Plain,
   Signature,
-} from '../../sim/engine/protocol.ts';
+} from '../../sim/engine/index.ts';
 import {
   checkpointPayload,
   codePayload,

@@ -1,6 +1,6 @@
 /** State transfer (§4.3, §5.3): a replica that is behind fetches a checkpoint and checks it. */
-import { deepFreeze } from '../../sim/engine/clone.ts';
-import { Machine } from '../common/state-machine.ts';
+import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
+import { Machine } from '../common/index.ts';
 import { ownCheckpoint, stabilise } from './checkpoint.ts';
 import { digestOfState } from './digest.ts';
 import type {
@@ -11,7 +11,6 @@ import type {
   PbftEffects,
   StateReply,
 } from './messages.ts';
-import type { NodeId } from '../../sim/engine/protocol.ts';
 import { learnBatch } from './normal-case.ts';
 import { areDistinct, type PbftRules } from './rules.ts';
 import { isCheckpointSigned } from './signatures.ts';

@@ -1,9 +1,7 @@
 /** A replica's state (§4), and the few steps that every section shares. */
-import type { NodeId } from '../../sim/engine/protocol.ts';
-import type { Log } from '../common/log.ts';
-import type { Machine, MachineSnapshot } from '../common/state-machine.ts';
-import type { MessageLog, Slot } from './message-log.ts';
-import { emptySlot } from './message-log.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
+import type { Log, Machine, MachineSnapshot } from '../common/index.ts';
+import { emptySlot, type MessageLog, type Slot } from './message-log.ts';
 import type {
   Assignment,
   Batch,
@@ -16,7 +14,6 @@ import type {
   ViewChange,
 } from './messages.ts';
 import type { PbftOptions } from './options.ts';
-import type { PbftRules } from './rules.ts';
 
 /** §4.3: a checkpoint with its proof, 2f + 1 CHECKPOINT messages. Frozen. */
 export type CertifiedCheckpoint = {
@@ -107,10 +104,6 @@ export function faultsOf({ nodes }: Pick<PbftState, 'nodes'>): number {
 /** §3: safety and liveness hold while at most ⌊(n − 1) / 3⌋ replicas are faulty. */
 export function faultsTolerated(nodeCount: number): number {
   return Math.floor((nodeCount - 1) / 3);
-}
-
-export function quorumOf(rules: PbftRules, state: Pick<PbftState, 'nodes'>): number {
-  return rules.quorum(state.nodes.length, faultsOf(state));
 }
 
 /** §4: p = v mod |R|. */

@@ -2,7 +2,7 @@
  * Retransmission (§3 assumes only that messages which are sent again and again arrive at last): a
  * replica that misses something says where it stands, and repeats what it has said itself.
  */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import type { PbftEffects, PbftMessage, Status } from './messages.ts';
 import { fetchBatches } from './state-transfer.ts';
 import type { PbftRules } from './rules.ts';

@@ -1,10 +1,10 @@
 /** View changes: Castro and Liskov, §4.4 and §4.5.2. How a view ends. */
-import { deepFreeze } from '../../sim/engine/clone.ts';
+import { deepFreeze } from '../../sim/engine/index.ts';
 import type { PbftEffects, ViewChange } from './messages.ts';
 import { beginView, isViewChangeValid } from './new-view.ts';
-import type { PbftRules } from './rules.ts';
+import { quorumOf, type PbftRules } from './rules.ts';
 import { isViewChangeSigned } from './signatures.ts';
-import { broadcast, faultsOf, isPrimary, quorumOf, type PbftState } from './state.ts';
+import { broadcast, faultsOf, isPrimary, type PbftState } from './state.ts';
 import { startTimer, stopTimer } from './timers.ts';
 
 /** The primary has not delivered, or the next one has not begun its view in time. */

@@ -3,9 +3,8 @@
  * they hold, whether anybody reads it or not. As in Dynamo (SOSP 2007, §4.7) they compare hashes
  * first, and send only what lies under those that differ; their Merkle tree has one level here.
  */
-import { finish, mixString } from '../../sim/engine/hash.ts';
-import type { NodeId } from '../../sim/engine/protocol.ts';
-import { drawPeer } from '../common/gossip.ts';
+import { finish, mixString, type NodeId } from '../../sim/engine/index.ts';
+import { drawPeer } from '../common/index.ts';
 import {
   initial,
   type Difference,

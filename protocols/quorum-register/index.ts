@@ -1,7 +1,6 @@
 /** The replicated register: which handler serves which message. The README maps phases to files. */
-import type { Protocol } from '../../sim/engine/protocol.ts';
-import { leaderless } from '../common/leaderless.ts';
-import { Table } from '../common/table.ts';
+import type { Protocol } from '../../sim/engine/index.ts';
+import { leaderless, Table } from '../common/index.ts';
 import {
   onAntiEntropyTimer,
   onDifference,

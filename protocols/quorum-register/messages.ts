@@ -1,5 +1,5 @@
 /** The messages of the two phases (Lynch and Shvartsman, §4); a reply is a message of its own. */
-import type { Effects, NodeId, Plain, RequestId } from '../../sim/engine/protocol.ts';
+import type { Effects, NodeId, Plain, RequestId } from '../../sim/engine/index.ts';
 
 /** Orders writes: the greater counter, then the greater name, is the later one. */
 export type Timestamp = {

@@ -1,5 +1,5 @@
-/** The bank of the register's mutants: one deliberate, documented error each. */
-import { withErrors, type RuleMutant } from '../common/mutant.ts';
+/** The register's mutants: one deliberate, documented error each. */
+import { withErrors, type RuleMutant } from '../common/index.ts';
 import { initial } from './messages.ts';
 import { quorumRegister, type QuorumRegister } from './index.ts';
 import { paperRules, type RegisterRules } from './rules.ts';

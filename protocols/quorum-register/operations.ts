@@ -1,5 +1,5 @@
 /** The operations that a node coordinates: how they begin and end, and who is asked once more. */
-import type { Response } from '../../sim/engine/protocol.ts';
+import type { Response } from '../../sim/engine/index.ts';
 import type { RegisterEffects } from './messages.ts';
 import { sendToMissing, type Operation, type RegisterState } from './state.ts';
 

@@ -1,5 +1,5 @@
 /** What can be chosen about a replicated register, in milliseconds and counts. */
-import { settleMsOf } from '../common/gossip.ts';
+import { settleMsOf } from '../common/index.ts';
 
 /** An alias, so that it counts as plain data. */
 export type RegisterOptions = {

@@ -1,5 +1,5 @@
 /** The register for the eye: which version of each key every replica holds. */
-import type { Panel } from '../../sim/engine/panel.ts';
+import type { Panel } from '../../sim/engine/index.ts';
 import type { Version } from './messages.ts';
 
 interface Traced {
@@ -27,3 +27,5 @@ export const registerPanel: Panel = {
     return { cells };
   },
 };
+
+export const panels = { 'quorum-register': registerPanel };

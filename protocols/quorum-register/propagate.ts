@@ -1,5 +1,5 @@
 /** Phase 2, the propagation: Lynch and Shvartsman 1997, §4. A quorum is made to know a version. */
-import type { NodeId, WriteToken } from '../../sim/engine/protocol.ts';
+import type { NodeId, WriteToken } from '../../sim/engine/index.ts';
 import type { Propagate, PropagateReply, RegisterEffects, Version } from './messages.ts';
 import { finish } from './operations.ts';
 import type { RegisterRules } from './rules.ts';

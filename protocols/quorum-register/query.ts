@@ -1,5 +1,5 @@
 /** Phase 1, the query: Lynch and Shvartsman 1997, §4. What is the newest that a quorum knows? */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import type { Query, QueryReply, RegisterEffects, Version } from './messages.ts';
 import { propagate } from './propagate.ts';
 import { finish } from './operations.ts';

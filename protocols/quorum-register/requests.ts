@@ -1,6 +1,6 @@
 /** What clients ask: whoever is asked coordinates the operation. */
-import type { Plain, Request, Response } from '../../sim/engine/protocol.ts';
-import { clientOf } from '../common/client.ts';
+import type { Plain, Request, Response } from '../../sim/engine/index.ts';
+import { clientOf } from '../common/index.ts';
 import { initial, type RegisterEffects, type Version } from './messages.ts';
 import { open } from './operations.ts';
 import { propagate } from './propagate.ts';

@@ -3,7 +3,7 @@
  * and a mutant is the same protocol with one rule replaced. ABD: Attiya, Bar-Noy and Dolev 1995;
  * LS: Lynch and Shvartsman 1997.
  */
-import { finish, mixNumber, mixString } from '../../sim/engine/hash.ts';
+import { finish, mixNumber, mixString } from '../../sim/engine/index.ts';
 import type { Timestamp } from './messages.ts';
 import type { RegisterOptions } from './options.ts';
 

@@ -1,6 +1,6 @@
 /** What a node remembers: as a replica of every register, and as coordinator of its clients. */
-import type { NodeId, Plain, RequestId, WriteToken } from '../../sim/engine/protocol.ts';
-import type { Table } from '../common/table.ts';
+import type { NodeId, Plain, RequestId, WriteToken } from '../../sim/engine/index.ts';
+import type { Table } from '../common/index.ts';
 import {
   initial,
   type RegisterEffects,

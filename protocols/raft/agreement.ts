@@ -2,7 +2,7 @@
  * When servers agree: extended Raft paper §5.2 and §5.3, with §6 for joint configurations, in which
  * every election and every commitment takes a majority of each of the two groups.
  */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import { jointCommit, jointVote } from './quorum/joint.ts';
 import { committedIndex, voteResult, type VoteResult } from './quorum/majority.ts';
 import type { RaftRules } from './rules.ts';

@@ -1,10 +1,11 @@
 /** AppendEntries RPC, receiver implementation: extended Raft paper, Figure 2, §5.3. */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import { applyCommitted } from './commitment.ts';
-import { followLog } from './membership-log.ts';
+import { followLog } from './membership/log.ts';
 import type { AppendEntries, AppendEntriesReply, Entry, RaftEffects } from './messages.ts';
 import type { RaftRules } from './rules.ts';
-import { becomeFollower, restartElectionTimer, stopTransfer, type RaftState } from './state.ts';
+import { stopTransfer, type RaftState } from './state.ts';
+import { becomeFollower, restartElectionTimer } from './terms.ts';
 import { acknowledge, noteCut, noteWrite } from './storage.ts';
 
 /** Figure 2, AppendEntries RPC, receiver implementation. */

@@ -1,12 +1,13 @@
 /** CheckQuorum: dissertation §6.2. A leader that a majority does not hear serves nobody. */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import { decided } from './agreement.ts';
-import { membersOf } from './configuration.ts';
+import { membersOf } from './membership/configuration.ts';
 import { releaseClients } from './client.ts';
 import { restartQuorumTimer } from './election.ts';
 import type { RaftEffects } from './messages.ts';
 import type { RaftRules } from './rules.ts';
-import { becomeFollower, configurationOf, type RaftState } from './state.ts';
+import { configurationOf, type RaftState } from './state.ts';
+import { becomeFollower } from './terms.ts';
 
 /** Steps down, in the same term and with the same vote, unless a majority was heard from. */
 export function onQuorumTimer(rules: RaftRules, state: RaftState, effects: RaftEffects): void {

@@ -1,5 +1,5 @@
 /** Client interaction: extended Raft paper §8; sessions as in the dissertation, §6.3. */
-import type { Request, RequestId } from '../../sim/engine/protocol.ts';
+import type { Request, RequestId } from '../../sim/engine/index.ts';
 import { isFull } from './flow.ts';
 import type { RaftEffects } from './messages.ts';
 import { appendEntry, broadcastAppendEntries } from './replication.ts';

@@ -1,7 +1,7 @@
 /**
  * Commitment: extended Raft paper §5.3 and §5.4.2; then the state machine (Figure 2, all servers).
  */
-import type { Response } from '../../sim/engine/protocol.ts';
+import type { Response } from '../../sim/engine/index.ts';
 import { agreedIndex } from './agreement.ts';
 import type { Entry, RaftEffects } from './messages.ts';
 import type { RaftRules } from './rules.ts';

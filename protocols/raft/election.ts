@@ -1,19 +1,18 @@
 /** Leader election: extended Raft paper §5.2, with the restriction of §5.4.1. */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import { decided } from './agreement.ts';
-import { membersOf } from './configuration.ts';
+import { membersOf } from './membership/configuration.ts';
 import type { RaftEffects, RequestVote, RequestVoteReply } from './messages.ts';
 import { appendEntry, broadcastAppendEntries, restartHeartbeatTimer } from './replication.ts';
 import type { RaftRules } from './rules.ts';
 import {
-  adoptNewerTerm,
   configurationOf,
   hearsLeader,
-  restartElectionTimer,
   sendToVoters,
   stopTransfer,
   type RaftState,
 } from './state.ts';
+import { adoptNewerTerm, restartElectionTimer } from './terms.ts';
 import { optionsOf } from './options.ts';
 
 /** Figure 2, candidates: begin a term, vote for yourself, ask everyone. */

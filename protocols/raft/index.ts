@@ -1,16 +1,14 @@
 /** Raft: which handler serves which message. The README maps sections of the paper to files. */
-import type { Observation, Protocol, Request } from '../../sim/engine/protocol.ts';
-import { defaultClient } from '../common/client.ts';
-import { Log } from '../common/log.ts';
-import { Machine } from '../common/state-machine.ts';
-import { administration } from './administration.ts';
+import type { Observation, Protocol, Request } from '../../sim/engine/index.ts';
+import { defaultClient, Log, Machine } from '../common/index.ts';
+import { administration } from './membership/administration.ts';
 import { onQuorumTimer } from './check-quorum.ts';
 import { onApplyTimer } from './commitment.ts';
 import { onBatchTimer, onRequest } from './client.ts';
-import { groupsOf } from './configuration.ts';
+import { groupsOf } from './membership/configuration.ts';
 import { countVote, onRequestVote, onRequestVoteReply } from './election.ts';
-import { settleConfiguration, onChangeMembership } from './membership.ts';
-import { baseConfiguration, configurationsFrom } from './membership-log.ts';
+import { settleConfiguration, onChangeMembership } from './membership/changes.ts';
+import { baseConfiguration, configurationsFrom } from './membership/log.ts';
 import {
   describeMessage,
   type Entry,
@@ -22,12 +20,13 @@ import { driftBoundPpm, sparse, type RaftOptions } from './options.ts';
 import { onElectionTimeout, onPreVote, onPreVoteReply } from './pre-vote.ts';
 import { onAppendEntries } from './append-entries.ts';
 import { onAppendEntriesReply, onOwnEntriesDurable, sendHeartbeats } from './replication.ts';
-import { onReadIndexReply, onReadTimer } from './follower-reads.ts';
-import { onRead, onReadIndex, settleReads } from './reads.ts';
+import { onReadIndexReply, onReadTimer } from './reads/follower.ts';
+import { onRead, onReadIndex, settleReads } from './reads/leader.ts';
 import { paperRules, type RaftRules } from './rules.ts';
 import { onInstallSnapshot, onInstallSnapshotReply } from './install-snapshot.ts';
 import { initialStorage, onLogDurable } from './storage.ts';
-import { configurationOf, restartElectionTimer, type RaftState } from './state.ts';
+import { configurationOf, type RaftState } from './state.ts';
+import { restartElectionTimer } from './terms.ts';
 import {
   onTimeoutNow,
   onTransferLeadership,

@@ -1,16 +1,16 @@
 /** InstallSnapshot RPC: extended Raft paper §7, Figure 13. */
-import type { NodeId } from '../../sim/engine/protocol.ts';
-import { deepFreeze } from '../../sim/engine/clone.ts';
-import { Machine, type MachineSnapshot } from '../common/state-machine.ts';
+import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
+import { Machine, type MachineSnapshot } from '../common/index.ts';
 import type { InstallSnapshot, InstallSnapshotReply, RaftEffects } from './messages.ts';
-import { baseConfiguration, followSnapshot } from './membership-log.ts';
+import { baseConfiguration, followSnapshot } from './membership/log.ts';
 import { flowOf, probeFrom } from './flow.ts';
 import { followLeader } from './append-entries.ts';
 import { sendAppendEntries } from './replication.ts';
 import type { RaftRules } from './rules.ts';
 import { sendSnapshot } from './snapshot.ts';
 import { noteCut, noteWrite, waitForDisk } from './storage.ts';
-import { adoptNewerTerm, type RaftState, type Snapshot } from './state.ts';
+import type { RaftState, Snapshot } from './state.ts';
+import { adoptNewerTerm } from './terms.ts';
 import { optionsOf } from './options.ts';
 
 /** Figure 13, InstallSnapshot RPC, receiver implementation. */

@@ -1,7 +1,7 @@
 /** RPCs of Figure 2 and Figure 13, field for field; a reply is a message of its own. */
-import type { Effects, NodeId, RequestId, Command } from '../../sim/engine/protocol.ts';
-import type { LogEntry } from '../common/log.ts';
-import type { Configuration, ConfigurationAt } from './configuration.ts';
+import type { Command, Effects, NodeId, RequestId } from '../../sim/engine/index.ts';
+import type { LogEntry } from '../common/index.ts';
+import type { Configuration, ConfigurationAt } from './membership/configuration.ts';
 
 /** A client's request as the log keeps it; `stamp` is the leader's clock (ms) when it came in. */
 export interface LoggedRequest extends RequestId {

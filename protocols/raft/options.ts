@@ -1,5 +1,5 @@
 /** What can be chosen about a Raft cluster, in milliseconds and counts. */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 
 /**
  * How `get` is answered. `log`: as a command through the log. `read-index`: by the leader, once a

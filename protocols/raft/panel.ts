@@ -1,6 +1,6 @@
 /** Raft for the eye: the log of every server, and what the leader believes of the others. */
-import type { Panel } from '../../sim/engine/panel.ts';
-import { logPanel } from '../common/log-panel.ts';
+import type { Panel } from '../../sim/engine/index.ts';
+import { logPanel } from '../common/index.ts';
 
 interface Traced {
   readonly role: string;
@@ -20,3 +20,5 @@ export const raftPanel: Panel = {
     return { ...row, others: Object.fromEntries(others) };
   },
 };
+
+export const panels = { raft: raftPanel };

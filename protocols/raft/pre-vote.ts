@@ -1,16 +1,11 @@
 /** Pre-Vote: Ongaro's dissertation §9.6. A server asks first, and disturbs nobody if refused. */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import { decided } from './agreement.ts';
 import { startElection } from './election.ts';
 import type { PreVote, PreVoteReply, RaftEffects } from './messages.ts';
 import type { RaftRules } from './rules.ts';
-import {
-  adoptNewerTerm,
-  hearsLeader,
-  restartElectionTimer,
-  sendToVoters,
-  type RaftState,
-} from './state.ts';
+import { hearsLeader, sendToVoters, type RaftState } from './state.ts';
+import { adoptNewerTerm, restartElectionTimer } from './terms.ts';
 import { optionsOf } from './options.ts';
 
 /** The election timer fired: begin an election, or ask whether one could be won. */

@@ -1,15 +1,16 @@
 /** Log replication: extended Raft paper §5.3. */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import { advanceCommitIndex } from './commitment.ts';
-import { membersOf } from './configuration.ts';
+import { membersOf } from './membership/configuration.ts';
 import { flowOf, hasRoom, isOfProbe, isOpen, noteMatch, noteSent, probeFrom } from './flow.ts';
-import { followLog } from './membership-log.ts';
+import { followLog } from './membership/log.ts';
 import type { AppendEntriesReply, Entry, RaftEffects } from './messages.ts';
 import { beginRound, noteRound } from './rounds.ts';
 import type { RaftRules } from './rules.ts';
 import { sendSnapshot } from './snapshot.ts';
 import { noteCut, noteWrite } from './storage.ts';
-import { adoptNewerTerm, configurationOf, type Progress, type RaftState } from './state.ts';
+import { configurationOf, type Progress, type RaftState } from './state.ts';
+import { adoptNewerTerm } from './terms.ts';
 import { optionsOf } from './options.ts';
 
 /** The leader takes a new entry into its own log; it is sent and counted by others. */

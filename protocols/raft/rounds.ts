@@ -4,7 +4,7 @@
  */
 import { agreedRound } from './agreement.ts';
 import type { AppendEntriesReply, RaftEffects } from './messages.ts';
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import type { RaftRules } from './rules.ts';
 import type { RaftState, Reading } from './state.ts';
 import { optionsOf } from './options.ts';

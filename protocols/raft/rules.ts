@@ -2,13 +2,13 @@
  * The rules of the paper, one function each. The protocol is made from them (`raft(rules)`), and a
  * mutant is the same protocol with one rule replaced.
  */
-import type { NodeId } from '../../sim/engine/protocol.ts';
-import type { Log, LogEntry } from '../common/log.ts';
-import { membershipRules } from './membership-rules.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
+import type { Log, LogEntry } from '../common/index.ts';
+import { membershipRules } from './membership/rules.ts';
 import type { AppendEntries, AppendEntriesReply, Entry, RequestVote } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 import { committedIndex, majorityOf } from './quorum/majority.ts';
-import { readRules } from './read-rules.ts';
+import { readRules } from './reads/rules.ts';
 import type { Progress, RaftState } from './state.ts';
 
 /** Just enough of a candidate's request: RequestVote and PreVote both have it. */

@@ -1,7 +1,6 @@
 /** Log compaction: extended Raft paper §7. Taking snapshots and sending them in pieces. */
-import type { NodeId } from '../../sim/engine/protocol.ts';
-import { deepFreeze } from '../../sim/engine/clone.ts';
-import { configurationAt, forgetCompacted } from './membership-log.ts';
+import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
+import { configurationAt, forgetCompacted } from './membership/log.ts';
 import type { RaftEffects } from './messages.ts';
 import type { Progress, RaftState, Snapshot } from './state.ts';
 import { optionsOf } from './options.ts';

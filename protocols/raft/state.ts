@@ -1,11 +1,13 @@
 /** The "State" box of Figure 2, and the few steps that every section shares. */
-import type { NodeId, RequestId } from '../../sim/engine/protocol.ts';
-import type { Log } from '../common/log.ts';
-import type { Machine, MachineSnapshot } from '../common/state-machine.ts';
-import { electorateOf, type Configuration, type ConfigurationAt } from './configuration.ts';
+import type { NodeId, RequestId } from '../../sim/engine/index.ts';
+import type { Log, Machine, MachineSnapshot } from '../common/index.ts';
+import {
+  electorateOf,
+  type Configuration,
+  type ConfigurationAt,
+} from './membership/configuration.ts';
 import type { AppendEntriesReply, Entry, RaftEffects, RaftMessage } from './messages.ts';
 import { optionsOf, type SparseOptions } from './options.ts';
-import type { RaftRules } from './rules.ts';
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
@@ -161,52 +163,6 @@ export interface RaftState {
   readonly options: SparseOptions;
 }
 
-/** Figure 2, rules for all servers: a newer term turns any server into a follower (§5.1). */
-export function adoptNewerTerm(
-  rules: RaftRules,
-  state: RaftState,
-  term: number,
-  effects: RaftEffects,
-): boolean {
-  if (term <= state.currentTerm) return false;
-  becomeFollower(rules, state, term, effects);
-  return true;
-}
-
-/** The server follows, in `term`, nobody yet. Its vote is free again only if the term is new. */
-export function becomeFollower(
-  rules: RaftRules,
-  state: RaftState,
-  term: number,
-  effects: RaftEffects,
-): void {
-  const wasLeader = state.role === 'leader';
-  state.votedFor = rules.voteInTerm(state.currentTerm, term, state.votedFor);
-  if (term > state.currentTerm) state.leaderId = null;
-  state.currentTerm = term;
-  state.role = 'follower';
-  state.votesGranted = [];
-  state.progress = rules.progressRemembered(state.progress);
-  if (wasLeader) {
-    effects.cancelTimer('heartbeat');
-    effects.cancelTimer('quorum');
-    effects.cancelTimer('batch');
-    state.leaderId = null;
-    dropReads(state, effects);
-    restartElectionTimer(rules, state, effects);
-  }
-}
-
-/** §5.2: timeouts are drawn anew each time, from a fixed interval. */
-export function restartElectionTimer(
-  rules: RaftRules,
-  state: RaftState,
-  effects: RaftEffects,
-): void {
-  const [least, most] = rules.electionTimeout(optionsOf(state));
-  effects.setTimer('election', least, most);
-}
-
 /** Whether this server has heard from a leader within the minimum election timeout (§6). */
 export function hearsLeader(state: RaftState, effects: RaftEffects): boolean {
   if (state.role === 'leader') return true;
@@ -230,14 +186,6 @@ export function latestConfiguration({
 /** §6: a server uses the latest configuration in its log. */
 export function configurationOf(state: Pick<RaftState, 'configurations'>): Configuration {
   return latestConfiguration(state).configuration;
-}
-
-/** Reads have no effect, so whoever leads no more can tell their clients to ask elsewhere. */
-function dropReads(state: RaftState, effects: RaftEffects): void {
-  for (const read of state.reading?.waiting ?? []) {
-    if (read.asker === null) effects.respond(read, { type: 'error', code: 'LEADER_NOT_FOUND' });
-  }
-  state.reading = null;
 }
 
 /** The transfer is over: the target leads, or another server, or still this one. */

@@ -6,7 +6,7 @@
 import type { AppendEntriesReply, RaftEffects } from './messages.ts';
 import type { RaftRules } from './rules.ts';
 import type { RaftState, Storage } from './state.ts';
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 
 /** At the start of a life the disk has all of the log. */
 export function initialStorage(isAsync: boolean, lastIndex: number): Storage | null {

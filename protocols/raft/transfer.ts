@@ -1,6 +1,6 @@
 /** Leadership transfer: dissertation §3.10. */
-import type { Request } from '../../sim/engine/protocol.ts';
-import type { TransferCommand } from './administration.ts';
+import type { Request } from '../../sim/engine/index.ts';
+import type { TransferCommand } from './membership/administration.ts';
 import { startElection } from './election.ts';
 import type { RaftEffects, TimeoutNow } from './messages.ts';
 import { followLeader } from './append-entries.ts';

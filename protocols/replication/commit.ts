@@ -1,5 +1,5 @@
 /** When a write counts as done: acknowledgement by mode, application, answers, MySQL's fallback. */
-import { nthLargest } from '../common/quorum.ts';
+import { nthLargest } from '../common/index.ts';
 import type { ReplicationEffects } from './messages.ts';
 import type { ReplicationRules } from './rules.ts';
 import { newMachine, type ReplicationState } from './state.ts';

@@ -1,6 +1,6 @@
 /** Primary–backup replication: which handler serves which message. The README says why. */
-import type { Observation, Protocol } from '../../sim/engine/protocol.ts';
-import { Log } from '../common/log.ts';
+import type { Observation, Protocol } from '../../sim/engine/index.ts';
+import { Log } from '../common/index.ts';
 import { onApplyTimer, onFallbackTimer } from './commit.ts';
 import { describeMessage, type ReplicationMessage, type ReplicationTimer } from './messages.ts';
 import type { ReplicationOptions } from './options.ts';
@@ -15,6 +15,9 @@ import {
 } from './shipping.ts';
 import { newMachine, restartFailover, type ReplicationState } from './state.ts';
 import { lead, onFailoverTimer, onNewView, onPromiseView, onPromote, onStale } from './views.ts';
+
+export { simulateAsyncReplication, simulateSyncReplication } from './formulas.ts';
+export type { AsyncReplication, SyncReplication } from './formulas.ts';
 
 export type Replication = Protocol<
   ReplicationState,

@@ -1,6 +1,6 @@
 /** The messages of primary–backup replication: shipping the log, and agreeing on a new view. */
-import type { Effects, NodeId, RequestId, Response } from '../../sim/engine/protocol.ts';
-import type { LoggedCommand } from '../common/sessions.ts';
+import type { Effects, NodeId, RequestId, Response } from '../../sim/engine/index.ts';
+import type { LoggedCommand } from '../common/index.ts';
 
 /** One write in the log; `term` is the epoch of the primary that put it there. */
 export type Entry = {

@@ -1,5 +1,5 @@
-/** The bank of mutants of primary–backup replication: one deliberate, documented error each. */
-import { withErrors, type RuleMutant } from '../common/mutant.ts';
+/** The mutants of primary–backup replication: one deliberate, documented error each. */
+import { withErrors, type RuleMutant } from '../common/index.ts';
 import { replication, type Replication } from './index.ts';
 import { paperRules, type ReplicationRules } from './rules.ts';
 

@@ -1,6 +1,6 @@
 /** What clients ask: writes of the primary, reads as the option says. */
-import type { ClientProtocol, Request } from '../../sim/engine/protocol.ts';
-import { clientOf, defaultClient, type ClientState } from '../common/client.ts';
+import type { ClientProtocol, Request } from '../../sim/engine/index.ts';
+import { clientOf, defaultClient, type ClientState } from '../common/index.ts';
 import { advance } from './commit.ts';
 import type { ReplicationEffects } from './messages.ts';
 import type { ReplicationOptions } from './options.ts';

@@ -1,5 +1,5 @@
 /** Shipping the log from the primary to its backups, in order and without gaps. */
-import type { NodeId, WriteToken } from '../../sim/engine/protocol.ts';
+import type { NodeId, WriteToken } from '../../sim/engine/index.ts';
 import { advance, apply, rewind } from './commit.ts';
 import type { Acknowledge, Entry, Missing, Replicate, ReplicationEffects } from './messages.ts';
 import type { ReplicationRules } from './rules.ts';

@@ -1,7 +1,6 @@
 /** What a replica remembers. */
-import type { NodeId, WriteToken } from '../../sim/engine/protocol.ts';
-import type { Log } from '../common/log.ts';
-import { Machine } from '../common/state-machine.ts';
+import type { NodeId, WriteToken } from '../../sim/engine/index.ts';
+import { Machine, type Log } from '../common/index.ts';
 import type { Entry, Promised, ReplicationEffects, Waiting } from './messages.ts';
 import type { ReplicationOptions } from './options.ts';
 

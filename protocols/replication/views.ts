@@ -3,7 +3,7 @@
  * against all earlier ones and says how far its log goes; when enough have promised, the candidate
  * names the one whose log is ahead, of equals the lowest by name, to lead the epoch.
  */
-import type { NodeId } from '../../sim/engine/protocol.ts';
+import type { NodeId } from '../../sim/engine/index.ts';
 import type { NewView, Promised, PromiseView, Promote, ReplicationEffects } from './messages.ts';
 import type { ReplicationRules } from './rules.ts';
 import { append, ship } from './shipping.ts';

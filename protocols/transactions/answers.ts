@@ -1,6 +1,6 @@
 /** Requests of clients that a node has answered for good, and how attempts follow each other. */
-import type { NodeId, RequestId, Response } from '../../sim/engine/protocol.ts';
-import type { Table } from '../common/table.ts';
+import type { NodeId, RequestId, Response } from '../../sim/engine/index.ts';
+import type { Table } from '../common/index.ts';
 
 /** A client's last request that was answered for good, with the answer. */
 export type Answered = { readonly sequence: number; readonly response: Response };

@@ -1,6 +1,6 @@
 /** What clients ask: transactions of reads, writes and appends; and where each key lives. */
-import { finish, mixString } from '../../sim/engine/hash.ts';
-import type { Command, NodeId, Plain } from '../../sim/engine/protocol.ts';
+import { finish, mixString } from '../../sim/engine/index.ts';
+import type { Command, NodeId, Plain } from '../../sim/engine/index.ts';
 
 /** One step: append to a list, write, or read (with null for the answer). */
 export type Step = readonly [kind: 'append' | 'w' | 'r', key: string, value: Plain];

@@ -3,8 +3,8 @@
  * (Akkoyunlu, Ekanadham and Huber, SOSP 1975; Gray 1978 gave it its name). n1 proposes the attack;
  * whoever hears something new confirms it. Each confirmation is one more "he knows that I know".
  */
-import type { Effects, Protocol } from '../../sim/engine/protocol.ts';
-import { leaderless } from '../common/leaderless.ts';
+import type { Effects, Protocol } from '../../sim/engine/index.ts';
+import { leaderless } from '../common/index.ts';
 
 /** `level` 1 is the proposal; level k + 1 confirms that level k has arrived. */
 export type Messenger = { readonly type: 'Messenger'; readonly level: number };

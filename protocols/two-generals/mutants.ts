@@ -1,5 +1,5 @@
-/** The bank of errors of generals who take hope for knowledge. */
-import { withErrors, type RuleMutant } from '../common/mutant.ts';
+/** Mutants: errors of generals who take hope for knowledge. */
+import { withErrors, type RuleMutant } from '../common/index.ts';
 import { paperRules, twoGenerals, type GeneralsRules, type TwoGenerals } from './index.ts';
 
 export const generalsMutants: readonly RuleMutant<GeneralsRules>[] = [

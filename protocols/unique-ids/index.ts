@@ -2,8 +2,8 @@
  * Identifiers without coordination, after Snowflake (Twitter, 2010): the time, the node that gives
  * the id, and a counter for ids of one millisecond. Nobody is asked, so nobody is waited for.
  */
-import type { Protocol } from '../../sim/engine/protocol.ts';
-import { leaderless } from '../common/leaderless.ts';
+import type { Protocol } from '../../sim/engine/index.ts';
+import { leaderless } from '../common/index.ts';
 
 export interface IdState {
   /** The time in the latest id, in milliseconds, and how many ids of that time went before it. */

@@ -1,5 +1,5 @@
-/** The bank of errors with clocks that are set back. */
-import { withErrors, type RuleMutant } from '../common/mutant.ts';
+/** Mutants: errors with clocks that are set back. */
+import { withErrors, type RuleMutant } from '../common/index.ts';
 import { paperRules, uniqueIds, type IdRules, type UniqueIds } from './index.ts';
 
 const UNIQUE = ['unique-ids/uniqueness'];

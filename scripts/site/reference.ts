@@ -1,9 +1,9 @@
 /** The pages that are generated from the code: flags, fields of scenarios, and names. */
 import type { Command } from 'commander';
-import { listed } from '../../sim/cli/list.ts';
+import { listed } from '../../sim/cli/list/flags.ts';
 import { createProgram, runCli } from '../../sim/cli/program.ts';
-import { schemaText } from '../../sim/cli/schema-command.ts';
-import { silentSession } from '../../sim/cli/session.ts';
+import { schemaText } from '../../sim/cli/schema/command.ts';
+import { silentSession } from '../../sim/cli/terminal/session.ts';
 
 interface Page {
   readonly text: string;

@@ -2,8 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { ExitCode } from '../cli/exit.ts';
-import { isFolder } from '../cli/files.ts';
+import { ExitCode, isFolder } from '../cli/terminal/index.ts';
 import { comment } from './comment.ts';
 import { reportOf, type Failure } from './report.ts';
 

@@ -6,7 +6,7 @@ export interface Failure {
   readonly text: string;
 }
 
-interface Outcome {
+interface ScenarioResult {
   /** Of the artefact. */
   readonly name: string;
   readonly traces: string;
@@ -18,7 +18,7 @@ interface Outcome {
 const MOST_STORIES = 5;
 const HALF_STORY = 6000;
 
-export function reportOf({ name, traces, count, failures }: Outcome): string {
+export function reportOf({ name, traces, count, failures }: ScenarioResult): string {
   if (failures.length === 0) return `### ${name}: ${count} of ${count} scenarios passed\n`;
   const left = failures.length - MOST_STORIES;
   return [

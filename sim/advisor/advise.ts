@@ -4,9 +4,9 @@ import { configure, type Configuration } from './configure.ts';
 import type { Context } from './context.ts';
 import { failureScenarios } from './failure-scenarios.ts';
 import { takingPart, type Acting } from './groups.ts';
+import type { Reason } from './reason.ts';
 import { recommendable, type ProtocolName } from './protocols.ts';
 import { manyVoters, spareNodes } from './quorums.ts';
-import type { Reason } from './reasons.ts';
 import { situationOf, type Situation } from './situation.ts';
 import type { FailureScenario } from './trial.ts';
 

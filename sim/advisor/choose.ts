@@ -1,7 +1,7 @@
 /** Which protocol: the first rule that applies decides. */
 import { groupCount, nodesOfAKey } from './groups.ts';
 import type { ProtocolName } from './protocols.ts';
-import type { Reason } from './reasons.ts';
+import type { Reason } from './reason.ts';
 import type { Situation } from './situation.ts';
 
 interface ChoiceRule {

@@ -1,8 +1,9 @@
 /** How to configure it: each value by a rule. */
+import { apply } from './value-rule.ts';
+import type { Reason } from './reason.ts';
 import type { Acting } from './groups.ts';
 import type { ProtocolName } from './protocols.ts';
 import { quorumRule } from './quorums.ts';
-import { apply, type Reason } from './reasons.ts';
 import { timingOf } from './timeouts.ts';
 
 /** The configuration in the specification's output schema. */

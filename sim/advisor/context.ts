@@ -1,17 +1,18 @@
 /** What the advisor is asked: the specification's `distributed_context`, read and checked. */
 import { z } from 'zod';
-import { takeAsMeant } from '../scenario/as-meant.ts';
-import { brokenRules, type Problem } from '../scenario/index.ts';
-import { shapeProblems, type Located, type Path } from '../scenario/issues.ts';
-import { sortProblems } from '../scenario/problems.ts';
 import {
+  brokenRules,
   clusterConfig,
   consistencyRequirement,
   networkAssumptions,
   problemType,
-} from '../scenario/schema-cluster.ts';
-import { show } from '../scenario/show.ts';
-import { readSource } from '../scenario/source.ts';
+  readSource,
+  shapeProblems,
+  show,
+  sortProblems,
+  takeAsMeant,
+} from '../scenario/index.ts';
+import type { Located, Path, Problem } from '../scenario/index.ts';
 
 const network = networkAssumptions.shape;
 

@@ -3,12 +3,6 @@ import { familyOf, type ProtocolName } from './protocols.ts';
 import type { Situation } from './situation.ts';
 import { MOST_VOTERS } from './tolerance.ts';
 
-/** A situation as a protocol sees it: `nodes` are those that take part. */
-export interface Acting extends Situation {
-  /** How many of them elect one another, or have one key. */
-  readonly group: number;
-}
-
 /** 2f+1: so many nodes have a key where keys are spread over the cluster. */
 export function nodesOfAKey({ failures }: Situation): number {
   return 2 * failures + 1;
@@ -45,4 +39,10 @@ export function takingPart(protocol: ProtocolName, situation: Situation): Acting
     default:
       return among(nodes);
   }
+}
+
+/** A situation as a protocol sees it: `nodes` are those that take part. */
+export interface Acting extends Situation {
+  /** How many of them elect one another, or have one key. */
+  readonly group: number;
 }

@@ -2,11 +2,11 @@
 export { advise, outputOf, type Advice, type AdviceOutput } from './advise.ts';
 export { calculateQuorum, validateCluster } from './cluster.ts';
 export type { ClusterAnswer, ClusterQuestion } from './cluster.ts';
-export { contextSchema, loadContext, type Context, type LoadedContext } from './context.ts';
-export { mutantProblems, rehearse, rehearsing, verdictOf } from './rehearsal/rehearse.ts';
-export type { Rehearsal, RehearsalOptions } from './rehearsal/rehearse.ts';
-export { outcomeText, type Consistency, type Figures } from './rehearsal/summary.ts';
+export { contextSchema, loadContext, type Context } from './context.ts';
 export { examine, findings, type Diagnosis } from './doctor/examine.ts';
 export type { Finding } from './doctor/finding.ts';
 export { ImpossibleStep } from './doctor/patient.ts';
+export { mutantProblems, rehearse, rehearsing, verdictOf } from './rehearsal/rehearse.ts';
+export type { Rehearsal, RehearsalOptions } from './rehearsal/rehearse.ts';
+export { outcomeText, type Consistency, type Figures } from './rehearsal/summary.ts';
 export { reportPage, reportSvg } from './report/page.ts';

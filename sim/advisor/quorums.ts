@@ -1,8 +1,9 @@
 /** How many nodes have a write before it is acknowledged, the first included. */
 import { calculateQuorum } from './cluster.ts';
+import type { ValueRule } from './value-rule.ts';
+import type { Reason } from './reason.ts';
 import type { Acting } from './groups.ts';
 import { familyOf, type ProtocolName } from './protocols.ts';
-import type { Reason, ValueRule } from './reasons.ts';
 import type { Situation } from './situation.ts';
 
 export function quorumRule(protocol: ProtocolName): ValueRule {

@@ -1,7 +1,7 @@
 /** A context with everything filled in that it leaves open, and why so. */
-import { diskConfig, networkAssumptions } from '../scenario/schema-cluster.ts';
+import { diskConfig, networkAssumptions } from '../scenario/index.ts';
 import type { Context } from './context.ts';
-import type { Reason } from './reasons.ts';
+import type { Reason } from './reason.ts';
 import { toleranceOf } from './tolerance.ts';
 
 export interface Situation {

@@ -1,7 +1,7 @@
 /** How long to wait for whom: timeouts and heartbeats, each by a rule. */
+import type { ValueRule } from './value-rule.ts';
 import type { Acting } from './groups.ts';
 import { familyOf, type ProtocolName } from './protocols.ts';
-import type { ValueRule } from './reasons.ts';
 import { isWide, roundTripMs } from './situation.ts';
 import { MOST_VOTERS } from './tolerance.ts';
 

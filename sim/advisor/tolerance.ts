@@ -1,6 +1,6 @@
 /** How many nodes there are and how many may fail, where a context leaves that open. */
 import type { Context } from './context.ts';
-import type { Reason } from './reasons.ts';
+import type { Reason } from './reason.ts';
 
 export interface Tolerance {
   readonly nodes: number;

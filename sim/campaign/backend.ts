@@ -1,5 +1,5 @@
 /** Where the jobs of a campaign are done: on this machine, or wherever a queue reaches. */
-import type { Job, Outcome } from './records.ts';
+import type { Job, JobResult } from './records.ts';
 
 export interface Backend {
   /** Processes that take jobs at the moment. */
@@ -13,7 +13,7 @@ export interface Backend {
 }
 
 export interface Listener {
-  onOutcome(job: Job, outcome: Outcome): void;
+  onOutcome(job: Job, outcome: JobResult): void;
   /** Nothing more can be done. */
   onError(error: unknown): void;
 }

@@ -9,9 +9,18 @@ export type { PoolOptions, WorkerReply } from './pool.ts';
 export { QueueBackend } from './queue-backend.ts';
 export { serve } from './queue-worker.ts';
 export { CampaignError } from './records.ts';
-export type { Entry, Failure, Job, Manifest, Outcome, Played, Shrunk, Target } from './records.ts';
+export type {
+  Entry,
+  Failure,
+  Job,
+  JobResult,
+  Manifest,
+  Played,
+  Shrunk,
+  Target,
+} from './records.ts';
 export { connect, type Server } from './redis.ts';
 export { Sitting } from './sitting.ts';
 export { sampled } from './state-sample.ts';
 export { campaignsIn, createCampaign, freshIdentity, summaryOf, type Campaign } from './store.ts';
-export type { Coverage, Point, Summary, Tally } from './summary.ts';
+export { Summary, type Coverage, type Point, type Tally } from './summary.ts';

@@ -4,7 +4,7 @@
  * r is complete, so workers have round r + 1 to play while they wait for the slowest.
  */
 import { idOf, shrinkJob } from './records.ts';
-import type { Job, Manifest, Outcome, Played, Target } from './records.ts';
+import type { Job, Manifest, JobResult, Played, Target } from './records.ts';
 import { Share } from './shares.ts';
 import { StateSample } from './state-sample.ts';
 
@@ -36,7 +36,7 @@ interface Batch {
   readonly job: Job;
   readonly plan: TargetPlan;
   readonly arm: ArmPlan;
-  outcome: Outcome | null;
+  outcome: JobResult | null;
 }
 
 /** To begin and to judge a run costs about so many events, however short it is. */
@@ -67,7 +67,7 @@ export class Planner {
   }
 
   /** What follows from an outcome; nothing when it was not waited for. */
-  take(job: Job, outcome: Outcome): Order[] {
+  take(job: Job, outcome: JobResult): Order[] {
     const waiting = this.open.get(idOf(job));
     if (waiting === undefined) return [];
     waiting.outcome ??= outcome;

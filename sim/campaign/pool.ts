@@ -3,7 +3,7 @@
  * out of memory may take its process along, and so does the watchdog over a user's functions.
  */
 import { fork, type ChildProcess } from 'node:child_process';
-import { CampaignError, type Job, type Manifest, type Outcome } from './records.ts';
+import { CampaignError, type Job, type Manifest, type JobResult } from './records.ts';
 
 export interface PoolOptions {
   /** The program of a worker, and the options of Node for it. */
@@ -16,7 +16,7 @@ export interface PoolOptions {
 
 /** The first message to a worker is the manifest; all others are jobs. */
 export type WorkerReply =
-  Outcome | { readonly type: 'alive' } | { readonly type: 'refused'; readonly why: string };
+  JobResult | { readonly type: 'alive' } | { readonly type: 'refused'; readonly why: string };
 
 /** To load a scenario may take this much longer than a run: programs are bundled. */
 const LOADING_MS = 120_000;
@@ -39,7 +39,7 @@ export class Pool {
    * A job over which a worker dies goes to a fresh one, and is lost if that dies too. Rejects when
    * the code has changed, and when the pool is closed meanwhile.
    */
-  async perform(job: Job): Promise<Outcome> {
+  async perform(job: Job): Promise<JobResult> {
     const first = await this.attempt(this.idle.pop() ?? this.hire(), job);
     const last = typeof first === 'string' ? await this.attempt(this.hire(), job) : first;
     return typeof last === 'string' ? { type: 'lost', why: last, isOurs: false } : last;
@@ -50,7 +50,7 @@ export class Pool {
     await Promise.all([...this.all].map((worker) => worker.kill()));
   }
 
-  private async attempt(worker: WorkerProcess, job: Job): Promise<Outcome | string> {
+  private async attempt(worker: WorkerProcess, job: Job): Promise<JobResult | string> {
     const answer = await worker.ask(job, this.options.patienceMs);
     if (typeof answer === 'string' || answer.type === 'lost') {
       // What was thrown in the middle of a run may have left anything behind.
@@ -103,10 +103,10 @@ class WorkerProcess {
   }
 
   /** The outcome, or why there is none. */
-  ask(job: Job, patienceMs: number): Promise<Outcome | string> {
+  ask(job: Job, patienceMs: number): Promise<JobResult | string> {
     if (this.death !== null) return Promise.resolve(this.death);
     let timer: NodeJS.Timeout | undefined;
-    return new Promise<Outcome | string>((resolve, reject) => {
+    return new Promise<JobResult | string>((resolve, reject) => {
       const wait = (ms: number) => {
         clearTimeout(timer);
         timer = setTimeout(resolve, ms, `a run did not end within ${ms / 1000} s (--patience)`);

@@ -8,7 +8,7 @@ import type { Job as QueueJob, Queue } from 'bullmq';
 import type { Backend, Listener } from './backend.ts';
 import type { PoolOptions } from './pool.ts';
 import { joinQueue, workersOf } from './queue-worker.ts';
-import { idOf, outcomeSchema, type Job, type Manifest, type Outcome } from './records.ts';
+import { idOf, outcomeSchema, type Job, type Manifest, type JobResult } from './records.ts';
 import { announce, announceEnd, briefly, PREFIX, type Server } from './redis.ts';
 
 interface Wanted {
@@ -117,7 +117,7 @@ export class QueueBackend implements Backend {
 }
 
 /** Null: its worker has handed it back. */
-function outcomeOf({ returnvalue, failedReason }: QueueJob): Outcome | null {
+function outcomeOf({ returnvalue, failedReason }: QueueJob): JobResult | null {
   if (/\bstalled\b/.test(failedReason ?? '')) {
     return { type: 'lost', why: 'one machine after the other died over it', isOurs: false };
   }

@@ -129,7 +129,7 @@ export type Failure = z.infer<typeof failure>;
 export type Played = z.infer<typeof played>;
 export type Shrunk = z.infer<typeof shrunk>;
 export type Lost = z.infer<typeof lost>;
-export type Outcome = z.infer<typeof outcomeSchema>;
+export type JobResult = z.infer<typeof outcomeSchema>;
 export type Ending = z.infer<typeof ending>;
 export type Entry = z.infer<typeof entrySchema>;
 

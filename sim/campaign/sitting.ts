@@ -6,7 +6,7 @@ import type { Backend, OpenBackend } from './backend.ts';
 import { Journal, readJournal } from './journal.ts';
 import { Lock } from './lock.ts';
 import { Planner, type Order } from './planner.ts';
-import { idOf, type Ending, type Entry, type Job, type Outcome } from './records.ts';
+import { idOf, type Ending, type Entry, type Job, type JobResult } from './records.ts';
 import { journalOf, summaryOf, type Campaign } from './store.ts';
 import type { Summary } from './summary.ts';
 
@@ -41,7 +41,7 @@ export class Sitting {
   /** By their ids, the oldest first. */
   private readonly open = new Map<string, Open>();
   /** Outcomes in the journal that the plan has not come to. */
-  private readonly known = new Map<string, Outcome>();
+  private readonly known = new Map<string, JobResult>();
   private readonly retired = new Set<string>();
   /** When the campaign would have begun had it never stopped. */
   private readonly origin: number;
@@ -131,7 +131,7 @@ export class Sitting {
     }
   }
 
-  private take(job: Job, outcome: Outcome): void {
+  private take(job: Job, outcome: JobResult): void {
     if (!this.open.delete(idOf(job))) return;
     this.write({ type: 'result', atMs: this.atMs, job, outcome });
     this.obey(this.planner.take(job, outcome));

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { packageRoot } from '../registry/version.ts';
-import { quoted } from './call.ts';
+import { packageRoot } from '../package/index.ts';
+import { quoted } from './terminal/index.ts';
 
 /** Outside of the repository, shipped scenarios are named where the package has them. */
 export function withExamplesFound(help: string): string {

@@ -1,27 +1,25 @@
 /** The command line: all commands, and what becomes of their mistakes. */
 import { Command, CommanderError } from 'commander';
-import { annotate } from './annotations.ts';
+import { annotate, ExitCode, ModuleMistake, RunError, UsageError } from './terminal/index.ts';
+import type { Io } from './terminal/index.ts';
 import { withExamplesFound } from './examples.ts';
-import { registerAdvise } from './advise.ts';
+import { registerAdvise } from './advise/index.ts';
 import { registerCampaign } from './campaign/index.ts';
-import { registerCheck } from './check.ts';
-import { registerCompletion } from './completion.ts';
-import { registerDoctor } from './doctor.ts';
-import { ExitCode, RunError, UsageError } from './exit.ts';
-import { registerExplain } from './explain.ts';
-import { registerInit } from './init.ts';
-import type { Io } from './io.ts';
-import { registerList } from './list.ts';
-import { registerMutants } from './mutants.ts';
-import { registerReplay } from './replay.ts';
-import { registerRun } from './run.ts';
-import { registerSchema } from './schema.ts';
-import { registerSearch } from './search.ts';
-import { registerShrink } from './shrink.ts';
-import { registerTrace } from './trace.ts';
-import { registerValidate } from './validate.ts';
-import { ModuleMistake } from './thrown.ts';
-import { registerView } from './view.ts';
+import { registerCheck } from './check/index.ts';
+import { registerCompletion } from './completion/index.ts';
+import { registerDoctor } from './doctor/index.ts';
+import { registerExplain } from './explain/index.ts';
+import { registerInit } from './init/index.ts';
+import { registerList } from './list/index.ts';
+import { registerMutants } from './mutants/index.ts';
+import { registerReplay } from './replay/index.ts';
+import { registerRun } from './run/index.ts';
+import { registerSchema } from './schema/index.ts';
+import { registerSearch } from './search/index.ts';
+import { registerShrink } from './shrink/index.ts';
+import { registerTrace } from './trace/index.ts';
+import { registerValidate } from './validate/index.ts';
+import { registerView } from './view/index.ts';
 
 /** Runs one command line; the exit code goes to `io`. */
 export async function runCli(args: readonly string[], io: Io): Promise<void> {
@@ -114,8 +112,8 @@ function mistakesJson({ problems }: UsageError): string {
 }
 
 async function versionText(): Promise<string> {
-  const { packageVersion } = await import('../registry/version.ts');
-  const { formatVersion } = await import('../trace/format.ts');
+  const { packageVersion } = await import('../package/index.ts');
+  const { formatVersion } = await import('../trace/index.ts');
   return `schism ${packageVersion()} (trace format ${formatVersion})\n`;
 }
 

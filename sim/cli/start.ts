@@ -1,5 +1,5 @@
 /** The command line in this process: its arguments, its streams, its end. */
-import { processIo } from './io.ts';
+import { processIo } from './terminal/index.ts';
 import { complain, runCli } from './program.ts';
 
 export function start(): Promise<void> {

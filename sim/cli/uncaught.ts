@@ -1,5 +1,5 @@
 /** What is thrown outside of all calls: by a timer or a promise that a user's module has begun. */
-import { ModuleMistake, isInOurs } from './thrown.ts';
+import { isInOurs, ModuleMistake } from './terminal/index.ts';
 
 const ours = ['sim', 'protocols', 'invariants', 'node_modules'];
 

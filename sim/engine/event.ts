@@ -95,3 +95,16 @@ export function payloadType(payload: Payload): string {
   if ('type' in payload && typeof payload.type === 'string') return payload.type;
   return 'command' in payload ? 'a request' : 'an event';
 }
+
+/** A part that a cut holds up; `from` and `to` are nodes. */
+export interface HeldPart {
+  readonly from: number;
+  readonly to: number;
+  readonly payload: AnyMessage;
+  /** The event that sent it. */
+  readonly cause: number;
+}
+
+export function byAge(a: PendingEvent, b: PendingEvent): number {
+  return a.id - b.id;
+}

@@ -2,13 +2,13 @@
  * A canonical 64-bit hash of a world: nodes, disks, clients, what is on its way, rules, monitors.
  * Messages count as a multiset, so the order in which they were sent does not matter.
  */
-import { EventKind, type PendingEvent } from './event.ts';
+import { EventKind, type HeldPart, type PendingEvent } from './event.ts';
 import { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
-import type { ClientRuntime, NodeRuntime, Timers } from './node.ts';
+import type { ClientRuntime, NodeRuntime, Timers } from './nodes/node.ts';
 import type { AnyMessage } from './protocol.ts';
-import { isTimer } from './schedule.ts';
-import { isSameWay, streamOf, type HeldPart } from './streams.ts';
-import type { World } from './world.ts';
+import { isTimer } from './pending-events.ts';
+import { isSameWay, streamOf } from './network/streams.ts';
+import type { World } from './world-interface.ts';
 
 const SEEDS = [0x9747b28c, 0x1b56c4e9] as const;
 

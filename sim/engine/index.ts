@@ -1,35 +1,91 @@
 /** The engine's public face. */
-export * from './adversary.ts';
-export * from './assert.ts';
-export * from './bounds.ts';
-export * from './choices.ts';
-export * from './clients.ts';
-export * from './clock.ts';
-export * from './clone.ts';
+export { assert, AssertionError, ModuleError } from './assert.ts';
+export { Choices, type Bounds } from './choices/choices.ts';
+export { ChoiceClass, choiceClasses } from './choices/classes.ts';
+export { overdueBefore } from './choices/lateness.ts';
+export { enabled, mayHappen, waitsFor } from './choices/may-happen.ts';
+export { timed, valueOf } from './choices/strategy.ts';
+export type { DrawKey, Enabled, Outcome, RunInfo, Strategy } from './choices/strategy.ts';
+export { clone, deepFreeze, isForkable, pick } from './clone.ts';
+export { erase } from './erase.ts';
+export { EventQueue } from './event-queue.ts';
+export { clientName, EventKind, kindNames, LONGEST_US, nodeName, payloadType } from './event.ts';
+export type { Answer, EventRecord, FaultAction, HeldPart, Payload, PendingEvent } from './event.ts';
+export { fingerprint, fingerprintText } from './fingerprint.ts';
+export { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
+export type { AnyMessage, StreamPart } from './message.ts';
+export { createWatchers, forkWatchers, handlersDoNotThrow } from './monitor.ts';
+export type { Fact, Finding, Invariant, Monitor, Violation, Watcher } from './monitor.ts';
+export {
+  actorName,
+  alongWords,
+  contentHash,
+  describeCommand,
+  describeMessage,
+  eventIdentity,
+  eventLabel,
+  eventStem,
+  findPending,
+} from './names.ts';
+export { latencyOf, latencyShapes, type LatencyShape } from './network/latency.ts';
+export { defaultNetwork, drop, Network, pass } from './network/network.ts';
+export type { NetworkConfig, Packet, Rule, Verdict } from './network/network.ts';
+export {
+  isRefused,
+  isSameWay,
+  partsBefore,
+  partsUnderWay,
+  refuse,
+  removeParts,
+  resetOf,
+  streamOf,
+  takeEarlier,
+} from './network/streams.ts';
+export { retransmit, Transport } from './network/transport.ts';
+export { forkClients } from './nodes/clients.ts';
+export type { ClientsConfig, HistorySink, Workload } from './nodes/clients.ts';
+export { Clock } from './nodes/clock.ts';
+export { defaultDisk, Disk } from './nodes/disk.ts';
+export type { DiskConfig, DiskFaults, Outgoing, Write } from './nodes/disk.ts';
+export { startSync } from './nodes/effects.ts';
+export { crash, kill, pause, resume } from './nodes/lifecycle.ts';
+export { ClientRuntime, disarm, forkTwin, NodeRuntime, timerId } from './nodes/node.ts';
+export type { TimerRecord, Timers, Twin } from './nodes/node.ts';
+export { signAs, signatureCheck } from './nodes/signatures.ts';
+export { startClients, startNode } from './nodes/start.ts';
+export { switchTwin } from './nodes/twin.ts';
+export type { Panel, PanelCell, PanelRow } from './panel.ts';
+export { isTimer, PendingEvents } from './pending-events.ts';
 export { oddityIn } from './plain.ts';
-export * from './config.ts';
-export * from './disk.ts';
-export * from './erase.ts';
-export * from './event.ts';
-export * from './fingerprint.ts';
-export * from './hash.ts';
-export * from './latency.ts';
-export * from './lateness.ts';
-export * from './lifecycle.ts';
-export * from './may-happen.ts';
-export * from './monitor.ts';
-export * from './names.ts';
-export * from './network.ts';
-export * from './node.ts';
-export * from './panel.ts';
-export * from './protocol.ts';
-export * from './run.ts';
-export * from './signatures.ts';
-export * from './strategy.ts';
-export * from './steps.ts';
-export * from './streams.ts';
-export * from './transport.ts';
-export * from './twin.ts';
+export type {
+  AnyProtocol,
+  Authenticator,
+  ClientEffects,
+  ClientId,
+  ClientProtocol,
+  Command,
+  Completion,
+  DiskRefusal,
+  Effects,
+  Forkable,
+  Handlers,
+  LogEvent,
+  LogView,
+  NodeId,
+  Observation,
+  OpenStream,
+  Plain,
+  Protocol,
+  Request,
+  RequestId,
+  Response,
+  Signature,
+  WriteToken,
+} from './protocol.ts';
+export { run, runPrefix } from './run.ts';
+export type { EndReason, Limits, PrefixFailure, PrefixStep, RunResult } from './run.ts';
+export { EndlessError, takeSteps } from './steps.ts';
 export { endingIn } from './verdict.ts';
-export * from './view.ts';
-export * from './world.ts';
+export type { NodeStatus, NodeView, Observer, SendRecord, WorldView } from './view.ts';
+export type { Adversary, Counters, Director, WorldConfig } from './world-interface.ts';
+export { World } from './world.ts';

@@ -6,9 +6,9 @@
 import { EventKind, type Answer, type FaultAction, type PendingEvent } from './event.ts';
 import { finish, hashPlain, hex32 } from './hash.ts';
 import type { AnyMessage, AnyProtocol, Command, Request } from './protocol.ts';
-import { mayHappen } from './may-happen.ts';
-import { partsBefore, streamOf } from './streams.ts';
-import type { World } from './world.ts';
+import { mayHappen } from './choices/may-happen.ts';
+import { partsBefore, streamOf } from './network/streams.ts';
+import type { World } from './world-interface.ts';
 
 /** Who it happens to and what it is, without the content: `n2<-n1 AppendEntries`, `n1 election`. */
 export function eventStem(world: World, event: PendingEvent): string {

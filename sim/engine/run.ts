@@ -1,9 +1,9 @@
 /** The one loop: first the prefix, step by step; then whatever the strategy chooses. */
-import { Choices } from './choices.ts';
+import { Choices } from './choices/choices.ts';
 import { EventKind } from './event.ts';
 import type { Violation } from './monitor.ts';
 import { takeSteps } from './steps.ts';
-import type { World } from './world.ts';
+import type { World } from './world-interface.ts';
 
 export interface Limits {
   /** The run ends before the first event later than this, in microseconds. */

@@ -2,7 +2,7 @@
 import { EventKind, type PendingEvent } from './event.ts';
 import type { Finding, Violation, Watcher } from './monitor.ts';
 import type { NodeView } from './view.ts';
-import type { World } from './world.ts';
+import type { World } from './world-interface.ts';
 
 /**
  * Asks the monitors about what an event may have changed, which happened to `actor`; -1: to all.

@@ -1,6 +1,6 @@
 /** What monitors, fault timelines and observers may see of a world: everything, read-only. */
 import type { EventRecord, FaultAction, Payload, PendingEvent } from './event.ts';
-import type { ClientsConfig } from './clients.ts';
+import type { ClientsConfig } from './nodes/clients.ts';
 import type { AnyProtocol, Completion, LogEvent, NodeId, Plain, Signature } from './protocol.ts';
 
 export type NodeStatus = 'up' | 'paused' | 'down';

@@ -2,33 +2,40 @@
  * A cluster at one moment: nodes, clients, network, disks, pending events, monitors. It says what
  * may happen next, lets it happen, copies itself and hashes itself; it decides nothing.
  */
-import type { Adversary } from './adversary.ts';
+import type { Adversary } from './world-interface.ts';
 import { assert, AssertionError, ModuleError } from './assert.ts';
-import { ClientActions } from './client-effects.ts';
-import { forkClients, type ClientsConfig } from './clients.ts';
-import type { Counters, Director, WorldConfig } from './config.ts';
-import { dispatch, threwOn } from './dispatch.ts';
-import { createStreams, Draws } from './draws.ts';
-import { NodeActions } from './effects.ts';
+import { ClientActions } from './nodes/client-effects.ts';
+import { forkClients, type ClientsConfig } from './nodes/clients.ts';
+import type {
+  Counters,
+  Director,
+  World as WorldInterface,
+  WorldConfig,
+} from './world-interface.ts';
+import { dispatch, threwOn } from './nodes/dispatch.ts';
+import { createStreams, Draws } from './choices/draws.ts';
+import { NodeActions } from './nodes/effects.ts';
 import { clientName, EventKind, nodeName } from './event.ts';
 import type { FaultAction, Payload, PendingEvent } from './event.ts';
-import { startClients, startNode } from './lifecycle.ts';
-import { waitsFor } from './may-happen.ts';
+import { startClients, startNode } from './nodes/start.ts';
+import { waitsFor } from './choices/may-happen.ts';
 import { createWatchers, forkWatchers, handlersDoNotThrow } from './monitor.ts';
 import type { Finding, Violation, Watcher } from './monitor.ts';
-import { Network } from './network.ts';
-import { NodeRuntime, timerId, type ClientRuntime, type Timers } from './node.ts';
+import { Network } from './network/network.ts';
+import { NodeRuntime, timerId, type ClientRuntime, type Timers } from './nodes/node.ts';
 import type { AnyProtocol, LogEvent, NodeId } from './protocol.ts';
-import { signatureCheck } from './signatures.ts';
-import { isTimer, Schedule } from './schedule.ts';
+import { signatureCheck } from './nodes/signatures.ts';
+import { isTimer, PendingEvents } from './pending-events.ts';
 import { EndlessError, takeSteps } from './steps.ts';
-import type { HeldPart } from './streams.ts';
-import type { Strategy } from './strategy.ts';
-import { Transport } from './transport.ts';
+import type { HeldPart } from './event.ts';
+import type { Strategy } from './choices/strategy.ts';
+import { Transport } from './network/transport.ts';
 import { judgeAll, judgeEnd, judgeEvent, livesOf, report, struckBetween } from './verdict.ts';
-import type { NodeView, Observer, WorldView } from './view.ts';
+import type { NodeView, Observer } from './view.ts';
 
-export class World implements WorldView {
+export type World = WorldInterface;
+
+class Cluster implements World {
   readonly config: WorldConfig;
   readonly protocol: AnyProtocol;
   readonly options: unknown;
@@ -38,23 +45,19 @@ export class World implements WorldView {
   eventIndex = -1;
   nodes: NodeRuntime[];
   clients: ClientRuntime[] = [];
-  schedule: Schedule;
+  schedule: PendingEvents;
   network: Network;
   clientsConfig: ClientsConfig | null;
   director: Director | null;
-  /** Null: nobody lies. */
   adversary: Adversary | null = null;
   lastFaultAt = 0;
-  /** Parts of streams that cuts hold up, the oldest first; see streams.ts. */
   heldParts: readonly HeldPart[] = [];
   observer: Observer | null;
   counters: Counters = { events: 0, sent: 0, dropped: 0, byKind: new Int32Array(8) };
   draws: Draws;
   watchers: readonly Watcher[] = [];
   violation: Violation | null = null;
-  /** What the handler threw whose violation ended the run: for its stack, so it is in no trace. */
   thrown: unknown = null;
-  /** Identifies this world as the owner of what it may change in place. */
   token: object = {};
   readonly isSigned = signatureCheck(this);
   readonly nodeActions: NodeActions;
@@ -84,7 +87,7 @@ export class World implements WorldView {
       this.actorIndex = new Map(names.map((name, i) => [name, i]));
       this.draws = new Draws(createStreams(config.seed, names.length), strategy);
       this.nodes = this.nodeIds.map((id, i) => new NodeRuntime(id, i, this.token));
-      this.schedule = new Schedule();
+      this.schedule = new PendingEvents();
       this.network = new Network(config.network);
       this.clientsConfig = config.clients;
       this.director = config.director?.fork() ?? null;
@@ -124,12 +127,10 @@ export class World implements WorldView {
       : this.nodes.filter(({ index }) => !this.isByzantine(index));
   }
 
-  /** The number of actors: nodes, then clients. */
   get actors(): number {
     return this.actorIndex.size;
   }
 
-  /** The node, ready to be changed: copied first when a fork still shares it. */
   own(index: number): NodeRuntime {
     let node = this.nodes[index] as NodeRuntime;
     if (node.owner !== this.token) {
@@ -148,7 +149,6 @@ export class World implements WorldView {
     return client;
   }
 
-  /** Whether a timer event stands for an armed timer of a node that is not paused. */
   isArmed(event: PendingEvent): boolean {
     const node = this.nodes[event.actor];
     if (node?.status === 'paused') return false;
@@ -157,7 +157,6 @@ export class World implements WorldView {
     return timer !== undefined && timer.armed && timer.slot === event.slot;
   }
 
-  /** The earliest event, in the order of virtual time, or null. Stale timers are cleared away. */
   next(): PendingEvent | null {
     const { schedule, nodes } = this;
     for (;;) {
@@ -173,12 +172,10 @@ export class World implements WorldView {
     }
   }
 
-  /** When `next()` would happen, in microseconds; Infinity when nothing is pending. */
   nextTime(): number {
     return this.next() === null ? Infinity : Math.max(this.now, this.schedule.nextTime);
   }
 
-  /** Lets a pending event happen, now or when it is due, whichever is later. */
   perform(pending: PendingEvent): Violation | null {
     assert(this.violation === null, 'a run ends at its first violation');
     const event = this.take(pending);
@@ -198,28 +195,21 @@ export class World implements WorldView {
     return this.violation;
   }
 
-  /**
-   * Asks the monitors that speak when a run stops; those about its end only if that has come.
-   * `isTimeUp` says so of a world whose configuration does not say how long it lasts.
-   */
   finish(isTimeUp = false): Violation | null {
     return judgeEnd(this, isTimeUp);
   }
 
-  /** The ids of the invariants that this run has not put to the test so far. */
   get unjudged(): readonly string[] {
     return this.watchers.filter(({ monitor }) => monitor.judged === false).map(({ id }) => id);
   }
 
-  /** An independent copy; draws of the copy are asked of `strategy` when one is given. */
   fork(strategy: Strategy = this.draws.strategy): World {
-    const copy = new World(this.config, strategy, null, this);
+    const copy = new Cluster(this.config, strategy, null, this);
     // Neither world owns the shared parts any more: both copy before they change.
     this.token = {};
     return copy;
   }
 
-  /** Hands a message to the network. `from` and `to` are actors. */
   transmit(kind: EventKind, from: number, to: number, payload: Payload): void {
     this.transport.transmit(kind, from, to, payload);
   }
@@ -232,7 +222,6 @@ export class World implements WorldView {
     this.observer?.onLog?.(node, event);
   }
 
-  /** Starts a node that is down. */
   start(index: number): void {
     startNode(this, index, this.nodeActions);
   }
@@ -294,3 +283,11 @@ export class World implements WorldView {
     }
   }
 }
+
+/** A cluster at its start. The parts of the engine know it by its interface alone. */
+export const World: new (
+  config: WorldConfig,
+  strategy: Strategy,
+  observer?: Observer | null,
+  parent?: World | null,
+) => World = Cluster;

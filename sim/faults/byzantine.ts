@@ -2,14 +2,13 @@
 import { crash, switchTwin, type FaultAction, type World } from '../engine/index.ts';
 import { liarsOf } from './byzantine/adversary.ts';
 import { Liars, type Standing } from './byzantine/liars.ts';
-import type { ByzantineFault, Fault, SinFault } from './fault.ts';
+import type { ByzantineFault, Fault, LiarFault } from './fault.ts';
 import { drawFault, namesOf, resolve, resolveNodes, shuffled } from './nodes.ts';
 import type { Performed } from './performed.ts';
 
 export { liarsOf, makeLiars } from './byzantine/adversary.ts';
 export { behaviours, lieAbout, liesAbout } from './byzantine/behaviours.ts';
-export { Liars } from './byzantine/liars.ts';
-export type { LiarsConfig, OwnLieContext, OwnLies } from './byzantine/liars.ts';
+export { Liars, type LiarsConfig, type OwnLieContext, type OwnLies } from './byzantine/liars.ts';
 export { performLie } from './byzantine/lie.ts';
 
 /** Begins behaviours; the same ones twice at one node are one. */
@@ -41,8 +40,8 @@ export function isLying(world: World): boolean {
   return world.adversary instanceof Liars && world.adversary.standing.length > 0;
 }
 
-export function performAmnesia(world: World, fault: Sin<'amnesia'>): Performed {
-  return sin(world, fault, (node) => {
+export function performAmnesia(world: World, fault: LiarFaultOf<'amnesia'>): Performed {
+  return atLiars(world, fault, (node) => {
     crash(world, node);
     world.own(node).disk.wipe();
     world.start(node);
@@ -50,13 +49,13 @@ export function performAmnesia(world: World, fault: Sin<'amnesia'>): Performed {
   });
 }
 
-export function performTwin(world: World, fault: Sin<'twin'>): Performed {
-  return sin(world, fault, (node) => switchTwin(world, node));
+export function performTwin(world: World, fault: LiarFaultOf<'twin'>): Performed {
+  return atLiars(world, fault, (node) => switchTwin(world, node));
 }
 
-type Sin<K extends SinFault['kind']> = Extract<SinFault, { readonly kind: K }>;
+type LiarFaultOf<K extends LiarFault['kind']> = Extract<LiarFault, { readonly kind: K }>;
 
-function sin(world: World, fault: SinFault, commit: (node: number) => boolean): Performed {
+function atLiars(world: World, fault: LiarFault, commit: (node: number) => boolean): Performed {
   const liars = liarsOf(world);
   const isRunning = ({ status }: { readonly status: string }) => status === 'up';
   const nodes = resolveNodes(world, fault.nodes, isRunning).filter((node) => {

@@ -1,6 +1,5 @@
 /** Several directors over one world. */
-import { mix } from '../engine/index.ts';
-import type { Director, World } from '../engine/index.ts';
+import { mix, type Director, type World } from '../engine/index.ts';
 
 /**
  * Directs with each in turn. `pending` is the sum, so faults that two of them see count twice: it

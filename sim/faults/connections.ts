@@ -1,6 +1,5 @@
 /** Connections that break while both ends live, as when a firewall or a balancer forgets them. */
-import { removeParts, resetOf, EventKind } from '../engine/index.ts';
-import type { OpenStream, World } from '../engine/index.ts';
+import { EventKind, removeParts, resetOf, type OpenStream, type World } from '../engine/index.ts';
 import type { ConnectionFault } from './fault.ts';
 import { namesOf, resolveNodes } from './nodes.ts';
 import type { Performed } from './performed.ts';

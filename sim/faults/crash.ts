@@ -1,6 +1,5 @@
 /** Crash, kill, stop, upgrade, restart, wipe, pause, resume. */
-import { crash, kill, pause, resume } from '../engine/index.ts';
-import type { NodeRuntime, World } from '../engine/index.ts';
+import { crash, kill, pause, resume, type NodeRuntime, type World } from '../engine/index.ts';
 import type { NodeFault } from './fault.ts';
 import { namesOf, resolveNodes } from './nodes.ts';
 import type { Performed } from './performed.ts';

@@ -1,7 +1,5 @@
 /** Disks that lie, tear, forget, rot, slow down, fill up or fail. */
-import { crash } from '../engine/index.ts';
-import { startSync } from '../engine/effects.ts';
-import type { World } from '../engine/index.ts';
+import { crash, startSync, type World } from '../engine/index.ts';
 import { spare } from './crash.ts';
 import type { DiskFault } from './fault.ts';
 import { drawFault, namesOf, resolveNodes } from './nodes.ts';

@@ -1,7 +1,7 @@
 /** What a fault did, as a sentence. */
 import { describeCommand, type FaultAction } from '../engine/index.ts';
 import type { Fault } from './fault.ts';
-import { byzantineText, honestAgain, lieText, sinText } from './lie-words.ts';
+import { byzantineText, honestAgain, lieText, liarFaultText } from './byzantine/words.ts';
 import { list, ms, verb } from './words.ts';
 
 /** Null when it changed nothing. `nodes` is how many there are. */
@@ -66,7 +66,7 @@ export function faultText(done: FaultAction, nodes: number): string | null {
       return lieText(fault, done);
     case 'amnesia':
     case 'twin':
-      return sinText(fault);
+      return liarFaultText(fault);
     case 'heal':
       return healText(done);
     case 'end':

@@ -51,7 +51,7 @@ export type PartitionFault =
     };
 
 /**
- * Weather on links between nodes; `between` limits it to links that touch one of these nodes, and
+ * Faults of links between nodes; `between` limits it to links that touch one of these nodes, and
  * brings in the links of clients named there. Chances in a million, per message.
  */
 export type MessageFault =
@@ -174,7 +174,7 @@ export type ByzantineFault = {
 };
 
 /** What a liar does with a message: one of these, and `also` when the truth arrives as well. */
-export type Tell = {
+export type Alteration = {
   /** The field with this path (`entries.0.term`) is another: so much more, or this value. */
   readonly field?: string;
   readonly add?: number;
@@ -189,14 +189,14 @@ export type Tell = {
 };
 
 /** One lie: about one message on its way, by its name (`n2<-n1 AppendEntries#1a2b3c4d`). */
-export type LieFault = Tell & {
+export type LieFault = Alteration & {
   readonly kind: 'lie';
   readonly how: BehaviourName;
   readonly message: string;
 };
 
-/** A byzantine node's other sins: these count as byzantine from then on. */
-export type SinFault =
+/** A byzantine node's faults beside lies: these count as byzantine from then on. */
+export type LiarFault =
   /** Starts anew at once, with an empty disk. */
   | { readonly kind: 'amnesia'; readonly nodes: readonly NodeRef[] }
   /** Another instance with the same identity takes over; it knows what both knew at first. */
@@ -240,7 +240,7 @@ export type Fault =
   | OneMessageFault
   | ByzantineFault
   | LieFault
-  | SinFault;
+  | LiarFault;
 
 export type FaultKind = Fault['kind'];
 

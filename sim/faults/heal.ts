@@ -6,7 +6,7 @@ import { reviveNodes } from './crash.ts';
 import { endDiskProblems } from './disk-faults.ts';
 import type { ByzantineFault, DiskFault, EndFault, HealFault } from './fault.ts';
 import type { MessageFault, NodeFault } from './fault.ts';
-import { endWeather } from './messages.ts';
+import { endLinkFaults } from './messages.ts';
 import { endPartitions } from './partition.ts';
 import type { Performed } from './performed.ts';
 import type { Concrete } from './shapes.ts';
@@ -17,7 +17,7 @@ type Class = Exclude<HealFault['what'], 'all'>;
 /** In this order: nodes start on healthy disks with true clocks, in a whole network. */
 const healers: readonly (readonly [Class, (world: World) => string[]])[] = [
   ['partitions', (world) => endPartitions(world)],
-  ['messages', (world) => endWeather(world)],
+  ['messages', (world) => endLinkFaults(world)],
   ['liars', (world) => endByzantine(world)],
   ['clocks', setClocks],
   ['disks', (world) => endDiskProblems(world)],
@@ -40,7 +40,7 @@ export function performEnd(world: World, end: EndFault): Performed {
   if (end.what === 'disk') endDiskProblems(world, end.fault as DiskFault);
   else if (end.what === 'clock-step') endClockStep(world, end.fault as ClockStep);
   else if (end.what === 'byzantine') endByzantine(world, end.fault as ByzantineFault);
-  else if (isWeather(end.what)) endWeather(world, end.fault as MessageFault);
+  else if (isLinkFault(end.what)) endLinkFaults(world, end.fault as MessageFault);
   else endPartitions(world, end.fault as Concrete);
   return { done: end, undo: null };
 }
@@ -53,6 +53,6 @@ const weather: readonly MessageFault['kind'][] = [
   'replay-old',
 ];
 
-function isWeather(what: EndFault['what']): boolean {
+function isLinkFault(what: EndFault['what']): boolean {
   return weather.some((kind) => kind === what);
 }

@@ -1,10 +1,11 @@
-/** Weather on links: loss, duplicates, delay, reordering, old packets. Each is one rule. */
+/** Link faults: loss, duplicates, delay, reordering, old packets. Each is one rule. */
 import { drop, latencyOf, pass } from '../engine/index.ts';
 import type { Packet, Rule, Verdict, World } from '../engine/index.ts';
 import type { MessageFault } from './fault.ts';
 import { namesOf, resolve } from './nodes.ts';
 import type { Performed } from './performed.ts';
 
+/** Traces hold the names of rules, so this word is part of their format. */
 const PREFIX = 'weather: ';
 const MILLION = 1_000_000;
 
@@ -18,7 +19,7 @@ const lost: Verdict = { kind: 'drop', byChance: true };
  * One fault on the messages of some links. It has no memory: that an old packet comes once more is
  * decided when it is sent, so the draws of one message never depend on another's.
  */
-export class WeatherRule implements Rule {
+export class LinkRule implements Rule {
   readonly name: string;
   /** Whether it acts on the link. */
   readonly touches: (from: number, to: number) => boolean;
@@ -27,7 +28,7 @@ export class WeatherRule implements Rule {
 
   constructor(world: World, fault: MessageFault) {
     const { network } = world;
-    this.name = weatherName(fault);
+    this.name = ruleName(fault);
     this.fault = fault;
     this.touches = linksOf(world, fault.between);
     this.world = {
@@ -75,19 +76,19 @@ export class WeatherRule implements Rule {
   }
 }
 
-/** Changes the weather; the same weather twice is one. */
-export function performWeather(world: World, fault: MessageFault): Performed {
+/** Begins a link fault; the same twice is one. */
+export function performLinkFault(world: World, fault: MessageFault): Performed {
   const { between } = fault;
   const done: MessageFault =
     between === undefined ? fault : { ...fault, between: namesOf(world, resolve(world, between)) };
-  if (world.network.has(weatherName(done))) return { done, undo: null };
-  world.network.add(new WeatherRule(world, done));
+  if (world.network.has(ruleName(done))) return { done, undo: null };
+  world.network.add(new LinkRule(world, done));
   return { done, undo: { kind: 'end', what: done.kind, fault: done } };
 }
 
-/** Ends one kind of weather, or all; returns what each was. What is on its way still arrives. */
-export function endWeather(world: World, only: MessageFault | null = null): string[] {
-  const wanted = only === null ? null : weatherName(only);
+/** Ends one link fault, or all; returns what each was. What is on its way still arrives. */
+export function endLinkFaults(world: World, only: MessageFault | null = null): string[] {
+  const wanted = only === null ? null : ruleName(only);
   const gone = world.network.remove((name) =>
     wanted === null ? name.startsWith(PREFIX) : name === wanted,
   );
@@ -110,8 +111,8 @@ function linksOf(
   };
 }
 
-/** `weather: loss 100000 ppm at n1`: who dropped a message, and the same for the same weather. */
-function weatherName(fault: MessageFault): string {
+/** `weather: loss 100000 ppm at n1`: who dropped a message, and the same for the same fault. */
+function ruleName(fault: MessageFault): string {
   const where = fault.between === undefined ? '' : ` at ${fault.between.join(',')}`;
   switch (fault.kind) {
     case 'delay':

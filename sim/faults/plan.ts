@@ -1,6 +1,5 @@
 /** Random fault plans: a timeline drawn from rates when the run begins. */
-import { hashPlain } from '../engine/index.ts';
-import type { Director, World } from '../engine/index.ts';
+import { hashPlain, type Director, type World } from '../engine/index.ts';
 import { behaviourNames, type Fault, type TimelineEntry } from './fault.ts';
 import { Timeline } from './timeline.ts';
 

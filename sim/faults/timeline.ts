@@ -20,7 +20,7 @@ type Stage =
  *
  * `pending` is the number of entries that are blocked or waiting, plus the number of fault events
  * in the world's schedule (ends included, whoever made them), plus one while `isHarmed`. It is zero
- * exactly when no fault is to come and those that stay leave a majority in peace: from then on, or
+ * exactly when no fault is to come and those that stay leave a majority unharmed: from then on, or
  * from `lastFaultAt`, a bounded-liveness monitor may count.
  */
 export class Timeline implements Director {

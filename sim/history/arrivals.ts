@@ -1,5 +1,5 @@
 /** When clients begin their operations: after the last answer, or by a clock of their own. */
-import { hashPlain } from '../engine/hash.ts';
+import { hashPlain } from '../engine/index.ts';
 import type { Choose } from './workloads/operations.ts';
 
 /**

@@ -1,8 +1,6 @@
 /** Takes down what clients see, as a chain of immutable notes: copies share their past. */
-import type { HistorySink } from '../engine/clients.ts';
-import { clientName } from '../engine/event.ts';
-import { finish, hashPlain, mix } from '../engine/hash.ts';
-import type { Command, Completion, Plain } from '../engine/protocol.ts';
+import { clientName, finish, hashPlain, mix } from '../engine/index.ts';
+import type { Command, Completion, HistorySink, Plain } from '../engine/index.ts';
 import type { History, Operation } from './operation.ts';
 
 /** What clients of this simulator did and saw. */

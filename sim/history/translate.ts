@@ -1,5 +1,5 @@
 /** From the words of the key-value store to the words of the checkers' models (vocabulary.ts). */
-import type { Command, Plain } from '../engine/protocol.ts';
+import type { Command, Plain } from '../engine/index.ts';
 import type { History, Operation } from './operation.ts';
 import type { ClientHistory } from './recorder.ts';
 import type { Value } from './vocabulary.ts';

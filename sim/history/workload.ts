@@ -1,9 +1,6 @@
 /** A workload: what clients ask (operations) and when they ask it (arrivals). */
-import type { Workload } from '../engine/clients.ts';
-import { mix } from '../engine/hash.ts';
-import type { Command, Completion } from '../engine/protocol.ts';
-import { createArrivals, defaultArrivals } from './arrivals.ts';
-import type { Arrivals, ArrivalsConfig } from './arrivals.ts';
+import { mix, type Command, type Completion, type Workload } from '../engine/index.ts';
+import { createArrivals, defaultArrivals, type Arrivals, type ArrivalsConfig } from './arrivals.ts';
 import { appendOperations, type AppendConfig } from './workloads/append.ts';
 import { bankOperations, type BankConfig } from './workloads/bank.ts';
 import { counterOperations, type CounterConfig } from './workloads/counter.ts';

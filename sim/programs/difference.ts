@@ -84,7 +84,7 @@ function differentActs([first, second]: readonly [Act | undefined, Act | undefin
   if (sent[0] !== sent[1] && to !== undefined && 'to' in to) {
     return inWords(sent, `sent ${to.to}`, 'sent nothing');
   }
-  return [nameOf(first), nameOf(second)];
+  return [actName(first), actName(second)];
 }
 
 /** What is said in a part or a datagram; undefined: it is neither. */
@@ -94,7 +94,7 @@ function textOf(act: Act | undefined): string | undefined {
   return act.message.items.map((item) => (typeof item === 'string' ? item : '')).join('');
 }
 
-function nameOf(act: Act | undefined): string {
+function actName(act: Act | undefined): string {
   if (act === undefined) return 'did nothing more';
   if (act.kind === 'disk') return `wrote ${act.image.size} files to its disk`;
   if (act.kind === 'datagram') return `sent ${act.to} a datagram to port ${act.datagram.port}`;

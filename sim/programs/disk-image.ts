@@ -1,6 +1,5 @@
 /** What a disk holds when its program does not run: immutable, so that lives and forks share it. */
-import { finish, mix, mixString } from '../engine/hash.ts';
-import type { Forkable, Plain } from '../engine/index.ts';
+import { finish, mix, mixString, type Forkable, type Plain } from '../engine/index.ts';
 
 export interface ImageEntry {
   readonly kind: 'file' | 'directory' | 'link';

@@ -4,15 +4,14 @@ import { fileURLToPath } from 'node:url';
 import { z, type ZodType } from 'zod';
 import { BundleError } from './code/index.ts';
 import type { Invariant } from '../engine/index.ts';
-import type { ProtocolEntry } from '../scenario/catalogue.ts';
-import { hostNames, type ProgramConfig, type ProgramsConfig } from '../scenario/schema-programs.ts';
-import { PROGRAMS } from '../scenario/with-programs.ts';
+import { hostNames, PROGRAMS } from '../scenario/index.ts';
+import type { ProgramConfig, ProgramsConfig, ProtocolEntry } from '../scenario/index.ts';
 import { makeReady, type Ready } from './host.ts';
 import { always, eventually, type Rules } from './judges.ts';
 import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
 import { hostsOf, programsProtocol, type Seat } from './protocol.ts';
-import { standIns } from './stand-ins/index.ts';
 import { missingPeer } from './stand-ins/peers.ts';
+import { standIns } from './stand-ins/index.ts';
 
 export interface Cluster {
   readonly programs: ProgramsConfig;

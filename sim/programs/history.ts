@@ -6,8 +6,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { NodeId, Plain } from '../engine/index.ts';
 import type { DiskImage } from './disk-image.ts';
-import { nameOfPart } from './describe.ts';
-import type { Birth, Instance } from './inside/instance.ts';
+import { nameOfPart } from './words/parts.ts';
+import type { Instance } from './inside/instance.ts';
+import type { Birth } from './inside/running.ts';
 import type { Datagram, End, Item, Part, World } from './inside/part.ts';
 import type { Note } from './operations.ts';
 

@@ -1,8 +1,8 @@
 /** The one realm of this process, and programs that have been made ready for it. */
 import { bundleInside } from './bundle-inside.ts';
 import { codeOf, type Code } from './code/index.ts';
-import type { Birth, Instance } from './inside/instance.ts';
-import type { Shared } from './inside/loader.ts';
+import type { Instance } from './inside/instance.ts';
+import type { Birth, Shared } from './inside/running.ts';
 import { nobody, Realm } from './realm.ts';
 import { alonePackages, EVERY_PACKAGE, noteShared } from './sharing.ts';
 

@@ -1,7 +1,8 @@
 /** People's own programs as nodes of a simulated cluster. */
-export { BundleError } from './code/index.ts';
+export { BundleError } from './code/build.ts';
 export { differenceIn } from './difference.ts';
 export { programsEntry, type Cluster } from './entry.ts';
+export { inspectPrograms } from './inspect.ts';
 export type { Programs, Rule, Rules, Shown } from './judges.ts';
 export type { ProgramState } from './protocol.ts';
 export {
@@ -12,3 +13,4 @@ export {
   setAlonePackages,
   takeSharedPackages,
 } from './sharing.ts';
+export type { Item } from './words/parts.ts';

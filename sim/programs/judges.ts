@@ -1,5 +1,5 @@
 /** What is asked of programs: without a line of the user's, and with one. */
-import { finish, hashPlain } from '../engine/hash.ts';
+import { finish, hashPlain } from '../engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, NodeView, WorldView } from '../engine/index.ts';
 import type { ProgramState } from './protocol.ts';
 

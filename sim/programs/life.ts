@@ -4,13 +4,14 @@
  * same again, for a program that runs cannot be copied.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { finish, hashPlain, mix, mixNumber } from '../engine/hash.ts';
-import { EndlessError, type Forkable, type OpenStream, type Plain } from '../engine/index.ts';
+import { EndlessError, finish, hashPlain, mix, mixNumber } from '../engine/index.ts';
+import type { Forkable, OpenStream, Plain } from '../engine/index.ts';
 import type { DiskImage } from './disk-image.ts';
 import { placeOfLoop } from './endless.ts';
 import { Deeds, entryOf, known, type Entry, type Input, type Memory } from './history.ts';
 import type { Moment } from './history.ts';
-import type { Birth, Instance } from './inside/instance.ts';
+import type { Instance } from './inside/instance.ts';
+import type { Birth } from './inside/running.ts';
 import { nobody as silent, type Realm } from './realm.ts';
 import { turn } from './turn.ts';
 

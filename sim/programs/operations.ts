@@ -1,6 +1,5 @@
 /** What programs did as clients of others, by `operation`: a growing record, shared by forks. */
-import { finish, mix } from '../engine/hash.ts';
-import type { Forkable, Plain } from '../engine/index.ts';
+import { finish, mix, type Forkable, type Plain } from '../engine/index.ts';
 
 /** One operation begins, or ends with what its caller saw. */
 export interface Note {

@@ -10,10 +10,10 @@ import type {
   Plain,
 } from '../engine/index.ts';
 import { settled, StoredDisk, type DiskImage } from './disk-image.ts';
-import { describePart } from './describe.ts';
+import { describePart } from './words/parts.ts';
 import { takeStepsInTime } from './endless.ts';
 import type { Ready } from './host.ts';
-import type { Hosts } from './inside/instance.ts';
+import type { Hosts } from './inside/running.ts';
 import type { Datagram, End, Part } from './inside/part.ts';
 import { Memory, type Input, type Moment } from './history.ts';
 import { Life } from './life.ts';

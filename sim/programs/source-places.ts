@@ -3,7 +3,7 @@ import { SourceMap } from 'node:module';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Bundle } from './bundle-inside.ts';
-import { placeOf } from './code/index.ts';
+import { placeOf } from './code/located.ts';
 import { turn } from './turn.ts';
 
 interface Script extends Bundle {

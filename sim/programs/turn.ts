@@ -3,13 +3,13 @@
  * the network they ask here on whose behalf, and so does all code that several programs share.
  */
 import type { Context } from 'node:vm';
-import type { Instance } from './inside/instance.ts';
+import type { Running } from './inside/running.ts';
 
 interface Turn {
   /** The program that runs at this moment; null: nobody's, the host's own code. */
-  current: Instance | null;
+  current: Running | null;
   /** The one that ran last: a promise that nobody caught is found after its turn. */
-  last: Instance | null;
+  last: Running | null;
   /** Node is made to look for such promises; the caller's own ticks wait until that is over. */
   settling: boolean;
   /** Called when that is over. */
@@ -38,7 +38,7 @@ export const turn: Turn = {
 };
 
 /** The program that asks. Only code of programs calls this. */
-export function running(): Instance {
+export function running(): Running {
   const { current } = turn;
   if (current === null) throw new Error('no program runs at this moment');
   return current;

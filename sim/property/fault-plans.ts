@@ -1,7 +1,6 @@
 /** Fault plans as a fast-check arbitrary: timelines of faults as a scenario writes them. */
 import * as fc from 'fast-check';
-import type { ScenarioInput } from '../scenario/index.ts';
-import { writeYaml } from '../scenario/write.ts';
+import { writeYaml, type ScenarioInput } from '../scenario/index.ts';
 import { Drafted, fewer, smaller } from './drafted.ts';
 
 /** The `faults` of a scenario; as text it is YAML. */

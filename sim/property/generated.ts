@@ -1,13 +1,13 @@
 /** A scenario that was generated: a value that runs when it is asked how it ended. */
 import * as fc from 'fast-check';
 import type { Violation, World } from '../engine/index.ts';
-import { Recorder, type ClientHistory } from '../history/recorder.ts';
+import { Recorder, type ClientHistory } from '../history/index.ts';
 import { catalogue } from '../registry/index.ts';
-import { openScenario } from '../registry/open.ts';
+import { openScenario, subject } from '../run/index.ts';
+import type { ProtocolModule, Subject, SubjectInput } from '../run/index.ts';
 import { formatProblems } from '../scenario/index.ts';
-import { runScenario, type ScenarioRun } from '../trace/run-scenario.ts';
+import { runScenario, type ScenarioRun } from '../trace/index.ts';
 import { keepWhole, type Kept } from './keep.ts';
-import { subject, type ProtocolModule, type Subject, type SubjectInput } from './subject.ts';
 
 export class GeneratedScenario {
   readonly subject: Subject;

@@ -1,20 +1,20 @@
 /** A subject under search: its worlds, and how a violating run of it is shrunk. */
 import { nodeName, run, type FaultAction, type Violation, type World } from '../engine/index.ts';
 import { editScenario, formatDuration, mayLie, writeEntry } from '../scenario/index.ts';
-import { UnderSearch } from '../search/arm.ts';
-import { HEAL_AT_US } from '../search/swarm.ts';
 import {
-  driftBoundOf,
   defaultPortfolio,
   defaultScope,
+  driftBoundOf,
+  HEAL_AT_US,
   portfolioFor,
   scopeFor,
+  UnderSearch,
 } from '../search/index.ts';
 import type { Found, MakeWorld, Portfolio, Scope, Search } from '../search/index.ts';
 import { variantOf, type ShrinkRequest } from '../shrink/index.ts';
 import type { Step } from '../trace/index.ts';
 import { begin } from './notes.ts';
-import { trySubject, type Subject } from './subject.ts';
+import { trySubject, type Subject } from '../run/index.ts';
 import { tuned } from './tuning.ts';
 import { variantWorld } from './variants.ts';
 
@@ -98,13 +98,13 @@ export interface Catch {
   /** Time is meant: events that do not happen in time are what is wrong. */
   readonly inTime: boolean;
   /** How all faults end behind the steps; then time goes on by itself, as the scenario says. */
-  readonly peace?: Peace;
+  readonly faultFree?: FaultFreePhase;
   /** The step from which on faults end, and then time alone goes on; absent: no such step. */
   readonly peaceFrom?: number;
 }
 
 /** How the faults of a run end, and how long it may then take until something is wrong. */
-export interface Peace {
+export interface FaultFreePhase {
   readonly faults: readonly FaultAction[];
   readonly forUs: number;
 }
@@ -115,8 +115,8 @@ export function catchOf(searched: Subject, found: Found): Catch {
   const subject = tuned(searched, seed);
   const { steps } = begin(subject, seed);
   const all = [...steps, ...found.steps];
-  const peace = peaceFrom === undefined ? {} : { peaceFrom: steps.length + peaceFrom };
-  return { subject, seed, steps: all, violation, atEnd, inTime: false, ...peace };
+  const faultFree = peaceFrom === undefined ? {} : { peaceFrom: steps.length + peaceFrom };
+  return { subject, seed, steps: all, violation, atEnd, inTime: false, ...faultFree };
 }
 
 /**
@@ -142,7 +142,7 @@ export function caughtInTime(caught: Catch): Catch | null {
 }
 
 /** Bounded liveness has spoken long before. */
-const PEACE = '30s';
+const FAULT_FREE = '30s';
 const MOST_EVENTS = 20_000;
 
 /**
@@ -150,7 +150,7 @@ const MOST_EVENTS = 20_000;
  * is not shrunk, for nobody owes progress under faults; then time goes on by itself, and nothing is
  * late that was only left out. Null for other violations, and where a timeline has a say.
  */
-export function caughtInPeace(caught: Catch): Catch | null {
+export function caughtFaultFree(caught: Catch): Catch | null {
   const { subject, violation, steps, peaceFrom } = caught;
   if (peaceFrom === undefined || hasTimeline(subject)) return null;
   const rest = steps.slice(peaceFrom);
@@ -159,21 +159,21 @@ export function caughtInPeace(caught: Catch): Catch | null {
   // Other schedules may take longer, but not many times as long.
   const forUs = 2 * (violation.at - (rest[0]?.at ?? 0));
   const text = editScenario(subject.text, [
-    { path: ['duration'], value: PEACE },
+    { path: ['duration'], value: FAULT_FREE },
     { path: ['invariants'], value: [violation.invariant] },
   ]);
-  const peaceful = trySubject(text, subject.file, subject.catalogue);
-  if (typeof peaceful === 'string') return null;
+  const healed = trySubject(text, subject.file, subject.catalogue);
+  if (typeof healed === 'string') return null;
   return {
     ...caught,
-    subject: peaceful,
+    subject: healed,
     steps: steps.slice(0, peaceFrom),
-    peace: { faults, forUs },
+    faultFree: { faults, forUs },
   };
 }
 
 /** Ends all faults and lets time pass. */
-function goOn(world: World, { faults, forUs }: Peace): Violation | null {
+function goOn(world: World, { faults, forUs }: FaultFreePhase): Violation | null {
   if (world.director instanceof UnderSearch) world.director.isOver = true;
   for (const fault of faults) {
     if (world.violation === null) world.perform(world.scheduleFault(world.now, fault));
@@ -184,18 +184,18 @@ function goOn(world: World, { faults, forUs }: Peace): Violation | null {
 
 /** The request to shrink it; callers add progress and interruption. */
 export function shrinkRequestOf(caught: Catch): ShrinkRequest {
-  const { subject, seed, steps, violation, atEnd, inTime, peace } = caught;
+  const { subject, seed, steps, violation, atEnd, inTime, faultFree } = caught;
   const { world } = subject.prepare(seed);
   return {
     // The end of all faults names nodes: they stay.
     makeWorld: (variant, observer) =>
-      peace !== undefined && variant.nodes !== world.nodes
+      faultFree !== undefined && variant.nodes !== world.nodes
         ? null
         : variantWorld(subject, variant, seed, { violation, inTime }, observer),
     variant: variantOf(world),
     steps,
     violation,
     ...(atEnd ? { settle: (ended: World) => ended.finish() } : {}),
-    ...(peace ? { settle: (ended: World) => goOn(ended, peace) } : {}),
+    ...(faultFree ? { settle: (ended: World) => goOn(ended, faultFree) } : {}),
   };
 }

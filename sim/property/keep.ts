@@ -1,12 +1,11 @@
 /** What is kept of a violating run: a scenario that does the same, and a trace that replays. */
 import { timed, World, type FaultAction, type Violation } from '../engine/index.ts';
-import { packageVersion } from '../registry/version.ts';
+import { packageVersion } from '../package/index.ts';
 import { editScenario, type WrittenStep } from '../scenario/index.ts';
 import { recordSteps, scheduleOf, type Shrunk } from '../shrink/index.ts';
-import { joinParts, readTrace, type Step, type Trace } from '../trace/index.ts';
-import { runScenario } from '../trace/run-scenario.ts';
+import { joinParts, readTrace, runScenario, type Step, type Trace } from '../trace/index.ts';
 import { begin } from './notes.ts';
-import { trySubject, type Subject } from './subject.ts';
+import { trySubject, type Subject } from '../run/index.ts';
 import { variantText } from './variants.ts';
 
 export interface Kept {
@@ -21,7 +20,7 @@ export interface Kept {
 export interface Run extends Pick<Shrunk, 'variant' | 'violation'> {
   readonly steps: readonly Step[];
   /** How all faults end behind the steps; then time goes on by itself. */
-  readonly peace?: readonly FaultAction[] | undefined;
+  readonly faultFree?: readonly FaultAction[] | undefined;
 }
 
 /**
@@ -29,7 +28,7 @@ export interface Run extends Pick<Shrunk, 'variant' | 'violation'> {
  * the scenario alone does not lead to the violation (it needs a random plan that no scenario has).
  */
 export function keep(searched: Subject, run: Run, seed: string): Kept | null {
-  if (run.peace !== undefined) return keepGoing(searched, run, run.peace, seed);
+  if (run.faultFree !== undefined) return keepGoing(searched, run, run.faultFree, seed);
   const subject = withoutIdleKnobs(searched, run, seed);
   // Time passes in a schedule as it likes: what is judged by the clock may speak up first.
   const only = [{ path: ['invariants'], value: [run.violation.invariant] }];
@@ -66,7 +65,7 @@ export function keepWhole(subject: Subject, seed: string): Kept | null {
 function keepGoing(
   subject: Subject,
   run: Run,
-  peace: readonly FaultAction[],
+  faultFree: readonly FaultAction[],
   seed: string,
 ): Kept | null {
   const { steps, variant, violation } = run;
@@ -77,7 +76,7 @@ function keepGoing(
   };
   const bare = write([]);
   if (typeof bare === 'string') return null;
-  const all = [...steps, ...peace.map((fault) => ({ identity: '', fault }))];
+  const all = [...steps, ...faultFree.map((fault) => ({ identity: '', fault }))];
   const schedule = scheduleOf(new World(bare.prepare(seed).world, timed), all);
   const told = schedule === null ? '' : write(schedule);
   if (typeof told === 'string') return null;

@@ -1,10 +1,10 @@
 /** Matchers for vitest: `expect(history).toBeLinearizable(casRegister())` and its like. */
-import { type CheckResult, type Model, check } from '../../invariants/history/index.ts';
-import type { TransactionModel } from '../../invariants/history/index.ts';
-import type { History } from '../history/operation.ts';
+import { check } from '../../invariants/history/index.ts';
+import type { CheckResult, Model, TransactionModel } from '../../invariants/history/index.ts';
+import type { History } from '../history/index.ts';
 
 /** What vitest wants of a matcher. */
-interface Outcome {
+interface MatcherResult {
   readonly pass: boolean;
   message(): string;
 }
@@ -47,7 +47,7 @@ export const historyMatchers = {
     judge(history, model, consistency),
 };
 
-function judge(history: History, model: Checked, consistency: string): Outcome {
+function judge(history: History, model: Checked, consistency: string): MatcherResult {
   const result = check(history, model, { consistency });
   if (result.verdict === 'unknown') {
     // Neither the assertion nor its negation may pass on an unknown.

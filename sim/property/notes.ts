@@ -3,10 +3,10 @@ import { eventLabel, runPrefix, timed, World } from '../engine/index.ts';
 import type { PendingEvent, PrefixFailure, Strategy } from '../engine/index.ts';
 import { StepNotes } from '../search/index.ts';
 import type { Step } from '../trace/index.ts';
-import type { Subject } from './subject.ts';
+import type { Subject } from '../run/index.ts';
 
 /** What there is to say of a run. */
-export interface Told {
+export interface RecordedRun {
   readonly steps: readonly Step[];
   /** For people: `n2<-n1 AppendEntries term=3 prev=4 +2`. */
   readonly labels: readonly string[];

@@ -1,7 +1,6 @@
 /** What clients do, as a fast-check arbitrary: the `workload` of a scenario. */
 import * as fc from 'fast-check';
-import type { ScenarioInput } from '../scenario/index.ts';
-import { writeYaml } from '../scenario/write.ts';
+import { writeYaml, type ScenarioInput } from '../scenario/index.ts';
 import { Drafted, smaller } from './drafted.ts';
 
 /** The `workload` of a scenario; as text it is YAML. */

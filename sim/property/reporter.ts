@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';
-import { movedText } from '../registry/user-modules.ts';
+import { movedText } from '../registry/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import type { Kept } from './keep.ts';
 import { Schedule } from './schedule.ts';

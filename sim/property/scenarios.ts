@@ -6,7 +6,7 @@ import type { FaultDraft, FaultPlansOptions } from './fault-plans.ts';
 import { GeneratedScenario } from './generated.ts';
 import { drawOperations, shorter, workloadOf } from './operations.ts';
 import type { ClientOperationsOptions, OperationsDraft } from './operations.ts';
-import type { ProtocolModule, SubjectInput } from './subject.ts';
+import type { ProtocolModule, SubjectInput } from '../run/index.ts';
 
 export interface ScenariosOptions {
   /** What all have in common: the protocol, its options, mutants, what is expected. */
@@ -20,6 +20,8 @@ export interface ScenariosOptions {
   /** Default: as in `faultPlans`. */
   readonly faults?: Omit<FaultPlansOptions, 'nodes'>;
   /** Every scenario lasts at least so long after its last fault; default 10,000. */
+  readonly faultFreeMs?: number;
+  /** The earlier name of `faultFreeMs`. */
   readonly peaceMs?: number;
 }
 
@@ -62,7 +64,8 @@ function* simpler(draft: Draft, least: number): Generator<Draft> {
   for (const latencyMs of smaller(draft.latencyMs, 1)) yield { ...draft, latencyMs };
 }
 
-function inputOf(draft: Draft, { base, peaceMs = 10_000 }: ScenariosOptions): SubjectInput {
+function inputOf(draft: Draft, options: ScenariosOptions): SubjectInput {
+  const { base, faultFreeMs = options.peaceMs ?? 10_000 } = options;
   const { nodes, faults, operations, latencyMs, seed } = draft;
   const lastMs = Math.max(0, ...faults.map(({ atMs, forMs }) => atMs + forMs));
   return {
@@ -73,7 +76,7 @@ function inputOf(draft: Draft, { base, peaceMs = 10_000 }: ScenariosOptions): Su
     ...(faults.length === 0
       ? {}
       : { faults: faults.map((fault) => faultEntry(fault, nodeNames(nodes))) }),
-    duration: `${lastMs + peaceMs}ms`,
+    duration: `${lastMs + faultFreeMs}ms`,
     seed,
     // Drawn faults may be more than the cluster tolerates.
     beyond_tolerance: true,

@@ -1,22 +1,22 @@
-/** One run as a value of a property: its schedule, told by the names of its events, and its end. */
+/** One run as a value of a property: its schedule, by the names of its events, and its end. */
 import * as fc from 'fast-check';
 import type { Violation, World } from '../engine/index.ts';
-import type { ClientHistory } from '../history/recorder.ts';
+import type { ClientHistory } from '../history/index.ts';
 import { variantOf, type Variant } from '../shrink/index.ts';
 import { followSteps, type Step } from '../trace/index.ts';
 import { historyOf } from './generated.ts';
 import type { Catch } from './hunt.ts';
 import { keep, type Kept } from './keep.ts';
-import { Notes, type Told } from './notes.ts';
-import type { Subject } from './subject.ts';
+import { Notes, type RecordedRun } from './notes.ts';
+import type { Subject } from '../run/index.ts';
 import { variantWorld } from './variants.ts';
 
 /** How the run ended, and, when somebody asks, its events. */
-export interface Outcome {
+export interface Ended {
   readonly world: World;
   readonly violation: Violation | null;
   /** Executes the run once more to take its events down. */
-  tell(): Told;
+  tell(): RecordedRun;
 }
 
 /**
@@ -29,14 +29,14 @@ export class Schedule {
   readonly seed: string;
   private readonly given: readonly Step[] | null;
   private chosen: Variant | null;
-  private known: Outcome | null;
-  private told: Told | null = null;
+  private known: Ended | null;
+  private recorded: RecordedRun | null = null;
 
   /** Either what happened is known (`outcome`), or what is to be followed (`steps`). */
   constructor(
     subject: Subject,
     seed: string,
-    from: { readonly outcome: Outcome } | { readonly steps: readonly Step[] },
+    from: { readonly outcome: Ended } | { readonly steps: readonly Step[] },
     variant: Variant | null = null,
   ) {
     this.subject = subject;
@@ -64,7 +64,7 @@ export class Schedule {
 
   /** Its events by name, those of the scenario's schedule included. */
   get steps(): readonly Step[] {
-    return this.tell().steps;
+    return this.record().steps;
   }
 
   /** What its clients did and saw. */
@@ -82,7 +82,7 @@ export class Schedule {
   caught(): Catch | null {
     const { violation, subject, seed } = this;
     if (violation === null) return null;
-    const { steps, atEnd } = this.tell();
+    const { steps, atEnd } = this.record();
     return { subject, seed, steps, violation, atEnd, inTime: false };
   }
 
@@ -96,7 +96,7 @@ export class Schedule {
   /** The numbered steps, and what is violated by them. */
   toString(): string {
     const { violation } = this;
-    const { labels } = this.tell();
+    const { labels } = this.record();
     const width = String(labels.length).length;
     const lines = labels.map((label, i) => `  ${String(i + 1).padStart(width)}. ${label}`);
     const end =
@@ -108,19 +108,19 @@ export class Schedule {
     return this.toString();
   }
 
-  private get outcome(): Outcome {
+  private get outcome(): Ended {
     this.known ??= follow(this.subject, this.seed, this.variant, this.given ?? []);
     return this.known;
   }
 
-  private tell(): Told {
-    this.told ??= this.outcome.tell();
-    return this.told;
+  private record(): RecordedRun {
+    this.recorded ??= this.outcome.tell();
+    return this.recorded;
   }
 }
 
 /** Performs what can be performed of the steps, and asks the monitors at the end. */
-function follow(subject: Subject, seed: string, variant: Variant, steps: readonly Step[]): Outcome {
+function follow(subject: Subject, seed: string, variant: Variant, steps: readonly Step[]): Ended {
   const notes = new Notes();
   const world = variantWorld(subject, variant, seed, { violation: null, inTime: false });
   if (world === null) throw new Error('the variant of a schedule has to exist');
@@ -128,6 +128,6 @@ function follow(subject: Subject, seed: string, variant: Variant, steps: readonl
   followSteps(world, steps);
   const atEnd = world.violation === null && world.finish() !== null;
   const { violation } = world;
-  const told = { steps: notes.steps, labels: notes.labels, atEnd };
-  return { world, violation, tell: () => told };
+  const recorded = { steps: notes.steps, labels: notes.labels, atEnd };
+  return { world, violation, tell: () => recorded };
 }

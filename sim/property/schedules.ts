@@ -3,13 +3,13 @@
  * generated (generating by the engine and keeping what came of it costs nothing beside the run).
  */
 import * as fc from 'fast-check';
-import { armOf, defaultPortfolio, Ground } from '../search/index.ts';
+import { armOf, defaultPortfolio, SearchContext } from '../search/index.ts';
 import type { Arm, Portfolio, Scope } from '../search/index.ts';
 import { shrink } from '../shrink/index.ts';
 import { scopeOf, shrinkRequestOf, worldsOf } from './hunt.ts';
-import { begin, Notes, type Told } from './notes.ts';
+import { begin, Notes, type RecordedRun } from './notes.ts';
 import { Schedule } from './schedule.ts';
-import type { Subject } from './subject.ts';
+import type { Subject } from '../run/index.ts';
 import { tuned } from './tuning.ts';
 
 export interface SchedulesOptions {
@@ -35,7 +35,7 @@ type Context = 'shrunk' | undefined;
 export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
   private readonly subject: Subject;
   private readonly portfolio: Portfolio;
-  private readonly ground: Ground;
+  private readonly context: SearchContext;
   private readonly batch: number;
 
   constructor(subject: Subject, options: SchedulesOptions) {
@@ -44,7 +44,7 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
     this.subject = subject;
     // A value may depend on its own draws only.
     this.portfolio = { ...portfolio, blocks: [] };
-    this.ground = new Ground(worldsOf(subject), scopeOf(subject, scope), 'property');
+    this.context = new SearchContext(worldsOf(subject), scopeOf(subject, scope), 'property');
     this.batch = batch;
   }
 
@@ -72,20 +72,26 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
   }
 
   private play(number: number): Schedule {
-    const { ground, portfolio } = this;
+    const { context, portfolio } = this;
     const arm = armOf(portfolio, 'property', number);
-    const { violation, world, worldSeed } = arm.begin(ground).run(number);
+    const { violation, world, worldSeed } = arm.begin(context).run(number);
     const subject = tuned(this.subject, worldSeed);
-    const tell = () => told(subject, ground, arm, number, worldSeed);
-    return new Schedule(subject, worldSeed, { outcome: { world, violation, tell } });
+    const record = () => recorded(subject, context, arm, number, worldSeed);
+    return new Schedule(subject, worldSeed, { outcome: { world, violation, tell: record } });
   }
 }
 
 /** Plays the run once more and takes its events down, those of the scenario's schedule in front. */
-function told(subject: Subject, ground: Ground, arm: Arm, number: number, seed: string): Told {
+function recorded(
+  subject: Subject,
+  context: SearchContext,
+  arm: Arm,
+  number: number,
+  seed: string,
+): RecordedRun {
   const before = begin(subject, seed);
   const notes = new Notes();
-  arm.begin(ground).run(number, (world) => notes.watch(world));
+  arm.begin(context).run(number, (world) => notes.watch(world));
   return {
     steps: [...before.steps, ...notes.steps],
     labels: [...before.labels, ...notes.labels],

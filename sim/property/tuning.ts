@@ -5,7 +5,7 @@
  * simulator turns its own for the same reason: Zhou et al., SIGMOD 2021, §4.2.)
  */
 import { editScenario, isWritten } from '../scenario/index.ts';
-import { trySubject, type Subject } from './subject.ts';
+import { trySubject, type Subject } from '../run/index.ts';
 
 const plain: readonly string[] = [];
 

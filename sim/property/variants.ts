@@ -1,10 +1,10 @@
-/** A subject with less in it: fewer nodes and clients, calmer weather, faster disks. */
+/** A subject with less in it: fewer nodes and clients, fewer link faults, faster disks. */
 import { timed, World, type Observer, type Violation } from '../engine/index.ts';
-import { UnderSearch } from '../search/arm.ts';
+import { UnderSearch } from '../search/index.ts';
 import { editScenario, liarsIn, mayLie } from '../scenario/index.ts';
 import type { Edit, Scenario, WrittenStep } from '../scenario/index.ts';
 import { shrunkScenario, type Variant } from '../shrink/index.ts';
-import { trySubject, type Subject } from './subject.ts';
+import { trySubject, type Subject } from '../run/index.ts';
 
 /** What a variant's scenario expects: this violation, or nothing. */
 type Expected = Pick<Violation, 'invariant'> | null;

@@ -9,7 +9,7 @@ import { guardedEntry, guardedInvariants, guardedProtocol } from './guard.ts';
 import { editScenario, isWritten, moduleNamedIn, programsIn, PROGRAMS } from '../scenario/index.ts';
 import type { Catalogue, ProgramsSection, ProtocolEntry } from '../scenario/index.ts';
 import type { Cluster, Rules } from '../programs/index.ts';
-import { recordedHistory } from '../../invariants/history/of-programs.ts';
+import { recordedHistory } from '../../invariants/history/index.ts';
 import { watchCalls } from './watchdog.ts';
 
 /**

@@ -108,7 +108,7 @@ export interface ProtocolEntry {
     nodes: number,
     /** The scenario goes beyond what the protocol can survive, and means it. */
     beyondTolerance: boolean,
-  ): readonly { readonly option: string; readonly message: string }[];
+  ): readonly OptionProblem[];
   /** Options under which errors with these needs show soon, for `schism mutants`. */
   searchOptions?(needs: readonly string[]): Readonly<Record<string, unknown>>;
   /** What a search asks a leader for beside operations, with these options and mutants. */
@@ -161,4 +161,9 @@ export interface Catalogue {
   readonly defaultClient: ClientProtocol | null;
   /** Modules that could not be loaded, by the name a scenario gives them: why not. */
   readonly failures?: ReadonlyMap<string, string>;
+}
+
+export interface OptionProblem {
+  readonly option: string;
+  readonly message: string;
 }

@@ -1,20 +1,49 @@
 /** The public face of scenarios: load, check, prepare. */
-export * from './catalogue.ts';
-export { conditionForms, parseCondition } from './condition.ts';
-export { brokenRules, validationRules, type ClusterSize } from './cluster-rules.ts';
-export { durationAdvice, formatDuration, parseDuration } from './duration.ts';
-export { editScenario, isWritten, type Edit } from './edit.ts';
-export { jsonSchema } from './json-schema.ts';
+export type {
+  Catalogue,
+  ClusterFacts,
+  Exhaustion,
+  InitialNode,
+  MutantEntry,
+  MutantScript,
+  OptionProblem,
+  ProtocolEntry,
+  ScriptCommand,
+} from './catalogue.ts';
+export { takeAsMeant } from './check/as-meant.ts';
+export { brokenRules, validationRules, type ClusterSize } from './check/cluster-rules.ts';
+export { shapeProblems, type Located, type Path } from './check/issues.ts';
+export { formatProblems, sortProblems, type Problem } from './check/problems.ts';
+export { readSource } from './check/source.ts';
 export { liarsIn, mayLie } from './liars.ts';
 export { loadScenario, moduleNamedIn, type Loaded, type LoadOptions } from './load.ts';
-export { factsOf, prepare } from './prepare.ts';
-export type { Expectation, Prepared, PrepareOptions } from './prepare.ts';
-export { formatProblems, type Problem } from './problems.ts';
-export { scenarioSchema, type Scenario, type ScenarioInput } from './schema.ts';
-export { parseStep, type ScriptStep } from './script-grammar.ts';
-export { scriptSteps } from './script.ts';
+export { factsOf, prepare } from './prepare/prepare.ts';
+export type { Expectation, Prepared, PrepareOptions } from './prepare/prepare.ts';
+export { scriptSteps } from './prepare/script.ts';
+export { faultOf } from './prepare/timeline.ts';
+export { chosenIds } from './requirements.ts';
+export { operationKinds, workloadConfig } from './schema/clients.ts';
+export {
+  clusterConfig,
+  consistencyRequirement,
+  diskConfig,
+  networkAssumptions,
+  problemType,
+} from './schema/cluster.ts';
+export { duration } from './schema/common.ts';
+export { conditionForms, parseCondition } from './schema/condition.ts';
+export { durationAdvice, formatDuration, parseDuration } from './schema/duration.ts';
+export { timelineEntry } from './schema/faults.ts';
+export { jsonSchema } from './schema/json-schema.ts';
+export { milliseconds } from './schema/options.ts';
+export { hostNames, programConfig, programs } from './schema/programs.ts';
+export type { ProgramConfig, ProgramsConfig } from './schema/programs.ts';
+export { scenarioSchema, type Scenario, type ScenarioInput } from './schema/scenario.ts';
+export { parseStep, type ScriptStep } from './schema/script-grammar.ts';
+export { show } from './show.ts';
 export { hint, nearest } from './suggest.ts';
-export { writeFault, type WrittenStep } from './write-step.ts';
-export { writeEntry } from './write-entry.ts';
-export { programsIn, PROGRAMS, type ProgramsSection } from './with-programs.ts';
-export { hostNames, type ProgramConfig, type ProgramsConfig } from './schema-programs.ts';
+export { PROGRAMS, programsIn, type ProgramsSection } from './with-programs.ts';
+export { editScenario, isWritten, type Edit } from './write/edit.ts';
+export { writeEntry } from './write/entry.ts';
+export { writeFault, type WrittenStep } from './write/step.ts';
+export { writeYaml } from './write/yaml.ts';

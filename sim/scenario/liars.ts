@@ -1,9 +1,9 @@
 /** Who lies in a scenario: nodes that it names, and f more that are drawn from the run's seed. */
-import type { TimelineEntryConfig } from './schema-faults.ts';
-import type { Located, Path } from './issues.ts';
-import { plainNodeProblem } from './nodes.ts';
-import type { Scenario } from './schema.ts';
-import type { ScheduleStepConfig } from './schema-schedule.ts';
+import type { TimelineEntryConfig } from './schema/faults.ts';
+import type { Located, Path } from './check/issues.ts';
+import { plainNodeProblem } from './schema/nodes.ts';
+import type { Scenario } from './schema/scenario.ts';
+import type { ScheduleStepConfig } from './schema/schedule.ts';
 
 type Item = TimelineEntryConfig | ScheduleStepConfig | null;
 

@@ -1,15 +1,15 @@
 /** From YAML text to a scenario, or to everything that is wrong with it, in one go. */
-import { takeAsMeant, wordMeant } from './as-meant.ts';
+import { takeAsMeant, wordMeant } from './check/as-meant.ts';
 import type { Catalogue } from './catalogue.ts';
-import { checkMeaning } from './check.ts';
-import { shapeProblems, type Located } from './issues.ts';
-import { sortProblems, type Problem } from './problems.ts';
-import { scenarioSchema, type Scenario } from './schema.ts';
-import { timelineEntry } from './schema-faults.ts';
-import { beat } from './schema-lesson.ts';
-import { initialNode, scheduleStep } from './schema-schedule.ts';
+import { checkMeaning } from './check/scenario.ts';
+import { shapeProblems, type Located } from './check/issues.ts';
+import { sortProblems, type Problem } from './check/problems.ts';
+import { scenarioSchema, type Scenario } from './schema/scenario.ts';
+import { timelineEntry } from './schema/faults.ts';
+import { beat } from './schema/lesson.ts';
+import { initialNode, scheduleStep } from './schema/schedule.ts';
 import { show } from './show.ts';
-import { readSource } from './source.ts';
+import { readSource } from './check/source.ts';
 import { withPrograms } from './with-programs.ts';
 
 export interface LoadOptions {

@@ -1,8 +1,8 @@
 /** Which invariants a scenario's run is held to: chosen ones, or what its protocol promises. */
 import type { Invariant } from '../engine/index.ts';
 import type { Catalogue, ProtocolEntry } from './catalogue.ts';
-import type { Scenario } from './schema.ts';
-import { inFull } from './schema-clients.ts';
+import type { Scenario } from './schema/scenario.ts';
+import { inFull } from './schema/clients.ts';
 
 /** As much of a scenario as the choice depends on; what is left out may be unreadable. */
 export type Wanted = Partial<

@@ -1,9 +1,9 @@
 /** A scenario of ordinary programs says neither its protocol nor how many nodes it has. */
 import { z } from 'zod';
-import { takeAsMeant } from './as-meant.ts';
-import { hostNames, programs as schema, rulesModule } from './schema-programs.ts';
-import { consistencyRequirement } from './schema-cluster.ts';
-import { readSource } from './source.ts';
+import { takeAsMeant } from './check/as-meant.ts';
+import { hostNames, programs as schema, rulesModule } from './schema/programs.ts';
+import { consistencyRequirement } from './schema/cluster.ts';
+import { readSource } from './check/source.ts';
 
 /** The protocol that runs programs, as the catalogue names it. */
 export const PROGRAMS = 'programs';

@@ -34,7 +34,7 @@ export interface Arm {
   /** Paper, or what it is. */
   readonly source: string;
   /** For a block of runs, which may learn from one another in the order of their numbers. */
-  begin(ground: Ground): Runs;
+  begin(context: SearchContext): Runs;
 }
 
 export interface Runs {
@@ -48,7 +48,7 @@ const VARIANTS = 8;
 export const forever = Number.MAX_SAFE_INTEGER;
 
 /** What all runs of a search share. Holds nothing that one run could leave to another. */
-export class Ground {
+export class SearchContext {
   readonly scope: Scope;
   readonly bounds: ScopedBounds;
   readonly choices: Choices;
@@ -123,22 +123,22 @@ export class Ground {
 export function untimedArm(
   name: string,
   source: string,
-  create: (seed: number, ground: Ground) => Strategy,
+  create: (seed: number, context: SearchContext) => Strategy,
 ): Arm {
   return {
     name,
     source,
-    begin: (ground) => ({
+    begin: (context) => ({
       run(number, watch) {
-        const seed = ground.seedOf(number);
-        const strategy = create(seed, ground);
-        const world = ground.copy(number, strategy);
+        const seed = context.seedOf(number);
+        const strategy = create(seed, context);
+        const world = context.copy(number, strategy);
         watch?.(world);
         driftClocks(world, new Chance(~seed));
-        const { events } = ground.play(world);
+        const { events } = context.play(world);
         if (world.violation === null) world.finish();
         const { violation } = world;
-        return { events, violation, world, worldSeed: ground.worldSeedOf(number) };
+        return { events, violation, world, worldSeed: context.worldSeedOf(number) };
       },
     }),
   };

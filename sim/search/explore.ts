@@ -6,11 +6,11 @@
 import { assert, type Violation, type World } from '../engine/index.ts';
 import type { Step } from '../trace/index.ts';
 import { abstractState } from './abstract.ts';
-import { Ground, type Arm, type MakeWorld, type Played, type Runs } from './arm.ts';
+import { SearchContext, type Arm, type MakeWorld, type Played, type Runs } from './arm.ts';
 import { armOf, BLOCK, type Portfolio } from './portfolio.ts';
 import { defaultProbes, type Probe } from './probes.ts';
 import type { Scope } from './scope.ts';
-import { StepNotes, TapeStrategy } from './tell.ts';
+import { StepNotes, TapeStrategy } from './record.ts';
 
 export interface Search {
   readonly makeWorld: MakeWorld;
@@ -125,7 +125,7 @@ export function merge(one: Exploration, other: Exploration): Exploration {
 
 /** A fresh world in which the steps of a found run can be followed, with no event performed. */
 export function worldOf({ makeWorld, scope, seed }: Search, { worldSeed }: Found): World {
-  return new Ground(makeWorld, scope, seed).make(worldSeed);
+  return new SearchContext(makeWorld, scope, seed).make(worldSeed);
 }
 
 function nothing(): Exploration {
@@ -145,12 +145,12 @@ function accountOf(arms: Map<string, Account>, name: string): Account {
 /** Plays blocks. Worlds to copy are kept from one to the next; nothing else is. */
 class Batches {
   private readonly search: Search;
-  private readonly ground: Ground;
+  private readonly context: SearchContext;
   private readonly probes: readonly Probe[];
 
   constructor(search: Search) {
     this.search = search;
-    this.ground = new Ground(search.makeWorld, search.scope, search.seed);
+    this.context = new SearchContext(search.makeWorld, search.scope, search.seed);
     this.probes = search.probes ?? defaultProbes;
   }
 
@@ -174,7 +174,7 @@ class Batches {
       const isLast = isWanted(number, played.violation);
       if (played.violation !== null) {
         account.hits++;
-        if (isLast) found = this.tell(number, arm, played, played.violation);
+        if (isLast) found = this.record(number, arm, played, played.violation);
       }
       states.add(abstractState(played.world));
       for (const probe of this.probes) {
@@ -192,28 +192,28 @@ class Batches {
   private runsOf(playing: Map<Arm, Runs>, arm: Arm): Runs {
     let runs = playing.get(arm);
     if (runs === undefined) {
-      runs = arm.begin(this.ground);
+      runs = arm.begin(this.context);
       playing.set(arm, runs);
     }
     return runs;
   }
 
   /** Executes the failing run once more and takes down the names of its events. */
-  private tell(run: number, arm: Arm, played: Played, violation: Violation): Found {
-    const { ground } = this;
+  private record(run: number, arm: Arm, played: Played, violation: Violation): Found {
+    const { context } = this;
     const { worldSeed, tape } = played;
     const notes = new StepNotes();
     let again: Violation | null;
     if (tape === undefined) {
       // It knows nothing of other runs: played alone it is the same.
-      again = arm.begin(ground).run(run, (fresh) => notes.watch(fresh)).violation;
+      again = arm.begin(context).run(run, (fresh) => notes.watch(fresh)).violation;
     } else {
-      const world = ground.make(worldSeed).fork(new TapeStrategy(tape));
+      const world = context.make(worldSeed).fork(new TapeStrategy(tape));
       notes.watch(world);
-      ground.play(world);
+      context.play(world);
       again = world.violation ?? world.finish();
     }
-    assert(again?.message === violation.message, 'a run told again fails as it did');
+    assert(again?.message === violation.message, 'a run recorded again fails as it did');
     const { peaceFrom } = played;
     const found = { run, arm: arm.name, worldSeed, violation, steps: notes.steps };
     return { ...found, atEnd: notes.isOver, ...(peaceFrom === undefined ? {} : { peaceFrom }) };

@@ -1,32 +1,51 @@
 /** Searching: many runs, each another schedule, until one breaks the protocol. */
-export * from './abstract.ts';
-export {
-  forever,
-  Ground,
-  untimedArm,
-  type Arm,
-  type MakeWorld,
-  type Played,
-  type Runs,
-} from './arm.ts';
-export * from './branch.ts';
-export * from './chance.ts';
+export { abstractState } from './abstract.ts';
+export { forever, SearchContext, UnderSearch, untimedArm } from './arm.ts';
+export type { Arm, MakeWorld, Played, Runs } from './arm.ts';
+export { Chance, entryAt } from './chance.ts';
 export { driftBoundOf } from './clocks.ts';
-export * from './coverage-guided.ts';
-export { crashes } from './crashes.ts';
-export { CrashPoints } from './crash-points.ts';
-export * from './explore.ts';
-export { Follow } from './follow.ts';
-export { Pct } from './pct.ts';
-export * from './liveness.ts';
-export * from './portfolio.ts';
-export { Pos } from './pos.ts';
-export * from './probes.ts';
-export { RandomWalk } from './random-walk.ts';
-export { Quorums } from './quorums.ts';
-export { Rounds } from './rounds.ts';
-export * from './scope.ts';
-export { StaleLeader } from './stale-leader.ts';
-export * from './swarm.ts';
-export { StepNotes, TapeStrategy } from './tell.ts';
-export * from './weights.ts';
+export { explore, exploreBatch, merge, worldOf } from './explore.ts';
+export type { Account, Budget, Exploration, Found, Progress, Search } from './explore.ts';
+export {
+  armOf,
+  arms,
+  BLOCK,
+  byzantineRounds,
+  crashPoints,
+  defaultPortfolio,
+  follow,
+  only,
+  pct,
+  portfolioFor,
+  pos,
+  quorums,
+  randomWalk,
+  rounds,
+  staleLeader,
+  swarmWalks,
+} from './portfolio.ts';
+export type { AboutWorld, Portfolio } from './portfolio.ts';
+export { defaultProbes, type Probe } from './probes.ts';
+export { StepNotes, TapeStrategy } from './record.ts';
+export { defaultScope, faultless, ScopedBounds, scopeFor, type Scope } from './scope.ts';
+export { branch } from './strategies/branch.ts';
+export { coverageGuided } from './strategies/coverage-guided.ts';
+export { CrashPoints } from './strategies/crash-points.ts';
+export { crashes } from './strategies/crashes.ts';
+export { Follow } from './strategies/follow.ts';
+export {
+  defaultLiveness,
+  demandProgress,
+  drawCore,
+  livenessArm,
+  PROGRESS,
+} from './strategies/liveness.ts';
+export type { LivenessOptions } from './strategies/liveness.ts';
+export { Pct } from './strategies/pct.ts';
+export { Pos } from './strategies/pos.ts';
+export { Quorums } from './strategies/quorums.ts';
+export { RandomWalk } from './strategies/random-walk.ts';
+export { Rounds } from './strategies/rounds.ts';
+export { StaleLeader } from './strategies/stale-leader.ts';
+export { HEAL_AT_US, swarm, swarmPlan } from './strategies/swarm.ts';
+export { faultWeights, ordinaryWeights, weighted, weightsOf, type Weights } from './weights.ts';

@@ -5,21 +5,21 @@
  */
 import { finish, mix, mixString } from '../engine/index.ts';
 import { untimedArm, type Arm } from './arm.ts';
-import { branch } from './branch.ts';
-import { ByzantineRounds } from './byzantine-rounds.ts';
-import { coverageGuided } from './coverage-guided.ts';
+import { branch } from './strategies/branch.ts';
+import { ByzantineRounds } from './strategies/byzantine-rounds.ts';
+import { coverageGuided } from './strategies/coverage-guided.ts';
 import { entryAt } from './chance.ts';
-import { crashes } from './crashes.ts';
-import { CrashPoints } from './crash-points.ts';
-import { Follow } from './follow.ts';
-import { livenessArm } from './liveness.ts';
-import { Pct } from './pct.ts';
-import { Pos } from './pos.ts';
-import { Quorums } from './quorums.ts';
-import { RandomWalk, swarmWalk } from './random-walk.ts';
-import { Rounds } from './rounds.ts';
-import { StaleLeader } from './stale-leader.ts';
-import { swarm } from './swarm.ts';
+import { crashes } from './strategies/crashes.ts';
+import { CrashPoints } from './strategies/crash-points.ts';
+import { Follow } from './strategies/follow.ts';
+import { livenessArm } from './strategies/liveness.ts';
+import { Pct } from './strategies/pct.ts';
+import { Pos } from './strategies/pos.ts';
+import { Quorums } from './strategies/quorums.ts';
+import { RandomWalk, swarmWalk } from './strategies/random-walk.ts';
+import { Rounds } from './strategies/rounds.ts';
+import { StaleLeader } from './strategies/stale-leader.ts';
+import { swarm } from './strategies/swarm.ts';
 
 /** Runs in a block: the unit of learning, and of work that is handed to a worker. */
 export const BLOCK = 1024;
@@ -56,7 +56,7 @@ export const rounds = untimedArm(
 export const quorums = untimedArm(
   'quorums',
   'quorums in turn (Schism), after Drăgoi et al., Communication closure, OOPSLA 2020',
-  (seed, ground) => new Quorums(seed, ground.quorum),
+  (seed, context) => new Quorums(seed, context.quorum),
 );
 
 export const pct = untimedArm(

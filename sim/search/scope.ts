@@ -1,9 +1,8 @@
 /** How far a search goes: what may go wrong in one run and how often, and how long a run lasts. */
 import { ChoiceClass, choiceClasses, eventIdentity } from '../engine/index.ts';
 import type { Bounds, Choices, FaultAction, PendingEvent, World } from '../engine/index.ts';
-import { lieAbout, liesAbout, liarsOf } from '../faults/index.ts';
+import { cutsInForce, liarsOf, lieAbout, liesAbout } from '../faults/index.ts';
 import type { Fault, RequestFault } from '../faults/index.ts';
-import { cutsInForce } from '../faults/partition.ts';
 import { cutAt, cuts } from './cuts.ts';
 import { ProcessFaults } from './process-faults.ts';
 
@@ -40,8 +39,8 @@ export const defaultScope: Scope = Object.freeze({
 });
 
 /** What a byzantine node may do beside lying in a message. */
-const SINS = ['amnesia', 'twin'] as const;
-type Sin = (typeof SINS)[number];
+const LIAR_FAULTS = ['amnesia', 'twin'] as const;
+type LiarFaultKind = (typeof LIAR_FAULTS)[number];
 
 /** Events of a run for each node, and for all clients together. */
 const HORIZON_EACH = 50;
@@ -174,7 +173,7 @@ export class ScopedBounds implements Bounds {
         return this.isCut || (budgets[choiceClass] as number) === 0 ? 0 : cuts(this.leads.length);
       case ChoiceClass.lie:
         if ((budgets[choiceClass] as number) === 0) return 0;
-        return messages * liesAbout + this.liars.length * SINS.length;
+        return messages * liesAbout + this.liars.length * LIAR_FAULTS.length;
       default:
         return 0;
     }
@@ -195,7 +194,7 @@ export class ScopedBounds implements Bounds {
       case ChoiceClass.duplicate:
         return choices.repeatable(index).actor;
       case ChoiceClass.lie:
-        return this.lieAt(index, choices)?.actor ?? this.sinAt(index, choices)[1];
+        return this.lieAt(index, choices)?.actor ?? this.liarFaultAt(index, choices)[1];
       case ChoiceClass.client:
         return this.leaderAt(this.placeOf(index));
       default:
@@ -227,7 +226,7 @@ export class ScopedBounds implements Bounds {
       case ChoiceClass.lie: {
         const message = this.lieAt(index, choices);
         if (message !== null) return lieAbout(world, liarsOf(world), message, index % liesAbout);
-        const [kind, node] = this.sinAt(index, choices);
+        const [kind, node] = this.liarFaultAt(index, choices);
         return { kind, nodes: [world.nodeIds[node] as string] };
       }
       case ChoiceClass.client: {
@@ -239,15 +238,15 @@ export class ScopedBounds implements Bounds {
     }
   }
 
-  /** The message that a lie is about; null: it is a sin, behind all lies. */
+  /** The message that a lie is about; null: it is about the liar, behind all lies. */
   private lieAt(index: number, choices: Choices): PendingEvent | null {
     return choices.fromLiars()[Math.floor(index / liesAbout)] ?? null;
   }
 
-  private sinAt(index: number, choices: Choices): readonly [Sin, number] {
+  private liarFaultAt(index: number, choices: Choices): readonly [LiarFaultKind, number] {
     const place = index - choices.fromLiars().length * liesAbout;
-    const node = this.liars[Math.floor(place / SINS.length)] as number;
-    return [SINS[place % SINS.length] as Sin, node];
+    const node = this.liars[Math.floor(place / LIAR_FAULTS.length)] as number;
+    return [LIAR_FAULTS[place % LIAR_FAULTS.length] as LiarFaultKind, node];
   }
 
   /** A `put`, where it is one of them, and what else there is to ask. */

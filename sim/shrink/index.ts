@@ -3,15 +3,10 @@ export { polish, type Polished } from './polish.ts';
 export { recordSteps, type Recording } from './record.ts';
 export { shrunkScenario } from './scenario.ts';
 export { scheduleOf } from './schedule.ts';
-export type { MakeWorld } from './session.ts';
-export {
-  shrink,
-  type Progress,
-  type Shrunk,
-  type ShrinkRequest,
-  type ShrunkStep,
-} from './shrink.ts';
+export { shrink } from './shrink.ts';
+export type { Progress, ShrinkRequest, Shrunk, ShrunkStep } from './shrink.ts';
 export { storyOf, storyText, type Story, type StoryLine } from './story.ts';
-export { applyVariant, variantOf, worldsOf, type Variant, type Weather } from './variant.ts';
+export { applyVariant, variantOf, worldsOf } from './variant.ts';
+export type { LinkFaults, MakeWorld, Variant } from './variant.ts';
 export { isSameKind } from './violation.ts';
 export type { Need } from './why.ts';

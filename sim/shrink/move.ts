@@ -15,8 +15,7 @@ import {
   type PendingEvent,
   type World,
 } from '../engine/index.ts';
-import { countOlderTwins } from '../trace/find.ts';
-import type { Step } from '../trace/index.ts';
+import { countOlderTwins, type Step } from '../trace/index.ts';
 
 /** Never changed: candidates share them. */
 export interface Move {

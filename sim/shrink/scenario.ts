@@ -17,7 +17,7 @@ export function shrunkScenario(
   schedule: readonly WrittenStep[],
   seed: string,
 ): string {
-  const { nodes, clients, weather, instantDisk } = variant;
+  const { nodes, clients, weather: links, instantDisk } = variant;
   const edits: Edit[] = [
     { path: ['cluster_config', 'nodes'], value: nodes },
     // Said of a larger cluster.
@@ -25,8 +25,8 @@ export function shrunkScenario(
       ? [{ path: ['cluster_config', 'failure_tolerance'], value: undefined }]
       : []),
     ...(clients === 0 ? gone('workload') : [{ path: ['workload', 'clients'], value: clients }]),
-    ...(weather === 'as configured' ? [] : gone('faults', 'random_faults')),
-    ...(weather === 'as configured' ? [] : calm(weather === 'doubled' ? 1 : 0)),
+    ...(links === 'as configured' ? [] : gone('faults', 'random_faults')),
+    ...(links === 'as configured' ? [] : calm(links === 'doubled' ? 1 : 0)),
     ...(instantDisk ? [{ path: ['disk', 'sync_ms'], value: 0 }] : []),
     // It speaks of moments that are no more.
     ...gone('lesson', 'seed', 'schedule', 'after_schedule', 'expect'),

@@ -3,8 +3,7 @@ import { eventIdentity, eventLabel, EventKind, eventStem, findPending } from '..
 import type { PendingEvent, Request, World } from '../engine/index.ts';
 import type { Fault, RequestFault } from '../faults/index.ts';
 import { writeFault, type WrittenStep } from '../scenario/index.ts';
-import { findOldest, wantedOf } from '../trace/find.ts';
-import type { Step } from '../trace/index.ts';
+import { findOldest, wantedOf, type Step } from '../trace/index.ts';
 
 /**
  * Performs the steps in a fresh world and names each event by the fewest words that mean it there:
@@ -29,7 +28,7 @@ export function scheduleOf(world: World, steps: readonly Step[]): readonly Writt
       return null;
     } else {
       const isRequest = event.kind === EventKind.request && event.from < 0;
-      const line = isRequest ? requestLine(world, event) : nameOf(world, event);
+      const line = isRequest ? requestLine(world, event) : stepName(world, event);
       if (line === null) return null;
       written.push(line);
       world.perform(event);
@@ -51,7 +50,7 @@ function requestLine(world: World, { actor, payload }: PendingEvent): WrittenSte
   return writeFault({ kind: 'request', node, command: command as RequestFault['command'] });
 }
 
-function nameOf(world: World, event: PendingEvent): string | null {
+function stepName(world: World, event: PendingEvent): string | null {
   const name = shortest(world, event);
   if (name === null) return null;
   switch (event.kind) {

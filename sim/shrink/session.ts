@@ -3,17 +3,11 @@
  * that a candidate begins where it first differs and not at the beginning of the run.
  */
 import { EndlessError, ModuleError, takeSteps } from '../engine/index.ts';
-import type { Observer, PendingEvent, Violation, World } from '../engine/index.ts';
+import type { PendingEvent, Violation, World } from '../engine/index.ts';
 import { findMove, isExactly, moveOf, type Move } from './move.ts';
 import { performNoted } from './note.ts';
-import type { Variant } from './variant.ts';
+import type { MakeWorld, Variant } from './variant.ts';
 import { isSameKind } from './violation.ts';
-
-/**
- * Makes the world of a run before its first event, each time anew and always the same; null when
- * there is no such variant of it.
- */
-export type MakeWorld = (variant: Variant, observer?: Observer) => World | null;
 
 export interface SessionOptions {
   readonly makeWorld: MakeWorld;

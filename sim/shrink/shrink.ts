@@ -5,8 +5,8 @@ import { followSteps, type Step } from '../trace/index.ts';
 import { moveOf, stepOfMove, type Move } from './move.ts';
 import { lastPass, passes, type Pass } from './passes/index.ts';
 import { atOnce, resolved } from './passes/world.ts';
-import { Session, type MakeWorld } from './session.ts';
-import type { Variant } from './variant.ts';
+import { Session } from './session.ts';
+import type { MakeWorld, Variant } from './variant.ts';
 import { whyNeeded, type Need } from './why.ts';
 
 export interface ShrinkRequest {

@@ -1,19 +1,19 @@
 /** Simpler worlds for the same steps: disks without delay, no chance, fewer actors. */
-import { timed, World, type WorldConfig } from '../engine/index.ts';
+import { timed, World, type Observer, type WorldConfig } from '../engine/index.ts';
 import type { Move } from './move.ts';
-import type { MakeWorld } from './session.ts';
 
 /**
  * `as configured`: with the timeline of faults, and messages lost or doubled by chance. The others
  * leave nothing to chance or to a timeline, and lose nothing; `doubled`: every message comes twice.
  */
-export type Weather = 'as configured' | 'doubled' | 'calm';
+export type LinkFaults = 'as configured' | 'doubled' | 'calm';
 
 /** What about a world may be made simpler. */
 export interface Variant {
   readonly nodes: number;
   readonly clients: number;
-  readonly weather: Weather;
+  /** The link faults; the field keeps the name under which it was released. */
+  readonly weather: LinkFaults;
   /** Writes are on disk at once: no event of a disk is needed. */
   readonly instantDisk: boolean;
 }
@@ -43,7 +43,7 @@ export function worldsOf(config: WorldConfig, keepNodes = false): MakeWorld {
 
 /** The same configuration with what the variant says. Every call brings a workload of its own. */
 export function applyVariant(config: WorldConfig, variant: Variant): WorldConfig {
-  const { nodes, clients, instantDisk, weather } = variant;
+  const { nodes, clients, instantDisk, weather: links } = variant;
   const { clients: all, director } = config;
   return {
     ...config,
@@ -53,22 +53,22 @@ export function applyVariant(config: WorldConfig, variant: Variant): WorldConfig
         ? null
         : { ...all, count: clients, workload: all.workload.fork() },
     disk: instantDisk ? { ...config.disk, syncUs: 0 } : config.disk,
-    network: networkIn(weather, config.network),
-    director: weather === 'as configured' ? director : null,
+    network: networkIn(links, config.network),
+    director: links === 'as configured' ? director : null,
   };
 }
 
 /** Variants simpler than this one in which the same steps may do, the simplest first. */
 export function simplerVariants(variant: Variant, moves: readonly Move[]): readonly Variant[] {
-  const { nodes, clients, instantDisk, weather } = variant;
-  const weathers: readonly Weather[] =
-    weather === 'calm' ? [] : weather === 'doubled' ? ['calm'] : ['calm', 'doubled'];
+  const { nodes, clients, instantDisk, weather: links } = variant;
+  const simpler: readonly LinkFaults[] =
+    links === 'calm' ? [] : links === 'doubled' ? ['calm'] : ['calm', 'doubled'];
   const variants: Variant[] = [];
   if (!instantDisk) {
-    for (const fair of weathers) variants.push({ ...variant, weather: fair, instantDisk: true });
+    for (const fair of simpler) variants.push({ ...variant, weather: fair, instantDisk: true });
     variants.push({ ...variant, instantDisk: true });
   }
-  for (const fair of weathers) variants.push({ ...variant, weather: fair });
+  for (const fair of simpler) variants.push({ ...variant, weather: fair });
   // Actors are numbered: only the last ones can go, when nothing happens to them.
   const used = moves.reduce((most, { actor, from }) => Math.max(most, actor, from), -1);
   const usedClients = Math.max(0, used + 1 - nodes);
@@ -76,8 +76,14 @@ export function simplerVariants(variant: Variant, moves: readonly Move[]): reado
   return variants;
 }
 
-function networkIn(weather: Weather, network: WorldConfig['network']): WorldConfig['network'] {
-  if (weather === 'as configured') return network;
-  const doubles = weather === 'doubled' && network.duplicatePpm > 0;
+function networkIn(links: LinkFaults, network: WorldConfig['network']): WorldConfig['network'] {
+  if (links === 'as configured') return network;
+  const doubles = links === 'doubled' && network.duplicatePpm > 0;
   return { ...network, lossPpm: 0, duplicatePpm: doubles ? 1_000_000 : 0 };
 }
+
+/**
+ * Makes the world of a run before its first event, each time anew and always the same; null when
+ * there is no such variant of it.
+ */
+export type MakeWorld = (variant: Variant, observer?: Observer) => World | null;

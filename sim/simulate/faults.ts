@@ -1,6 +1,6 @@
 /** The faults that a test may ask for: drawn from a seed, and written as a scenario's timeline. */
 import { finish } from '../engine/index.ts';
-import { faultEntry, planKinds, type FaultDraft, type FaultPlan } from '../property/fault-plans.ts';
+import { faultEntry, planKinds, type FaultDraft, type FaultPlan } from '../property/index.ts';
 import { hostNames, type ProgramsConfig } from '../scenario/index.ts';
 import { Chance } from '../search/index.ts';
 

@@ -1,7 +1,7 @@
 /** Timed runs under faults that are drawn from successive seeds, until a rule is broken. */
 import type { ProgramState } from '../programs/index.ts';
-import type { Subject } from '../property/subject.ts';
-import { runScenario, type ScenarioRun } from '../trace/run-scenario.ts';
+import type { Subject } from '../run/index.ts';
+import { runScenario, type ScenarioRun } from '../trace/index.ts';
 import { drawPlan, type Allowed, type Plan } from './faults.ts';
 import { shrinkPlan, type Shrunk } from './shrink-plan.ts';
 

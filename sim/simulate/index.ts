@@ -1,34 +1,7 @@
-/** `simulate`: people's own programs under faults, as one line of a test. */
-import { callerOf } from './caller.ts';
-import type { SimulateOptions } from './options.ts';
-// Loaded with the test's file, not within the few seconds that a runner gives to the test.
-import { simulated, type Simulated } from './simulated.ts';
-import { Told } from './told.ts';
-
+/** `simulate` and `search`: a whole search as one line of a test. */
 export type { FaultName } from './faults.ts';
-export type { ProgramOptions, RuleOf, SimulateOptions } from './options.ts';
+export type { ProgramOptions, SimulateOptions } from './options.ts';
+export { search } from './search.ts';
+export type { Searched, SearchOptions } from './searched.ts';
+export { simulate } from './simulate.ts';
 export type { Simulated } from './simulated.ts';
-
-/**
- * Plays many runs of the programs, each with other faults at other times, until a rule is broken or
- * the time is over. Rejects with the story of the shortest run that was found, its seed, and where
- * its trace and its page are (in the folder `out`).
- */
-export async function simulate<const Name extends string>(
-  options: SimulateOptions<Name>,
-): Promise<Simulated> {
-  const since = performance.now();
-  const caller = callerOf(simulate);
-  const asked: { stack?: string } = {};
-  Error.captureStackTrace(asked, simulate);
-  try {
-    return await simulated(options, caller, since);
-  } catch (error) {
-    if (error instanceof Told) {
-      // It points to the line of the test.
-      const calls = (asked.stack ?? '').split('\n').filter((line) => /^ +at /.test(line));
-      error.stack = [`Error: ${error.message}`, ...calls].join('\n');
-    }
-    throw error;
-  }
-}

@@ -4,11 +4,15 @@ import { basename, dirname, relative, resolve } from 'node:path';
 import { z } from 'zod';
 import type { Rule, Shown } from '../programs/index.ts';
 import { standIns, type StandIn } from '../programs/stand-ins/index.ts';
-import { nearest, type ProgramsConfig, type ScenarioInput } from '../scenario/index.ts';
-import { shapeProblems } from '../scenario/issues.ts';
-import { consistencyRequirement } from '../scenario/schema-cluster.ts';
-import { duration } from '../scenario/schema-common.ts';
-import { programConfig, programs } from '../scenario/schema-programs.ts';
+import {
+  consistencyRequirement,
+  duration,
+  nearest,
+  programConfig,
+  programs,
+  shapeProblems,
+} from '../scenario/index.ts';
+import type { ProgramsConfig, ScenarioInput } from '../scenario/index.ts';
 import { faultNames, whyImpossible, type FaultName } from './faults.ts';
 import { Told } from './told.ts';
 

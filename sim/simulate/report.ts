@@ -1,16 +1,13 @@
 /** What a failed test says: what was broken, the story of the run, and what to do with it. */
 import { basename } from 'node:path';
-import { quoted } from '../cli/call.ts';
-import { writeKept, type KeptPaths } from '../cli/kept-files.ts';
-import { ProgramStory } from '../cli/program-story.ts';
-import { silentSession } from '../cli/session.ts';
-import { count } from '../cli/story/words.ts';
-import { taleText } from '../cli/tale.ts';
+import { quoted, silentSession } from '../cli/terminal/index.ts';
+import { writeKept, type KeptPaths } from '../cli/searching/index.ts';
+import { count, ProgramStory } from '../story/index.ts';
+import { taleText } from '../cli/report/index.ts';
 import type { Violation } from '../engine/index.ts';
-import { packageVersion } from '../registry/version.ts';
+import { packageVersion } from '../package/index.ts';
 import { editScenario } from '../scenario/index.ts';
-import { joinParts } from '../trace/index.ts';
-import { runScenario } from '../trace/run-scenario.ts';
+import { joinParts, runScenario } from '../trace/index.ts';
 import type { Quarry } from './hunt.ts';
 import { Told } from './told.ts';
 
@@ -36,7 +33,7 @@ export function failureOf(found: Quarry, runs: number, caller: string | null): T
     hasSchedule: true,
     bytes: joinParts(parts),
   };
-  const place = { name: nameOf(caller, seed), out: undefined };
+  const place = { name: fileNameOf(caller, seed), out: undefined };
   const tale = story.finish();
   const paths = writeKept({ ...kept, tale }, place, session);
   const { invariant, message } = violation;
@@ -98,7 +95,7 @@ function rowsOf({ trace, scenario, page }: KeptPaths, seed: string): string[] {
   return rows.flatMap(([name, text]) => (text === null ? [] : [`  ${name.padEnd(9)} ${text}`]));
 }
 
-function nameOf(caller: string | null, seed: string): string {
+function fileNameOf(caller: string | null, seed: string): string {
   const test =
     caller === null ? 'programs' : basename(caller).replace(/(?:\.(?:test|spec))?\.\w+$/, '');
   const name = `${test}-${seed}`;

@@ -1,6 +1,6 @@
 /** Fewer, earlier and shorter faults: what is left reads like a timeline that somebody wrote. */
 import type { Violation } from '../engine/index.ts';
-import { fewer } from '../property/drafted.ts';
+import { fewer } from '../property/index.ts';
 import type { Draft, Plan } from './faults.ts';
 
 export interface Shrunk {

@@ -1,14 +1,11 @@
 /** The work of `simulate`: reads its options, plays the runs, and tells what was found. */
 import { randomInt } from 'node:crypto';
 import { dirname, relative } from 'node:path';
-import { checkSeed } from '../property/blocks.ts';
-import { subjectOf, type Subject } from '../property/subject.ts';
-import { recordedHistory } from '../../invariants/history/of-programs.ts';
-import { catalogue } from '../registry/index.ts';
-import { openRepeatable } from '../registry/repeatable.ts';
-import { movedText, withCluster } from '../registry/user-modules.ts';
-import type { Catalogue } from '../scenario/index.ts';
-import { writeYaml } from '../scenario/write.ts';
+import { checkSeed } from '../property/index.ts';
+import { openRepeatable, subjectOf, type Subject } from '../run/index.ts';
+import { recordedHistory } from '../../invariants/history/index.ts';
+import { catalogue, movedText, withCluster } from '../registry/index.ts';
+import { writeYaml, type Catalogue } from '../scenario/index.ts';
 import { timelineOf, type Plan } from './faults.ts';
 import { hunt } from './hunt.ts';
 import { readOptions, type Order } from './options.ts';

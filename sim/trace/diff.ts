@@ -1,10 +1,10 @@
 /** Two traces side by side: where they part, and how the states differ there. */
 import { differences, type Difference } from './difference.ts';
 import { labelOf, type Trace, type TraceEvent, type TraceHeader } from './format.ts';
-import { eventLine } from './line.ts';
+import { eventLine } from './text/line.ts';
 import { same } from './own.ts';
 import { stateAt } from './state.ts';
-import { milliseconds, pathText, sendText, valueText } from './text.ts';
+import { milliseconds, pathText, sendText, valueText } from './text/words.ts';
 
 export interface TraceDiff {
   /** Differences of the headers: versions, seeds, scenarios, mutants. */

@@ -1,16 +1,58 @@
 /** The public face of traces: record, write, read, replay, compare, explain, export. */
-export * from './cycle.ts';
-export * from './diff.ts';
-export * from './difference.ts';
-export * from './digest.ts';
-export * from './explain.ts';
-export * from './follow.ts';
-export * from './format.ts';
-export * from './line.ts';
-export * from './read.ts';
-export * from './recorder.ts';
-export * from './render.ts';
-export * from './replay.ts';
-export * from './shiviz.ts';
-export * from './state.ts';
-export * from './write.ts';
+export { cycleOf, type Cycle } from './cycle.ts';
+export { diffText, diffTraces, type TraceDiff } from './diff.ts';
+export { describeDifferences, differences, type Difference } from './difference.ts';
+export { Digest } from './digest.ts';
+export type { TracedDraw } from './draws.ts';
+export { beforeText, explain, explainText, momentOf, whenText } from './explain.ts';
+export type { Explanation, Moment } from './explain.ts';
+export { traceDecoder, traceEncoder } from './file/codec.ts';
+export { checksum, frame, frameHead, frameNames, FrameType, magic } from './file/container.ts';
+export { readTrace, type ReadResult } from './file/read.ts';
+export { joinParts, TraceWriter, writeTrace, type Sink } from './file/write.ts';
+export { countOlderTwins, findExact, findOldest, wantedOf } from './find.ts';
+export { followSteps, stepOf, type Followed, type Step } from './follow.ts';
+export {
+  eventSchema,
+  footerSchema,
+  formatVersion,
+  headerSchema,
+  identityOf,
+  labelOf,
+  nameOf,
+  snapshotEvery,
+  snapshotSchema,
+  startSchema,
+  textHash,
+  violationSchema,
+} from './format.ts';
+export type {
+  Change,
+  Patch,
+  Snapshot,
+  Trace,
+  TracedNode,
+  TracedSend,
+  TracedViolation,
+  TraceEvent,
+  TraceFooter,
+  TraceHeader,
+  TraceStart,
+  Verdict,
+} from './format.ts';
+export { Recorder, verdictsOf, type About } from './recorder.ts';
+export { endLike, replayTrace } from './replay.ts';
+export type { Divergence, MakeWorld, ReplayReport } from './replay.ts';
+export { followPrepared, replayPrepared, runInSlices, runScenario } from './run-scenario.ts';
+export type { RunObserver, ScenarioRun } from './run-scenario.ts';
+export { stateAfter, stateAt, type ClusterState } from './state.ts';
+export { changedFields, consequences, eventLine, resolvedLabel } from './text/line.ts';
+export {
+  mermaidMessages,
+  traceInfo,
+  traceJsonLines,
+  traceMermaid,
+  traceText,
+} from './text/render.ts';
+export { shivizEvents, traceShiviz } from './text/shiviz.ts';
+export { milliseconds, pathText, valueText } from './text/words.ts';

@@ -14,7 +14,7 @@ import { countOlderTwins } from './find.ts';
 import { Mirror } from './mirror.ts';
 import { own } from './own.ts';
 import { sendOf } from './send.ts';
-import { TraceWriter, type Sink } from './write.ts';
+import { TraceWriter, type Sink } from './file/write.ts';
 
 /** What a trace says of its run beside the events. */
 export interface About {

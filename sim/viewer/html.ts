@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { packageRoot } from '../registry/version.ts';
+import { packageRoot } from '../package/index.ts';
 import type { PageSource, PageTrace } from './model/source.ts';
 import { packTrace } from './pack-trace.ts';
 import { isWholeAndSound, lastEvents } from './window.ts';

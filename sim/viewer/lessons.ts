@@ -1,13 +1,11 @@
 /** Lessons: scenarios that teach. Their moments are bound to events by running them. */
 import type { World, WorldView } from '../engine/index.ts';
-import { awaitCondition, holds, type Wait } from '../faults/condition.ts';
-import type { Condition } from '../faults/fault.ts';
+import { awaitCondition, holds, type Condition, type Wait } from '../faults/index.ts';
 import { catalogue, scenarioFiles } from '../registry/index.ts';
-import { openScenario } from '../registry/open.ts';
-import { packageVersion } from '../registry/version.ts';
+import { openScenario } from '../run/index.ts';
+import { packageVersion } from '../package/index.ts';
 import { formatProblems, parseCondition, type Scenario } from '../scenario/index.ts';
-import { joinParts } from '../trace/index.ts';
-import { runScenario, type RunObserver } from '../trace/run-scenario.ts';
+import { joinParts, runScenario, type RunObserver } from '../trace/index.ts';
 import type { PlayedLesson } from './model/lesson.ts';
 
 type Lesson = NonNullable<Scenario['lesson']>;

@@ -1,10 +1,16 @@
 /** Packs a trace for a page: blocks of events as columns, and few of its snapshots. */
-import { traceDecoder, traceEncoder } from '../trace/codec.ts';
-import { frame, frameHead, FrameType, magic } from '../trace/container.ts';
-import type { TraceEvent } from '../trace/format.ts';
-import { joinParts } from '../trace/write.ts';
+import {
+  frame,
+  frameHead,
+  FrameType,
+  joinParts,
+  magic,
+  traceDecoder,
+  traceEncoder,
+  type TraceEvent,
+} from '../trace/index.ts';
 import { packedEvents, walkFrames } from './model/frames.ts';
-import { packBlock, unpackBlock, type PackedBlock } from './model/pack.ts';
+import { packBlock, unpackBlock, type PackedBlock } from './model/packed/pack.ts';
 
 /** One snapshot in so many is kept; the page makes the others when it has come that far. */
 const APART = 40;

@@ -1,6 +1,5 @@
 /** Cuts the end out of a long trace: what a page holds when the whole would be too large. */
-import { frameHead, FrameType, magic } from '../trace/container.ts';
-import { joinParts } from '../trace/write.ts';
+import { frameHead, FrameType, joinParts, magic } from '../trace/index.ts';
 import { isSound, walkFrames } from './model/frames.ts';
 
 /** So many events are put into a page; of longer runs the last ones. */

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ImpossibleStep, type Finding } from '../../sim/advisor/index.ts';
-import { scriptScenario } from '../../sim/registry/bank.ts';
-import { mutants } from '../../sim/registry/index.ts';
+import { scriptScenario } from '../../sim/registry/mutant-scenarios.ts';
+import { mutants } from '../../sim/registry/catalogue.ts';
 import { scenarioSchema } from '../../sim/scenario/index.ts';
 import { ask, scenarioOf } from '../helpers/doctor.ts';
 
@@ -85,7 +85,7 @@ after_schedule: stop`);
   expect(ask('clocks', schedule('')).answer).toBe('yes');
 });
 
-test('yes is said on the ground of invariants that were put to the test', () => {
+test('yes is said on the context of invariants that were put to the test', () => {
   const late = scenarioOf(`name: nobody compares what the replicas have
 protocol: quorum-register
 cluster_config: { nodes: 3 }
@@ -99,7 +99,7 @@ invariants: [quorum-register/liveness]`);
   expect(ask('quorum', late).answer).toBe('unknown');
 });
 
-test('a schedule that cannot be performed is no ground for any answer', () => {
+test('a schedule that cannot be performed is no context for any answer', () => {
   const impossible = scenarioOf(`name: an answer is delivered before the question
 protocol: multi-paxos
 cluster_config: { nodes: 3 }

@@ -3,8 +3,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { without } from '../../sim/advisor/doctor/families.ts';
-import { catalogue } from '../../sim/registry/index.ts';
-import { openScenario } from '../../sim/registry/open.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
+import { openScenario } from '../../sim/run/open.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { ask, scenarioOf } from '../helpers/doctor.ts';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { examine, type Finding } from '../../sim/advisor/index.ts';
-import { catalogue } from '../../sim/registry/index.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 import { ask, scenarioOf } from '../helpers/doctor.ts';
 
 const evidence = ({ evidence: found }: Finding) =>

@@ -6,7 +6,7 @@ import type { Advice, Rehearsal } from '../../sim/advisor/index.ts';
 import { rehearsable } from '../../sim/advisor/rehearsal/smaller.ts';
 import { faultyScenario, steadyScenario } from '../../sim/advisor/rehearsal/stage.ts';
 import { ownStage, stageOf } from '../../sim/advisor/rehearsal/stages.ts';
-import { catalogue } from '../../sim/registry/index.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 import { loadScenario } from '../../sim/scenario/index.ts';
 import { contexts } from '../helpers/contexts.ts';
 

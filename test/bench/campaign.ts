@@ -12,11 +12,11 @@ import type { Backend, Job, Listener, Manifest, OpenBackend } from '../../sim/ca
 import type { Tally } from '../../sim/campaign/index.ts';
 import { manifestOf } from '../../sim/cli/campaign/running.ts';
 import { settingsOf } from '../../sim/cli/campaign/settings.ts';
-import { processIo } from '../../sim/cli/io.ts';
-import { sessionOf } from '../../sim/cli/session.ts';
-import { portfolioNamed } from '../../sim/cli/strategies.ts';
+import { processIo } from '../../sim/cli/terminal/process-io.ts';
+import { sessionOf } from '../../sim/cli/terminal/session.ts';
+import { portfolioNamed } from '../../sim/cli/searching/strategies.ts';
 import { searchOf } from '../../sim/property/hunt.ts';
-import { subject } from '../../sim/property/subject.ts';
+import { subject } from '../../sim/run/subject.ts';
 import { exploreBatch } from '../../sim/search/index.ts';
 import { ownRedis } from '../outside/campaign/own-redis.ts';
 import { isInstalled } from '../outside/redis/real-redis.ts';

@@ -1,7 +1,8 @@
 /** How fast the history checkers are: others' corpora, and histories of growing size. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { casRegister } from '../../invariants/history/models/register.ts';
-import { type CheckResult, type Model, check, models } from '../../invariants/history/index.ts';
+import { models, type CheckResult, type Model } from '../../invariants/history/index.ts';
+import { check } from '../../invariants/history/check.ts';
 import { readHistory } from '../../sim/history/formats/index.ts';
 import type { History } from '../../sim/history/operation.ts';
 import { listAppendHistory, readWriteHistory, registerHistory } from './histories.ts';

@@ -1,7 +1,7 @@
 /**
  * How fast the engine is: the bare loop, Raft with and without invariants, recorded, 1000 nodes.
  */
-import { raftInvariants } from '../../invariants/raft/index.ts';
+import { raftInvariants } from '../../protocols/raft/invariants/index.ts';
 import { scaledOptions } from '../../protocols/raft/options.ts';
 import {
   EventKind,
@@ -11,9 +11,9 @@ import {
   type Invariant,
   type World,
 } from '../../sim/engine/index.ts';
-import { Schedule } from '../../sim/engine/schedule.ts';
+import { PendingEvents } from '../../sim/engine/pending-events.ts';
 import { Recorder } from '../../sim/trace/index.ts';
-import { raftWorld } from '../helpers/raft-world.ts';
+import { raftWorld } from '../helpers/worlds/raft.ts';
 
 /** Events per CPU second, and what they were. */
 interface Rate {
@@ -42,7 +42,7 @@ function best(events: number, work: () => void): Rate {
 
 /** The same queue and event records with nothing to do: an event only makes the next one. */
 function bareLoop(events: number): void {
-  const schedule = new Schedule();
+  const schedule = new PendingEvents();
   let now = 0;
   for (let i = 0; i < PENDING; i++) {
     schedule.add(EventKind.message, i * 97, 0, 0, null, '', '', -1);

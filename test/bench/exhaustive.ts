@@ -1,7 +1,8 @@
 /** How fast exhaustive search is, and that a Raft bound can be explored to its end. */
 import { twoPhaseCommit } from '../models/two-phase-commit.ts';
 import { boundedRaft, type RaftBounds } from '../helpers/exhaustive-raft.ts';
-import { conclusion, exhaustive, type Model } from '../../sim/search/exhaustive.ts';
+import { conclusion, exhaustive } from '../../sim/model-checker/exhaustive.ts';
+import type { Model } from '../../sim/model-checker/model.ts';
 
 interface Figures {
   readonly statesPerCpuSecond: number;

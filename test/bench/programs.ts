@@ -7,8 +7,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run, timed, World, type AnyProtocol } from '../../sim/engine/index.ts';
-import { catalogue } from '../../sim/registry/index.ts';
-import { openScenario, type OpenScenario } from '../../sim/registry/open.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
+import { openScenario } from '../../sim/run/open.ts';
+import type { Subject } from '../../sim/run/subject.ts';
 
 const NODES = 5;
 const EVENTS = 100_000;
@@ -44,7 +45,7 @@ function cpuSeconds(work: () => void): number {
   return (user + system) / 1e6;
 }
 
-async function open(text: string, file: string): Promise<OpenScenario> {
+async function open(text: string, file: string): Promise<Subject> {
   const opened = await openScenario(text, file, catalogue);
   if (!opened.ok) throw new Error(opened.problems.map(({ message }) => message).join('\n'));
   return opened.open;

@@ -1,8 +1,9 @@
 /** What fast-check costs: schedules as values of a property against the runs alone. */
 import * as fc from 'fast-check';
 import { searchOf } from '../../sim/property/hunt.ts';
-import { schedules, subject } from '../../sim/property/index.ts';
-import { armOf, defaultPortfolio, Ground, type Portfolio } from '../../sim/search/index.ts';
+import { schedules } from '../../sim/property/index.ts';
+import { subject } from '../../sim/run/subject.ts';
+import { armOf, defaultPortfolio, SearchContext, type Portfolio } from '../../sim/search/index.ts';
 
 const RUNS = 2048;
 const ROUNDS = 7;
@@ -20,10 +21,10 @@ const independent: Portfolio = { ...defaultPortfolio, blocks: [] };
 /** The same arms, played one after the other with nothing around them. */
 function bare(round: number): void {
   const search = searchOf(raft, { seed: 'property' });
-  const ground = new Ground(search.makeWorld, search.scope, search.seed);
+  const context = new SearchContext(search.makeWorld, search.scope, search.seed);
   for (let i = 0; i < RUNS; i++) {
     const number = round * RUNS + i;
-    const { violation } = armOf(independent, search.seed, number).begin(ground).run(number);
+    const { violation } = armOf(independent, search.seed, number).begin(context).run(number);
     if (violation !== null) throw new Error(violation.message);
   }
 }

@@ -1,6 +1,6 @@
 /** How fast the consensus protocols run with all invariants on, and how many messages they need. */
 import { run, type World } from '../../sim/engine/index.ts';
-import { entryWorld } from '../helpers/entry-world.ts';
+import { entryWorld } from '../helpers/worlds/entry.ts';
 
 /** Messages between nodes for one command, a leader being there and nothing lost. */
 const textbook: Readonly<Record<string, (n: number) => number>> = {

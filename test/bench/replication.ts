@@ -3,7 +3,7 @@ import { Log } from '../../protocols/common/log.ts';
 import { run, type Observer, World, timed } from '../../sim/engine/index.ts';
 import { Plan, type Fault } from '../../sim/faults/index.ts';
 import type { Recorder, ClientHistory } from '../../sim/history/recorder.ts';
-import { entryWorld } from '../helpers/entry-world.ts';
+import { entryWorld } from '../helpers/worlds/entry.ts';
 
 const SEEDS = 20;
 /** Microseconds. */

@@ -1,7 +1,7 @@
 /** How the search scales over worker threads: the same blocks with one worker, two, and more. */
 import { availableParallelism } from 'node:os';
-import { Crew } from '../../sim/cli/crew.ts';
-import { writeYaml } from '../../sim/scenario/write.ts';
+import { Crew } from '../../sim/cli/searching/crew.ts';
+import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import { BLOCK } from '../../sim/search/index.ts';
 
 /** All workers share so many blocks; before that each has one, in which it starts and warms up. */

@@ -5,7 +5,7 @@ import {
   explore,
   Follow,
   forever,
-  Ground,
+  SearchContext,
   only,
   Pct,
   Pos,
@@ -64,25 +64,25 @@ class Taping implements Strategy {
  */
 export function overhead(create: Create): Record<string, number> {
   const { makeWorld, scope, seed } = raftSearch();
-  const ground = new Ground(makeWorld, scope, seed);
+  const context = new SearchContext(makeWorld, scope, seed);
   const { horizon } = scope;
   const tapes: number[][] = [];
   let events = 0;
   for (let number = 0; number < RUNS; number++) {
-    const strategy = new Taping(create(ground.seedOf(number), horizon));
-    events += ground.play(ground.copy(number, strategy)).events;
+    const strategy = new Taping(create(context.seedOf(number), horizon));
+    events += context.play(context.copy(number, strategy)).events;
     tapes.push(strategy.tape);
   }
   const play = (strategyOf: (number: number) => Strategy) => () => {
     for (let number = 0; number < RUNS; number++) {
       run(
-        ground.copy(number, strategyOf(number)),
+        context.copy(number, strategyOf(number)),
         { untilUs: forever, maxEvents: horizon },
-        ground.choices,
+        context.choices,
       );
     }
   };
-  const searching = play((number) => create(ground.seedOf(number), horizon));
+  const searching = play((number) => create(context.seedOf(number), horizon));
   const bare = play((number) => new TapeStrategy(tapes[number] as number[]));
   let [searched, read] = [Infinity, Infinity];
   for (let round = 0; round < ROUNDS; round++) {

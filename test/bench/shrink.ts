@@ -1,9 +1,9 @@
 /**
- * How short violating runs become: short random runs of Raft's mutants beside the bank's figures,
- * and runs of more than 1,000 events on four servers beside those of DEMi (Scott et al., NSDI
- * 2016).
+ * How short violating runs become: short random runs of Raft's mutants beside the reference
+ * figures, and runs of more than 1,000 events on four servers beside those of DEMi (Scott et al.,
+ * NSDI 2016).
  */
-import { raftInvariants } from '../../invariants/raft/index.ts';
+import { raftInvariants } from '../../protocols/raft/invariants/index.ts';
 import { raftMutants } from '../../protocols/raft/mutants/index.ts';
 import { runPrefix } from '../../sim/engine/index.ts';
 import { parseStep, scriptSteps, type ScriptStep } from '../../sim/scenario/index.ts';
@@ -14,8 +14,8 @@ import {
   type Shrunk,
   type ShrinkRequest,
 } from '../../sim/shrink/index.ts';
-import { bankWeights, findViolation, type Hunt } from '../helpers/random-schedule.ts';
-import { raftWorld, scriptOptions, type RaftWorld } from '../helpers/raft-world.ts';
+import { referenceWeights, findViolation, type Hunt } from '../helpers/random-schedule.ts';
+import { raftWorld, scriptOptions, type RaftWorld } from '../helpers/worlds/raft.ts';
 import { demiBugs } from './demi.ts';
 
 /** One mutant: medians over its runs, and the shortest of all that this bench has seen of it. */
@@ -41,10 +41,10 @@ const LONG_RUNS = 5;
 const SHORT = 150;
 
 /**
- * The shortest schedule that the bank's model of Raft knows, by exhaustive search where it is not
- * marked. Events there are as here, except that our leaders begin with a no-op.
+ * The shortest schedule that the reference model of Raft knows, by exhaustive search where it is
+ * not marked. Events there are as here, except that our leaders begin with a no-op.
  */
-const bankShortest: Readonly<Record<string, { readonly nodes: number; readonly length: number }>> =
+const knownShortest: Readonly<Record<string, { readonly nodes: number; readonly length: number }>> =
   {
     'leader-appends-at-commit': { nodes: 3, length: 5 },
     'dup-vote-count': { nodes: 4, length: 8 },
@@ -70,9 +70,9 @@ const bankShortest: Readonly<Record<string, { readonly nodes: number; readonly l
   };
 
 export function shrinkBench(shortRuns = SHORT_RUNS, longRuns = LONG_RUNS): object {
-  const bank = Object.entries(bankShortest).map(([mutant, { nodes, length }]) => ({
+  const short = Object.entries(knownShortest).map(([mutant, { nodes, length }]) => ({
     ...measure(mutant, nodes, requests(mutant, nodes, shortRuns, { maxEvents: SHORT }), []),
-    bankShortest: length,
+    knownShortest: length,
   }));
   const demi = demiBugs.map((demiBug) => {
     const { bug, mutant, nodes, election, isSlow, starts, told = [], demi: theirs } = demiBug;
@@ -88,10 +88,10 @@ export function shrinkBench(shortRuns = SHORT_RUNS, longRuns = LONG_RUNS): objec
     return { bug, ...row, demi: { ...theirs, ratio: round(theirs.shrunk / theirs.optimal) } };
   });
   return {
-    bank,
+    short,
     demi,
     medianRatio: {
-      bank: median(bank.map(({ ratio }) => ratio)),
+      short: median(short.map(({ ratio }) => ratio)),
       demi: median(demi.map(({ ratio }) => ratio)),
       demiPolished: median(demi.map(({ polished }) => polished)),
       theirs: median(demi.map(({ demi: theirs }) => theirs.ratio)),
@@ -174,7 +174,7 @@ function requests(id: string, nodes: number, count: number, hunt: Hunt): ShrinkR
       : {},
   };
   const { config } = raftWorld(wanted);
-  const weights = needs.includes('crash') ? bankWeights : { ...bankWeights, crash: 0 };
+  const weights = needs.includes('crash') ? referenceWeights : { ...referenceWeights, crash: 0 };
   const found: ShrinkRequest[] = [];
   let from = hunt.from ?? 1;
   while (found.length < count) {

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { scenarioCode, type Job, type Manifest, type Outcome } from '../../sim/campaign/index.ts';
+import { scenarioCode, type Job, type Manifest, type JobResult } from '../../sim/campaign/index.ts';
 import type { reviewJson } from '../../sim/cli/campaign/formats.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { outcomeOf, pretended, quiet, sit } from './pretend.ts';
@@ -17,7 +17,7 @@ async function resultOf(store: string, ...args: string[]) {
 
 const shrunkWith =
   (changes: object) =>
-  (job: Job): Outcome => ({ ...outcomeOf(job), ...(job.shrink && changes) });
+  (job: Job): JobResult => ({ ...outcomeOf(job), ...(job.shrink && changes) });
 
 test('all mistakes of a start are told at once, and nothing is written', async () => {
   const store = join(root, 'never');
@@ -42,7 +42,7 @@ test('a folder without scenarios and a store without campaigns say how to begin'
 
 test('a finding is new, then known, then has a variant, then is gone', async () => {
   const store = fresh();
-  const night = async (day: number, answer: (job: Job) => Outcome, ...args: string[]) => {
+  const night = async (day: number, answer: (job: Job) => JobResult, ...args: string[]) => {
     const commit = { hash: String(day).repeat(40), isClean: true };
     await sit(pretended(store, { runs: 100, started: `2001-01-0${day}`, commit }), { answer });
     const { code, findings, gone } = await resultOf(store, 'report', ...args);
@@ -61,7 +61,7 @@ test('a campaign that was cut short or played nothing makes no finding new again
   const store = fresh();
   await sit(pretended(store, { runs: 100, started: '2001-01-01' }));
   await sit(pretended(store, { started: '2001-01-02' }), { answer: quiet, interruptAfter: 1 });
-  const answer = (): Outcome => ({ type: 'lost', why: 'it hangs', isOurs: false });
+  const answer = (): JobResult => ({ type: 'lost', why: 'it hangs', isOurs: false });
   await sit(pretended(store, { started: '2001-01-03' }), { answer });
   await sit(pretended(store, { runs: 100, started: '2001-01-04' }));
   expect((await resultOf(store, 'status')).findings).toMatchObject([{ novelty: 'known' }]);

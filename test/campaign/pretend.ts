@@ -1,6 +1,6 @@
 /** Campaigns whose outcomes are made up from their seeds, and arrive in a seeded order. */
 import { createCampaign, freshIdentity, Sitting } from '../../sim/campaign/index.ts';
-import type { Campaign, Job, Manifest, OpenBackend, Outcome } from '../../sim/campaign/index.ts';
+import type { Campaign, Job, Manifest, OpenBackend, JobResult } from '../../sim/campaign/index.ts';
 import { digest, idOf, type Played } from '../../sim/campaign/records.ts';
 import { Chance } from '../../sim/search/index.ts';
 
@@ -21,7 +21,7 @@ export function quiet({ runs }: Job): Played {
 }
 
 /** Only the lucky arm of the faulty scenario reaches new states, and fails. */
-export function outcomeOf(job: Job): Outcome {
+export function outcomeOf(job: Job): JobResult {
   const draw = Number.parseInt(digest(job.seed).slice(0, 8), 16);
   const about = { invariant: 'rule', message: 'it is broken', isExpected: false };
   if (job.shrink !== undefined) {
@@ -36,7 +36,7 @@ export function outcomeOf(job: Job): Outcome {
 interface Pretence {
   /** The seed of the order in which jobs end. */
   readonly order?: number;
-  readonly answer?: (job: Job) => Outcome;
+  readonly answer?: (job: Job) => JobResult;
   readonly interruptAfter?: number;
   readonly timeMs?: number;
 }

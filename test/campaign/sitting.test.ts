@@ -4,7 +4,7 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { campaignsIn, summaryOf, type Job, type Outcome } from '../../sim/campaign/index.ts';
+import { campaignsIn, summaryOf, type Job, type JobResult } from '../../sim/campaign/index.ts';
 import { StateSample } from '../../sim/campaign/state-sample.ts';
 import { journalOf } from '../../sim/campaign/store.ts';
 import { finish } from '../../sim/engine/index.ts';
@@ -39,7 +39,7 @@ test('what reaches new states gets more runs, and nothing starves', () => {
 
 test('many failures are one finding, with the shortest of the few that are shrunk', async () => {
   const lengths: number[] = [];
-  const answer = (job: Job): Outcome => {
+  const answer = (job: Job): JobResult => {
     const outcome = outcomeOf(job);
     if (outcome.type !== 'shrunk') return outcome;
     lengths.push(outcome.events);

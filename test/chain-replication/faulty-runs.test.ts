@@ -53,7 +53,7 @@ const rough: readonly Fault[] = [
 
 const SEEDS = 30;
 
-/** A server has to come back before it is missed: see the museum. */
+/** A server has to come back before it is missed: see traces/. */
 const hunted = chainMutants.filter(({ id }) => id !== 'chain-forward-before-fsync');
 
 describe(`within ${SEEDS} seeds`, () => {

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { callName } from '../../sim/cli/call.ts';
+import { callName } from '../../sim/cli/terminal/call.ts';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
 
 /** What runs only what is installed. */

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ModuleMistake, thrownText } from '../../sim/cli/thrown.ts';
+import { ModuleMistake, thrownText } from '../../sim/cli/terminal/thrown.ts';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
 
 const folder = temporaryFolder();

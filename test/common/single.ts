@@ -1,5 +1,5 @@
 /** The smallest protocol with clients: one node owns the store, the others refuse. */
-import type { ClientsConfig } from '../../sim/engine/clients.ts';
+import type { ClientsConfig } from '../../sim/engine/nodes/clients.ts';
 import {
   defaultNetwork,
   erase,

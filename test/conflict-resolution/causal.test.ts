@@ -1,13 +1,13 @@
 /** Clients that stay with a replica see causes first; those that ask anyone do not. */
 import { expect, test } from 'vitest';
-import { causal } from '../../invariants/conflict-resolution/causality.ts';
-import { conflictInvariants } from '../../invariants/conflict-resolution/index.ts';
+import { causal } from '../../protocols/conflict-resolution/invariants/causality.ts';
+import { conflictInvariants } from '../../protocols/conflict-resolution/invariants/index.ts';
 import { Table } from '../../protocols/common/table.ts';
 import type { Item } from '../../protocols/conflict-resolution/messages.ts';
 import { run } from '../../sim/engine/index.ts';
 import type { WorldView } from '../../sim/engine/view.ts';
 import { defaultMap } from '../../sim/history/workloads/registers.ts';
-import { entryWorld } from '../helpers/entry-world.ts';
+import { entryWorld } from '../helpers/worlds/entry.ts';
 
 function violationOf(seed: string, sessions: { readonly sessions?: 'causal' }) {
   const world = entryWorld({

@@ -4,7 +4,7 @@ import { historyInvariants } from '../../invariants/history/monitor.ts';
 import { typeNames } from '../../protocols/conflict-resolution/types/index.ts';
 import { run, type Violation, type World } from '../../sim/engine/index.ts';
 import { Plan } from '../../sim/faults/index.ts';
-import { entryWorld, type EntryWorld } from '../helpers/entry-world.ts';
+import { entryWorld, type EntryWorld } from '../helpers/worlds/entry.ts';
 
 const EVENTUAL = 'history/eventual';
 const protocol = 'conflict-resolution';

@@ -10,7 +10,7 @@ import type { OperationsConfig } from '../../sim/history/workload.ts';
 import { defaultAppend } from '../../sim/history/workloads/append.ts';
 import { defaultCounter } from '../../sim/history/workloads/counter.ts';
 import { defaultMap } from '../../sim/history/workloads/registers.ts';
-import { entryWorld, type EntryWorld } from '../helpers/entry-world.ts';
+import { entryWorld, type EntryWorld } from '../helpers/worlds/entry.ts';
 import { casesOf, hunt, worldOf } from '../helpers/random-faults.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 
@@ -84,7 +84,7 @@ const rough: readonly Fault[] = [
 ];
 
 const SEEDS = 12;
-/** Two writes of one microsecond are rare: see the museum. */
+/** Two writes of one microsecond are rare: see traces/. */
 const hunted = conflictMutants.filter(({ id }) => id !== 'lww-tie-drop');
 
 describe(`within ${SEEDS} seeds`, () => {

@@ -10,7 +10,7 @@ import {
   openLinks,
   runUntil,
   type EchoRun,
-} from '../helpers/echo-world.ts';
+} from '../helpers/worlds/echo.ts';
 
 /** `fault` on five nodes of two regions, at 200 ms. */
 export function faultConformance(name: string, fault: Fault): void {

@@ -1,6 +1,7 @@
 /** Every protocol of the registry behaves as a protocol. */
 import { fileURLToPath } from 'node:url';
-import { catalogue, scenarioFiles } from '../../sim/registry/index.ts';
+import { scenarioFiles } from '../../sim/registry/index.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 import { protocolConformance } from './protocol.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -1,6 +1,6 @@
 /** A clock that is wrong makes timers wrong by exactly as much. */
 import { expect, test } from 'vitest';
-import { echoWorld, inject, runUntil, stateOf } from '../helpers/echo-world.ts';
+import { echoWorld, inject, runUntil, stateOf } from '../helpers/worlds/echo.ts';
 
 test.each([
   [100_000, 109],

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { crash, EventKind, run, timed, World } from '../../sim/engine/index.ts';
 import { echo, type EchoState } from '../helpers/echo.ts';
-import { echoWorld, inject, runUntil, stateOf } from '../helpers/echo-world.ts';
+import { echoWorld, inject, runUntil, stateOf } from '../helpers/worlds/echo.ts';
 
 test('a crash loses what is volatile and keeps what is synced', () => {
   const run = echoWorld({ clients: 1 });

@@ -1,7 +1,7 @@
 /** What a node finds on a bad disk, and when. */
 import { expect, test } from 'vitest';
 import type { DiskFault } from '../../sim/faults/index.ts';
-import { echoWorld, inject, runUntil, stateOf, type EchoRun } from '../helpers/echo-world.ts';
+import { echoWorld, inject, runUntil, stateOf, type EchoRun } from '../helpers/worlds/echo.ts';
 
 const disk = (problem: DiskFault['problem'], byUs?: number): DiskFault => ({
   kind: 'disk',

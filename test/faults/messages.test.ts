@@ -1,8 +1,8 @@
-/** Weather does to the messages of its links what it says, as often as it says. */
+/** A link fault does to the messages of its links what it says, as often as it says. */
 import { expect, test } from 'vitest';
 import { EventKind } from '../../sim/engine/index.ts';
 import type { MessageFault } from '../../sim/faults/index.ts';
-import { echoWorld, inject, runUntil, stateOf, type EchoSetup } from '../helpers/echo-world.ts';
+import { echoWorld, inject, runUntil, stateOf, type EchoSetup } from '../helpers/worlds/echo.ts';
 
 /** Sends pings 1…count from n1 to n2, one each millisecond, under the given faults. */
 function deliver(count: number, faults: readonly MessageFault[], setup: EchoSetup = {}) {
@@ -67,11 +67,11 @@ test('reordering lets later messages overtake, and keeps all of them', () => {
 });
 
 test('a FIFO link stays in order under reordering and duplicates', () => {
-  const weather: MessageFault[] = [
+  const faults: MessageFault[] = [
     { kind: 'reorder', ppm: 200_000, byUs: 50_000 },
     { kind: 'duplicate', ppm: 100_000 },
   ];
-  const { heard } = deliver(1000, weather, { network: { fifo: true } });
+  const { heard } = deliver(1000, faults, { network: { fifo: true } });
   expect(heard).toEqual(heard.toSorted((a, b) => a - b));
 });
 
@@ -86,7 +86,7 @@ test('an old packet comes again 4 to 200 latencies later, about as often as it s
   expect(Math.max(...old)).toBeLessThanOrEqual(2000);
 });
 
-test('weather that sets in during a cut carries nothing over it', () => {
+test('a link fault that sets in during a cut carries nothing over it', () => {
   const run = echoWorld({ nodes: 2 });
   inject(run, { kind: 'isolate', nodes: ['n1'] });
   inject(run, { kind: 'duplicate', ppm: 1_000_000 });
@@ -95,7 +95,7 @@ test('weather that sets in during a cut carries nothing over it', () => {
   expect(stateOf(run.world, 'n2').heard).toEqual({});
 });
 
-test('the loss that is configured goes on under other weather', () => {
+test('the loss that is configured goes on under another link fault', () => {
   const { world } = deliver(10_000, [{ kind: 'duplicate', ppm: 100_000 }], {
     network: { lossPpm: 100_000 },
   });

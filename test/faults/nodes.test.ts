@@ -1,7 +1,7 @@
 /** Whom the placeholders mean. */
 import { expect, test } from 'vitest';
 import { namesOf, resolve } from '../../sim/faults/nodes.ts';
-import { echoWorld, inject, runUntil, type EchoRun } from '../helpers/echo-world.ts';
+import { echoWorld, inject, runUntil, type EchoRun } from '../helpers/worlds/echo.ts';
 
 function led(leader: string, nodes = 5): EchoRun {
   const run = echoWorld({ nodes, clients: 1 });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { EventKind } from '../../sim/engine/index.ts';
 import type { PartitionFault } from '../../sim/faults/index.ts';
-import { echoWorld, inject, openLinks, runUntil } from '../helpers/echo-world.ts';
+import { echoWorld, inject, openLinks, runUntil } from '../helpers/worlds/echo.ts';
 
 /** Who hears whom under a cut of so many nodes, as `n1: n2 n3`. */
 function hears(fault: PartitionFault, nodes = 5, seed = 'cuts'): string[] {

@@ -10,7 +10,7 @@ import {
   randomPartitions,
   type PlanConfig,
 } from '../../sim/faults/index.ts';
-import { echoWorld, runUntil } from '../helpers/echo-world.ts';
+import { echoWorld, runUntil } from '../helpers/worlds/echo.ts';
 
 const everything = (nodes: number): PlanConfig => ({
   faults: [randomPartitions(0.2), ...ordinaryFaults(nodes, planParts, 10)],

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { fingerprintText, timed } from '../../sim/engine/index.ts';
 import { combine, Timeline, type Fault, type TimelineEntry } from '../../sim/faults/index.ts';
-import { echoWorld, inject, observe, runUntil, type EchoRun } from '../helpers/echo-world.ts';
+import { echoWorld, inject, observe, runUntil, type EchoRun } from '../helpers/worlds/echo.ts';
 
 const at = (ms: number, fault: Fault, forMs?: number): TimelineEntry => ({
   trigger: { type: 'at', us: ms * 1000 },
@@ -107,7 +107,7 @@ test('converged waits until all nodes that are up have decided as much', () => {
   expect(happened(run).at(-1)).toBe('130 heal');
 });
 
-test('pending counts what is to come and what harms, and is zero when peace has come', () => {
+test('pending counts what is to come and what harms, and is zero when faults are over', () => {
   const run = echoWorld({
     timeline: [
       at(100, isolate('n1'), 100),

@@ -1,9 +1,9 @@
 /** The maps in the READMEs of consensus protocols are complete and name only what exists. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { multiPaxosInvariants } from '../../invariants/multi-paxos/index.ts';
-import { pbftInvariants } from '../../invariants/pbft/index.ts';
-import { raftInvariants } from '../../invariants/raft/index.ts';
+import { multiPaxosInvariants } from '../../protocols/multi-paxos/invariants/index.ts';
+import { pbftInvariants } from '../../protocols/pbft/invariants/index.ts';
+import { raftInvariants } from '../../protocols/raft/invariants/index.ts';
 import { paperRules as multiPaxosRules } from '../../protocols/multi-paxos/rules.ts';
 import { paperRules as pbftRules } from '../../protocols/pbft/rules.ts';
 import { paperRules as raftRules } from '../../protocols/raft/rules.ts';

@@ -1,6 +1,6 @@
 /** Holds the story of a run of Raft against what a witness saw who does not know how it is told. */
-import type { Tale } from '../../sim/cli/story.ts';
-import type { Commit, Weather, Witness } from './witness.ts';
+import type { Tale } from '../../sim/story/tale.ts';
+import type { Commit, Links, Witness } from './witness.ts';
 
 /** Every sentence that is not true; each with what is. */
 export function falseClaims({ moments, ending }: Tale, witness: Witness): string[] {
@@ -28,9 +28,9 @@ export function falseClaims({ moments, ending }: Tale, witness: Witness): string
 type Claim = (text: string, isTrue: boolean, truth: unknown) => void;
 
 function network(at: number, text: string, { network: seen }: Witness, claim: Claim): void {
-  const now = seen.findLast((weather) => weather.at <= at) as Weather;
+  const now = seen.findLast((links) => links.at <= at) as Links;
   // Of several changes at one moment each is told.
-  const same = seen.filter((weather) => weather.at === at);
+  const same = seen.filter((links) => links.at === at);
   if (text === 'the network heals')
     claim(
       text,
@@ -43,7 +43,7 @@ function network(at: number, text: string, { network: seen }: Witness, claim: Cl
   if (sides !== undefined)
     claim(
       text,
-      same.some((weather) => isSplit(weather, sides)),
+      same.some((links) => isSplit(links, sides)),
       now,
     );
   if (text.startsWith('one cut ends'))
@@ -55,7 +55,7 @@ function network(at: number, text: string, { network: seen }: Witness, claim: Cl
 }
 
 /** Whether exactly the nodes of different sides do not hear each other. */
-function isSplit({ lost }: Weather, sides: string): boolean {
+function isSplit({ lost }: Links, sides: string): boolean {
   const groups = sides.split(' | ').map((side) => side.split(' '));
   const nodes = groups.flat();
   return nodes.every((from) =>
@@ -90,8 +90,8 @@ function deeds(at: number, line: string, { network: seen, commits }: Witness, cl
   const [, side = '', what, count = '0', places = ''] = row.exec(line) ?? [];
   if (what === undefined) return;
   // Of changes at one moment each has a stretch of its own, too short for anything to happen.
-  if (seen.filter((weather) => weather.at === at).length > 1) return;
-  const from = unchangedSince(seen.filter((weather) => weather.at < at));
+  if (seen.filter((links) => links.at === at).length > 1) return;
+  const from = unchangedSince(seen.filter((links) => links.at < at));
   const done = commits.filter((one: Commit) => {
     return one.at >= from && one.at <= at && side.split(' ').includes(one.node);
   });
@@ -102,7 +102,7 @@ function deeds(at: number, line: string, { network: seen, commits }: Witness, cl
 }
 
 /** Since when the same links were cut as in the end. */
-function unchangedSince(seen: readonly Weather[]): number {
+function unchangedSince(seen: readonly Links[]): number {
   const names = seen.map(({ lost }) => [...lost].toSorted((a, b) => (a < b ? -1 : 1)).join());
   const before = names.findLastIndex((name) => name !== names.at(-1));
   return seen[before + 1]?.at ?? 0;

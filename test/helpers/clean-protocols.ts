@@ -1,6 +1,6 @@
 /** Scenarios of four lines, as a user begins: none of them may be accused by a search. */
-import { subject, type Subject, type SubjectInput } from '../../sim/property/subject.ts';
-import { catalogue } from '../../sim/registry/index.ts';
+import { subject, type Subject, type SubjectInput } from '../../sim/run/subject.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 
 /** What a scenario says beside its protocol. */
 export type Words = Omit<SubjectInput, 'protocol' | 'cluster_config'> & { readonly nodes?: number };

@@ -8,7 +8,7 @@ import { partition } from '../../sim/advisor/doctor/partition.ts';
 import { Patient } from '../../sim/advisor/doctor/patient.ts';
 import { quorum } from '../../sim/advisor/doctor/quorum.ts';
 import { recovery } from '../../sim/advisor/doctor/recovery.ts';
-import { catalogue } from '../../sim/registry/index.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 import { loadScenario, type Scenario } from '../../sim/scenario/index.ts';
 
 const questions = { quorum, clocks, partition, fencing, idempotency, recovery, cause: causeOf };

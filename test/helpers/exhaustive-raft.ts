@@ -1,9 +1,9 @@
 /** Raft within bounds, for exhaustive search: what is not said is not allowed to happen. */
-import { figure3, internal } from '../../invariants/raft/index.ts';
+import { figure3, internal } from '../../protocols/raft/invariants/index.ts';
 import type { Command } from '../../sim/engine/index.ts';
-import { isInertReply } from '../../sim/registry/raft-exhaustion.ts';
-import { WorldModel } from '../../sim/search/exhaustive.ts';
-import { raftWorld } from './raft-world.ts';
+import { isInertReply } from '../../protocols/raft/entry-exhaustion.ts';
+import { WorldModel } from '../../sim/model-checker/world/model.ts';
+import { raftWorld } from './worlds/raft.ts';
 
 export interface RaftBounds {
   readonly mutants?: readonly string[];

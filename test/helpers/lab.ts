@@ -3,12 +3,12 @@
  * commands are given to whoever leads. Time is virtual, and every invariant of Raft watches but
  * bounded liveness: servers are disconnected without an end in sight, and `agree` has its bound.
  */
-import { figure3, internal } from '../../invariants/raft/index.ts';
+import { figure3, internal } from '../../protocols/raft/invariants/index.ts';
 import type { RaftOptions } from '../../protocols/raft/options.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
 import { EventKind, run, type NetworkConfig, type World } from '../../sim/engine/index.ts';
 import type { Fault } from '../../sim/faults/index.ts';
-import { raftWorld } from './raft-world.ts';
+import { raftWorld } from './worlds/raft.ts';
 
 export interface LabPlan {
   readonly seed: string;

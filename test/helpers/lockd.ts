@@ -6,7 +6,8 @@
 import { defaultDisk, defaultNetwork, erase, timed, World } from '../../sim/engine/index.ts';
 import type { Effects, Invariant, Protocol, StreamPart } from '../../sim/engine/index.ts';
 import type { NetworkConfig, Strategy, WorldConfig } from '../../sim/engine/index.ts';
-import { performFault, Timeline, type TimelineEntry } from '../../sim/faults/index.ts';
+import { Timeline, type TimelineEntry } from '../../sim/faults/index.ts';
+import { performFault } from '../../sim/faults/kinds.ts';
 
 export interface LockdState {
   /** On the disk of a server: how often it has lent the lock. */

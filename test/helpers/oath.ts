@@ -9,8 +9,8 @@ import {
 } from '../../sim/engine/index.ts';
 import type { Effects, FaultAction, Plain, Protocol } from '../../sim/engine/index.ts';
 import type { NodeId, Signature } from '../../sim/engine/index.ts';
-import { makeLiars, performFault, Timeline, type OwnLies } from '../../sim/faults/index.ts';
-import type { BehaviourName } from '../../sim/faults/index.ts';
+import { makeLiars, Timeline, type BehaviourName, type OwnLies } from '../../sim/faults/index.ts';
+import { performFault } from '../../sim/faults/kinds.ts';
 
 export interface Statement {
   readonly view: number;

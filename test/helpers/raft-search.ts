@@ -1,11 +1,11 @@
 /** Searches over Raft for tests and benchmarks: small worlds in which errors show soon. */
-import { raftInvariants } from '../../invariants/raft/index.ts';
+import { raftInvariants } from '../../protocols/raft/invariants/index.ts';
 import { raftMutants, type RaftMutant } from '../../protocols/raft/mutants/index.ts';
 import type { RaftOptions } from '../../protocols/raft/options.ts';
 import type { Invariant } from '../../sim/engine/index.ts';
 import { defaultPortfolio, defaultScope } from '../../sim/search/index.ts';
 import type { MakeWorld, Portfolio, Scope, Search } from '../../sim/search/index.ts';
-import { raftWorld } from './raft-world.ts';
+import { raftWorld } from './worlds/raft.ts';
 
 /** A snapshot takes a log first, and old messages are its enemies. */
 const deep: Partial<Scope> = { duplicates: 8, operations: 6 };

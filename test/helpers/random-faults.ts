@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { run } from '../../sim/engine/index.ts';
 import { Plan, type Fault, type PlannedFault } from '../../sim/faults/index.ts';
-import { entryWorld, type EntryWorld } from './entry-world.ts';
+import { entryWorld, type EntryWorld } from './worlds/entry.ts';
 
 /** Microseconds: faults until FAULTY, then a whole network until END. */
 export const FAULTY = 4_000_000;

@@ -24,8 +24,8 @@ export interface Weights {
   readonly crash: number;
 }
 
-/** As in the reference measurements of the bank: deliver, propose, timeout, send, crash. */
-export const bankWeights: Weights = {
+/** As in the reference measurements: deliver, propose, timeout, send, crash. */
+export const referenceWeights: Weights = {
   deliver: 6,
   client: 1.5,
   election: 0.7,
@@ -70,7 +70,7 @@ export function findViolation(
     seeds = 500,
     atLeast = 1,
     maxEvents = 400,
-    weights = bankWeights,
+    weights = referenceWeights,
     later = weights,
     invariants,
   }: Hunt,

@@ -1,7 +1,7 @@
 /** Runs a scenario that a test writes down, and lets it look at every event. */
 import { run, runPrefix, timed, World } from '../../sim/engine/index.ts';
-import { subjectOf } from '../../sim/property/subject.ts';
-import { catalogue } from '../../sim/registry/index.ts';
+import { subjectOf } from '../../sim/run/subject.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 
 /** The world at the end; throws when a step of the script is impossible. */
 export function runText(

@@ -1,6 +1,6 @@
 /** The property that the story of a run says only what happened in it. */
 import * as fc from 'fast-check';
-import { Story } from '../../sim/cli/story.ts';
+import { Story } from '../../sim/story/story.ts';
 import { scenarios } from '../../sim/property/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { falseClaims } from './claims.ts';

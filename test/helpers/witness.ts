@@ -30,7 +30,7 @@ export interface Commit {
 }
 
 /** From `at` on these pairs of nodes, `n1>n2`, lose what they send. */
-export interface Weather {
+export interface Links {
   readonly at: number;
   readonly lost: ReadonlySet<string>;
   readonly cuts: number;
@@ -38,7 +38,7 @@ export interface Weather {
 
 export class Witness implements RunObserver {
   readonly commits: Commit[] = [];
-  readonly network: Weather[] = [];
+  readonly network: Links[] = [];
   /** By term: who led it, and who ever voted for whom. */
   readonly leaders = new Map<number, string>();
   readonly votes = new Set<string>();

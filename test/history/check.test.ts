@@ -1,14 +1,13 @@
 /** The library: what a verdict says, small examples of each level, and scale without a clock. */
 import { expect, test } from 'vitest';
 import {
-  ConsistencyError,
   casRegister,
-  check,
   checkListAppend,
   checkReplicas,
   counter,
   map,
 } from '../../invariants/history/index.ts';
+import { check, ConsistencyError } from '../../invariants/history/check.ts';
 import type { History, Operation } from '../../sim/history/operation.ts';
 import type { MicroOperation } from '../../sim/history/vocabulary.ts';
 import { historyMatchers } from '../../sim/property/matchers.ts';

@@ -1,7 +1,8 @@
 /** Others' histories with known verdicts; skipped, with a notice, where they are not at hand. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { check, models } from '../../invariants/history/index.ts';
+import { models } from '../../invariants/history/index.ts';
+import { check } from '../../invariants/history/check.ts';
 import { readHistory } from '../../sim/history/formats/index.ts';
 
 const folder = '../shared/corpora/porcupine';

@@ -19,11 +19,11 @@ import { weakenFor, weakenReads } from '../../invariants/history/weaken.ts';
 import type { History, Operation } from '../../sim/history/operation.ts';
 import { falseClaims } from './claims.ts';
 import { fileDuels } from './file-duels.ts';
-import { isLinearizable, isSequential } from './oracle.ts';
+import { isLinearizable, isSequential } from './oracles/linearizable.ts';
 import { randomHistory } from './random.ts';
 import { kinds, transactionShape, weakShape } from './shapes.ts';
-import { isSerializable, isSnapshotIsolated } from './transaction-oracle.ts';
-import { converges, isCausal, keepsSession } from './weak-oracle.ts';
+import { isSerializable, isSnapshotIsolated } from './oracles/transactions.ts';
+import { converges, isCausal, keepsSession } from './oracles/weak.ts';
 
 /** Checks the case of one seed; returns whether it is valid. Throws when something differs. */
 export type Differential = (seed: number) => boolean;

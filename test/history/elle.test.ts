@@ -1,6 +1,7 @@
 /** The words of Elle: what it calls anomalies and consistency models works here alike. */
 import { expect, test } from 'vitest';
-import { casRegister, check, checkListAppend } from '../../invariants/history/index.ts';
+import { casRegister, checkListAppend } from '../../invariants/history/index.ts';
+import { check } from '../../invariants/history/check.ts';
 import { readHistory } from '../../sim/history/formats/index.ts';
 
 type Ended = readonly [type: string, value: string];

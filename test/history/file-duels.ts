@@ -1,14 +1,15 @@
 /** Random histories, written in each form of file and read again, against brute force. */
 import { judgeAsRead } from '../../invariants/history/as-read.ts';
-import { type TransactionModel, check, models } from '../../invariants/history/index.ts';
-import type { Io } from '../../sim/cli/io.ts';
-import { readHistories } from '../../sim/cli/read-histories.ts';
+import { models } from '../../invariants/history/index.ts';
+import { check, type TransactionModel } from '../../invariants/history/check.ts';
+import type { Io } from '../../sim/cli/terminal/io.ts';
+import { readHistories } from '../../sim/cli/check/read-histories.ts';
 import type { History } from '../../sim/history/operation.ts';
 import { type Form, asLogged, forms } from './forms.ts';
-import { isLinearizable } from './oracle.ts';
+import { isLinearizable } from './oracles/linearizable.ts';
 import { randomHistory } from './random.ts';
 import { kinds, transactionShape } from './shapes.ts';
-import { isSerializable } from './transaction-oracle.ts';
+import { isSerializable } from './oracles/transactions.ts';
 
 interface Subject {
   readonly name: string;

@@ -1,12 +1,13 @@
 /** Fifty clients on one object get a verdict, within a number of configurations. Seed 1. */
 import { expect, test } from 'vitest';
-import { type Model, check, models } from '../../invariants/history/index.ts';
+import { models, type Model } from '../../invariants/history/index.ts';
+import { check } from '../../invariants/history/check.ts';
 import { beamSearch } from '../../invariants/history/linearizable/beam.ts';
 import { foreseenOf } from '../../invariants/history/linearizable/judge.ts';
 import { timelineOf } from '../../invariants/history/timeline.ts';
 import type { History } from '../../sim/history/operation.ts';
 import { type Body, bankBody, setBody, uniqueQueueBody } from './bodies.ts';
-import { isLinearizable } from './oracle.ts';
+import { isLinearizable } from './oracles/linearizable.ts';
 import { randomHistory } from './random.ts';
 import { kinds } from './shapes.ts';
 

@@ -1,7 +1,7 @@
 /** Queues, sets, counters and banks: what contradicts what, and that large histories are judged. */
 import { describe, expect, test } from 'vitest';
-import { check, models } from '../../invariants/history/index.ts';
-import type { Model } from '../../invariants/history/index.ts';
+import { models, type Model } from '../../invariants/history/index.ts';
+import { check } from '../../invariants/history/check.ts';
 import type { History, Operation } from '../../sim/history/operation.ts';
 import { objectHistory } from '../bench/histories.ts';
 

@@ -1,7 +1,8 @@
 /** The parsers of histories against texts that chance wrote. The seeds are fixed. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { check, models } from '../../invariants/history/index.ts';
+import { models } from '../../invariants/history/index.ts';
+import { check } from '../../invariants/history/check.ts';
 import { eachEdn } from '../../sim/history/formats/edn.ts';
 import { readHistory } from '../../sim/history/formats/index.ts';
 import { eachJson } from '../../sim/history/formats/json.ts';

@@ -1,6 +1,7 @@
 /** Transactions: what single reads may return, and that a reason names what is in the history. */
 import { expect, test } from 'vitest';
-import { check, checkListAppend } from '../../invariants/history/index.ts';
+import { checkListAppend } from '../../invariants/history/index.ts';
+import { check } from '../../invariants/history/check.ts';
 import type { History, Operation } from '../../sim/history/operation.ts';
 import type { MicroOperation, Value } from '../../sim/history/vocabulary.ts';
 

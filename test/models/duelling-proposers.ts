@@ -4,7 +4,7 @@
  * without bound, so a state keeps only how the two present ballots compare.
  */
 import { finish, mixString } from '../../sim/engine/hash.ts';
-import type { Model } from '../../sim/search/model.ts';
+import type { Model } from '../../sim/model-checker/model.ts';
 
 type Phase = 'idle' | 'preparing' | 'accepting';
 

@@ -1,11 +1,11 @@
 /** Stricter invariants see most errors earlier; agreement, when it watches alone, sees them too. */
 import { expect, test } from 'vitest';
-import { agreement } from '../../invariants/multi-paxos/agreement.ts';
+import { agreement } from '../../protocols/multi-paxos/invariants/agreement.ts';
 import { searchOf } from '../../sim/property/hunt.ts';
-import { subjectOf } from '../../sim/property/subject.ts';
-import { mutantScenario } from '../../sim/registry/bank.ts';
-import { catalogue } from '../../sim/registry/index.ts';
-import { writeYaml } from '../../sim/scenario/write.ts';
+import { subjectOf } from '../../sim/run/subject.ts';
+import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
+import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import { defaultPortfolio, explore } from '../../sim/search/index.ts';
 import { runText } from '../helpers/scenario-run.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { fingerprintText, run, type World } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
 import { Digest } from '../../sim/trace/index.ts';
-import { paxosWorld, type PaxosWorld } from '../helpers/paxos-world.ts';
+import { paxosWorld, type PaxosWorld } from '../helpers/worlds/paxos.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 import { soakMultiPaxos } from '../soak/multi-paxos.ts';
 

@@ -1,9 +1,9 @@
 /** The messages of Multi-Paxos: how many a command takes, and that none of them is ever harmful. */
 import { expect, test } from 'vitest';
-import { safety } from '../../invariants/multi-paxos/index.ts';
+import { safety } from '../../protocols/multi-paxos/invariants/index.ts';
 import { EventKind, run, type AnyMessage, type SendRecord } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
-import { paxosWorld } from '../helpers/paxos-world.ts';
+import { paxosWorld } from '../helpers/worlds/paxos.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 
 const NODES = 5;

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { historyInvariants } from '../../invariants/history/monitor.ts';
-import { multiPaxosInvariants } from '../../invariants/multi-paxos/index.ts';
+import { multiPaxosInvariants } from '../../protocols/multi-paxos/invariants/index.ts';
 import { multiPaxosMutants } from '../../protocols/multi-paxos/mutants/index.ts';
 import { run } from '../../sim/engine/index.ts';
 import { Plan, type Fault, type PlannedFault } from '../../sim/faults/index.ts';
 import { Recorder } from '../../sim/history/recorder.ts';
-import { paxosWorld } from '../helpers/paxos-world.ts';
+import { paxosWorld } from '../helpers/worlds/paxos.ts';
 
 /** Seeds hunt-1 to hunt-10; ends with the first that shows something. */
 const HUNTS = 10;

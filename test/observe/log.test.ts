@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { LogWriter, timestampOf, type LogLine } from '../../sim/observe/index.ts';
-import { subject } from '../../sim/property/index.ts';
+import { subject } from '../../sim/run/subject.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 
 /** `log_schema` of the specification. */

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import parse from 'parse-prometheus-text-format';
 import { describe, expect, test } from 'vitest';
 import { Metrics } from '../../sim/observe/index.ts';
-import { subject } from '../../sim/property/index.ts';
+import { subject } from '../../sim/run/subject.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 
 function metricsOf(text: string, seed: string) {

@@ -5,8 +5,8 @@ import { search } from 'schism';
 import { paperRules, raft } from 'schism/protocols/raft';
 import { expect, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
-import { subject, type ProtocolModule } from '../../sim/property/index.ts';
-import { catalogue } from '../../sim/registry/index.ts';
+import { subject, type ProtocolModule } from '../../sim/run/subject.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 
@@ -22,7 +22,8 @@ function ran(protocol: string, module?: ProtocolModule, more = {}) {
 test.each([...catalogue.protocols.keys()])(
   "a module of schism/protocols/%s with the paper's rules runs and is judged as the original",
   async (name) => {
-    const door = (await import(`../../sim/doors/protocols/${name}.ts`)) as ProtocolModule;
+    const path = `schism/protocols/${name}`;
+    const door = (await import(path)) as ProtocolModule;
     const make = door[name.replaceAll(/-(.)/g, (_all, first: string) => first.toUpperCase())];
     const protocol = (make as (rules: unknown) => unknown)(door['paperRules']);
     const { hash, verdicts } = ran(name);
@@ -36,7 +37,7 @@ test("Raft with one rule changed is caught by Raft's invariants", () => {
   expect(ran('./raft', { protocol }, { faults }).violation?.invariant).toMatch(/^raft\//);
 });
 
-test.each(Object.keys(manifest.exports).filter((path) => !/json|\*/.test(path)))(
+test.each(Object.keys(manifest.exports).filter((path) => !/json|protocols/.test(path)))(
   'docs/api.md has an example and every name of the export %s (else run: npm run api)',
   async (subpath) => {
     const path = subpath.replace('.', manifest.name);

@@ -82,7 +82,7 @@ test('ranges that balance themselves are linearizable under every fault (8 seeds
 /** Seeds 1 to 40; ends with the first that shows something. */
 const HUNTS = 40;
 
-/** What takes a very late message is told by a script (test/museum). */
+/** What takes a very late message is told by a script (test/regression). */
 const hunted = rangeMutants.filter(({ needs }) => !needs.includes('duplicate'));
 
 test.each(hunted.map((mutant) => [mutant.id, mutant] as const))(

@@ -1,8 +1,8 @@
 /** The smallest cluster: with f = 0 one replica is enough, and has nobody who would wake it. */
 import { expect, test } from 'vitest';
 import { run, timed, World } from '../../sim/engine/index.ts';
-import { subjectOf } from '../../sim/property/subject.ts';
-import { catalogue } from '../../sim/registry/index.ts';
+import { subjectOf } from '../../sim/run/subject.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 
 const text = `
 name: one replica alone crashes and comes back

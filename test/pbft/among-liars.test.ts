@@ -2,16 +2,16 @@
 import { describe, expect, test } from 'vitest';
 import { run, timed, World } from '../../sim/engine/index.ts';
 import { catchOf, searchOf, shrinkRequestOf } from '../../sim/property/hunt.ts';
-import { subjectOf } from '../../sim/property/subject.ts';
-import { mutantScenario } from '../../sim/registry/bank.ts';
-import { catalogue, mutants } from '../../sim/registry/index.ts';
+import { subjectOf } from '../../sim/run/subject.ts';
+import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
+import { catalogue, mutants } from '../../sim/registry/catalogue.ts';
 import { loadScenario, prepare } from '../../sim/scenario/index.ts';
 import type { MutantEntry, ProtocolEntry } from '../../sim/scenario/index.ts';
-import { writeYaml } from '../../sim/scenario/write.ts';
+import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import { explore, only, swarm } from '../../sim/search/index.ts';
 import { shrink } from '../../sim/shrink/index.ts';
 
-/** Random lies for six seconds, in every way and beside random partitions; then peace. */
+/** Random lies for six seconds, in every way and beside random partitions; then no faults. */
 function liars(nodes: number, kinds: string): string {
   return `
 name: random liars among ${nodes} replicas
@@ -48,7 +48,7 @@ describe.each([
   [4, 1, 'liars, partitions, messages', 2],
   [7, 2, 'liars, messages', 2],
 ])('%i replicas, %i of them liars (%s)', (nodes, f, kinds, seeds) => {
-  test(`agree, answer linearizably, and go on in peace (${seeds} runs)`, () => {
+  test(`agree, answer linearizably, and go on once faults end (${seeds} runs)`, () => {
     for (let seed = 1; seed <= seeds; seed++) {
       const name = `${nodes} ${kinds} ${seed}`;
       const { world, lies } = worldOf(liars(nodes, kinds), name);

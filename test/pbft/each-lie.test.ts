@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { run, timed, World, type FaultAction } from '../../sim/engine/index.ts';
 import { behaviourNames, type BehaviourName } from '../../sim/faults/index.ts';
-import { subjectOf } from '../../sim/property/subject.ts';
-import { catalogue } from '../../sim/registry/index.ts';
+import { subjectOf } from '../../sim/run/subject.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 
 /** n2 lies as a backup, and as the primary of view 1, for n1 is cut off for a second. */
 const scenario = (behaviour: BehaviourName) => `

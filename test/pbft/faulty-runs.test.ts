@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { fingerprintText, run } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
 import { Recorder } from '../../sim/history/recorder.ts';
-import { pbftInvariants } from '../../invariants/pbft/index.ts';
-import { linearizable, pbftWorld, type PbftWorld } from '../helpers/pbft-world.ts';
+import { pbftInvariants } from '../../protocols/pbft/invariants/index.ts';
+import { linearizable, pbftWorld, type PbftWorld } from '../helpers/worlds/pbft.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 import { soakPbft } from '../soak/pbft.ts';
 

@@ -1,8 +1,8 @@
 /** PBFT among liars: f of them break nothing, f + 1 do. */
 import { describe, expect, test } from 'vitest';
 import { run, timed, World } from '../../sim/engine/index.ts';
-import { subjectOf } from '../../sim/property/subject.ts';
-import { catalogue } from '../../sim/registry/index.ts';
+import { subjectOf } from '../../sim/run/subject.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 
 /** Liars, drawn from the seed, lie in drawn ways until `until`; then nobody does. */
 function worldOf(nodes: number, liars: number, seed: number): [World, untilUs: number] {

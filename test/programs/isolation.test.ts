@@ -85,7 +85,7 @@ const settling = `
 
 test('a run settles wherever it is called from, and leaves its caller its ticks', async () => {
   const { catalogue } = await import('../../sim/registry/index.ts');
-  const { openScenario } = await import('../../sim/registry/open.ts');
+  const { openScenario } = await import('../../sim/run/open.ts');
   const { runScenario } = await import('../../sim/trace/run-scenario.ts');
   const { mkdtempSync, rmSync, writeFileSync } = await import('node:fs');
   const folder = mkdtempSync(`${(await import('node:os')).tmpdir()}/settles-`);

@@ -5,8 +5,9 @@ import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { run as runWorld, timed, World } from '../../sim/engine/index.ts';
 import { differenceIn } from '../../sim/programs/index.ts';
-import { catalogue } from '../../sim/registry/index.ts';
-import { openScenario, type Opened } from '../../sim/registry/open.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
+import { openScenario } from '../../sim/run/open.ts';
+import type { Opened } from '../../sim/run/subject.ts';
 import { runFile } from './run-programs.ts';
 
 const folders: string[] = [];
@@ -59,7 +60,7 @@ test('a package that keeps random bytes for the next caller is found, and not sh
   const text = scenarioOf('one');
   const opened = await openScenario(text, file, catalogue);
   expect(wrongIn(opened)).toBe('');
-  const [remark = ''] = opened.ok ? opened.open.remarks : [];
+  const [remark = ''] = opened.ok ? (opened.open.remarks ?? []) : [];
   expect(remark).toMatch(/^pool-of-keys: evaluated for each node/);
   expect(remark).toMatch(/at 300 ms, when a timer fires: the first time it printed "[\da-f]{8}0"/);
   const first = await runFile(text, file, '7');
@@ -133,7 +134,7 @@ test('what one node leaves in a package no other finds, and that package is name
     duration: '1s',
   });
   const opened = await openScenario(text, file, catalogue);
-  expect(opened.ok && opened.open.remarks[0]).toMatch(/^store: evaluated for each node/);
+  expect(opened.ok && opened.open.remarks?.[0]).toMatch(/^store: evaluated for each node/);
   expect((await runFile(text, file, '1')).said.toSorted()).toEqual([
     'one-1: one-1',
     'one-2: one-2',

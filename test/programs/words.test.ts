@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { generate } from 'mqtt-packet';
 import { serialize } from 'pg-protocol';
 import { expect, test } from 'vitest';
-import { describePart, nameOfPart } from '../../sim/programs/describe.ts';
+import { describePart, nameOfPart } from '../../sim/programs/words/parts.ts';
 
 const latin = (bytes: Uint8Array | string) => Buffer.from(bytes).toString('latin1');
 

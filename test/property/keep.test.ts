@@ -4,7 +4,7 @@ import { timed, World } from '../../sim/engine/index.ts';
 import { shrinkRequestOf } from '../../sim/property/hunt.ts';
 import { keep } from '../../sim/property/keep.ts';
 import { begin } from '../../sim/property/notes.ts';
-import { subject } from '../../sim/property/subject.ts';
+import { subject } from '../../sim/run/subject.ts';
 import { scheduleOf } from '../../sim/shrink/index.ts';
 
 const halves = { protocol: 'raft', disk: { sync_ms: 0 }, mutants: ['quorum-half'] };

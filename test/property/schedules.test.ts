@@ -9,11 +9,11 @@ import {
   faultPlans,
   reportingTo,
   runMatchers,
-  Schedule,
   scenarios,
+  Schedule,
   schedules,
-  subject,
 } from '../../sim/property/index.ts';
+import { subject } from '../../sim/run/subject.ts';
 import { readTrace } from '../../sim/trace/index.ts';
 import { cli } from '../cli/harness.ts';
 import * as lock from '../examples/lock.ts';

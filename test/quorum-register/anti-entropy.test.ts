@@ -1,11 +1,11 @@
 /** Replicas that compare what they hold end up equal, whatever they missed. Seeds from 1. */
 import { expect, test } from 'vitest';
-import { liveness } from '../../invariants/quorum-register/liveness.ts';
-import { registerInvariants } from '../../invariants/quorum-register/index.ts';
+import { liveness } from '../../protocols/quorum-register/invariants/liveness.ts';
+import { registerInvariants } from '../../protocols/quorum-register/invariants/index.ts';
 import { run, type World } from '../../sim/engine/index.ts';
 import { Plan, type Fault } from '../../sim/faults/index.ts';
 import { defaultMap } from '../../sim/history/workloads/registers.ts';
-import { entryWorld, type EntryWorld } from '../helpers/entry-world.ts';
+import { entryWorld, type EntryWorld } from '../helpers/worlds/entry.ts';
 
 const SEEDS = 8;
 /** Seeds at most, until one shows something. */

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { registerMutants } from '../../protocols/quorum-register/mutants.ts';
 import { fingerprintText, run, type World } from '../../sim/engine/index.ts';
 import { Plan, type Fault, type PlannedFault } from '../../sim/faults/index.ts';
-import { registerWorld, type RegisterWorld } from '../helpers/register-world.ts';
+import { registerWorld, type RegisterWorld } from '../helpers/worlds/register.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 
 const SEED = 20260118;

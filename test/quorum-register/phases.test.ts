@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import type { Version } from '../../protocols/quorum-register/messages.ts';
 import type { RegisterState } from '../../protocols/quorum-register/state.ts';
 import { eventLabel, runPrefix, type PendingEvent, type World } from '../../sim/engine/index.ts';
-import { parseStep, type ScriptStep } from '../../sim/scenario/script-grammar.ts';
-import { scriptSteps } from '../../sim/scenario/script.ts';
-import { registerWorld, type RegisterWorld } from '../helpers/register-world.ts';
+import { parseStep, type ScriptStep } from '../../sim/scenario/schema/script-grammar.ts';
+import { scriptSteps } from '../../sim/scenario/prepare/script.ts';
+import { registerWorld, type RegisterWorld } from '../helpers/worlds/register.ts';
 
 /** A world after the steps; disks sync at once unless the test is about them. */
 function after(steps: readonly string[], wanted: RegisterWorld = {}): World {

@@ -13,8 +13,8 @@ import {
   type Change,
   type Configuration,
   type Refusal,
-} from '../../protocols/raft/configuration.ts';
-import { followMembers } from '../../protocols/raft/membership-log.ts';
+} from '../../protocols/raft/membership/configuration.ts';
+import { followMembers } from '../../protocols/raft/membership/log.ts';
 import { jointCommit, jointVote } from '../../protocols/raft/quorum/joint.ts';
 import {
   committedIndex,

@@ -1,7 +1,7 @@
 /** Raft under random fault plans: the invariants hold, and runs are what determinism promises. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { isJoint, type ConfigurationAt } from '../../protocols/raft/configuration.ts';
+import { isJoint, type ConfigurationAt } from '../../protocols/raft/membership/configuration.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import type { RaftMessage } from '../../protocols/raft/messages.ts';
 import { optionsOf } from '../../protocols/raft/options.ts';
@@ -15,7 +15,7 @@ import {
 } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
 import { Digest } from '../../sim/trace/index.ts';
-import { raftWorld, type RaftWorld } from '../helpers/raft-world.ts';
+import { raftWorld, type RaftWorld } from '../helpers/worlds/raft.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 import { soakedRaft, soakRaft } from '../soak/raft.ts';
 

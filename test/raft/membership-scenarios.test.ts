@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import type { Configuration } from '../../protocols/raft/configuration.ts';
+import type { Configuration } from '../../protocols/raft/membership/configuration.ts';
 import { configurationOf, type RaftState } from '../../protocols/raft/state.ts';
-import { catalogue } from '../../sim/registry/index.ts';
-import { openScenario } from '../../sim/registry/open.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
+import { openScenario } from '../../sim/run/open.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 
 /** The servers at the end. Seed: the scenario's own. */

@@ -2,7 +2,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { RaftState } from '../../protocols/raft/state.ts';
-import { reporter, schedules, subject } from '../../sim/property/index.ts';
+import { reporter, schedules } from '../../sim/property/index.ts';
+import { subject } from '../../sim/run/subject.ts';
 import type { ScenarioInput } from '../../sim/scenario/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 
@@ -94,7 +95,7 @@ describe('Raft whose membership changes', () => {
     fc.assert(safe, { seed: SEED, numRuns: 100, reporter });
   });
 
-  test('is not asked to go on where the majority that is left in peace has no vote', () => {
+  test('is not asked to go on where the majority that is free of faults has no vote', () => {
     const scenario = subject({
       protocol: 'raft',
       options: { members: ['n1', 'n2', 'n3'] },

@@ -4,13 +4,13 @@ import { expect, test } from 'vitest';
 import { program } from './program.ts';
 
 const doors: Readonly<Record<string, () => Promise<object>>> = {
-  engine: () => import('../../sim/engine/index.ts'),
-  history: () => import('../../invariants/history/index.ts'),
-  property: () => import('../../sim/property/index.ts'),
-  scenario: () => import('../../sim/scenario/index.ts'),
-  search: () => import('../../sim/search/index.ts'),
-  shrink: () => import('../../sim/shrink/index.ts'),
-  trace: () => import('../../sim/trace/index.ts'),
+  engine: () => import('schism/engine'),
+  history: () => import('schism/history'),
+  property: () => import('schism/property'),
+  scenario: () => import('schism/scenario'),
+  search: () => import('schism/search'),
+  shrink: () => import('schism/shrink'),
+  trace: () => import('schism/trace'),
 };
 const released = JSON.parse(
   readFileSync(new URL('./exports.json', import.meta.url), 'utf8'),

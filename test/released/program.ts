@@ -1,5 +1,5 @@
 /** A small program as somebody wrote it for the released version: changed types break it. */
-import { casRegister, check } from '../../invariants/history/index.ts';
+import { casRegister, check } from 'schism/history';
 import type { History } from '../../sim/history/operation.ts';
 import {
   defaultDisk,
@@ -11,9 +11,9 @@ import {
   type Invariant,
   type Protocol,
   type WorldConfig,
-} from '../../sim/engine/index.ts';
+} from 'schism/engine';
 
-import { readTrace, Recorder } from '../../sim/trace/index.ts';
+import { readTrace, Recorder } from 'schism/trace';
 
 interface Flag {
   up: boolean;

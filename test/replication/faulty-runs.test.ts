@@ -57,7 +57,7 @@ const rough: readonly Fault[] = [
 
 const SEEDS = 30;
 
-/** These need ten seconds of silence, or two candidates in one instant: see the museum. */
+/** These need ten seconds of silence, or two candidates in one instant: see traces/. */
 const rare = ['semisync-timeout-fallback', 'promise-not-persisted', 'replication-counts-old-epoch'];
 const hunted = replicationMutants.filter(({ id }) => !rare.includes(id));
 

@@ -6,7 +6,7 @@ import {
 } from '../../protocols/replication/formulas.ts';
 import type { ReplicationState } from '../../protocols/replication/state.ts';
 import { EventKind, run, type Request, type World } from '../../sim/engine/index.ts';
-import { entryWorld, type EntryWorld } from '../helpers/entry-world.ts';
+import { entryWorld, type EntryWorld } from '../helpers/worlds/entry.ts';
 
 /** Every node in a region of its own: so far from n1, there and back, in milliseconds. */
 function world(roundTripsMs: readonly number[], wanted: Partial<EntryWorld>): World {

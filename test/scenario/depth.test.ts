@@ -2,7 +2,7 @@
  * A text that is nested beyond all measure is a problem of the text, not the end of the process.
  */
 import { expect, test } from 'vitest';
-import { catalogue } from '../../sim/registry/index.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 import { loadScenario } from '../../sim/scenario/index.ts';
 
 const deep = 200_000;

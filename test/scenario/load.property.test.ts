@@ -3,7 +3,8 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { catalogue, scenarioFiles } from '../../sim/registry/index.ts';
+import { scenarioFiles } from '../../sim/registry/index.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/index.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -1,6 +1,6 @@
 /** Scripts: what each step does to a world, and what a step that cannot be done says. */
 import { expect, test } from 'vitest';
-import { catalogue } from '../../sim/registry/index.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 import { eventLabel, runPrefix, timed, World, type PendingEvent } from '../../sim/engine/index.ts';
 import { formatProblems, loadScenario, prepare } from '../../sim/scenario/index.ts';
 

@@ -1,7 +1,8 @@
 /** The scenarios that come with Schism: each ends as it says, the same way every time. */
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { catalogue, catalogueFor, scenarioFiles } from '../../sim/registry/index.ts';
+import { catalogueFor, scenarioFiles } from '../../sim/registry/index.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 import { eventIdentity, run, runPrefix, timed, World } from '../../sim/engine/index.ts';
 import { finish, mixNumber, mixString } from '../../sim/engine/hash.ts';
 import { formatProblems, loadScenario, prepare, type Prepared } from '../../sim/scenario/index.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { Fault } from '../../sim/faults/index.ts';
 import { editScenario, writeFault } from '../../sim/scenario/index.ts';
-import { subject } from '../../sim/property/index.ts';
+import { subject } from '../../sim/run/subject.ts';
 
 const text = `# A comment that stays.
 name: steps that were written and are read again

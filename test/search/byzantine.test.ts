@@ -1,14 +1,14 @@
 /** Searching where nodes may lie: lies are choices, bounded, told by name, and shrunk. */
 import { expect, test } from 'vitest';
-import { catalogue } from '../../sim/registry/index.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 import { ChoiceClass, Choices, timed, valueOf, type Enabled } from '../../sim/engine/index.ts';
 import { catchOf, searchOf, shrinkRequestOf } from '../../sim/property/hunt.ts';
-import { subjectOf } from '../../sim/property/subject.ts';
+import { subjectOf } from '../../sim/run/subject.ts';
 import { shrink } from '../../sim/shrink/index.ts';
 import {
   defaultPortfolio,
   explore,
-  Ground,
+  SearchContext,
   only,
   portfolioFor,
   RandomWalk,
@@ -16,7 +16,7 @@ import {
   weightsOf,
 } from '../../sim/search/index.ts';
 import { byzantineRounds } from '../../sim/search/portfolio.ts';
-import { ByzantineRounds } from '../../sim/search/byzantine-rounds.ts';
+import { ByzantineRounds } from '../../sim/search/strategies/byzantine-rounds.ts';
 
 const liar = `
 name: a leader of four servers may lie
@@ -47,8 +47,8 @@ function play(text: string, seed: number, see: (enabled: Enabled) => void): void
       return walk.choose(enabled);
     },
   };
-  const ground = new Ground(makeWorld, scope, '1');
-  ground.play(ground.copy(0, strategy));
+  const context = new SearchContext(makeWorld, scope, '1');
+  context.play(context.copy(0, strategy));
 }
 
 function liesIn({ ends }: Enabled): number {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { ChoiceClass, Choices, enabled, run, type World } from '../../sim/engine/index.ts';
 import { ordinaryFaults, Plan, planParts } from '../../sim/faults/index.ts';
 import { defaultScope, RandomWalk, ScopedBounds } from '../../sim/search/index.ts';
-import { raftWorld } from '../helpers/raft-world.ts';
+import { raftWorld } from '../helpers/worlds/raft.ts';
 
 const forever = Number.MAX_SAFE_INTEGER;
 

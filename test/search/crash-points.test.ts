@@ -1,12 +1,12 @@
 /** Crashes between writes. */
 import { expect, test } from 'vitest';
 import { ChoiceClass, EventKind } from '../../sim/engine/index.ts';
-import { CrashPoints, Ground } from '../../sim/search/index.ts';
+import { CrashPoints, SearchContext } from '../../sim/search/index.ts';
 import { raftSearch } from '../helpers/raft-search.ts';
 
 test('who crashes is mostly a node whose disk is writing', () => {
   const { makeWorld, scope } = raftSearch({ diskSyncUs: 500 });
-  const ground = new Ground(makeWorld, scope, 'writes');
+  const context = new SearchContext(makeWorld, scope, 'writes');
   let [crashes, atWrites] = [0, 0];
   for (let seed = 0; seed < 100; seed++) {
     const strategy = new CrashPoints(seed);
@@ -22,7 +22,7 @@ test('who crashes is mostly a node whose disk is writing', () => {
       if (Array.from({ length: deliveries }, (_, i) => i).some(isWrite)) atWrites++;
       return choice;
     };
-    ground.play(ground.copy(seed, strategy));
+    context.play(context.copy(seed, strategy));
   }
   expect(crashes).toBeGreaterThan(50);
   expect(atWrites / crashes).toBeGreaterThan(0.6);

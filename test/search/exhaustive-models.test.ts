@@ -1,13 +1,10 @@
 /** Exhaustive search of small models: published counts, sleep sets, limits, lassos. */
 import { describe, expect, test } from 'vitest';
 import { finish, mix } from '../../sim/engine/index.ts';
-import {
-  conclusion,
-  deepenBudgets,
-  exhaustive,
-  findLasso,
-  type Model,
-} from '../../sim/search/exhaustive.ts';
+import { conclusion, exhaustive } from '../../sim/model-checker/exhaustive.ts';
+import { deepenBudgets } from '../../sim/model-checker/iterative-deepening.ts';
+import { findLasso } from '../../sim/model-checker/lasso.ts';
+import type { Model } from '../../sim/model-checker/model.ts';
 import { duellingProposers } from '../models/duelling-proposers.ts';
 import { twoPhaseCommit } from '../models/two-phase-commit.ts';
 

@@ -1,9 +1,9 @@
 /** What exhaustive search is made of: the set of states, renamings, components. */
 import { expect, test } from 'vitest';
 import { finish } from '../../sim/engine/index.ts';
-import { components } from '../../sim/search/components.ts';
-import { StateSet } from '../../sim/search/state-set.ts';
-import { Renamings } from '../../sim/search/symmetry.ts';
+import { components } from '../../sim/model-checker/components.ts';
+import { StateSet } from '../../sim/model-checker/state-set.ts';
+import { Renamings } from '../../sim/model-checker/symmetry.ts';
 
 test('a set of 100,000 states knows each again, by both lanes', () => {
   const set = new StateSet();

@@ -2,11 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { raftMutants } from '../../protocols/raft/mutants/index.ts';
 import { runPrefix, valueOf, type World } from '../../sim/engine/index.ts';
-import { parseStep, type ScriptStep } from '../../sim/scenario/script-grammar.ts';
-import { scriptSteps } from '../../sim/scenario/script.ts';
-import { exhaustive, type WorldModel, type WorldState } from '../../sim/search/exhaustive.ts';
+import { parseStep, type ScriptStep } from '../../sim/scenario/schema/script-grammar.ts';
+import { scriptSteps } from '../../sim/scenario/prepare/script.ts';
+import { exhaustive } from '../../sim/model-checker/exhaustive.ts';
+import type { WorldModel } from '../../sim/model-checker/world/model.ts';
+import type { WorldState } from '../../sim/model-checker/world/state.ts';
 import { boundedRaft, type RaftBounds } from '../helpers/exhaustive-raft.ts';
-import { raftWorld } from '../helpers/raft-world.ts';
+import { raftWorld } from '../helpers/worlds/raft.ts';
 
 /** Mutant, what must be allowed to happen, the invariant, and the length of a shortest path. */
 const shortest: readonly (readonly [id: string, RaftBounds, invariant: string, length: number])[] =

@@ -1,9 +1,9 @@
 /** Protocols in which nobody leads: what starts them is a request, and anyone takes it. */
 import { expect, test } from 'vitest';
 import { searchOf } from '../../sim/property/hunt.ts';
-import { subject } from '../../sim/property/subject.ts';
-import { mutantScenario } from '../../sim/registry/bank.ts';
-import { catalogue, mutants } from '../../sim/registry/index.ts';
+import { subject } from '../../sim/run/subject.ts';
+import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
+import { catalogue, mutants } from '../../sim/registry/catalogue.ts';
 import type { MutantEntry, ProtocolEntry, ScenarioInput } from '../../sim/scenario/index.ts';
 import { explore } from '../../sim/search/index.ts';
 

@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import { historyInvariants } from '../../invariants/history/monitor.ts';
 import { Choices, run, World, type Enabled, type Violation } from '../../sim/engine/index.ts';
 import { searchOf } from '../../sim/property/hunt.ts';
-import { subjectOf } from '../../sim/property/subject.ts';
-import { mutantScenario } from '../../sim/registry/bank.ts';
-import { catalogue } from '../../sim/registry/index.ts';
-import { writeYaml } from '../../sim/scenario/write.ts';
+import { subjectOf } from '../../sim/run/subject.ts';
+import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
+import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import { defaultScope, explore, Follow, ScopedBounds } from '../../sim/search/index.ts';
-import { entryWorld } from '../helpers/entry-world.ts';
+import { entryWorld } from '../helpers/worlds/entry.ts';
 
 /** Random, but the end of a lease is never what it wants to happen next. */
 class LateLeases extends Follow {

@@ -1,16 +1,16 @@
 /** Errors of time: leases, clocks that run apart, and leaders that are the last to know. */
 import { expect, test } from 'vitest';
 import { searchOf } from '../../sim/property/hunt.ts';
-import { subjectOf } from '../../sim/property/subject.ts';
-import { mutantScenario } from '../../sim/registry/bank.ts';
-import { catalogue, mutants } from '../../sim/registry/index.ts';
-import { writeYaml } from '../../sim/scenario/write.ts';
+import { subjectOf } from '../../sim/run/subject.ts';
+import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
+import { catalogue, mutants } from '../../sim/registry/catalogue.ts';
+import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import {
   BLOCK,
   Chance,
   explore,
   exploreBatch,
-  Ground,
+  SearchContext,
   only,
   StaleLeader,
   staleLeader,
@@ -50,8 +50,8 @@ test('finds nothing wrong with leases whose clocks keep to the bound', () => {
 
 test('clocks run apart only where safety leans on them, and as far as it allows', () => {
   const driftsIn = ({ makeWorld, scope, seed }: Search) => {
-    const ground = new Ground(makeWorld, scope, seed);
-    const world = ground.copy(1, new StaleLeader(1, ground.bounds));
+    const context = new SearchContext(makeWorld, scope, seed);
+    const world = context.copy(1, new StaleLeader(1, context.bounds));
     driftClocks(world, new Chance(1));
     return world.nodes.map(({ clock }) => Math.abs(clock.driftPpm));
   };
@@ -62,20 +62,20 @@ test('clocks run apart only where safety leans on them, and as far as it allows'
 
 test('a leader hears of later terms last', () => {
   const { makeWorld, scope } = raftSearch({ nodes: 3 });
-  const ground = new Ground(makeWorld, scope, 'last');
+  const context = new SearchContext(makeWorld, scope, 'last');
   let [split, news] = [0, 0];
   for (let seed = 0; seed < 100; seed++) {
-    const strategy = new StaleLeader(seed, ground.bounds);
+    const strategy = new StaleLeader(seed, context.bounds);
     const choose = strategy.choose.bind(strategy);
     strategy.choose = (enabled) => {
       const choice = choose(enabled);
-      if (ground.bounds.leaders < 2) return choice;
+      if (context.bounds.leaders < 2) return choice;
       split++;
       const event = enabled.at(choice);
-      if (event !== null && ground.bounds.isNewsToLeader(event)) news++;
+      if (event !== null && context.bounds.isNewsToLeader(event)) news++;
       return choice;
     };
-    ground.play(ground.copy(seed, strategy));
+    context.play(context.copy(seed, strategy));
   }
   expect(split).toBeGreaterThan(100);
   expect(news / split).toBeLessThan(0.1);

@@ -1,5 +1,5 @@
 /** What defines each strategy, seen in its runs. */
-import { raftWorld } from '../helpers/raft-world.ts';
+import { raftWorld } from '../helpers/worlds/raft.ts';
 import { describe, expect, test } from 'vitest';
 import { ChoiceClass, EventKind, type Enabled, type Strategy } from '../../sim/engine/index.ts';
 import {
@@ -8,7 +8,7 @@ import {
   drawCore,
   entryAt,
   Follow,
-  Ground,
+  SearchContext,
   ordinaryWeights,
   Pct,
   Pos,
@@ -23,8 +23,8 @@ import { raftSearch } from '../helpers/raft-search.ts';
 
 const { makeWorld, scope } = raftSearch();
 
-function ground(): Ground {
-  return new Ground(makeWorld, scope, 'strategies');
+function context(): SearchContext {
+  return new SearchContext(makeWorld, scope, 'strategies');
 }
 
 type Look = (choice: number, enabled: Enabled, step: number) => void;
@@ -37,7 +37,7 @@ function play(strategy: Strategy, look: Look): void {
     look(choice, enabled, step);
     return choice;
   };
-  const field = ground();
+  const field = context();
   field.play(field.copy(1, strategy));
 }
 
@@ -197,7 +197,7 @@ describe('swarm', () => {
 
 describe('an abstract state', () => {
   test('does not tell nodes apart', () => {
-    const field = ground();
+    const field = context();
     const world = field.copy(1, new RandomWalk(11));
     field.play(world);
     const state = abstractState(world);
@@ -206,7 +206,7 @@ describe('an abstract state', () => {
   });
 
   test('tells worlds apart in which something happened', () => {
-    const field = ground();
+    const field = context();
     const states = new Set<number>();
     for (let seed = 0; seed < 50; seed++) {
       const world = field.copy(1, new RandomWalk(seed));
@@ -238,7 +238,7 @@ describe('dice', () => {
 describe('a tape', () => {
   test('plays a run again', () => {
     const tape: number[] = [];
-    const field = ground();
+    const field = context();
     const strategy = new RandomWalk(21);
     const choose = strategy.choose.bind(strategy);
     strategy.choose = (enabled) => {

@@ -3,7 +3,7 @@ import type { WorldConfig } from '../../sim/engine/index.ts';
 import { variantOf, worldsOf, type ShrinkRequest } from '../../sim/shrink/index.ts';
 import { raftMutants } from '../../protocols/raft/mutants/index.ts';
 import { findViolation, type Hunt } from '../helpers/random-schedule.ts';
-import { raftWorld, type RaftWorld } from '../helpers/raft-world.ts';
+import { raftWorld, type RaftWorld } from '../helpers/worlds/raft.ts';
 
 /** The invariants that schedules alone put to the test: time has no part in them. */
 function safetyOf(id: string): readonly string[] {

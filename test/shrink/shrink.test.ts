@@ -1,13 +1,13 @@
 /** Shrinking: what it keeps, what it takes away, and that nobody needs to trust it. */
 import { describe, expect, test } from 'vitest';
-import { figure3 } from '../../invariants/raft/index.ts';
+import { figure3 } from '../../protocols/raft/invariants/index.ts';
 import { run, timed, World, type Monitor, type Violation } from '../../sim/engine/index.ts';
 import { Plan } from '../../sim/faults/index.ts';
 import { isSameKind, polish, shrink, type Shrunk } from '../../sim/shrink/index.ts';
 import type { ShrinkRequest } from '../../sim/shrink/index.ts';
 import { followSteps, joinParts, readTrace, Recorder, stepOf } from '../../sim/trace/index.ts';
 import type { Step } from '../../sim/trace/index.ts';
-import { raftWorld } from '../helpers/raft-world.ts';
+import { raftWorld } from '../helpers/worlds/raft.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 import { requestFor, violatingRun } from './runs.ts';
 

@@ -12,7 +12,7 @@ import {
 } from '../../sim/shrink/index.ts';
 import { followSteps, readTrace } from '../../sim/trace/index.ts';
 import { replayPrepared, runScenario } from '../../sim/trace/run-scenario.ts';
-import { subject } from '../../sim/property/index.ts';
+import { subject } from '../../sim/run/subject.ts';
 import { requestFor } from './runs.ts';
 
 /** A vote for n1 in term 1 arrives when n3 leads term 2 already, and n1 counts it there. */

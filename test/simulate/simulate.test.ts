@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { simulate } from 'schism';
 import { afterAll, expect, test } from 'vitest';
-import { programsExample } from '../../sim/cli/init-programs.ts';
+import { programsExample } from '../../sim/cli/init/programs.ts';
 import { cli } from '../cli/harness.ts';
 import { oneWorker } from '../../scenarios/programs/lock/one-worker.ts';
 

@@ -1,8 +1,9 @@
 /** The doctor names the cause of every violation that a scenario of ours shows, and a cure. */
 import { join } from 'node:path';
-import { catalogue, scenarioFiles } from '../../sim/registry/index.ts';
-import { openScenario } from '../../sim/registry/open.ts';
-import { wantsViolation } from '../../sim/scenario/judge.ts';
+import { scenarioFiles } from '../../sim/registry/index.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
+import { openScenario } from '../../sim/run/open.ts';
+import { wantsViolation } from '../../sim/run/judge.ts';
 import { ask } from '../helpers/doctor.ts';
 
 /** Throws when one of the first so many scenarios has no cause, or another one than its mutant. */

@@ -8,7 +8,7 @@ import { defaultCounter } from '../../sim/history/workloads/counter.ts';
 import { defaultListAppend } from '../../sim/history/workloads/list-append.ts';
 import { defaultMap } from '../../sim/history/workloads/registers.ts';
 import type { ReadMode } from '../../protocols/raft/options.ts';
-import { raftWorld } from '../helpers/raft-world.ts';
+import { raftWorld } from '../helpers/worlds/raft.ts';
 import { survivable, withinClockBound } from '../helpers/survivable-faults.ts';
 
 const kinds = [defaultMap, defaultAppend, defaultCounter, defaultListAppend];

@@ -1,11 +1,11 @@
 /** Clean Multi-Paxos under random faults, for millions of events: it must be silent. */
 import { historyInvariants } from '../../invariants/history/monitor.ts';
-import { multiPaxosInvariants } from '../../invariants/multi-paxos/index.ts';
+import { multiPaxosInvariants } from '../../protocols/multi-paxos/invariants/index.ts';
 import type { MultiPaxosOptions } from '../../protocols/multi-paxos/options.ts';
 import { run } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
 import { Recorder } from '../../sim/history/recorder.ts';
-import { paxosWorld } from '../helpers/paxos-world.ts';
+import { paxosWorld } from '../helpers/worlds/paxos.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 
 const nodeNames = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];

@@ -1,7 +1,7 @@
 /** Clean PBFT under random faults, for many events: it must be silent. */
 import { run } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
-import { pbftWorld } from '../helpers/pbft-world.ts';
+import { pbftWorld } from '../helpers/worlds/pbft.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 
 /** Clusters of one fault and of two, and one that is larger than it needs to be. */

@@ -1,6 +1,6 @@
 /** Clean Raft with everything on, under random faults, for millions of events: silent. */
 import { historyInvariants } from '../../invariants/history/monitor.ts';
-import { raftInvariants } from '../../invariants/raft/index.ts';
+import { raftInvariants } from '../../protocols/raft/invariants/index.ts';
 import type { RaftOptions, ReadMode } from '../../protocols/raft/options.ts';
 import { run, type Observer, type World } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault, type RequestFault } from '../../sim/faults/index.ts';
@@ -9,7 +9,7 @@ import { defaultAppend } from '../../sim/history/workloads/append.ts';
 import { defaultCounter } from '../../sim/history/workloads/counter.ts';
 import { defaultListAppend } from '../../sim/history/workloads/list-append.ts';
 import { defaultMap } from '../../sim/history/workloads/registers.ts';
-import { raftWorld } from '../helpers/raft-world.ts';
+import { raftWorld } from '../helpers/worlds/raft.ts';
 import { survivable, withinClockBound } from '../helpers/survivable-faults.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];

@@ -4,7 +4,7 @@ import { importsOf, type Finding, type Source } from './source.ts';
 /** A row of the table. Every folder may import itself. */
 export interface Layer {
   readonly folder: string;
-  /** Folders and files; with `type ` before it, only their types. */
+  /** Folders and files; with `type ` before it, only their types; with `pure `, also `pure`. */
   readonly may: readonly string[];
   /** Packages of others. */
   readonly packages?: readonly string[];
@@ -12,14 +12,15 @@ export interface Layer {
   readonly browser?: true;
 }
 
-/** What protocols and invariants may call besides the engine's types: pure leaves. */
-const contract = ['type sim/engine'].concat(
-  ['assert', 'clone', 'hash'].map((leaf) => `sim/engine/${leaf}.ts`),
-);
+/** What protocols and invariants may call of the engine: assertions, copies, hashes. */
+const pure = /^(?:assert\w*|clone|pick|deepFreeze|\w*[hH]ash\w*|mix\w*|hex32|finish|ModuleError)$/;
+const contract = ['pure sim/engine'];
 const everything = ['sim', 'protocols', 'invariants'];
+const sim = (rooms: string) => rooms.split(' ').map((room) => `sim/${room}`);
 
 /** The layers, from the bottom up. A folder that is not here may not exist. */
 export const layers: readonly Layer[] = [
+  { folder: 'sim/package', may: [] },
   { folder: 'sim/engine', may: [], packages: ['seedrandom'], browser: true },
   { folder: 'sim/faults', may: ['sim/engine'], browser: true },
   { folder: 'sim/history', may: ['sim/engine'], browser: true },
@@ -27,7 +28,7 @@ export const layers: readonly Layer[] = [
   { folder: 'protocols', may: ['protocols/common', ...contract], browser: true },
   {
     folder: 'invariants',
-    may: [...contract, 'sim/history', 'type protocols', 'protocols/common'],
+    may: [...contract, 'sim/history', 'protocols/common'],
     browser: true,
   },
   {
@@ -50,36 +51,23 @@ export const layers: readonly Layer[] = [
     may: ['type sim/scenario', 'sim/history', 'sim/engine'],
     packages: ['@msgpack/msgpack', 'immer', 'zod'],
   },
-  { folder: 'sim/search', may: ['sim/trace', 'sim/faults', 'sim/engine'] },
-  {
-    folder: 'sim/shrink',
-    may: ['sim/scenario', 'sim/search', 'sim/trace', 'sim/faults', 'sim/engine'],
-  },
   {
     folder: 'sim/registry',
-    may: ['sim/scenario', 'sim/search', 'sim/faults', 'sim/history', 'sim/engine'].concat([
-      'sim/programs',
-      'sim/trace',
-      'protocols',
-      'invariants',
-    ]),
+    may: [...sim('scenario faults history engine programs'), 'protocols', 'invariants'],
     packages: ['fastest-levenshtein', 'tsx', 'zod'],
   },
+  { folder: 'sim/run', may: sim('registry programs trace scenario engine') },
+  { folder: 'sim/story', may: sim('registry programs trace scenario faults history engine') },
+  { folder: 'sim/search', may: sim('trace faults engine') },
+  { folder: 'sim/model-checker', may: sim('engine') },
+  { folder: 'sim/shrink', may: sim('scenario search trace faults engine') },
   {
     folder: 'sim/property',
-    may: ['sim/registry', 'sim/scenario', 'sim/search', 'sim/shrink', 'sim/trace'].concat([
-      'sim/engine',
-      'sim/history',
-      'invariants',
-    ]),
+    may: [...sim('shrink search run registry trace scenario history engine package'), 'invariants'],
     packages: ['fast-check', 'vitest'],
   },
-  { folder: 'sim/observe', may: ['sim/history', 'sim/engine'] },
-  {
-    folder: 'sim/advisor',
-    may: ['sim/registry', 'sim/scenario', 'sim/trace', 'sim/history', 'sim/engine'],
-    packages: ['zod'],
-  },
+  { folder: 'sim/observe', may: sim('history engine') },
+  { folder: 'sim/advisor', may: sim('registry scenario trace history engine'), packages: ['zod'] },
   {
     folder: 'sim/campaign',
     may: ['sim/scenario'],
@@ -87,9 +75,10 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/viewer',
-    may: ['sim/registry', 'sim/scenario', 'sim/faults', 'sim/trace', 'sim/engine'],
+    may: [...sim('run registry scenario faults trace engine package'), 'protocols'],
     packages: ['preact', '@preact/signals', '@msgpack/msgpack'],
   },
+  { folder: 'sim/cli/terminal', may: sim('package'), packages: ['fastest-levenshtein'] },
   {
     folder: 'sim/cli',
     may: everything,
@@ -98,9 +87,24 @@ export const layers: readonly Layer[] = [
   { folder: 'sim/action', may: ['sim/cli'] },
   { folder: 'sim/simulate', may: everything, packages: ['zod'] },
   // What the package exports under its own name.
-  { folder: 'sim/doors', may: everything },
-  { folder: 'sim/index.ts', may: ['sim/doors', 'sim/simulate', 'sim/programs', 'invariants'] },
+  { folder: 'sim/api', may: everything },
+  { folder: 'sim/index.ts', may: [...sim('simulate programs'), 'invariants'] },
 ];
+
+/** Within a protocol's folder: what ties it to scenarios, which may know other protocols. */
+const entries: Layer = {
+  folder: 'an entry',
+  may: ['protocols', 'invariants', ...sim('scenario faults engine')],
+  packages: ['zod'],
+  browser: true,
+};
+
+/** A monitor that called its protocol's code would share that code's errors. */
+const ownInvariants: Layer = {
+  folder: 'an invariant',
+  may: [...contract, 'sim/history', 'invariants', 'protocols/common', 'type protocols'],
+  browser: true,
+};
 
 /** Folders whose files may import anything: they are not part of what users install. */
 const free = ['test', 'lint', 'scripts', 'types'];
@@ -115,9 +119,9 @@ export function checkLayers(file: Source): Finding[] {
   if (layer === undefined) {
     return [{ path: file.path, line: 1, message: `its folder is not a layer; ${table}` }];
   }
-  return importsOf(file).flatMap(({ line, specifier, typeOnly }) => {
+  return importsOf(file).flatMap(({ line, specifier, values }) => {
     const message = specifier.startsWith('.')
-      ? checkOwn(layer, file.path, resolve(file.path, specifier), typeOnly)
+      ? checkOwn(layer, file.path, resolve(file.path, specifier), values)
       : checkPackage(layer, specifier);
     return message === null ? [] : [{ path: file.path, line, message }];
   });
@@ -130,17 +134,25 @@ export function isIn(path: string, folder: string): boolean {
 
 const table = 'see the table in test/tidy/layers.ts';
 
-function checkOwn(layer: Layer, path: string, target: string, typeOnly: boolean): string | null {
+function checkOwn(
+  layer: Layer,
+  path: string,
+  target: string,
+  values: readonly string[],
+): string | null {
   if (!/\.tsx?$/.test(target)) return `imports ${target}: name the file with its extension .ts`;
   if (isIn(target, layer.folder) && !isOtherProtocol(path, target)) return null;
   if (layer.may.some((place) => isIn(target, place))) return null;
-  const asTypes = layer.may.some((place) => isIn(`type ${target}`, place));
-  if (asTypes && typeOnly) return null;
+  if (layer === ownInvariants && layerOf(target) === layer) return null;
+  const may = (how: string) => layer.may.some((place) => isIn(`${how} ${target}`, place));
+  if (may('pure') && values.every((name) => pure.test(name))) return null;
+  const asTypes = may('type') || may('pure');
+  if (asTypes && values.length === 0) return null;
   const what = asTypes ? `more than types of ${target}` : target;
   return `${layer.folder} may not import ${what}; ${table}`;
 }
 
-/** Protocols know each other only through `protocols/common` and the registry. */
+/** Protocols know each other only through `protocols/common` and their entries. */
 function isOtherProtocol(path: string, target: string): boolean {
   const [root, own] = path.split('/');
   const [, other] = target.split('/');
@@ -160,12 +172,14 @@ function checkPackage(layer: Layer, specifier: string): string | null {
 
 /** The deepest folder of the table that holds the file. */
 function layerOf(path: string): Layer | undefined {
+  if (/^protocols\/.*(?:\/(?:entry|api)[\w-]*|\.generated)\.ts$/.test(path)) return entries;
+  if (/^protocols\/.*\/invariants\b/.test(path)) return ownInvariants;
   return layers
     .filter(({ folder }) => isIn(path, folder))
     .toSorted((a, b) => b.folder.length - a.folder.length)[0];
 }
 
-function resolve(from: string, specifier: string): string {
+export function resolve(from: string, specifier: string): string {
   const parts = from.split('/').slice(0, -1);
   for (const part of specifier.split('/')) {
     if (part === '..') parts.pop();

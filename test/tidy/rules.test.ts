@@ -9,7 +9,9 @@ const purpose = '/** What it is for. */\n';
 
 /** What the rules say of a file with a purpose and this code. */
 function messages(path: string, code: string): string[] {
-  return check({ path, text: purpose + code }).map(({ line, message }) => `${line} ${message}`);
+  return check(read({ path, text: purpose + code })).map(
+    ({ line, message }) => `${line} ${message}`,
+  );
 }
 
 /** A core file with this code breaks exactly one rule, on its second line. */
@@ -67,7 +69,7 @@ test('a file that grows too long and a line that grows too wide are found', () =
 });
 
 test('a file without a purpose is found, also behind a #! line', () => {
-  const of = (text: string) => check({ path: 'sim/cli/a.ts', text }).length;
+  const of = (text: string) => check(read({ path: 'sim/cli/a.ts', text })).length;
   expect(of('export const a = 1;\n')).toBe(1);
   expect(of('#!/usr/bin/env node\nexport const a = 1;\n')).toBe(1);
   expect(of('#!/usr/bin/env node\n/** It counts. */\nexport const a = 1;\n')).toBe(0);
@@ -111,7 +113,7 @@ test.each([
   ['protocols/raft/a.ts', "import type { A } from '../pbft/a.ts';", 'protocols/pbft'],
   ['protocols/raft/a.ts', "import { a } from '../../sim/engine/run.ts';", 'more than types'],
   ['protocols/common/a.ts', "import { a } from '../raft/a.ts';", 'protocols/raft'],
-  ['invariants/a.ts', "import { type A, b } from '../protocols/raft/a.ts';", 'more than types'],
+  ['protocols/raft/invariants/a.ts', "import { type A, b } from '../a.ts';", 'more than types'],
   ['sim/attic/a.ts', 'const a = 1;', 'not a layer'],
 ])('%s: %s is refused', (path, code, message) => {
   expect(messages(path, code)).toEqual([expect.stringContaining(message)]);
@@ -128,7 +130,7 @@ test.each([
   ['protocols/raft/a.ts', "import type { A } from '../../sim/engine/protocol.ts';"],
   ['protocols/raft/a.ts', "import { type A, type B } from '../../sim/engine/protocol.ts';"],
   ['protocols/raft/a.ts', "import { assert } from '../../sim/engine/assert.ts';"],
-  ['invariants/raft.ts', "import type { RaftState } from '../protocols/raft/state.ts';"],
+  ['protocols/raft/invariants.ts', "import type { RaftState } from './state.ts';"],
   ['test/a.ts', "import { a } from '../sim/cli/a.ts';\nimport { b } from 'anything';"],
 ])('%s: %s is allowed', (path, code) => {
   expect(messages(path, code)).toEqual([]);
@@ -138,7 +140,7 @@ test('the table of layers has no cycle, types included', () => {
   const seen = new Set<string>();
   for (const { folder, may } of layers) {
     const unknown = may
-      .map((place) => place.replace(/^type /, '').replace(/\/[\w-]+\.ts$/, ''))
+      .map((place) => place.replace(/^(?:type|pure) /, '').replace(/\/[\w-]+\.ts$/, ''))
       .filter((place) => !seen.has(place) && place !== 'sim');
     expect(unknown, folder).toEqual([]);
     seen.add(folder);
@@ -154,10 +156,10 @@ test('imports are read as written, whatever stands around them', () => {
     "import type from 'four';",
   ].join('\n');
   expect(importsOf(read({ path: 'a.ts', text }))).toEqual([
-    { line: 1, specifier: 'one', typeOnly: false },
-    { line: 2, specifier: 'two', typeOnly: true },
-    { line: 5, specifier: 'three', typeOnly: false },
-    { line: 7, specifier: 'four', typeOnly: false },
+    { line: 1, specifier: 'one', values: ['*'] },
+    { line: 2, specifier: 'two', values: [] },
+    { line: 5, specifier: 'three', values: ['d'] },
+    { line: 7, specifier: 'four', values: ['*'] },
   ]);
 });
 

@@ -1,14 +1,13 @@
 /** The rules of the style guide that a machine can check, each as a function of one file. */
 import * as determinism from '../../lint/determinism.mjs';
 import { checkLayers, coreFolders, isIn } from './layers.ts';
-import { lineOf, read, type Finding, type Source, type SourceFile } from './source.ts';
+import { lineOf, type Finding, type Source } from './source.ts';
 
 export const maxLines = 320;
 export const maxColumns = 100;
 
 /** All findings of one file. */
-export function check(file: SourceFile): Finding[] {
-  const source = read(file);
+export function check(source: Source): Finding[] {
   return [
     checkSize,
     checkPurpose,

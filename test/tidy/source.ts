@@ -11,8 +11,8 @@ export interface SourceFile {
 export interface Import {
   readonly line: number;
   readonly specifier: string;
-  /** Only types come through it, so nothing of it remains at run time. */
-  readonly typeOnly: boolean;
+  /** The names that remain of it at run time; `*` where it lists none. */
+  readonly values: readonly string[];
 }
 
 /** A broken rule, and what to do about it. */
@@ -69,8 +69,8 @@ export function importsOf({ text, code }: Source): Import[] {
     for (const match of code.matchAll(pattern)) {
       const quote = match.index + match[0].length;
       const specifier = text.slice(quote + 1, quoteEnd(text, quote) - 1);
-      const typeOnly = bringsOnlyTypes(match.groups?.['names'] ?? '');
-      imports.push({ line: lineOf(text, match.index), specifier, typeOnly });
+      const values = valuesIn(match.groups?.['names'] ?? '');
+      imports.push({ line: lineOf(text, match.index), specifier, values });
     }
   }
   return imports.toSorted((a, b) => a.line - b.line);
@@ -81,12 +81,11 @@ export function lineOf(text: string, at: number): number {
   return text.slice(0, at).split('\n').length;
 }
 
-function bringsOnlyTypes(names: string): boolean {
-  if (/^\s*type\s+\S/.test(names)) return true;
-  const list = /^\s*\{(?<list>[^}]*)\}\s*$/.exec(names)?.groups?.['list'];
-  if (list === undefined) return false;
-  const specifiers = list.split(',').filter((name) => name.trim() !== '');
-  return specifiers.length > 0 && specifiers.every((name) => /^\s*type\s/.test(name));
+function valuesIn(names: string): string[] {
+  if (/^\s*type\s+\S/.test(names)) return [];
+  const list = /^\s*\{(?<list>[^}]+)\}\s*$/.exec(names)?.groups?.['list'];
+  if (list === undefined) return ['*'];
+  return list.split(',').flatMap((name) => /^(?!type\s)\S+/.exec(name.trim()) ?? []);
 }
 
 /** Keeps the line ends, and the two quotes of a quotation. */
@@ -97,7 +96,7 @@ function blank(part: string): string {
 
 /** A slash begins a regular expression where no value has just ended. */
 function startsRegExp(code: string): boolean {
-  const before = code.trimEnd();
+  const before = code.trimEnd().slice(-8);
   if (/(?:^|\W)(?:return|typeof|case|of|in|yield|void|else)$/.test(before)) return true;
   return !/[\w$)\]}'"]$/.test(before);
 }

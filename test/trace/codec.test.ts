@@ -1,8 +1,8 @@
 /** Whatever text or name a program stores comes back from a trace unchanged. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { traceDecoder, traceEncoder } from '../../sim/trace/codec.ts';
-import { scan } from '../../sim/trace/scan.ts';
+import { traceDecoder, traceEncoder } from '../../sim/trace/file/codec.ts';
+import { scan } from '../../sim/trace/file/scan.ts';
 
 const back = (value: unknown) => {
   const bytes = traceEncoder().encode(value);

@@ -2,13 +2,13 @@
 import { encode } from '@msgpack/msgpack';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { frame, frameHead, FrameType, magic } from '../../sim/trace/container.ts';
+import { frame, frameHead, FrameType, magic } from '../../sim/trace/file/container.ts';
 import type { Trace, TraceEvent } from '../../sim/trace/format.ts';
-import { readTrace } from '../../sim/trace/read.ts';
-import { scan } from '../../sim/trace/scan.ts';
-import { joinParts, writeTrace } from '../../sim/trace/write.ts';
+import { readTrace } from '../../sim/trace/file/read.ts';
+import { scan } from '../../sim/trace/file/scan.ts';
+import { joinParts, writeTrace } from '../../sim/trace/file/write.ts';
 import { expectGolden } from '../helpers/golden.ts';
-import { recordPinger } from '../helpers/pinger-world.ts';
+import { recordPinger } from '../helpers/worlds/pinger.ts';
 
 const small = recordPinger({ seed: '1', nodes: 2, clients: 1 }, 14).bytes;
 const whole = readTrace(small).trace as Trace;

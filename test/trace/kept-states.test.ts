@@ -1,6 +1,6 @@
 /** What a user's protocol keeps: data comes back from a trace, all else is refused by its cause. */
 import { expect, test } from 'vitest';
-import { subject } from '../../sim/property/index.ts';
+import { subject } from '../../sim/run/subject.ts';
 import { joinParts, readTrace, stateAt } from '../../sim/trace/index.ts';
 import { replayPrepared, runScenario } from '../../sim/trace/run-scenario.ts';
 import { protocol as lock } from '../examples/lock.ts';

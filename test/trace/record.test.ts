@@ -5,12 +5,12 @@ import { run, timed, type Strategy } from '../../sim/engine/index.ts';
 import { Digest } from '../../sim/trace/digest.ts';
 import { identityOf, labelOf, snapshotEvery, type Trace } from '../../sim/trace/format.ts';
 import { own, same } from '../../sim/trace/own.ts';
-import { readTrace } from '../../sim/trace/read.ts';
+import { readTrace } from '../../sim/trace/file/read.ts';
 import { Recorder } from '../../sim/trace/recorder.ts';
 import { stateAfter, stateAt } from '../../sim/trace/state.ts';
-import { joinParts, writeTrace } from '../../sim/trace/write.ts';
-import { about, makePinger, pingerWorld, recordPinger, stormy } from '../helpers/pinger-world.ts';
-import type { PingerSetup } from '../helpers/pinger-world.ts';
+import { joinParts, writeTrace } from '../../sim/trace/file/write.ts';
+import { about, makePinger, pingerWorld, recordPinger, stormy } from '../helpers/worlds/pinger.ts';
+import type { PingerSetup } from '../helpers/worlds/pinger.ts';
 import type { PingerState } from '../helpers/pinger.ts';
 
 /** The trace of a run that read back without a problem. */

@@ -4,13 +4,13 @@ import { expect, test } from 'vitest';
 import { run, timed, type Enabled, type Strategy } from '../../sim/engine/index.ts';
 import { followSteps, stepOf } from '../../sim/trace/follow.ts';
 import { identityOf, type Trace } from '../../sim/trace/format.ts';
-import { readTrace } from '../../sim/trace/read.ts';
+import { readTrace } from '../../sim/trace/file/read.ts';
 import { Recorder } from '../../sim/trace/recorder.ts';
 import { replayTrace } from '../../sim/trace/replay.ts';
-import { joinParts } from '../../sim/trace/write.ts';
-import { about, makePinger, pingerWorld, recordPinger, stormy } from '../helpers/pinger-world.ts';
-import type { PingerSetup } from '../helpers/pinger-world.ts';
-import { raftWorld } from '../helpers/raft-world.ts';
+import { joinParts } from '../../sim/trace/file/write.ts';
+import { about, makePinger, pingerWorld, recordPinger, stormy } from '../helpers/worlds/pinger.ts';
+import type { PingerSetup } from '../helpers/worlds/pinger.ts';
+import { raftWorld } from '../helpers/worlds/raft.ts';
 
 const setup: PingerSetup = { seed: '7', faults: stormy, lossPpm: 50_000, clients: 2 };
 const trace = traceOf(recordPinger(setup, 300).bytes);

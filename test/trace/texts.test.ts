@@ -4,13 +4,13 @@ import { diffText, diffTraces } from '../../sim/trace/diff.ts';
 import { differences } from '../../sim/trace/difference.ts';
 import { explain, explainText } from '../../sim/trace/explain.ts';
 import { labelOf, type Trace } from '../../sim/trace/format.ts';
-import { changedFields } from '../../sim/trace/line.ts';
-import { readTrace } from '../../sim/trace/read.ts';
-import { mermaidMessages, traceInfo, traceJsonLines } from '../../sim/trace/render.ts';
-import { traceMermaid, traceText } from '../../sim/trace/render.ts';
-import { traceShiviz } from '../../sim/trace/shiviz.ts';
+import { changedFields } from '../../sim/trace/text/line.ts';
+import { readTrace } from '../../sim/trace/file/read.ts';
+import { mermaidMessages, traceInfo, traceJsonLines } from '../../sim/trace/text/render.ts';
+import { traceMermaid, traceText } from '../../sim/trace/text/render.ts';
+import { traceShiviz } from '../../sim/trace/text/shiviz.ts';
 import { expectGolden } from '../helpers/golden.ts';
-import { recordPinger, stormy, type PingerSetup } from '../helpers/pinger-world.ts';
+import { recordPinger, stormy, type PingerSetup } from '../helpers/worlds/pinger.ts';
 
 const setup: PingerSetup = { seed: '7', faults: stormy, limit: 4 };
 

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { searchOf } from '../../sim/property/hunt.ts';
-import { subjectOf } from '../../sim/property/subject.ts';
-import { catalogue } from '../../sim/registry/index.ts';
+import { subjectOf } from '../../sim/run/subject.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
 import { crashes, explore, exploreBatch, only } from '../../sim/search/index.ts';
 
 // Run 2,361 of this seed once committed half of a transaction: its first step came again after a

@@ -1,16 +1,16 @@
 /** Traces for the tests of the viewer: runs of the scenarios that come with Schism. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { catalogue } from '../../sim/registry/index.ts';
-import { openScenario } from '../../sim/registry/open.ts';
-import { packageVersion } from '../../sim/registry/version.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
+import { openScenario } from '../../sim/run/open.ts';
+import { packageVersion } from '../../sim/package/index.ts';
 import { joinParts } from '../../sim/trace/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { openStore, type Store } from '../../sim/viewer/model/store.ts';
 
 const root = join(import.meta.dirname, '../..');
 
-export const museum = (name: string) =>
+export const storedTrace = (name: string) =>
   new Uint8Array(readFileSync(join(root, 'traces/raft', `${name}.msgpack`)));
 
 export function scenarioText(id: string): string {

@@ -1,14 +1,14 @@
 /** Forks: the same seed with other messages; what they export is the same run again. */
 import { expect, test } from 'vitest';
-import { catalogue } from '../../sim/registry/index.ts';
-import { openScenario } from '../../sim/registry/open.ts';
-import { packageVersion } from '../../sim/registry/version.ts';
+import { catalogue } from '../../sim/registry/catalogue.ts';
+import { openScenario } from '../../sim/run/open.ts';
+import { packageVersion } from '../../sim/package/index.ts';
 import { identityOf, readTrace, type Trace } from '../../sim/trace/index.ts';
 import { replayPrepared, runScenario } from '../../sim/trace/run-scenario.ts';
 import type { Edit, Onward } from '../../sim/viewer/fork/edit.ts';
 import { answer } from '../../sim/viewer/fork/fork.ts';
 import type { ForkDone } from '../../sim/viewer/fork/request.ts';
-import { museum, recorded, scenarioText } from './examples.ts';
+import { storedTrace, recorded, scenarioText } from './examples.ts';
 
 function wholeTrace(bytes: Uint8Array): Trace {
   const { trace, problem } = readTrace(bytes);
@@ -98,7 +98,7 @@ test('without the vote that decided it the violation of Figure 8 is gone', async
 });
 
 test('a run that a search had steered can be forked and replayed', async () => {
-  const trace = wholeTrace(museum('vote-not-persisted'));
+  const trace = wholeTrace(storedTrace('vote-not-persisted'));
   const at = trace.events.length - 2;
   const result = done(forkAt(trace, at, [{ type: 'crash', node: 'n1' }], 'follow'));
   await replayed(result);

@@ -1,7 +1,7 @@
 /** Every lesson that comes with Schism: short, answered, its moments bound to its own run. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { packageVersion } from '../../sim/registry/version.ts';
+import { packageVersion } from '../../sim/package/index.ts';
 import { answer } from '../../sim/viewer/fork/fork.ts';
 import { lessonsIn, play } from '../../sim/viewer/lessons.ts';
 import { cli } from '../cli/harness.ts';

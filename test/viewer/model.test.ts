@@ -13,7 +13,7 @@ import { changesOf, treeOf } from '../../sim/viewer/model/state-diff.ts';
 import { States } from '../../sim/viewer/model/states.ts';
 import { openStore } from '../../sim/viewer/model/store.ts';
 import { writeOf } from '../../sim/viewer/model/writes.ts';
-import { museum, opened, recorded, scenarioText } from './examples.ts';
+import { storedTrace, opened, recorded, scenarioText } from './examples.ts';
 
 const bytes = await recorded(scenarioText('split-brain'), '42');
 const trace = readTrace(bytes).trace as Trace;
@@ -46,7 +46,7 @@ test('states are those of the trace, whichever way somebody walks', () => {
 
 test('the causes of a violation are those that explain gives', () => {
   for (const name of ['vote-not-persisted', 'commit-old-term', 'match-regress']) {
-    const file = museum(name);
+    const file = storedTrace(name);
     const found = explain(readTrace(file).trace as Trace);
     const held = opened(file);
     const { causes, chain } = whyViolated(held, found?.violation as never);

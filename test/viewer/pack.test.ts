@@ -6,7 +6,7 @@ import { States } from '../../sim/viewer/model/states.ts';
 import { openStore, type Store } from '../../sim/viewer/model/store.ts';
 import { packTrace } from '../../sim/viewer/pack-trace.ts';
 import { lastEvents } from '../../sim/viewer/window.ts';
-import { museum, recorded } from './examples.ts';
+import { storedTrace, recorded } from './examples.ts';
 
 const long = await recorded(
   `name: a long run
@@ -58,9 +58,9 @@ const traces = readdirSync(new URL('../../traces/raft', import.meta.url))
   .map((name) => name.replace('.msgpack', ''));
 
 test.each(traces)('so does the recorded violation %s', (name) => {
-  const store = packed(museum(name));
-  expect(store.slice(0, store.count)).toEqual(readTrace(museum(name)).trace?.events);
-  expect(Buffer.compare(unpacked(store), museum(name))).toBe(0);
+  const store = packed(storedTrace(name));
+  expect(store.slice(0, store.count)).toEqual(readTrace(storedTrace(name)).trace?.events);
+  expect(Buffer.compare(unpacked(store), storedTrace(name))).toBe(0);
 });
 
 test('a page of a long run holds less than a fifth of its bytes (seed 5)', () => {

@@ -8,7 +8,7 @@ import { afterAll, expect, test } from 'vitest';
 import { States } from '../../sim/viewer/model/states.ts';
 import { lastEvents } from '../../sim/viewer/window.ts';
 import { cli } from '../cli/harness.ts';
-import { museum, opened, recorded, scenarioText } from './examples.ts';
+import { storedTrace, opened, recorded, scenarioText } from './examples.ts';
 
 const root = join(import.meta.dirname, '../..');
 const folder = mkdtempSync(join(tmpdir(), 'schism-serve-'));
@@ -32,7 +32,7 @@ async function served(path: string): Promise<{ url: string; stop: () => Promise<
 
 test('the page, its trace and news of the file are served, to this machine alone', async () => {
   const path = join(folder, 'run.msgpack');
-  const bytes = museum('vote-not-persisted');
+  const bytes = storedTrace('vote-not-persisted');
   writeFileSync(path, bytes);
   const { url, stop } = await served(path);
   expect(url).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/$/);
@@ -46,7 +46,7 @@ test('the page, its trace and news of the file are served, to this machine alone
   const news = await fetch(`${url}events`);
   const reader = (news.body as ReadableStream<Uint8Array>).getReader();
   await reader.read();
-  writeFileSync(path, museum('commit-old-term'));
+  writeFileSync(path, storedTrace('commit-old-term'));
   const { value } = await reader.read();
   expect(new TextDecoder().decode(value)).toContain('data: changed');
   await reader.cancel();

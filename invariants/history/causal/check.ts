@@ -1,5 +1,5 @@
 /** Causal consistency of reads and unique writes, of single operations and of transactions. */
-import type { History, Operation } from '../../../sim/history/operation.ts';
+import type { History, Operation } from '../../../sim/history/index.ts';
 import { type Dependencies, type Node, dependenciesOf } from '../dependencies.ts';
 import { evidenceOf } from '../evidence.ts';
 import { describeOperation } from '../explain.ts';

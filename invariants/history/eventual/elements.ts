@@ -1,6 +1,5 @@
 /** Elements of sets and queues: none is lost, and none comes from nowhere. */
-import type { History, Operation } from '../../../sim/history/operation.ts';
-import type { Value } from '../../../sim/history/vocabulary.ts';
+import type { History, Operation, Value } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { tell } from '../explain.ts';
 import { type Model, show, valueKey } from '../model.ts';

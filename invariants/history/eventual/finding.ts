@@ -1,5 +1,5 @@
 /** What the rules for objects that converge have in common. */
-import type { History } from '../../../sim/history/operation.ts';
+import type { History } from '../../../sim/history/index.ts';
 import type { Model } from '../model.ts';
 
 /** Operations in conflict, as indices into the history, and the reason. */

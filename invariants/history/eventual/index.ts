@@ -1,5 +1,5 @@
 /** Sets, queues, counters and banks that converge: reads may be late, but nothing is lost. */
-import type { History } from '../../../sim/history/operation.ts';
+import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import type { Model } from '../model.ts';
 import type { CheckOptions, CheckResult } from '../result.ts';

@@ -1,6 +1,5 @@
 /** Sums of counters and banks: however late a read is, nothing is made or lost. */
-import type { History } from '../../../sim/history/operation.ts';
-import type { CounterInput } from '../../../sim/history/vocabulary.ts';
+import type { CounterInput, History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { tell } from '../explain.ts';
 import type { Model } from '../model.ts';

@@ -1,5 +1,5 @@
 /** Reads of a whole object, taken apart into reads of its keys, so that keys are judged alone. */
-import type { History, Operation } from '../../../sim/history/operation.ts';
+import type { History, Operation } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import type { Foreseen, Model } from '../model.ts';
 

@@ -1,5 +1,5 @@
 /** Linearizability of a history against a sequential model. */
-import type { History } from '../../../sim/history/operation.ts';
+import type { History } from '../../../sim/history/index.ts';
 import type { Model } from '../model.ts';
 import { type CheckOptions, type CheckResult, budgetOf } from '../result.ts';
 import { counterexampleOf } from './counterexample.ts';

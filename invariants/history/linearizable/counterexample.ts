@@ -1,5 +1,5 @@
 /** The small counterexample of a history that is not linearizable, and its explanation. */
-import type { History, Operation } from '../../../sim/history/operation.ts';
+import type { History, Operation } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { evidenceOf } from '../evidence.ts';
 import { explainOrder, tell } from '../explain.ts';

@@ -1,5 +1,5 @@
 /** The verdict on linearizability: which algorithm, and which partition when. */
-import type { History } from '../../../sim/history/operation.ts';
+import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import type { Model } from '../model.ts';
 import { type Budget, exhaustedBy } from '../result.ts';

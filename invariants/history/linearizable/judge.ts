@@ -1,5 +1,5 @@
 /** Verdicts without a search: registers by zones, other models by a rule of their own. */
-import type { History } from '../../../sim/history/operation.ts';
+import type { History } from '../../../sim/history/index.ts';
 import { at, item } from '../arrays.ts';
 import type { Contradiction, Foreseen, Model } from '../model.ts';
 import { type Timeline, never } from '../timeline.ts';

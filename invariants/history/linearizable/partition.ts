@@ -1,5 +1,5 @@
 /** One partition of a history, laid out for the search. */
-import type { History } from '../../../sim/history/operation.ts';
+import type { History } from '../../../sim/history/index.ts';
 import { at, item } from '../arrays.ts';
 import type { Foreseen, Foresight, Model } from '../model.ts';
 import { type Timeline, never } from '../timeline.ts';

@@ -1,5 +1,5 @@
 /** Registers with unique written values: linearizability in O(n log n), by zones and chains. */
-import type { History } from '../../../sim/history/operation.ts';
+import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { type Model, valueKey } from '../model.ts';
 

@@ -1,5 +1,5 @@
 /** Accounts as in Jepsen's bank test: transfers, and reads of all balances. */
-import type { AccountsInput, AccountsOutput } from '../../../sim/history/vocabulary.ts';
+import type { AccountsInput, AccountsOutput } from '../../../sim/history/index.ts';
 import { type Foreseen, type Judgement, type Model, canonical, show } from '../model.ts';
 import {
   type Statement,

@@ -1,5 +1,5 @@
 /** A map of strings with get, put and append: Porcupine's key-value store. */
-import type { AppendInput, AppendOutput } from '../../../sim/history/vocabulary.ts';
+import type { AppendInput, AppendOutput } from '../../../sim/history/index.ts';
 import { type Foreseen, type Foresight, type Model, show } from '../model.ts';
 
 type ForeseenAppend = Foreseen<AppendInput, AppendOutput>;

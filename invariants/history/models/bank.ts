@@ -1,5 +1,5 @@
 /** Accounts with transfers between them; the sum of all balances never changes. */
-import type { BankInput, BankOutput } from '../../../sim/history/vocabulary.ts';
+import type { BankInput, BankOutput } from '../../../sim/history/index.ts';
 import { type Foreseen, type Judgement, type Model, show } from '../model.ts';
 import { type Transfer, distanceToBalances, findWrongBalance } from '../rules/balances.ts';
 import { findLostMoney } from '../rules/total.ts';

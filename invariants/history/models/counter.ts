@@ -1,5 +1,5 @@
 /** A counter that is added to and read. */
-import type { CounterInput, CounterOutput } from '../../../sim/history/vocabulary.ts';
+import type { CounterInput, CounterOutput } from '../../../sim/history/index.ts';
 import type { Model } from '../model.ts';
 import { judgeCounter } from '../rules/counter.ts';
 import { foreseeCounter } from '../rules/foresee-counter.ts';

@@ -1,5 +1,5 @@
 /** The table of models by the names that scenarios and the command line use. */
-import type { Value } from '../../../sim/history/vocabulary.ts';
+import type { Value } from '../../../sim/history/index.ts';
 import type { Model } from '../model.ts';
 import { accounts } from './accounts.ts';
 import { appendString } from './append-string.ts';

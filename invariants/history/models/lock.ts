@@ -1,5 +1,5 @@
 /** A lock that one client holds at a time, plain or with fencing tokens. */
-import type { LockInput, LockOutput } from '../../../sim/history/vocabulary.ts';
+import type { LockInput, LockOutput } from '../../../sim/history/index.ts';
 import type { Model } from '../model.ts';
 import { type Whole, plus } from './whole.ts';
 

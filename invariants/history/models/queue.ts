@@ -1,5 +1,5 @@
 /** A first-in-first-out queue. */
-import type { QueueInput, QueueOutput, Value } from '../../../sim/history/vocabulary.ts';
+import type { QueueInput, QueueOutput, Value } from '../../../sim/history/index.ts';
 import { type Model, canonical, show } from '../model.ts';
 import { judgeQueue } from '../rules/queue.ts';
 

@@ -1,5 +1,5 @@
 /** Registers: read, write and compare-and-swap, alone or one per key. */
-import type { RegisterInput, RegisterOutput, Value } from '../../../sim/history/vocabulary.ts';
+import type { RegisterInput, RegisterOutput, Value } from '../../../sim/history/index.ts';
 import { type Access, type Model, canonical, show, valueKey } from '../model.ts';
 
 /** What a register holds; in a box, since null is a value too. */

@@ -1,5 +1,5 @@
 /** A set of values with add, remove, contains and read. */
-import type { SetInput, SetOutput, Value } from '../../../sim/history/vocabulary.ts';
+import type { SetInput, SetOutput, Value } from '../../../sim/history/index.ts';
 import { showList } from '../explain.ts';
 import { type Model, canonical, show, valueKey } from '../model.ts';
 import { judgeGrowingSet } from '../rules/set.ts';

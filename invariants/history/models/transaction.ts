@@ -1,9 +1,5 @@
 /** Transactions executed one at a time: reads, writes and appends over many keys. */
-import type {
-  TransactionInput,
-  TransactionOutput,
-  Value,
-} from '../../../sim/history/vocabulary.ts';
+import type { TransactionInput, TransactionOutput, Value } from '../../../sim/history/index.ts';
 import { type Model, canonical } from '../model.ts';
 
 type Store = { readonly [key: string]: Value };

@@ -1,5 +1,5 @@
 /** A generator of identifiers, none of which may come twice. */
-import type { UniqueIdsInput, Value } from '../../../sim/history/vocabulary.ts';
+import type { UniqueIdsInput, Value } from '../../../sim/history/index.ts';
 import { type Model, canonical, show } from '../model.ts';
 
 /** Each identifier is looked at alone: whether it has been handed out. */

@@ -1,5 +1,5 @@
 /** A queue that gives back what was put in, in any order. */
-import type { QueueInput, QueueOutput, Value } from '../../../sim/history/vocabulary.ts';
+import type { QueueInput, QueueOutput, Value } from '../../../sim/history/index.ts';
 import { type Foreseen, type Foresight, type Model, canonical } from '../model.ts';
 import { judgeUnorderedQueue } from '../rules/queue.ts';
 import { queueWords } from './queue.ts';

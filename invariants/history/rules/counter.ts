@@ -1,5 +1,5 @@
 /** Counters: what the sums that were read can be at all, and equal steps without a search. */
-import type { CounterInput, CounterOutput } from '../../../sim/history/vocabulary.ts';
+import type { CounterInput, CounterOutput } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import type { Contradiction, Foreseen, Judgement } from '../model.ts';
 import { type Change, boundsOf } from './sums.ts';

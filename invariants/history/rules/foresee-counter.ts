@@ -1,5 +1,5 @@
 /** What the sums still to be read tell the search of a counter that only grows. */
-import type { CounterInput, CounterOutput } from '../../../sim/history/vocabulary.ts';
+import type { CounterInput, CounterOutput } from '../../../sim/history/index.ts';
 import { at } from '../arrays.ts';
 import type { Foreseen, Foresight } from '../model.ts';
 import { countsOf } from './counter.ts';

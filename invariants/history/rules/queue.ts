@@ -1,5 +1,5 @@
 /** Queues whose elements are unique: linearizability in O(n log n), without a search. */
-import type { QueueInput, QueueOutput, Value } from '../../../sim/history/vocabulary.ts';
+import type { QueueInput, QueueOutput, Value } from '../../../sim/history/index.ts';
 import { at, item } from '../arrays.ts';
 import { type Contradiction, type Foreseen, type Judgement, show, valueKey } from '../model.ts';
 

@@ -1,5 +1,5 @@
 /** Sets that only grow: linearizability in the size of the reads, without a search. */
-import type { SetInput, SetOutput, Value } from '../../../sim/history/vocabulary.ts';
+import type { SetInput, SetOutput, Value } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { type Contradiction, type Foreseen, type Judgement, show, valueKey } from '../model.ts';
 

@@ -1,5 +1,5 @@
 /** Sequential consistency of a history against a sequential model. */
-import type { History } from '../../../sim/history/operation.ts';
+import type { History } from '../../../sim/history/index.ts';
 import { layOut } from '../linearizable/partition.ts';
 import { evidenceOf } from '../evidence.ts';
 import { tell } from '../explain.ts';

@@ -1,5 +1,5 @@
 /** The search for a sequentially consistent order: only the order within each client binds. */
-import type { History } from '../../../sim/history/operation.ts';
+import type { History } from '../../../sim/history/index.ts';
 import { at, item } from '../arrays.ts';
 import { Memo } from '../linearizable/memo.ts';
 import type { Partition } from '../linearizable/partition.ts';

@@ -1,6 +1,5 @@
 /** Isolation of transactions over lists: which level holds, and what breaks the one asked for. */
-import type { History } from '../../../sim/history/operation.ts';
-import type { Value } from '../../../sim/history/vocabulary.ts';
+import type { History, Value } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { evidenceOf } from '../evidence.ts';
 import { type Selection, asInfo, shrink } from '../minimize.ts';

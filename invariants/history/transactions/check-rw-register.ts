@@ -1,6 +1,5 @@
 /** Isolation of transactions that read and write registers. */
-import type { History } from '../../../sim/history/operation.ts';
-import type { Value } from '../../../sim/history/vocabulary.ts';
+import type { History, Value } from '../../../sim/history/index.ts';
 import { type Dependencies, dependenciesOf } from '../dependencies.ts';
 import { evidenceOf } from '../evidence.ts';
 import { tell } from '../explain.ts';

@@ -1,6 +1,5 @@
 /** The cycles between transactions over lists that each level above read committed forbids. */
-import type { History } from '../../../sim/history/operation.ts';
-import type { TransactionInput } from '../../../sim/history/vocabulary.ts';
+import type { History, TransactionInput } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { show } from '../model.ts';
 import { type Finding, type Versions, nextWriters } from './versions.ts';

@@ -68,7 +68,7 @@ function singleAntiDependency(
     const nodes = [from, ...path.slice(0, -1)];
     const cycle = named(nodes, edges, () => others);
     const kinds = cycle.kinds.with(0, rw);
-    return { ...cycle, name: nameOf(kinds), kinds, edges: cycle.edges.with(0, edge) };
+    return { ...cycle, name: anomalyOf(kinds), kinds, edges: cycle.edges.with(0, edge) };
   }
   return null;
 }
@@ -103,14 +103,14 @@ function named(
 ): Cycle {
   const taken = steps(nodes, edges, allowedAt);
   const kinds = taken.map((edge) => edges.kind[edge] ?? 0);
-  return { name: nameOf(kinds), nodes, kinds, edges: taken };
+  return { name: anomalyOf(kinds), nodes, kinds, edges: taken };
 }
 
 /**
  * Adya's and Elle's names. A rival edge stands for a ww edge; were it none, the other transaction
  * would have written first without being seen, which is a cycle with a single rw edge as well.
  */
-function nameOf(kinds: readonly number[]): string {
+function anomalyOf(kinds: readonly number[]): string {
   const antiCount = kinds.filter((kind) => kind === rw).length;
   const isAdjacent = kinds.some((kind, i) => kind === rw && kinds[(i + 1) % kinds.length] === rw);
   const suffix = kinds.includes(realtime) ? '-realtime' : kinds.includes(session) ? '-process' : '';

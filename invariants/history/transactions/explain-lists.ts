@@ -1,5 +1,5 @@
 /** The reason why transactions over lists break a level, in facts of their history. */
-import type { History } from '../../../sim/history/operation.ts';
+import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { tell } from '../explain.ts';
 import { show } from '../model.ts';

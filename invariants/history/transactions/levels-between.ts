@@ -2,7 +2,7 @@
  * Adya's levels between read committed and serializable (Weak Consistency, 1999, chapter 4), for
  * transactions over lists. Each forbids what read committed does, and cycles of one more shape.
  */
-import type { History } from '../../../sim/history/operation.ts';
+import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { type Graph, componentsOf, shortestPath, someCycle } from '../cycle.ts';
 import { evidenceOf } from '../evidence.ts';

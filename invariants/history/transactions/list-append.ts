@@ -1,10 +1,10 @@
 /** Infers who came before whom from transactions that append to lists and read them. */
-import type { History } from '../../../sim/history/operation.ts';
 import type {
+  History,
   TransactionInput,
   TransactionOutput,
   Value,
-} from '../../../sim/history/vocabulary.ts';
+} from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { show, valueKey } from '../model.ts';
 import { type Edges, edgeKinds } from './levels.ts';

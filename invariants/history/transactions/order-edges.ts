@@ -1,5 +1,5 @@
 /** The order that sessions and real time put on transactions. */
-import type { History } from '../../../sim/history/operation.ts';
+import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { type Edges, edgeKinds } from './levels.ts';
 

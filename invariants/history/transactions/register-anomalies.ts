@@ -1,5 +1,5 @@
 /** The names of Adya and Elle for what went wrong between a few transactions over registers. */
-import type { History } from '../../../sim/history/operation.ts';
+import type { History } from '../../../sim/history/index.ts';
 import { type Dependencies, type ReadAnomaly, initialSource } from '../dependencies.ts';
 import { findCycle } from './cycles.ts';
 import { type Level, edgeKinds } from './levels.ts';

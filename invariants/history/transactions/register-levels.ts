@@ -1,5 +1,5 @@
 /** Levels of transactions over registers that forbid one thing more than read committed does. */
-import type { History } from '../../../sim/history/operation.ts';
+import type { History } from '../../../sim/history/index.ts';
 import { type Node, dependenciesOf, initialSource } from '../dependencies.ts';
 import { evidenceOf } from '../evidence.ts';
 import { tell } from '../explain.ts';

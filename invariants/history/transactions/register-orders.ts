@@ -1,5 +1,5 @@
 /** The orders that are open between transactions over registers, as a polygraph. */
-import type { History } from '../../../sim/history/operation.ts';
+import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { type Node, initialSource } from '../dependencies.ts';
 import { tell } from '../explain.ts';

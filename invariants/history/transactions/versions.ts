@@ -1,6 +1,10 @@
 /** The versions of lists and which of them each read saw, step by step of a transaction. */
-import type { History } from '../../../sim/history/operation.ts';
-import type { MicroOperation, TransactionInput, Value } from '../../../sim/history/vocabulary.ts';
+import type {
+  History,
+  MicroOperation,
+  TransactionInput,
+  Value,
+} from '../../../sim/history/index.ts';
 import { valueKey } from '../model.ts';
 
 /** A step that found a list as others had left it, with `length` elements. */

@@ -1,5 +1,5 @@
 /** Plain data as text: equal data in equal texts, whatever the order of its fields. */
-import type { Plain } from '../../../sim/engine/protocol.ts';
+import type { Plain } from '../../../sim/engine/index.ts';
 import { byName } from '../vectors.ts';
 
 export function canonicalText(value: Plain | undefined): string {

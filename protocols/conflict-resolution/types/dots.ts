@@ -3,7 +3,7 @@
  * that brought them, and all updates that were ever seen. A value that is gone, though its dot was
  * seen, was removed; so nothing of it has to be kept. Serves the set and the multi-value register.
  */
-import type { NodeId, Plain } from '../../../sim/engine/protocol.ts';
+import type { NodeId, Plain } from '../../../sim/engine/index.ts';
 import { byName, join, zero, type Vector } from '../vectors.ts';
 
 /** `n1:3` */

@@ -1,5 +1,5 @@
 /** Last writer wins: one version, the one with the latest timestamp (Thomas, TODS 1979). */
-import type { NodeId, Plain } from '../../../sim/engine/protocol.ts';
+import type { NodeId, Plain } from '../../../sim/engine/index.ts';
 import { resolveConflictLww } from '../lww.ts';
 import type { ReplicatedType } from './type.ts';
 

@@ -3,7 +3,7 @@
  * names the one behind which it was put; of those behind the same one the newest comes first.
  * Removed elements stay as tombstones, for others may have been put behind them.
  */
-import type { Plain } from '../../../sim/engine/protocol.ts';
+import type { Plain } from '../../../sim/engine/index.ts';
 import { byName } from '../vectors.ts';
 import type { ReplicatedType } from './type.ts';
 

@@ -1,5 +1,5 @@
 /** What a replicated data type is: a join semilattice with updates that are deltas. */
-import type { ClientId, Command, NodeId, Plain } from '../../../sim/engine/protocol.ts';
+import type { ClientId, Command, NodeId, Plain } from '../../../sim/engine/index.ts';
 
 /** Names an update, and says what its writer knew. */
 export interface Stamp {

@@ -4,7 +4,7 @@
  * them all writes again. Writers are clients: with servers in their place a write could seem to
  * have seen what its client had not.
  */
-import type { Plain } from '../../../sim/engine/protocol.ts';
+import type { Plain } from '../../../sim/engine/index.ts';
 import { canonicalText } from './canonical.ts';
 import { includes, increment, join, zero, type Vector } from '../vectors.ts';
 import type { ReplicatedType, Stamp } from './type.ts';

@@ -1,5 +1,5 @@
-/** The bank of mutants of Multi-Paxos, and the protocol with some of them switched on. */
-import { chosen, withErrors } from '../../common/mutant.ts';
+/** The mutants of Multi-Paxos, and the protocol with some of them switched on. */
+import { chosen, withErrors } from '../../common/index.ts';
 import { multiPaxos, type MultiPaxos } from '../index.ts';
 import { paperRules } from '../rules.ts';
 import { acceptanceMutants } from './acceptance.ts';

@@ -5,7 +5,8 @@ import { allAsked, isPreparedForAll, isProposer, latestConfiguration } from '../
 import { beginLeaseRound } from '../lease.ts';
 import type { MultiPaxosEffects } from '../messages.ts';
 import type { MultiPaxosRules } from '../rules.ts';
-import { stepDown, type MultiPaxosState } from '../state.ts';
+import type { MultiPaxosState } from '../state.ts';
+import { stepDown } from '../following.ts';
 import { proposeMore, resendAccepts } from './propose.ts';
 
 /** Phase 1 is done, for all slots that are open: what was found is proposed first. */

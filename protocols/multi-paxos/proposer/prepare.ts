@@ -1,12 +1,13 @@
 /** Phase 1, the proposer's part: Paxos Made Simple §2.2 and §3, once for all open slots. */
-import type { NodeId } from '../../../sim/engine/protocol.ts';
+import type { NodeId } from '../../../sim/engine/index.ts';
 import { promise, report } from '../acceptor.ts';
 import { epochOf, noBallot } from '../ballot.ts';
 import { noteAhead } from '../catch-up.ts';
 import { allAsked, isPreparedForAll } from '../configuration.ts';
 import type { MultiPaxosEffects, Promised } from '../messages.ts';
 import type { MultiPaxosRules } from '../rules.ts';
-import { hearOf, restartElectionTimer, type MultiPaxosState } from '../state.ts';
+import { hearOf, type MultiPaxosState } from '../state.ts';
+import { restartElectionTimer } from '../following.ts';
 import { lead, recover } from './leader.ts';
 
 /** Phase 1a: a new ballot, above all that this node has heard of. */

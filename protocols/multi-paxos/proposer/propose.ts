@@ -1,5 +1,5 @@
 /** Phase 2, the proposer's part: Paxos Made Simple §2.2, and §3 for many slots at a time. */
-import type { NodeId } from '../../../sim/engine/protocol.ts';
+import type { NodeId } from '../../../sim/engine/index.ts';
 import { accept } from '../acceptor.ts';
 import { epochOf } from '../ballot.ts';
 import {

@@ -1,6 +1,6 @@
 /** What an administrator may ask a node to do with a range that it owns. */
-import type { Command, Request } from '../../../sim/engine/protocol.ts';
-import type { Host } from '../../common/embed.ts';
+import type { Command, Request } from '../../../sim/engine/index.ts';
+import type { Host } from '../../common/index.ts';
 import type { RangeEffects } from './messages.ts';
 import { begin } from './owner.ts';
 import { contains, type Change } from './routes.ts';

@@ -1,6 +1,6 @@
 /** Load: hot and big ranges are split, cold ones merged, and busy nodes give ranges away. */
-import type { NodeId } from '../../../sim/engine/protocol.ts';
-import type { Host } from '../../common/embed.ts';
+import type { NodeId } from '../../../sim/engine/index.ts';
+import type { Host } from '../../common/index.ts';
 import type { RangeEffects } from './messages.ts';
 import { begin, rightOf } from './owner.ts';
 import type { RangeRules } from './rules.ts';

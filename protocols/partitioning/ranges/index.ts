@@ -1,9 +1,6 @@
 /** Range partitioning with a directory: which handler serves which message. */
-import type { AnyProtocol, Plain, Protocol, Response } from '../../../sim/engine/protocol.ts';
-import { clientOf } from '../../common/client.ts';
-import { Host } from '../../common/embed.ts';
-import { leaderless } from '../../common/leaderless.ts';
-import { withLoopback } from '../../common/loopback.ts';
+import type { AnyProtocol, Plain, Protocol, Response } from '../../../sim/engine/index.ts';
+import { clientOf, Host, leaderless, withLoopback } from '../../common/index.ts';
 import { onAdministration } from './administration.ts';
 import { onBalanceTimer, onLoad } from './balance.ts';
 import {

@@ -1,9 +1,6 @@
 /** The messages of range partitioning: requests on their way to an owner, ranges on their way. */
-import type { Effects, RequestId, Response } from '../../../sim/engine/protocol.ts';
-import type { Command } from '../../../sim/engine/protocol.ts';
-import type { Host } from '../../common/embed.ts';
-import type { HostMessage, HostTimer } from '../../common/groups.ts';
-import type { MachineSnapshot } from '../../common/state-machine.ts';
+import type { Command, Effects, RequestId, Response } from '../../../sim/engine/index.ts';
+import type { Host, HostMessage, HostTimer, MachineSnapshot } from '../../common/index.ts';
 
 /** A request, from the router that a client has asked to whom it believes to own the key. */
 export type Forward = RequestId & {

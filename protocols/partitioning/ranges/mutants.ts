@@ -1,6 +1,6 @@
-/** The bank of range partitioning's mutants: one deliberate, documented error each. */
-import type { AnyProtocol } from '../../../sim/engine/protocol.ts';
-import { withErrors, type RuleMutant } from '../../common/mutant.ts';
+/** The mutants of range partitioning: one deliberate, documented error each. */
+import type { AnyProtocol } from '../../../sim/engine/index.ts';
+import { withErrors, type RuleMutant } from '../../common/index.ts';
 import { rangePartitioning, type RangePartitioning } from './index.ts';
 import { rules as paperRules, type RangeRules } from './rules.ts';
 

@@ -1,5 +1,5 @@
 /** What can be chosen about ranges and their directory, in milliseconds and counts. */
-import type { NodeId } from '../../../sim/engine/protocol.ts';
+import type { NodeId } from '../../../sim/engine/index.ts';
 
 /** An alias, so that it counts as plain data. */
 export type RangeOptions = {

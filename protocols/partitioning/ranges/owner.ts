@@ -1,7 +1,6 @@
 /** The owner of a range answers; it moves, splits and merges it through the directory. */
-import type { NodeId, Plain } from '../../../sim/engine/protocol.ts';
-import type { Host } from '../../common/embed.ts';
-import { Machine, type MachineSnapshot } from '../../common/state-machine.ts';
+import type { NodeId, Plain } from '../../../sim/engine/index.ts';
+import { Machine, type Host, type MachineSnapshot } from '../../common/index.ts';
 import type { Activate, Forward, RangeEffects, Transfer, Transferred } from './messages.ts';
 import { scanned } from './router.ts';
 import { changed, contains, routesIn, type Change, type Routes } from './routes.ts';

@@ -1,6 +1,6 @@
 /** The router: whoever a client asks finds the owner, by routes that may be stale. */
-import type { Command, NodeId, Plain, Request, Response } from '../../../sim/engine/protocol.ts';
-import type { Host } from '../../common/embed.ts';
+import type { Command, NodeId, Plain, Request, Response } from '../../../sim/engine/index.ts';
+import type { Host } from '../../common/index.ts';
 import type { Forwarded, Misrouted, RangeEffects } from './messages.ts';
 import { contains, endOf, routeOf, routesIn, type Route } from './routes.ts';
 import { firstRoutes, groupsOf, keepTicking, type RangeState, type Routed } from './state.ts';

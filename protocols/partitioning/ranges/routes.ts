@@ -1,5 +1,5 @@
 /** The directory's content: who owns which range, and since which epoch. Pure functions. */
-import type { NodeId, Plain } from '../../../sim/engine/protocol.ts';
+import type { NodeId, Plain } from '../../../sim/engine/index.ts';
 
 /** A range reaches up to where the next one begins. */
 export type Route = { readonly start: string; readonly owner: NodeId; readonly epoch: number };

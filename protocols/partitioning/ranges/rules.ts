@@ -1,5 +1,5 @@
 /** The rules of range partitioning, one function each; a mutant replaces one. */
-import type { RulesOf } from '../../common/mutant.ts';
+import type { RulesOf } from '../../common/index.ts';
 import type { Held } from './state.ts';
 
 export const rules = {

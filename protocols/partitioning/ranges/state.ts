@@ -1,7 +1,6 @@
 /** What a node remembers: ranges that it holds, requests that it routes, routes. */
-import type { NodeId, Plain, Request } from '../../../sim/engine/protocol.ts';
-import type { Group, HostState } from '../../common/groups.ts';
-import { Machine } from '../../common/state-machine.ts';
+import type { NodeId, Plain, Request } from '../../../sim/engine/index.ts';
+import { Machine, type Group, type HostState } from '../../common/index.ts';
 import type { RangeEffects } from './messages.ts';
 import type { RangeOptions } from './options.ts';
 import { endOf, initialRoutes, type Change, type Routes } from './routes.ts';

@@ -1,5 +1,5 @@
 /** Whoever is asked coordinates: D §4.5, get and put with N copies, R and W. */
-import type { NodeId, Plain, Request, Response } from '../../../sim/engine/protocol.ts';
+import type { NodeId, Plain, Request, Response } from '../../../sim/engine/index.ts';
 import { changeRing } from './handover.ts';
 import type { Fetched, StoreEffects, Stored, Version } from './messages.ts';
 import { isLater } from './rules.ts';

@@ -3,7 +3,7 @@
  * handed over when the ring changes (D §4.8). One way for all: a node offers what another one
  * should have until that one confirms it.
  */
-import type { NodeId } from '../../../sim/engine/protocol.ts';
+import type { NodeId } from '../../../sim/engine/index.ts';
 import { changed, merged } from './membership.ts';
 import type { Fetch, Handover, Store, StoreEffects, TakenOver, Version } from './messages.ts';
 import type { StoreRules } from './rules.ts';

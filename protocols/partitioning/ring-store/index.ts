@@ -1,8 +1,6 @@
 /** A key-value store on a ring of consistent hashing: which handler serves which message. */
-import type { Protocol } from '../../../sim/engine/protocol.ts';
-import { clientOf } from '../../common/client.ts';
-import { leaderless } from '../../common/leaderless.ts';
-import { withLoopback } from '../../common/loopback.ts';
+import type { Protocol } from '../../../sim/engine/index.ts';
+import { clientOf, leaderless, withLoopback } from '../../common/index.ts';
 import * as coordinator from './coordinator.ts';
 import * as handover from './handover.ts';
 import { describeMessage, type StoreMessage, type StoreTimer } from './messages.ts';

@@ -1,5 +1,5 @@
 /** Who is in the ring: D §4.8.1. Every join and leave is counted, so views can be merged. */
-import type { NodeId } from '../../../sim/engine/protocol.ts';
+import type { NodeId } from '../../../sim/engine/index.ts';
 import { ConsistentHashRing } from '../ring.ts';
 
 /** How often a node has joined or left: it is in the ring when the number is odd. */

@@ -1,5 +1,5 @@
 /** The messages of a store on a ring: to write and read copies, and to compare them. */
-import type { Effects, NodeId, Plain, RequestId } from '../../../sim/engine/protocol.ts';
+import type { Effects, NodeId, Plain, RequestId } from '../../../sim/engine/index.ts';
 import type { Membership } from './membership.ts';
 
 /** A value as its coordinator stamped it: the greater time, then the greater name, is the later. */
@@ -44,18 +44,18 @@ export type StoreEffects = Effects<StoreMessage, StoreTimer>;
 export function describeMessage(message: StoreMessage): string {
   switch (message.type) {
     case 'Store':
-      return `${nameOf(message)} ${message.key}=${JSON.stringify(message.version.value)}`;
+      return `${requestName(message)} ${message.key}=${JSON.stringify(message.version.value)}`;
     case 'Fetch':
-      return `${nameOf(message)} ${message.key}`;
+      return `${requestName(message)} ${message.key}`;
     case 'Fetched':
-      return `${nameOf(message)} ${JSON.stringify(message.version?.value ?? null)}`;
+      return `${requestName(message)} ${JSON.stringify(message.version?.value ?? null)}`;
     case 'Stored':
-      return nameOf(message);
+      return requestName(message);
     default:
       return message.items.map(([key]) => key).join(' ');
   }
 }
 
-function nameOf({ client, sequence }: RequestId): string {
+function requestName({ client, sequence }: RequestId): string {
   return `${client}/${sequence}`;
 }

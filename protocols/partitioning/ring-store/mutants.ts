@@ -1,5 +1,5 @@
-/** The bank of the ring's mutants: one deliberate, documented error each. */
-import { withErrors, type RuleMutant } from '../../common/mutant.ts';
+/** The ring's mutants: one deliberate, documented error each. */
+import { withErrors, type RuleMutant } from '../../common/index.ts';
 import { ringStore, type RingStore } from './index.ts';
 import { paperRules, type StoreRules } from './rules.ts';
 

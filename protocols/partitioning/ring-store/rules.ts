@@ -1,5 +1,5 @@
 /** The rules of a store on a ring, after DeCandia et al. 2007 (D); a mutant replaces one. */
-import type { RulesOf } from '../../common/mutant.ts';
+import type { RulesOf } from '../../common/index.ts';
 import { isSameRing, type Membership } from './membership.ts';
 import type { Version } from './messages.ts';
 

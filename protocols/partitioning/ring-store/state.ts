@@ -1,6 +1,6 @@
 /** What a node of the ring remembers, and what can be chosen. */
-import type { NodeId, RequestId } from '../../../sim/engine/protocol.ts';
-import { Table } from '../../common/table.ts';
+import type { NodeId, RequestId } from '../../../sim/engine/index.ts';
+import { Table } from '../../common/index.ts';
 import { founded, ownersOf, type Membership } from './membership.ts';
 import type { StoreEffects, Version } from './messages.ts';
 

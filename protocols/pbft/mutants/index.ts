@@ -1,5 +1,5 @@
-/** The bank of PBFT mutants, and the protocol with some of them switched on. */
-import { withErrors } from '../../common/mutant.ts';
+/** The PBFT mutants, and the protocol with some of them switched on. */
+import { withErrors } from '../../common/index.ts';
 import { pbft, type Pbft } from '../index.ts';
 import { paperRules, type PbftRules } from '../rules.ts';
 import { clientMutants } from './clients.ts';

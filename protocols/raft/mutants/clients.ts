@@ -1,6 +1,6 @@
 /** Mutants of the dealings with clients: extended Raft paper §8; dissertation §6.3, §6.4. */
 import { n1LeadsThree, n2Follows, n3CatchesUp } from './beginnings.ts';
-import type { RequestId } from '../../../sim/engine/protocol.ts';
+import type { RequestId } from '../../../sim/engine/index.ts';
 import type { RaftState } from '../state.ts';
 import { otherwise, type RaftMutant } from './mutant.ts';
 

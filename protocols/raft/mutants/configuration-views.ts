@@ -1,8 +1,8 @@
 /** Mutants of which configuration counts, and when: D §4.1, §4.2.1; extended Raft paper §6. */
 import { n1LeadsThree, n2Follows } from './beginnings.ts';
-import { groupsOf } from '../configuration.ts';
-import { configurationAt } from '../membership-log.ts';
-import { membershipRules } from '../membership-rules.ts';
+import { groupsOf } from '../membership/configuration.ts';
+import { configurationAt } from '../membership/log.ts';
+import { membershipRules } from '../membership/rules.ts';
 import { latestConfiguration, type RaftState } from '../state.ts';
 import { type RaftMutant } from './mutant.ts';
 
@@ -45,7 +45,7 @@ export const configurationViewMutants: readonly RaftMutant[] = [
     description: 'Elections go by the configuration that is committed, commitment by the latest.',
     violates: [ES],
     remark:
-      'The bank names progress: voters disagree after a crash, and nobody wins. Two changes ' +
+      'Sources name progress: voters disagree after a crash, and nobody wins. Two changes ' +
       'apart, their majorities do not even meet.',
     needs: ['membership', 'crash'],
     minNodes: 3,
@@ -80,7 +80,7 @@ export const configurationViewMutants: readonly RaftMutant[] = [
     description: 'A learner gets its vote before it has what is committed.',
     violates: ['raft/promotion'],
     remark:
-      'The bank names progress: the cluster waits for a voter that has nothing yet. The leader ' +
+      'Sources name progress: the cluster waits for a voter that has nothing yet. The leader ' +
       'is caught when it gives the vote.',
     needs: ['membership'],
     minNodes: 4,
@@ -108,7 +108,7 @@ export const configurationViewMutants: readonly RaftMutant[] = [
     description: 'Only the leader that began a joint configuration ever leaves it.',
     violates: ['raft/joint-is-left'],
     remark:
-      'The bank names progress, which suffers only when servers of the old configuration are ' +
+      'Sources name progress, which suffers only when servers of the old configuration are ' +
       'switched off. The leader is caught when it has committed and stays.',
     needs: ['membership', 'crash'],
     minNodes: 4,

@@ -1,5 +1,5 @@
-/** The bank of Raft mutants, and the protocol with some of them switched on. */
-import { chosen } from '../../common/mutant.ts';
+/** The Raft mutants, and the protocol with some of them switched on. */
+import { chosen } from '../../common/index.ts';
 import { raft, type Raft } from '../index.ts';
 import { paperRules } from '../rules.ts';
 import { clientMutants } from './clients.ts';

@@ -8,9 +8,9 @@ import {
   refusals,
   type Change,
   type Configuration,
-} from '../configuration.ts';
-import { configurationAt } from '../membership-log.ts';
-import { membershipRules } from '../membership-rules.ts';
+} from '../membership/configuration.ts';
+import { configurationAt } from '../membership/log.ts';
+import { membershipRules } from '../membership/rules.ts';
 import { configurationOf } from '../state.ts';
 import { type RaftMutant } from './mutant.ts';
 

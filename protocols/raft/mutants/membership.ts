@@ -1,8 +1,8 @@
 /** Mutants of membership: dissertation §4.1, §4.2.2, §4.4. */
 import { n1LeadsThree } from './beginnings.ts';
-import { membersOf } from '../configuration.ts';
-import { followMembers } from '../membership-log.ts';
-import { membershipRules } from '../membership-rules.ts';
+import { membersOf } from '../membership/configuration.ts';
+import { followMembers } from '../membership/log.ts';
+import { membershipRules } from '../membership/rules.ts';
 import { configurationOf } from '../state.ts';
 import { type RaftMutant } from './mutant.ts';
 
@@ -66,7 +66,7 @@ export const membershipMutants: readonly RaftMutant[] = [
     description: 'A leader begins a change before the one before it is committed.',
     violates: ['raft/configuration-change', LC],
     remark:
-      'The bank names State Machine Safety and Leader Completeness. Two changes that are pending ' +
+      'Sources name State Machine Safety and Leader Completeness. Two changes that are pending ' +
       'at once are seen in the log of the leader before any majority can act on them.',
     needs: ['membership'],
     minNodes: 5,

@@ -1,6 +1,6 @@
 /** Mutants of client sessions, which let a retry take effect once: dissertation §6.3. */
 import { n1LeadsThree, n2Follows, n3CatchesUp } from './beginnings.ts';
-import type { Request } from '../../../sim/engine/protocol.ts';
+import type { Request } from '../../../sim/engine/index.ts';
 import type { RaftState } from '../state.ts';
 import { aroundAll, otherwise, type RaftMutant } from './mutant.ts';
 

@@ -1,5 +1,5 @@
 /** Mutants of replication that break no promise but this one: that the cluster gets on. */
-import { isVoter } from '../configuration.ts';
+import { isVoter } from '../membership/configuration.ts';
 import { configurationOf } from '../state.ts';
 import { otherwise, type RaftMutant } from './mutant.ts';
 

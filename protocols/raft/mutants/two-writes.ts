@@ -1,6 +1,6 @@
 /** Mutants that write in two steps what belongs together: a crash may come between them. */
 import { n1Leads, n1LeadsOnDisk, n3FollowsOnDisk } from './beginnings.ts';
-import { Machine } from '../../common/state-machine.ts';
+import { Machine } from '../../common/index.ts';
 import { otherwise, type RaftMutant } from './mutant.ts';
 import { forgottenVote, missingCopy } from './remarks.ts';
 

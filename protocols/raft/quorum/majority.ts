@@ -1,6 +1,6 @@
 /** Majorities of one group of servers: extended Raft paper §5.2 for votes, §5.3 for entries. */
-import type { NodeId } from '../../../sim/engine/protocol.ts';
-import { nthLargest } from '../../common/quorum.ts';
+import type { NodeId } from '../../../sim/engine/index.ts';
+import { nthLargest } from '../../common/index.ts';
 
 export type VoteResult = 'won' | 'lost' | 'pending';
 

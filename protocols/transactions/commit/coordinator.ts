@@ -1,5 +1,5 @@
 /** The coordinator: gathers the votes and decides. GL §3, MLO §3.2; three phases: Skeen 1981. */
-import type { NodeId, WriteToken } from '../../../sim/engine/protocol.ts';
+import type { NodeId, WriteToken } from '../../../sim/engine/index.ts';
 import { backOff, remember } from '../answers.ts';
 import { answerTo, homeOf, writes } from '../operations.ts';
 import type {

@@ -1,5 +1,5 @@
 /** The detector: one shard gathers who waits for whom, and ends every cycle that it sees. */
-import type { NodeId } from '../../../sim/engine/protocol.ts';
+import type { NodeId } from '../../../sim/engine/index.ts';
 import { findCycle, victimOf } from '../locking/deadlocks.ts';
 import type { CommitEffects, WaitsFor } from './messages.ts';
 import type { CommitState } from './state.ts';

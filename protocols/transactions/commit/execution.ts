@@ -1,5 +1,5 @@
 /** A shard executes steps under strict two-phase locking: BHG §3; deadlock policies of locking/. */
-import type { NodeId } from '../../../sim/engine/protocol.ts';
+import type { NodeId } from '../../../sim/engine/index.ts';
 import { waitDie, woundWait, type Verdict, type Wait } from '../locking/deadlocks.ts';
 import { acquire, blockersOf, type Claim, type Grant } from '../locking/locks.ts';
 import { after, writes } from '../operations.ts';

@@ -1,7 +1,6 @@
 /** Two-phase and three-phase commit: which handler serves which message. */
-import type { Protocol } from '../../../sim/engine/protocol.ts';
-import { leaderless } from '../../common/leaderless.ts';
-import { withLoopback } from '../../common/loopback.ts';
+import type { Protocol } from '../../../sim/engine/index.ts';
+import { leaderless, withLoopback } from '../../common/index.ts';
 import * as coordinator from './coordinator.ts';
 import { onWaitsFor } from './detector.ts';
 import * as execution from './execution.ts';

@@ -1,5 +1,5 @@
 /** Who hears nothing asks, and who is in doubt for long terminates: MLO §3, BHG §7.4 and §7.5. */
-import type { NodeId } from '../../../sim/engine/protocol.ts';
+import type { NodeId } from '../../../sim/engine/index.ts';
 import { abort, askPreCommits, askVotes, decide } from './coordinator.ts';
 import { giveUp } from './execution.ts';
 import type { Active, CommitEffects, Inquire, Stands } from './messages.ts';

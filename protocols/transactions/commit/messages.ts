@@ -1,5 +1,5 @@
 /** The messages of Gray and Lamport 2006, §3, and the acknowledgements of Mohan et al. 1986. */
-import type { Effects, NodeId, Plain, Response, RequestId } from '../../../sim/engine/protocol.ts';
+import type { Effects, NodeId, Plain, RequestId, Response } from '../../../sim/engine/index.ts';
 import type { Wait } from '../locking/deadlocks.ts';
 import type { Age, Mode } from '../locking/locks.ts';
 import type { Step } from '../operations.ts';

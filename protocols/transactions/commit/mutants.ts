@@ -1,5 +1,5 @@
-/** The bank of two-phase commit's mutants: one deliberate, documented error each. */
-import { withErrors, type RuleMutant } from '../../common/mutant.ts';
+/** The mutants of two-phase commit: one deliberate, documented error each. */
+import { withErrors, type RuleMutant } from '../../common/index.ts';
 import { twoPhaseCommit, type CommitProtocol } from './index.ts';
 import { twoPhaseRules, type CommitRules } from './rules.ts';
 

@@ -1,5 +1,5 @@
 /** What can be chosen about a commit protocol, in milliseconds and counts. */
-import type { NodeId } from '../../../sim/engine/protocol.ts';
+import type { NodeId } from '../../../sim/engine/index.ts';
 import type { DeadlockPolicy } from '../locking/deadlocks.ts';
 import type { Homes } from '../operations.ts';
 

@@ -1,9 +1,9 @@
 /** Commitment for the eye: how each node stands to each transaction; who is in doubt is seen. */
-import type { Panel, PanelCell } from '../../../sim/engine/panel.ts';
-import type { CommitState, Outcome, Transaction, Workspace } from './state.ts';
+import type { Panel, PanelCell } from '../../../sim/engine/index.ts';
+import type { CommitState, Fate, Transaction, Workspace } from './state.ts';
 
 type Traced = Omit<CommitState, 'outcomes'> & {
-  readonly outcomes: Readonly<Record<string, Outcome>>;
+  readonly outcomes: Readonly<Record<string, Fate>>;
 };
 
 export const commitPanel: Panel = {
@@ -44,6 +44,8 @@ function participant({ id, phase, waits, writes }: Workspace): PanelCell {
   return { at: id, text, stage: phase === 'active' ? 'open' : 'held', content: '' };
 }
 
-function decided(id: string, outcome: Outcome): PanelCell {
+function decided(id: string, outcome: Fate): PanelCell {
   return { at: id, text: outcome, stage: 'decided', content: outcome };
 }
+
+export const panels = { 'two-phase-commit': commitPanel, 'three-phase-commit': commitPanel };

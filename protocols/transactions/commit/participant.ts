@@ -1,5 +1,5 @@
 /** The participant: votes, commits, aborts. GL §3; three-phase commit: Skeen 1981. */
-import type { NodeId } from '../../../sim/engine/protocol.ts';
+import type { NodeId } from '../../../sim/engine/index.ts';
 import { remember } from '../answers.ts';
 import { release, releaseShared } from '../locking/locks.ts';
 import { giveUp, serve } from './execution.ts';

@@ -1,6 +1,6 @@
 /** What clients ask: whoever is asked coordinates the transaction. */
-import type { Request } from '../../../sim/engine/protocol.ts';
-import { clientOf } from '../../common/client.ts';
+import type { Request } from '../../../sim/engine/index.ts';
+import { clientOf } from '../../common/index.ts';
 import { knownAnswer } from '../answers.ts';
 import { stepsOf } from '../operations.ts';
 import type { CommitEffects } from './messages.ts';

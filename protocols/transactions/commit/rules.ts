@@ -4,7 +4,7 @@
  * 2006; MLO: Mohan, Lindsay and Obermarck, Transaction Management in R*, 1986; BHG: Bernstein,
  * Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems, 1987.
  */
-import type { RulesOf } from '../../common/mutant.ts';
+import type { RulesOf } from '../../common/index.ts';
 import type { Verdict } from '../locking/deadlocks.ts';
 import type { Claim } from '../locking/locks.ts';
 import type { Standing } from './messages.ts';

@@ -1,15 +1,14 @@
 /** What a node remembers: as coordinator of its clients' transactions, and as a shard. */
-import type { NodeId, Plain, RequestId, WriteToken } from '../../../sim/engine/protocol.ts';
-import { Table } from '../../common/table.ts';
+import type { NodeId, Plain, RequestId, WriteToken } from '../../../sim/engine/index.ts';
+import { Table } from '../../common/index.ts';
 import type { Answers } from '../answers.ts';
 import type { Wait } from '../locking/deadlocks.ts';
-import { acquire, release, type Age, type Lock } from '../locking/locks.ts';
-import type { Mode } from '../locking/locks.ts';
+import { acquire, release, type Age, type Lock, type Mode } from '../locking/locks.ts';
 import { homeOf, type Step } from '../operations.ts';
 import type { Answer, CommitEffects, Standing, TransactionId } from './messages.ts';
 import type { CommitOptions } from './options.ts';
 
-export type Outcome = 'committed' | 'aborted';
+export type Fate = 'committed' | 'aborted';
 
 export type Write = readonly [key: string, value: Plain];
 
@@ -85,7 +84,7 @@ export interface CommitState {
   values: Table<Plain>;
   prepared: readonly PreparedRecord[];
   /** What this node has decided as a participant. */
-  outcomes: Table<Outcome>;
+  outcomes: Table<Fate>;
   /** What this node has decided as a coordinator. */
   decisions: readonly Decision[];
   sessions: Answers;

@@ -1,5 +1,5 @@
 /** The coordinator before the commit: does the steps of a transaction one after the other. */
-import type { Request } from '../../../sim/engine/protocol.ts';
+import type { Request } from '../../../sim/engine/index.ts';
 import { nextName } from '../answers.ts';
 import type { Age } from '../locking/locks.ts';
 import { homeOf, writes, type Step } from '../operations.ts';

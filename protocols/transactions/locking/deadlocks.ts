@@ -1,5 +1,5 @@
 /** What is done about deadlocks: prevention by age or order, time, or detection by a graph. */
-import type { NodeId } from '../../../sim/engine/protocol.ts';
+import type { NodeId } from '../../../sim/engine/index.ts';
 import { isOlder, type Age, type Claim } from './locks.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** The client library of the paper: snapshot, prewrite, commit of the primary. PD §2.2. */
-import type { NodeId, Request } from '../../../sim/engine/protocol.ts';
+import type { NodeId, Request } from '../../../sim/engine/index.ts';
 import { knownAnswer, backOff, nextName, remember } from '../answers.ts';
 import { answerTo, homeOf, keysOf, perform, stepsOf, writes } from '../operations.ts';
 import type {
@@ -12,8 +12,7 @@ import type {
 } from './messages.ts';
 import { applyFate, check } from './rows.ts';
 import type { PercolatorRules } from './rules.ts';
-import { keepTicking, transactionOf } from './state.ts';
-import type { PercolatorState, Transaction } from './state.ts';
+import { keepTicking, transactionOf, type PercolatorState, type Transaction } from './state.ts';
 
 type Wish = Pick<Transaction, 'request' | 'command' | 'steps'>;
 

@@ -1,8 +1,6 @@
 /** Percolator: which handler serves which message. */
-import type { Protocol } from '../../../sim/engine/protocol.ts';
-import { clientOf } from '../../common/client.ts';
-import { leaderless } from '../../common/leaderless.ts';
-import { withLoopback } from '../../common/loopback.ts';
+import type { Protocol } from '../../../sim/engine/index.ts';
+import { clientOf, leaderless, withLoopback } from '../../common/index.ts';
 import * as coordinator from './coordinator.ts';
 import { describeMessage, type PercolatorMessage, type PercolatorTimer } from './messages.ts';
 import { onGetTimestamp } from './oracle.ts';

@@ -1,5 +1,5 @@
 /** The messages of Percolator: Peng and Dabek 2010, §2.2 and §2.3. */
-import type { Effects, NodeId, Plain } from '../../../sim/engine/protocol.ts';
+import type { Effects, NodeId, Plain } from '../../../sim/engine/index.ts';
 
 /** Of the oracle: no two are equal, and a later one is greater. */
 export type Timestamp = number;

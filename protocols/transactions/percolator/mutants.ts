@@ -1,5 +1,5 @@
-/** The bank of Percolator's mutants: one deliberate, documented error each. */
-import { withErrors, type RuleMutant } from '../../common/mutant.ts';
+/** The mutants of Percolator: one deliberate, documented error each. */
+import { withErrors, type RuleMutant } from '../../common/index.ts';
 import { percolator, type Percolator } from './index.ts';
 import { paperRules, type PercolatorRules } from './rules.ts';
 

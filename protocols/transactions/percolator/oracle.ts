@@ -1,5 +1,5 @@
 /** The timestamp oracle: PD §2.3. One node gives all; when it is down, nothing begins. */
-import type { NodeId } from '../../../sim/engine/protocol.ts';
+import type { NodeId } from '../../../sim/engine/index.ts';
 import type { GetTimestamp, PercolatorEffects } from './messages.ts';
 import type { PercolatorRules } from './rules.ts';
 import type { PercolatorState } from './state.ts';

@@ -1,5 +1,5 @@
 /** Percolator for the eye: the newest version of each key, and who has it locked. */
-import type { Panel, PanelCell } from '../../../sim/engine/panel.ts';
+import type { Panel, PanelCell } from '../../../sim/engine/index.ts';
 import type { Row } from './state.ts';
 
 interface Traced {
@@ -33,3 +33,5 @@ function cellOf(at: string, { versions, lock }: Row): PanelCell {
     counts: lock === null ? [] : [`locked by @${lock.start}`, `primary ${lock.primary.key}`],
   };
 }
+
+export const panels = { percolator: percolatorPanel };

@@ -1,5 +1,5 @@
 /** The rows: snapshots are read, keys are locked, committed and rolled back. PD §2.2. */
-import type { NodeId } from '../../../sim/engine/protocol.ts';
+import type { NodeId } from '../../../sim/engine/index.ts';
 import type {
   Check,
   CommitKey,

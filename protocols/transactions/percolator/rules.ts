@@ -1,5 +1,5 @@
 /** Percolator's rules, one function each: Peng and Dabek 2010 (PD). A mutant replaces one. */
-import type { RulesOf } from '../../common/mutant.ts';
+import type { RulesOf } from '../../common/index.ts';
 import type { Timestamp } from './messages.ts';
 import type { Row, RowLock } from './state.ts';
 

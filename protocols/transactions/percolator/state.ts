@@ -1,6 +1,6 @@
 /** What a node remembers: rows with versions and locks, transactions, the count of the oracle. */
-import type { ClientId, NodeId, Plain, RequestId } from '../../../sim/engine/protocol.ts';
-import { Table } from '../../common/table.ts';
+import type { ClientId, NodeId, Plain, RequestId } from '../../../sim/engine/index.ts';
+import { Table } from '../../common/index.ts';
 import type { Answers } from '../answers.ts';
 import type { Homes, Step } from '../operations.ts';
 import type { PercolatorEffects, Primary, Timestamp } from './messages.ts';

@@ -1,6 +1,6 @@
 /** Everything a step of a coordinator needs, and how it asks the groups. */
-import type { Command } from '../../../sim/engine/protocol.ts';
-import type { Host } from '../../common/embed.ts';
+import type { Command } from '../../../sim/engine/index.ts';
+import type { Host } from '../../common/index.ts';
 import type { ReplicatedRules } from './rules.ts';
 import { groupOf, type ReplicatedEffects, type ReplicatedState } from './state.ts';
 

@@ -3,7 +3,7 @@
  * nothing that would be missed. Phase 1 swaps a lock into each row (the vote); the decision is one
  * swap of the record. Gray and Lamport 2006, §4 and §5; the rows as in Peng and Dabek 2010.
  */
-import type { Plain, Request, Response } from '../../../sim/engine/protocol.ts';
+import type { Plain, Request, Response } from '../../../sim/engine/index.ts';
 import { backOff } from '../answers.ts';
 import { answerTo, keysOf, perform, stepsOf, writes } from '../operations.ts';
 import { ask, type Context, type Tag } from './context.ts';

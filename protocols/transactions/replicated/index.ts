@@ -1,10 +1,6 @@
 /** Two-phase commit over replicated groups: the groups do the work, this wires them together. */
-import type { AnyProtocol, Protocol } from '../../../sim/engine/protocol.ts';
-import { clientOf } from '../../common/client.ts';
-import { Host } from '../../common/embed.ts';
-import type { HostMessage } from '../../common/groups.ts';
-import { leaderless } from '../../common/leaderless.ts';
-import { withLoopback } from '../../common/loopback.ts';
+import type { AnyProtocol, Protocol } from '../../../sim/engine/index.ts';
+import { clientOf, Host, leaderless, withLoopback, type HostMessage } from '../../common/index.ts';
 import * as coordinator from './coordinator.ts';
 import { replicatedRules, type ReplicatedRules } from './rules.ts';
 import { groupsOf, type ReplicatedOptions, type ReplicatedState } from './state.ts';

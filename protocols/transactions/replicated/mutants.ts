@@ -1,6 +1,6 @@
-/** The bank of mutants of commitment over groups: one deliberate, documented error each. */
-import type { AnyProtocol } from '../../../sim/engine/protocol.ts';
-import { withErrors, type RuleMutant } from '../../common/mutant.ts';
+/** The mutants of commitment over groups: one deliberate, documented error each. */
+import type { AnyProtocol } from '../../../sim/engine/index.ts';
+import { withErrors, type RuleMutant } from '../../common/index.ts';
 import { commitOverGroups, type Replicated } from './index.ts';
 import { withCommit, withoutVotes } from './record.ts';
 import { replicatedRules, type ReplicatedRules } from './rules.ts';

@@ -1,5 +1,5 @@
 /** What the groups keep: rows with their votes, and for each client a record of what is decided. */
-import type { ClientId, Plain } from '../../../sim/engine/protocol.ts';
+import type { ClientId, Plain } from '../../../sim/engine/index.ts';
 
 /** One try at a request; an alias, so that it counts as plain data. */
 export type Attempt = {

@@ -1,5 +1,5 @@
 /** Whoever meets the vote of another transaction finds out what has become of that, or ends it. */
-import type { Plain } from '../../../sim/engine/protocol.ts';
+import type { Plain } from '../../../sim/engine/index.ts';
 import { ask, type Context, type Tag } from './context.ts';
 import { fateOf, recordKey, withAbort } from './record.ts';
 import type { Row, RowLock, TransactionRecord } from './record.ts';

@@ -1,5 +1,5 @@
 /** The rules of two-phase commit whose logs are replicated; a mutant replaces one. */
-import type { RulesOf } from '../../common/mutant.ts';
+import type { RulesOf } from '../../common/index.ts';
 import { withCommit } from './record.ts';
 
 export const replicatedRules = {

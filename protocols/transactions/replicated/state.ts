@@ -1,6 +1,6 @@
 /** What a coordinator remembers, and which group keeps what. */
-import type { Command, Effects, NodeId, Plain, RequestId } from '../../../sim/engine/protocol.ts';
-import type { Group, HostEffects, HostMessage, HostState, HostTimer } from '../../common/groups.ts';
+import type { Command, Effects, NodeId, Plain, RequestId } from '../../../sim/engine/index.ts';
+import type { Group, HostEffects, HostMessage, HostState, HostTimer } from '../../common/index.ts';
 import type { Row, TransactionRecord } from './record.ts';
 import { shardOf, type Placement, type Step } from '../operations.ts';
 

@@ -1,8 +1,6 @@
 /** Sagas: which handler serves which message. */
-import type { Protocol } from '../../../sim/engine/protocol.ts';
-import { clientOf } from '../../common/client.ts';
-import { leaderless } from '../../common/leaderless.ts';
-import { withLoopback } from '../../common/loopback.ts';
+import type { Protocol } from '../../../sim/engine/index.ts';
+import { clientOf, leaderless, withLoopback } from '../../common/index.ts';
 import { describeMessage, type SagaMessage, type SagaTimer } from './messages.ts';
 import * as orchestrator from './orchestrator.ts';
 import { paperRules, type SagaRules } from './rules.ts';

@@ -1,5 +1,5 @@
 /** The messages of a saga: Garcia-Molina and Salem 1987; a step and its compensation. */
-import type { Effects, Plain } from '../../../sim/engine/protocol.ts';
+import type { Effects, Plain } from '../../../sim/engine/index.ts';
 import type { Step } from '../operations.ts';
 
 /** Names one step of one saga for ever: doing it twice is doing it once. */

@@ -1,5 +1,5 @@
-/** The bank of the saga's mutants: one deliberate, documented error each. */
-import { withErrors, type RuleMutant } from '../../common/mutant.ts';
+/** The saga's mutants: one deliberate, documented error each. */
+import { withErrors, type RuleMutant } from '../../common/index.ts';
 import { saga, type Saga } from './index.ts';
 import { paperRules, type SagaRules } from './rules.ts';
 

@@ -1,5 +1,5 @@
 /** The orchestrator: forward step by step, and back when one of them fails. GS §2, §4. */
-import type { Request, Response } from '../../../sim/engine/protocol.ts';
+import type { Request, Response } from '../../../sim/engine/index.ts';
 import { knownAnswer, remember } from '../answers.ts';
 import { answerTo, homeOf, stepsOf } from '../operations.ts';
 import type { Done, Failed, SagaEffects, Undone } from './messages.ts';

@@ -1,5 +1,5 @@
 /** Sagas for the eye: which way each goes, and which steps a shard has done or taken back. */
-import type { Panel, PanelCell } from '../../../sim/engine/panel.ts';
+import type { Panel, PanelCell } from '../../../sim/engine/index.ts';
 import { isRunning, type LedgerEntry, type SagaRecord } from './state.ts';
 
 interface Traced {
@@ -40,3 +40,5 @@ function cellOf(
   const text = `${phase}, ${done.length}/${record.steps.length}`;
   return { at, text, stage: isRunning(record) ? 'open' : 'decided', content: '', counts };
 }
+
+export const panels = { saga: sagaPanel };

@@ -1,5 +1,5 @@
 /** A saga's rules: Garcia-Molina and Salem 1987 (GS). A mutant replaces one. */
-import type { RulesOf } from '../../common/mutant.ts';
+import type { RulesOf } from '../../common/index.ts';
 import type { LedgerEntry } from './state.ts';
 
 export const paperRules = {

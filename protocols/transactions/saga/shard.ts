@@ -1,5 +1,5 @@
 /** A shard does steps and takes them back, each once, each committed at once: GS §2, §3. */
-import type { NodeId, Plain } from '../../../sim/engine/protocol.ts';
+import type { NodeId, Plain } from '../../../sim/engine/index.ts';
 import { after, type Step } from '../operations.ts';
 import type { Do, SagaEffects, Undo } from './messages.ts';
 import type { SagaRules } from './rules.ts';

@@ -1,6 +1,6 @@
 /** What a node remembers: keys and steps as a shard, sagas as their orchestrator. */
-import type { NodeId, Plain } from '../../../sim/engine/protocol.ts';
-import { Table } from '../../common/table.ts';
+import type { NodeId, Plain } from '../../../sim/engine/index.ts';
+import { Table } from '../../common/index.ts';
 import type { Answers } from '../answers.ts';
 import type { Homes, Step } from '../operations.ts';
 import type { SagaEffects } from './messages.ts';

@@ -1,6 +1,5 @@
 /** Families of faults, and a scenario without those of one family. */
-import { hostNames, parseStep, type Scenario } from '../../scenario/index.ts';
-import { faultOf } from '../../scenario/timeline.ts';
+import { faultOf, hostNames, parseStep, type Scenario } from '../../scenario/index.ts';
 
 type Fault = ReturnType<typeof faultOf>;
 
@@ -118,7 +117,7 @@ function isAssumed({ network_assumptions: network }: Scenario, family: Family): 
   return family === 'liars' && network.byzantine === true;
 }
 
-/** A step that drops, doubles or holds a message does what the weather does. */
+/** A step that drops, doubles or holds a message does what a link fault does. */
 function faultIn(step: Scenario['schedule'][number], scenario: Scenario): Fault | null {
   if (typeof step !== 'string') return faultOf(step);
   const { cluster_config: cluster, workload } = scenario;

@@ -1,5 +1,5 @@
 /** Fencing mechanism in place? By leaders that are paused or cut off until another one leads. */
-import { workloadConfig } from '../../scenario/schema-clients.ts';
+import { workloadConfig } from '../../scenario/index.ts';
 import { evidenceOf, remediesOf } from './blame.ts';
 import type { Cause } from './cause.ts';
 import { compare, type Comparison } from './comparison.ts';

@@ -1,6 +1,6 @@
 /** Idempotency guaranteed? By counting effects where requests come twice and leaders crash. */
-import { workloadConfig, type operationKinds } from '../../scenario/schema-clients.ts';
-import { PROGRAMS, type Scenario } from '../../scenario/index.ts';
+import { PROGRAMS, workloadConfig } from '../../scenario/index.ts';
+import type { operationKinds, Scenario } from '../../scenario/index.ts';
 import { evidenceOf, remediesOf } from './blame.ts';
 import { withKeys } from './changes.ts';
 import { compare, type Comparison } from './comparison.ts';

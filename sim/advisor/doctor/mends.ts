@@ -1,6 +1,5 @@
 /** What somebody could have done about nodes that fail, as changes of a scenario. */
-import type { Scenario } from '../../scenario/index.ts';
-import { timelineEntry } from '../../scenario/schema-faults.ts';
+import { timelineEntry, type Scenario } from '../../scenario/index.ts';
 import type { Change } from './changes.ts';
 import type { Patient } from './patient.ts';
 

@@ -1,10 +1,13 @@
 /** The scenario under examination, and the runs that are made of it. */
 import { assert, type PrefixFailure } from '../../engine/index.ts';
-import { factsOf, prepare, type Catalogue, type Scenario } from '../../scenario/index.ts';
-import type { Prepared, ProtocolEntry } from '../../scenario/index.ts';
-import { chosenIds } from '../../scenario/requirements.ts';
-import { timelineEntry } from '../../scenario/schema-faults.ts';
-import { workloadConfig } from '../../scenario/schema-clients.ts';
+import {
+  chosenIds,
+  factsOf,
+  prepare,
+  timelineEntry,
+  workloadConfig,
+} from '../../scenario/index.ts';
+import type { Catalogue, Prepared, ProtocolEntry, Scenario } from '../../scenario/index.ts';
 import { measure, type Measured } from '../rehearsal/measure.ts';
 import type { Fault } from '../trial.ts';
 import { Watch } from './watch.ts';

@@ -1,7 +1,7 @@
 /** Watches a run: who leads, on how many nodes decisions are, what the network drops. */
 import type { EventRecord, FaultAction, Observation } from '../../engine/index.ts';
 import type { SendRecord, World, WorldView } from '../../engine/index.ts';
-import type { RunObserver } from '../../trace/run-scenario.ts';
+import type { RunObserver } from '../../trace/index.ts';
 import { cuts, familyOf } from './families.ts';
 
 /** Two nodes that believed to lead at one time. */

@@ -1,9 +1,8 @@
 /** One run of a rehearsal, measured: what its clients had of it. */
 import type { Command, Observer, SendRecord } from '../../engine/index.ts';
-import { Recorder } from '../../history/recorder.ts';
-import type { ClientHistory } from '../../history/recorder.ts';
+import { Recorder, type ClientHistory } from '../../history/index.ts';
 import type { Prepared } from '../../scenario/index.ts';
-import { runScenario, type RunObserver } from '../../trace/run-scenario.ts';
+import { runScenario, type RunObserver } from '../../trace/index.ts';
 
 /** A success: when its client first asked, and when it had the answer, in milliseconds. */
 export interface Served {

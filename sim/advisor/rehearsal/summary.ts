@@ -2,8 +2,7 @@
 import { catalogue } from '../../registry/index.ts';
 import type { Advice } from '../advise.ts';
 import type { Trial } from '../trial.ts';
-import { availability, longestPause, percentile, servedWithin } from './measure.ts';
-import type { Measured } from './measure.ts';
+import { availability, longestPause, percentile, servedWithin, type Measured } from './measure.ts';
 import { lasts, patienceMs, type Times } from './stage.ts';
 import type { Stage } from './stages.ts';
 

@@ -1,6 +1,6 @@
 /** Counts over the time of a campaign, as a picture: bands, one upon the other. */
 import type { Point } from '../../campaign/index.ts';
-import { number } from '../search-report.ts';
+import { number } from '../terminal/index.ts';
 import { markup, type Markup } from './markup.ts';
 import { timeText } from './text.ts';
 

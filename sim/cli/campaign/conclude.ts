@@ -1,14 +1,18 @@
 /** The end of a command that reports: files are written, and the result is said. */
 import { dirname, join } from 'node:path';
 import type { Manifest } from '../../campaign/index.ts';
-import { annotate } from '../annotations.ts';
-import { attempts } from '../attempts.ts';
-import { quoted } from '../call.ts';
-import { ExitCode } from '../exit.ts';
-import { discard, openOutput, writeWhole, type Output } from '../output-file.ts';
-import type { Session } from '../session.ts';
+import {
+  annotate,
+  attempts,
+  discard,
+  ExitCode,
+  openOutput,
+  quoted,
+  writeWhole,
+} from '../terminal/index.ts';
+import type { Output, Session } from '../terminal/index.ts';
 import { annotationsOf, junitOf, printLine, reviewJson, sarifOf } from './formats.ts';
-import type { CampaignFlags } from './index.ts';
+import type { CampaignFlags } from './flags.ts';
 import { reportPage } from './page.ts';
 import type { Review } from './review.ts';
 import { headText, reviewText } from './text.ts';

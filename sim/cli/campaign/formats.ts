@@ -1,9 +1,8 @@
 /** A campaign for machines: JSON, JUnit, SARIF, annotations. */
 import type { Finding } from '../../campaign/index.ts';
-import { packageVersion } from '../../registry/version.ts';
-import type { UserProblem } from '../exit.ts';
-import { junitText, type TestCase } from '../junit.ts';
-import type { Session } from '../session.ts';
+import { packageVersion } from '../../package/index.ts';
+import type { Session, UserProblem } from '../terminal/index.ts';
+import { junitText, type TestCase } from '../report/index.ts';
 import type { Review, Reviewed } from './review.ts';
 import { factsText } from './text.ts';
 

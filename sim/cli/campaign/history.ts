@@ -2,9 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { campaignsIn, summaryOf } from '../../campaign/index.ts';
 import type { Campaign, Manifest, Summary } from '../../campaign/index.ts';
-import { UsageError } from '../exit.ts';
-import type { Session } from '../session.ts';
-import type { CampaignFlags } from './index.ts';
+import { UsageError, type Session } from '../terminal/index.ts';
+import type { CampaignFlags } from './flags.ts';
 
 /** By scenario: the campaigns whose findings are not new. */
 export type Baseline = ReadonlyMap<string, readonly Summary[]>;

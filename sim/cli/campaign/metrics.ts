@@ -2,11 +2,9 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { Sitting } from '../../campaign/index.ts';
-import { exposition, type Family } from '../../observe/prometheus.ts';
-import { UsageError } from '../exit.ts';
-import { codeOf } from '../files.ts';
-import { wholeNumber } from '../numbers.ts';
-import { discard, openOutput, writeWhole } from '../output-file.ts';
+import { exposition, type Family } from '../../observe/index.ts';
+import { codeOf, discard, openOutput, UsageError, writeWhole } from '../terminal/index.ts';
+import { wholeNumber } from '../input/index.ts';
 
 export interface MetricsOutlet {
   publish(text: string): void;

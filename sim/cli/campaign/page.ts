@@ -1,7 +1,7 @@
 /** The report of a campaign: one page without scripts, which has its traces in it. */
 import { basename, relative, sep } from 'node:path';
 import type { Coverage, Point, Summary, Tally } from '../../campaign/index.ts';
-import { number } from '../search-report.ts';
+import { number } from '../terminal/index.ts';
 import { chart, colourOf } from './chart.ts';
 import { markup, type Content, type Markup } from './markup.ts';
 import type { Review, Reviewed } from './review.ts';

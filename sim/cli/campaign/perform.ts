@@ -1,21 +1,21 @@
 /** Does one job: plays a batch to its end, or shrinks one of its runs and tells its story. */
 import { sampled } from '../../campaign/index.ts';
-import type { Failure, Job, Outcome, Played, Shrunk, Target } from '../../campaign/index.ts';
+import type { Failure, Job, JobResult, Played, Shrunk, Target } from '../../campaign/index.ts';
 import type { Violation } from '../../engine/index.ts';
-import { searchOf, shrinkRequestOf } from '../../property/hunt.ts';
-import type { Kept } from '../../property/keep.ts';
-import type { Subject } from '../../property/subject.ts';
-import { mayViolate } from '../../scenario/judge.ts';
+import { searchOf, shrinkRequestOf, type Kept } from '../../property/index.ts';
+import { mayViolate, type Subject } from '../../run/index.ts';
 import { exploreBatch, type Search } from '../../search/index.ts';
 import { shrink } from '../../shrink/index.ts';
-import { failureText } from '../failure.ts';
-import { processIo } from '../io.ts';
-import { retold } from '../retold.ts';
-import { attemptAt, keptOf, lengthOf } from '../search-hit.ts';
-import { hasPrograms, probesOf } from '../search-plan.ts';
-import { sessionOf } from '../session.ts';
-import { portfolioNamed } from '../strategies.ts';
-import { taleText } from '../tale.ts';
+import { failureText, retold, taleText } from '../report/index.ts';
+import { processIo, sessionOf } from '../terminal/index.ts';
+import {
+  attemptAt,
+  hasPrograms,
+  keptOf,
+  lengthOf,
+  portfolioNamed,
+  probesOf,
+} from '../searching/index.ts';
 import { shapeOf } from './shape.ts';
 
 /** A shrink may perform the events of so many batches. */
@@ -30,7 +30,7 @@ export async function perform(
   target: Target,
   subject: Subject,
   onRun: () => void,
-): Promise<Outcome> {
+): Promise<JobResult> {
   const search = searchOf(subject, { seed: job.seed, portfolio: portfolioNamed(job.arm) });
   const { expectation } = subject.prepare(job.seed);
   const about = ({ invariant, message }: Violation) => {

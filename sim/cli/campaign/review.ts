@@ -3,11 +3,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { goneOf, holderOf, noveltyOf } from '../../campaign/index.ts';
 import type { Coverage, Finding, Job, Novelty, Summary } from '../../campaign/index.ts';
-import { quoted } from '../call.ts';
-import { ExitCode } from '../exit.ts';
-import { writeKept, type KeptPaths } from '../kept-files.ts';
-import type { Session } from '../session.ts';
-import { count } from '../story/words.ts';
+import { ExitCode, quoted, type Session } from '../terminal/index.ts';
+import { writeKept, type KeptPaths } from '../searching/index.ts';
+import { count } from '../../story/index.ts';
 import type { Baseline } from './history.ts';
 
 export interface Reviewed extends Finding {

@@ -3,19 +3,23 @@ import { checkCode, connect, createCampaign, engineCode } from '../../campaign/i
 import { freshIdentity, LocalBackend, QueueBackend, serve, Sitting } from '../../campaign/index.ts';
 import type { Campaign, Manifest, Server } from '../../campaign/index.ts';
 import type { Problem } from '../../scenario/index.ts';
-import { attempts } from '../attempts.ts';
-import { ExitCode, UsageError } from '../exit.ts';
-import { codeOf, makeFolder, writingProblem } from '../files.ts';
-import { Interruption } from '../interruption.ts';
-import { LiveLine } from '../live-line.ts';
-import { Mistakes } from '../mistakes.ts';
-import type { Session } from '../session.ts';
-import { count, some } from '../story/words.ts';
-import type { Run } from './commands.ts';
+import {
+  attempts,
+  codeOf,
+  ExitCode,
+  Interruption,
+  LiveLine,
+  makeFolder,
+  UsageError,
+  writingProblem,
+  type Session,
+} from '../terminal/index.ts';
+import { Mistakes } from '../input/index.ts';
+import { count, some } from '../../story/index.ts';
+import type { CampaignFlags, Run } from './flags.ts';
 import { checkOutputs, conclude, printHead, resumeCall } from './conclude.ts';
 import { printLine } from './formats.ts';
 import { History, presentCommit, storeOf, type Baseline } from './history.ts';
-import type { CampaignFlags } from './index.ts';
 import { openMetrics } from './metrics.ts';
 import { Review } from './review.ts';
 import { planOf, settingsOf, type Settings } from './settings.ts';

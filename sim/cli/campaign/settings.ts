@@ -3,13 +3,10 @@ import { createRequire } from 'node:module';
 import { availableParallelism } from 'node:os';
 import { pathToFileURL } from 'node:url';
 import type { Manifest, PoolOptions } from '../../campaign/index.ts';
-import { attempts } from '../attempts.ts';
-import { UsageError } from '../exit.ts';
-import { milliseconds, wholeNumber } from '../numbers.ts';
-import { MOST_JOBS, MOST_RUNS } from '../search-plan.ts';
-import { chooseSeed } from '../seed.ts';
-import type { Session } from '../session.ts';
-import type { CampaignFlags } from './index.ts';
+import { attempts, chooseSeed, UsageError, type Session } from '../terminal/index.ts';
+import { milliseconds, wholeNumber } from '../input/index.ts';
+import { MOST_JOBS, MOST_RUNS } from '../searching/index.ts';
+import type { CampaignFlags } from './flags.ts';
 
 /** What may differ from one sitting to the next, and from machine to machine. */
 export interface Settings {

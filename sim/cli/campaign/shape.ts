@@ -2,8 +2,8 @@
  * The shape of a shrunk run: which kinds of faults it needs. Who, when and how often differ between
  * runs of one error, and so does the event at which it shows.
  */
-import { list } from '../../faults/words.ts';
-import type { Attempt } from '../search-hit.ts';
+import { list } from '../../faults/index.ts';
+import type { Attempt } from '../searching/index.ts';
 
 /**
  * Faults that do what no order of events can. Cuts, losses and pauses are not among them: a shrunk

@@ -2,21 +2,19 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { scenarioCode, type Manifest, type Target } from '../../campaign/index.ts';
-import { searchOf } from '../../property/hunt.ts';
-import type { Subject } from '../../property/subject.ts';
+import { searchOf } from '../../property/index.ts';
+import type { Subject } from '../../run/index.ts';
 import type { Problem } from '../../scenario/index.ts';
-import { attempts } from '../attempts.ts';
-import { isFolder } from '../files.ts';
-import { scenarioText } from '../run-command.ts';
+import { attempts, isFolder, type Session } from '../terminal/index.ts';
+import { scenarioText } from '../input/index.ts';
 import {
+  boundsText,
   expectsViolation,
   hasPrograms,
   openSubject,
   probesOf,
   unsearchable,
-} from '../search-plan.ts';
-import { boundsText } from '../search-report.ts';
-import type { Session } from '../session.ts';
+} from '../searching/index.ts';
 
 /** Some tenths of a second of a core. */
 const BATCH_EVENTS = { protocol: 60_000, programs: 4000 };

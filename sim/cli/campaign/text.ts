@@ -1,7 +1,6 @@
 /** A campaign in words, for the terminal and for the page. */
 import type { Finding, Manifest, Summary } from '../../campaign/index.ts';
-import { number, table } from '../search-report.ts';
-import type { Session } from '../session.ts';
+import { number, table, type Session } from '../terminal/index.ts';
 import type { Doubt, Review, Reviewed } from './review.ts';
 
 /** Doubts in the terminal; the page has all. */

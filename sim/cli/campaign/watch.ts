@@ -1,8 +1,6 @@
 /** What is told while a campaign runs: findings as they come, progress in place, metrics. */
 import type { Entry, Sitting } from '../../campaign/index.ts';
-import type { LiveLine } from '../live-line.ts';
-import { number } from '../search-report.ts';
-import type { Session } from '../session.ts';
+import { number, type LiveLine, type Session } from '../terminal/index.ts';
 import { findingJson, printLine } from './formats.ts';
 import { metricsText, type MetricsOutlet } from './metrics.ts';
 import { lostText, type Review } from './review.ts';

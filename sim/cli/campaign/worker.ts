@@ -4,9 +4,8 @@ import { Worker } from 'node:worker_threads';
 import { CampaignError, checkCode } from '../../campaign/index.ts';
 import type { Job, Manifest, Target, WorkerReply } from '../../campaign/index.ts';
 import { EndlessError, ModuleError } from '../../engine/index.ts';
-import type { Subject } from '../../property/subject.ts';
+import { openScenario, type Subject } from '../../run/index.ts';
 import { catalogue } from '../../registry/index.ts';
-import { openScenario } from '../../registry/open.ts';
 import { formatProblems } from '../../scenario/index.ts';
 import { perform } from './perform.ts';
 

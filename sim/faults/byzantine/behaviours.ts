@@ -1,7 +1,7 @@
 /** What byzantine nodes do, by name: how each behaviour answers to a message of the liar's. */
 import { contentHash, eventIdentity, mix, valueOf } from '../../engine/index.ts';
 import type { FaultAction, Payload, PendingEvent, Plain, World } from '../../engine/index.ts';
-import type { BehaviourName, LieFault, Tell } from '../fault.ts';
+import type { BehaviourName, LieFault, Alteration } from '../fault.ts';
 import { LieContext } from './context.ts';
 import { invented, inventions } from './invent.ts';
 import type { Liars, OtherStory, Standing } from './liars.ts';
@@ -64,7 +64,7 @@ export function propose(
   if (draw(1_000_000) >= (fault.ppm ?? behaviours[name].ppm)) return null;
   if (name === 'amnesia') return { kind: 'amnesia', nodes: [idOf(world, event)] };
   if (name === 'twins') return { kind: 'twin', nodes: [idOf(world, event)] };
-  const tell = tellOf(name, new LieContext(world, liars, event, draw), standing);
+  const tell = alterationOf(name, new LieContext(world, liars, event, draw), standing);
   return tell === null ? null : lie(world, event, name, tell);
 }
 
@@ -93,7 +93,11 @@ export function lieAbout(
   return lie(world, event, 'silent', { silence: true });
 }
 
-function tellOf(name: BehaviourName, context: LieContext, standing: Standing): Tell | null {
+function alterationOf(
+  name: BehaviourName,
+  context: LieContext,
+  standing: Standing,
+): Alteration | null {
   const hearsOther = standing.to.includes(context.event.actor);
   switch (name) {
     case 'silent':
@@ -117,7 +121,7 @@ function tellOf(name: BehaviourName, context: LieContext, standing: Standing): T
  * All who hear the other story of one broadcast hear the same. A message about something that the
  * story has words for is told in these; else it adds to the story.
  */
-function otherStory(context: LieContext, standing: Standing): Tell | null {
+function otherStory(context: LieContext, standing: Standing): Alteration | null {
   const { world, liars, event } = context;
   const { payload, from } = event;
   const known = liars.broadcast;
@@ -145,7 +149,7 @@ const WORD = 4;
 /** The texts that a lie replaces, and with what; names of nodes and clients are no such words. */
 function wordsOf(
   { leaves, world }: LieContext,
-  { field, value, instead }: Tell,
+  { field, value, instead }: Alteration,
 ): [string, string][] {
   return leaves.flatMap(({ path, value: was }): [string, string][] => {
     const changed = path === field ? value : undefined;
@@ -165,7 +169,7 @@ function inWordsOf(story: OtherStory, payload: Payload): Payload {
   return told;
 }
 
-function lie(world: World, event: PendingEvent, how: BehaviourName, tell: Tell): LieFault {
+function lie(world: World, event: PendingEvent, how: BehaviourName, tell: Alteration): LieFault {
   return { kind: 'lie', how, message: eventIdentity(world, event), ...tell };
 }
 

@@ -1,7 +1,7 @@
 /** All that a lie is made from: one message, who sends it to whom, and what was seen before. */
 import type { AnyMessage, Payload, PendingEvent, Plain, World } from '../../engine/index.ts';
 import { EventKind, signAs } from '../../engine/index.ts';
-import type { Tell } from '../fault.ts';
+import type { Alteration } from '../fault.ts';
 import type { Liars, OwnLieContext } from './liars.ts';
 import type { Seen } from './memory.ts';
 import { isEqual, leavesOf, typeOf, valueAt, withContentOf } from './structure.ts';
@@ -98,7 +98,7 @@ export class LieContext {
   }
 
   /** The same lie about another message of the same broadcast. */
-  repeat(tell: Tell): (payload: Payload) => Tell | null {
+  repeat(tell: Alteration): (payload: Payload) => Alteration | null {
     const { instead } = tell;
     if (instead === undefined) return () => tell;
     return (payload) => ({

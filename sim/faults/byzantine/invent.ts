@@ -1,12 +1,12 @@
 /** Lies made up from the structure of a message. Each takes what it needs from its context. */
 import type { Plain } from '../../engine/index.ts';
-import type { BehaviourName, Tell } from '../fault.ts';
+import type { BehaviourName, Alteration } from '../fault.ts';
 import type { LieContext } from './context.ts';
 import { inOwnName } from './in-own-name.ts';
 import { isPosition, isSignature, listsOf, typeOf, withContentOf } from './structure.ts';
 import type { Field, Scalar } from './structure.ts';
 
-type Invention = (context: LieContext) => Tell | null;
+type Invention = (context: LieContext) => Alteration | null;
 
 const VIEW_CHANGE = /view|vote|elect|promise|ballot|epoch|leader|round/i;
 const STATE_TRANSFER = /snapshot|state|checkpoint|transfer|install|fetch/i;
@@ -16,7 +16,7 @@ const STATE = /data|state|snapshot|checkpoint|digest|value/i;
 const FAR = 1000;
 
 /** Null of what a message of this shape cannot be made to say. */
-export function invented(name: BehaviourName, context: LieContext): Tell | null {
+export function invented(name: BehaviourName, context: LieContext): Alteration | null {
   return (inventions as Partial<Record<BehaviourName, Invention>>)[name]?.(context) ?? null;
 }
 
@@ -114,7 +114,7 @@ export const inventions = {
 } satisfies Partial<Record<BehaviourName, Invention>>;
 
 /** What was said elsewhere about this place; or one field, rather not a number of a place. */
-function otherContent(context: LieContext): Tell | null {
+function otherContent(context: LieContext): Alteration | null {
   const { payload, self } = context;
   const mixed = context.earlier
     .map((seen) => withContentOf(payload as object, seen.payload as object, self))
@@ -129,7 +129,7 @@ function otherContent(context: LieContext): Tell | null {
 }
 
 /** By a small step, or as another message had it. */
-function otherValue(context: LieContext, leaf: Field<Scalar>): Tell | null {
+function otherValue(context: LieContext, leaf: Field<Scalar>): Alteration | null {
   const { path, value } = leaf;
   const known = context.pick(context.valuesOf(leaf));
   if (known !== null && context.draw(2) === 0) return { field: path, value: known as Plain };

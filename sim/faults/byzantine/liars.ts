@@ -5,7 +5,7 @@
 import { hashPlain, mix, mixString, type AnyMessage } from '../../engine/index.ts';
 import type { Adversary, FaultAction, Payload, PendingEvent } from '../../engine/index.ts';
 import type { Plain, Signature, World } from '../../engine/index.ts';
-import type { ByzantineFault, Tell } from '../fault.ts';
+import type { ByzantineFault, Alteration } from '../fault.ts';
 import { shuffled } from '../nodes.ts';
 import { Memory } from './memory.ts';
 import { isAlterable } from './structure.ts';
@@ -52,7 +52,7 @@ export interface Broadcast {
   readonly from: number;
   readonly type: string;
   readonly payload: Payload;
-  readonly tell: (payload: Payload) => Tell | null;
+  readonly tell: (payload: Payload) => Alteration | null;
 }
 
 /** Proposes a fault in answer to a liar's message; see behaviours.ts. */

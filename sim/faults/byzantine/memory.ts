@@ -33,7 +33,7 @@ export class Memory {
   }
 
   signed(signature: Signature, payload: Plain): void {
-    this.signatures.set(nameOf(signature), payload);
+    this.signatures.set(signatureKey(signature), payload);
   }
 
   /** The messages of a type, in the order in which they were sent. */
@@ -49,7 +49,7 @@ export class Memory {
 
   /** What was signed; undefined when nobody has made this signature. */
   signedBy(signature: Signature): Plain | undefined {
-    return this.signatures.get(nameOf(signature));
+    return this.signatures.get(signatureKey(signature));
   }
 
   fork(): Memory {
@@ -57,6 +57,6 @@ export class Memory {
   }
 }
 
-function nameOf({ signer, tag }: Signature): string {
+function signatureKey({ signer, tag }: Signature): string {
   return `${signer}/${tag}`;
 }

@@ -1,5 +1,5 @@
 /** A drain of a queue is as many dequeues, and one more that finds nothing. */
-import { toJson } from '../to-json.ts';
+import { toJson } from '../index.ts';
 import type { LogEvent } from './pairing.ts';
 import type { Problem } from './problem.ts';
 import { elementsOf } from './values.ts';

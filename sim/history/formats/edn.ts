@@ -1,6 +1,5 @@
 /** A parser for EDN, the notation of Jepsen's histories (github.com/edn-format/edn). */
-import { toJson } from '../to-json.ts';
-import type { Value } from '../vocabulary.ts';
+import { toJson, type Value } from '../index.ts';
 import { exactNumber } from './numbers.ts';
 import { DEEPEST } from './problem.ts';
 

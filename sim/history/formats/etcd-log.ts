@@ -1,9 +1,9 @@
 /** Reads a Jepsen log of etcd as Porcupine does: `INFO  jepsen.util - 4\t:invoke\t:write\t1`. */
 import { exactNumber } from './numbers.ts';
 import { tellObject } from './objects.ts';
-import { type LogEvent, type Tell, pair } from './pairing.ts';
+import { type LogEvent, type Interpret, pair } from './pairing.ts';
 import { type Problem, type ReadHistory, isFull, unusable } from './problem.ts';
-import type { Value } from '../vocabulary.ts';
+import type { Value } from '../index.ts';
 import { objectWords } from './words.ts';
 
 const linePattern = /jepsen\.util - (\S+)\s+:(invoke|ok|fail|info)\s+:([\w-]+)\s+(.*?)\s*$/;
@@ -14,10 +14,10 @@ const model = 'cas-register';
  * The traps of this format: a failed `:cas` is a definite answer (the register held another value);
  * a `:read` that failed or timed out tells nothing; whatever else timed out may have happened.
  */
-const reading = (tell: Tell): Tell => {
+const reading = (interpret: Interpret): Interpret => {
   return (invoked, completed, expect) => {
     if (invoked.f === 'read' && completed !== null && completed.type !== 'ok') return null;
-    const told = tell(invoked, completed, expect);
+    const told = interpret(invoked, completed, expect);
     const isAnswer = completed?.type === 'fail' && completed.value !== undefined;
     if (invoked.f !== 'cas' || told === null || !isAnswer) return told;
     return { ...told, outcome: 'ok', output: { swapped: false } };
@@ -41,8 +41,8 @@ export function readEtcdLog(text: string): ReadHistory {
   }
   // With lines missing, what the others lack would only be noise.
   if (problems.length > 0) return unusable('etcd-log', problems);
-  const { tell } = tellObject(model, objectWords[model] ?? {});
-  const history = pair(events, reading(tell), problems);
+  const { interpret } = tellObject(model, objectWords[model] ?? {});
+  const history = pair(events, reading(interpret), problems);
   const known = { model, object: model, isKeyed: false, isNullUnknown: false, quiescentAt: null };
   return { ...known, format: 'etcd-log', history, problems };
 }

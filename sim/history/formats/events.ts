@@ -70,9 +70,9 @@ function historyOf(
     const transactions = isOne ? events.map((event) => ({ ...event, f: 'txn' })) : events;
     return pair(transactions, tellTransaction(object, model === 'multi-register'), problems);
   }
-  const { tell, done } = tellObject(object, words);
+  const { interpret, done } = tellObject(object, words);
   const isQueue = 'enqueue' in words;
-  const history = pair(isQueue ? withoutDrains(events, problems) : events, tell, problems);
+  const history = pair(isQueue ? withoutDrains(events, problems) : events, interpret, problems);
   done(problems);
   return history;
 }

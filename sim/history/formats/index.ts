@@ -6,6 +6,13 @@ import { readJsonLines } from './json-lines.ts';
 import { type FormatName, type ReadHistory, unusable } from './problem.ts';
 import { slipIn } from './slips.ts';
 
+export { EdnError, firstEdn } from './edn.ts';
+export { readJsonLines, writeJsonLines } from './json-lines.ts';
+export { parseExactly } from './json.ts';
+export { otherNames, promises } from './models.ts';
+export { mostProblems, type FormatName, type ReadHistory } from './problem.ts';
+export { elementsOf } from './values.ts';
+
 type Reader = (text: string, model?: string) => ReadHistory;
 
 export const formats: Readonly<Record<FormatName, Reader>> = {

@@ -7,7 +7,7 @@ import { readEvents } from './events.ts';
 import { isNemesis } from './jepsen.ts';
 import type { LogEvent } from './pairing.ts';
 import { type Problem, type ReadHistory, isFull } from './problem.ts';
-import { nameOf } from './values.ts';
+import { valueName } from './values.ts';
 
 /** The logger of operations, old or new, as the console names it and as the file does. */
 const logger = String.raw`\bjepsen\.(?:util|print)(?::| -)? `;
@@ -56,7 +56,7 @@ function toEvent(
       line,
       process: process === 'nil' ? null : process,
       type: type as LogEvent['type'],
-      f: f === null ? 'txn' : nameOf(f).replace(/^:/, ''),
+      f: f === null ? 'txn' : valueName(f).replace(/^:/, ''),
       value,
       key: undefined,
       ...(error === '' ? {} : { error: error.replace(/^:/, '') }),

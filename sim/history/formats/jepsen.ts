@@ -1,11 +1,11 @@
 /** Reads histories of Jepsen, Knossos, Elle and Porcupine's key-value tests: maps of events. */
-import type { Value } from '../vocabulary.ts';
+import type { Value } from '../index.ts';
 import { EdnError, eachEdn } from './edn.ts';
 import { readEvents } from './events.ts';
 import { eachJson } from './json.ts';
 import type { LogEvent } from './pairing.ts';
 import { type Problem, type ReadHistory, isFull } from './problem.ts';
-import { isNil, nameOf } from './values.ts';
+import { isNil, valueName } from './values.ts';
 
 /** EDN: one vector or list of maps, or a map a line. `model` overrules what the maps suggest. */
 export function readEdn(text: string, model?: string): ReadHistory {
@@ -69,13 +69,13 @@ function toEvent(line: number, form: Value, problems: Problem[]): LogEvent | nul
   const [key, error] = [field('key'), field('error')];
   return {
     line,
-    process: process === null ? null : nameOf(process),
+    process: process === null ? null : valueName(process),
     type: type as LogEvent['type'],
     f,
     value,
-    key: isNil(key) ? undefined : nameOf(key),
+    key: isNil(key) ? undefined : valueName(key),
     ...(field('final?') === true ? { isFinal: true } : {}),
-    ...(isNil(error) ? {} : { error: nameOf(error) }),
+    ...(isNil(error) ? {} : { error: valueName(error) }),
   };
 }
 

@@ -1,7 +1,5 @@
 /** Our own format: one operation a line, as JSON. */
-import { toJson } from '../to-json.ts';
-import type { History, Operation } from '../operation.ts';
-import type { Value } from '../vocabulary.ts';
+import { toJson, type History, type Operation, type Value } from '../index.ts';
 import { eachJson } from './json.ts';
 import { wrongOperation } from './own-words.ts';
 import { guessModel, otherNames } from './models.ts';

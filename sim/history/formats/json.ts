@@ -1,5 +1,5 @@
 /** Reads JSON value by value, with the lines they stand on and with numbers as they are written. */
-import type { Value } from '../vocabulary.ts';
+import type { Value } from '../index.ts';
 import { exactNumber } from './numbers.ts';
 import { DEEPEST, type Problem, isFull } from './problem.ts';
 import { slipIn } from './slips.ts';

@@ -1,8 +1,8 @@
 /** Tests of many objects: `jepsen.independent` writes each `:value` as `[key value]`. */
-import type { Value } from '../vocabulary.ts';
+import type { Value } from '../index.ts';
 import type { LogEvent } from './pairing.ts';
 import { type Problem, isFull } from './problem.ts';
-import { isNil, microOperations, nameOf } from './values.ts';
+import { isNil, microOperations, valueName } from './values.ts';
 
 type Pair = readonly [Value, Value];
 
@@ -32,7 +32,7 @@ export function isKeyed(events: readonly LogEvent[]): boolean {
 export function withKeys(events: readonly LogEvent[], problems: Problem[]): LogEvent[] {
   return events.map((event) => {
     const { line, type, f, value } = event;
-    if (isPair(value)) return { ...event, key: nameOf(value[0]), value: value[1] };
+    if (isPair(value)) return { ...event, key: valueName(value[0]), value: value[1] };
     if (type === 'ok' && !isNil(value) && !isFull(problems)) {
       const message = `${f}: expected [key value], as in all other operations`;
       problems.push({ line, message });

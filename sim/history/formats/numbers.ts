@@ -1,5 +1,5 @@
 /** Numbers as histories write them, none of them rounded: what differs there stays different. */
-import type { Value } from '../vocabulary.ts';
+import type { Value } from '../index.ts';
 
 const shape = /^([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d+))?$/;
 /** A double has no more digits before its point, and nobody writes longer numbers. */

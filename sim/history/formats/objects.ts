@@ -1,12 +1,11 @@
 /** Reads the operations of single objects, by the words of each. */
-import { toJson } from '../to-json.ts';
-import type { Value } from '../vocabulary.ts';
-import type { LogEvent, Tell } from './pairing.ts';
+import { toJson, type Value } from '../index.ts';
+import type { LogEvent, Interpret } from './pairing.ts';
 import type { Problem } from './problem.ts';
 import { isNil, isSame } from './values.ts';
 import type { ObjectWords } from './words.ts';
 
-type Expect = Parameters<Tell>[2];
+type Expect = Parameters<Interpret>[2];
 
 /** What clients gave only when they were done. */
 interface Later {
@@ -22,9 +21,9 @@ interface Later {
 export function tellObject(
   object: string,
   words: ObjectWords,
-): { readonly tell: Tell; readonly done: (problems: Problem[]) => void } {
+): { readonly interpret: Interpret; readonly done: (problems: Problem[]) => void } {
   const later: Later = { isTold: false, untold: [] };
-  const tell: Tell = (invoked, completed, expect) => {
+  const interpret: Interpret = (invoked, completed, expect) => {
     const word = Object.hasOwn(words, invoked.f) ? words[invoked.f] : undefined;
     if (word === undefined) {
       expect(invoked, `one of ${Object.keys(words).join(', ')} for the model ${object}`);
@@ -61,7 +60,7 @@ export function tellObject(
       problems.push({ line, message });
     }
   };
-  return { tell, done };
+  return { interpret, done };
 }
 
 /** What an operation was given, at its beginning or at its end; both have to agree. */

@@ -1,5 +1,5 @@
 /** What the inputs of our own format must hold, by object and type (vocabulary.ts). */
-import type { Operation } from '../operation.ts';
+import type { Operation } from '../index.ts';
 import { agree } from './transactions.ts';
 import { microOperations } from './values.ts';
 

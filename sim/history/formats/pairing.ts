@@ -1,6 +1,5 @@
 /** Pairs the events of a Jepsen-like log into operations. */
-import type { Operation } from '../operation.ts';
-import type { Value } from '../vocabulary.ts';
+import type { Operation, Value } from '../index.ts';
 import { type Problem, isFull } from './problem.ts';
 
 /** One line of a log: a process invokes an operation, or learns how it ended. */
@@ -25,7 +24,7 @@ type Told = Pick<Operation, 'input' | 'outcome' | 'output'> | null;
  * How a format reads an operation; `completed` is null for one that never ended. What is wrong is
  * told as an expectation of the event that it is about.
  */
-export type Tell = (
+export type Interpret = (
   invoked: LogEvent,
   completed: LogEvent | null,
   expect: (event: LogEvent, expected: string) => void,
@@ -35,13 +34,17 @@ export type Tell = (
  * Pairs invocations with completions by process; the order of the lines is the time. A log of
  * completions alone says nothing about real time: then all operations overlap.
  */
-export function pair(events: readonly LogEvent[], tell: Tell, problems: Problem[]): Operation[] {
+export function pair(
+  events: readonly LogEvent[],
+  interpret: Interpret,
+  problems: Problem[],
+): Operation[] {
   const expect = ({ line, f }: LogEvent, expected: string): void => {
     problems.push({ line, message: `${f}: expected ${expected}` });
   };
   const operations: { readonly invokedAt: number; readonly operation: Operation }[] = [];
   const add = (invoked: LogEvent, from: number, completed: LogEvent | null, to: number): void => {
-    const told = tell(invoked, completed, expect);
+    const told = interpret(invoked, completed, expect);
     if (told === null) return;
     const { output, ...rest } = told;
     const operation: Operation = {

@@ -1,5 +1,5 @@
 /** What readers of history files answer: a history, or what is wrong with the text. */
-import type { History } from '../operation.ts';
+import type { History } from '../index.ts';
 
 /** One thing that is wrong: where, and what was expected instead. */
 export interface Problem {

@@ -1,7 +1,6 @@
 /** Reads the transactions of Elle and Knossos, whose `:value` is a list of steps. */
-import { toJson } from '../to-json.ts';
-import type { MicroOperation } from '../vocabulary.ts';
-import type { LogEvent, Tell } from './pairing.ts';
+import { toJson, type MicroOperation } from '../index.ts';
+import type { LogEvent, Interpret } from './pairing.ts';
 import { isNil, isSame, microOperations } from './values.ts';
 
 /** What a model's transactions may consist of. */
@@ -11,9 +10,9 @@ const stepsOf: Readonly<Record<string, { readonly may: string; readonly what: st
 };
 
 /** `isNilUnknown`: a read of nil tells nothing and is left out. */
-export function tellTransaction(object: string, isNilUnknown: boolean): Tell {
+export function tellTransaction(object: string, isNilUnknown: boolean): Interpret {
   const { may = '', what = '' } = stepsOf[object] ?? {};
-  const opsOf = (event: LogEvent, expect: Parameters<Tell>[2]): MicroOperation[] | null => {
+  const opsOf = (event: LogEvent, expect: Parameters<Interpret>[2]): MicroOperation[] | null => {
     const ops = microOperations(event.value);
     if (ops?.every(([f]) => may.split(' ').includes(f)) === true) return ops;
     expect(event, `a list of ${what} for the model ${object}`);

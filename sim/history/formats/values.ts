@@ -1,6 +1,5 @@
 /** What kind of thing a value of a log is. */
-import { toJson } from '../to-json.ts';
-import type { MicroOperation, Value } from '../vocabulary.ts';
+import { toJson, type MicroOperation, type Value } from '../index.ts';
 
 export const isNil = (value: unknown): value is null | undefined =>
   value === undefined || value === null;
@@ -11,7 +10,7 @@ export function isSame(a: Value, b: Value): boolean {
 }
 
 /** The name of a thing in our vocabulary: strings as they are, anything else as JSON. */
-export function nameOf(value: Value): string {
+export function valueName(value: Value): string {
   return typeof value === 'string' ? value : toJson(value, true);
 }
 
@@ -40,7 +39,7 @@ export function microOperations(value: unknown): MicroOperation[] | null {
     const [name, key, what] = step as Value[];
     const f = typeof name === 'string' ? steps[name.replace(/^:/, '')] : undefined;
     if (f === undefined || key === undefined) return null;
-    found.push([f, nameOf(key), what ?? null]);
+    found.push([f, valueName(key), what ?? null]);
   }
   return found;
 }

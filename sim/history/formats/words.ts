@@ -1,6 +1,5 @@
 /** How each kind of object is spoken of in a log (`:f :cas, :value [1 2]`), in our vocabulary. */
-import { toJson } from '../to-json.ts';
-import type { Value } from '../vocabulary.ts';
+import { toJson, type Value } from '../index.ts';
 import { elementsOf } from './values.ts';
 
 /** What is wrong with a value, as an expectation; null when all is well. */
@@ -86,7 +85,7 @@ const fieldsOf = (value: Value): Readonly<Record<string, Value>> =>
   typeof value !== 'object' || value === null || Array.isArray(value)
     ? {}
     : Object.fromEntries(Object.entries(value).map(([name, of]) => [name.replace(/^:/, ''), of]));
-const nameOf = (value: Value): string => (typeof value === 'string' ? value : toJson(value, true));
+const asText = (value: Value): string => (typeof value === 'string' ? value : toJson(value, true));
 
 const bank: ObjectWords = {
   transfer: {
@@ -97,7 +96,7 @@ const bank: ObjectWords = {
     },
     input(value, key) {
       const { from = null, to = null, amount = null } = fieldsOf(value);
-      return { type: 'transfer', ...key, from: nameOf(from), to: nameOf(to), amount };
+      return { type: 'transfer', ...key, from: asText(from), to: asText(to), amount };
     },
   },
   read: {

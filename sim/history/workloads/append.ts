@@ -1,5 +1,5 @@
 /** Strings that grow: every read tells the order of all appends before it. */
-import type { Command } from '../../engine/protocol.ts';
+import type { Command } from '../../engine/index.ts';
 import { chance, chooseKey, type KeyChoice, type Operations } from './operations.ts';
 
 export type AppendConfig = KeyChoice & {

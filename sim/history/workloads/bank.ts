@@ -1,5 +1,5 @@
 /** Transfers between accounts: whatever happens, the sum of all balances stays the same. */
-import type { Command } from '../../engine/protocol.ts';
+import type { Command } from '../../engine/index.ts';
 import { chance, type Operations } from './operations.ts';
 
 export type BankConfig = {

@@ -1,5 +1,5 @@
 /** Counters: an addition that is lost, or counted twice, shows in the sum. */
-import type { Command } from '../../engine/protocol.ts';
+import type { Command } from '../../engine/index.ts';
 import { chance, chooseKey, type KeyChoice, type Operations } from './operations.ts';
 
 export type CounterConfig = KeyChoice & {

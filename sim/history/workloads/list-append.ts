@@ -2,7 +2,7 @@
  * Transactions that read lists and append unique values to them: a read reveals the order of all
  * writes of its key, from which every anomaly can be inferred (Kingsbury and Alvaro, "Elle", 2020).
  */
-import type { Command } from '../../engine/protocol.ts';
+import type { Command } from '../../engine/index.ts';
 import { chance, keyName, uniqueNumber, type Operations } from './operations.ts';
 
 export type ListAppendConfig = {

@@ -1,5 +1,5 @@
 /** What a mix of operations is, and the drawing of keys and values that the mixes share. */
-import type { Command, Completion } from '../../engine/protocol.ts';
+import type { Command, Completion } from '../../engine/index.ts';
 
 /** A uniform draw from [0, bound). */
 export type Choose = (bound: number) => number;

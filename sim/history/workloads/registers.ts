@@ -1,6 +1,6 @@
 /** Reads, writes, deletions and compare-and-swaps of one register or of a map of them. */
-import { finish, hashPlain, mixString } from '../../engine/hash.ts';
-import type { Command, Completion, Plain } from '../../engine/protocol.ts';
+import { finish, hashPlain, mixString } from '../../engine/index.ts';
+import type { Command, Completion, Plain } from '../../engine/index.ts';
 import { chance, chooseKey, oneKey, uniqueNumber } from './operations.ts';
 import type { Choose, KeyChoice, Operations } from './operations.ts';
 

@@ -1,4 +1,3 @@
 /** From the files of a project to texts that the realm can evaluate. */
 export { BundleError } from './build.ts';
 export { codeOf, type Code } from './code.ts';
-export { placeOf } from './located.ts';

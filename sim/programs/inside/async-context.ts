@@ -4,7 +4,7 @@
  */
 import hooks from 'node:async_hooks';
 import { running } from '../turn.ts';
-import type { Call } from './timers.ts';
+import type { Call } from './timer-queue.ts';
 
 function bindCalls(): void {
   running().bound = (call: Call): Call => {

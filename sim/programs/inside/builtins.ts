@@ -3,44 +3,15 @@ import { EventEmitter } from 'node:events';
 import { Readable, Writable } from 'node:stream';
 import { format } from 'node:util';
 import { running } from '../turn.ts';
-import type { Instance } from './instance.ts';
-import type { Module, Source } from './loader.ts';
+import type { Builtins, OwnProcess, Running } from './running.ts';
 
 type Output = 'stdout' | 'stderr';
-
-export interface Builtins {
-  /** Listeners of `process`. */
-  readonly events: EventEmitter;
-  /** What `process` says of this program; a program may add to it. */
-  readonly process: OwnProcess;
-  readonly console: Readonly<Record<string, (...given: unknown[]) => void>>;
-  readonly agents: Map<string, unknown>;
-  /** `globalThis.x = 1` */
-  readonly globals: Record<PropertyKey, unknown>;
-  /** Modules that are made once for each program. */
-  readonly modules: Map<string, unknown>;
-  /** The files that it has evaluated, and the first of them. */
-  readonly files: Map<Source, Module>;
-  main: Module | undefined;
-  isLoadingPackage: boolean;
-  /** What it has put on modules of Node, and how often it changed anything that is overlaid. */
-  readonly patches: Map<object, Record<PropertyKey, unknown>>;
-  changes: number;
-  prepareStackTrace?: unknown;
-  /** Takes out of Node's modules what would stay there after its end. */
-  readonly releases: (() => void)[];
-}
-
-interface OwnProcess extends Record<PropertyKey, unknown> {
-  emit(event: string, ...given: unknown[]): boolean;
-  exitCode: unknown;
-}
 
 const asText: ProxyHandler<object> = {
   set: (env, name, value) => Reflect.set(env, name, String(value)),
 };
 
-export function createBuiltins(it: Instance): Builtins {
+export function createBuiltins(it: Running): Builtins {
   const { birth } = it;
   const events = new EventEmitter();
   const process: OwnProcess = {
@@ -94,7 +65,7 @@ function output(kind: Output): Writable {
   return Object.assign(stream, { fd: kind === 'stdout' ? 1 : 2, isTTY: false });
 }
 
-function createConsole(it: Instance): Builtins['console'] {
+function createConsole(it: Running): Builtins['console'] {
   let indent = '';
   const say =
     (kind: Output) =>

@@ -1,9 +1,9 @@
 /** The names that every program finds without asking for them. */
 import { turn, running } from '../turn.ts';
-import { SimulatedBlob, SimulatedFile } from './blob.ts';
+import { SimulatedBlob, SimulatedFile } from './web/blob.ts';
 import { simulatedConsole } from './console.ts';
 import { simulatedDate } from './date.ts';
-import { MessageChannel, MessagePort } from './message-channel.ts';
+import { MessageChannel, MessagePort } from './web/message-channel.ts';
 import { CryptoKey, webCrypto } from './crypto/index.ts';
 import { PerformanceObserver } from './modules/system.ts';
 import { webClient, webStreams } from './modules/web.ts';

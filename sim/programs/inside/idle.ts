@@ -1,11 +1,5 @@
 /** Whether a program still waits for anything: Node ends a process that does not. */
-import type { Instance } from './instance.ts';
-
-/** Something open that may keep a process alive: a socket, a server, a port for messages. */
-export interface Holding {
-  /** False once it has been told to `unref()`. */
-  readonly holds: boolean;
-}
+import type { Running } from './running.ts';
 
 interface Input {
   readonly readableFlowing: boolean | null;
@@ -13,14 +7,14 @@ interface Input {
 }
 
 /** Whoever reads its input waits for it, though nobody types. */
-function reads({ own }: Instance): boolean {
+function reads({ own }: Running): boolean {
   const stdin = Object.getOwnPropertyDescriptor(own.process, 'stdin')?.value as Input | undefined;
   return (
     stdin !== undefined && (stdin.readableFlowing === true || stdin.listenerCount('readable') > 0)
   );
 }
 
-export function isWaiting(it: Instance): boolean {
+export function isWaiting(it: Running): boolean {
   if (it.timers.keepAlive || it.syncing > 0) return true;
   for (const socket of it.sockets.values()) if (!socket.destroyed && socket.holds) return true;
   for (const server of it.servers.values()) if (server.holds !== false) return true;

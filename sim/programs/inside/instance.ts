@@ -5,43 +5,15 @@
 import type { NodeId, Plain } from '../../engine/index.ts';
 import type { DiskImage } from '../disk-image.ts';
 import { turn } from '../turn.ts';
-import { createBuiltins, type Builtins } from './builtins.ts';
+import { createBuiltins } from './builtins.ts';
+import type { Birth, Builtins, Holding, Listening, OpenSocket, Running } from './running.ts';
 import { stackOf } from './errors.ts';
 import { writtenImage, type Tree } from './fs/tree.ts';
-import type { Shared } from './loader.ts';
-import { isWaiting, type Holding } from './idle.ts';
+import { isWaiting } from './idle.ts';
 import { Machine } from './machine.ts';
 import { emit } from './process.ts';
-import { Timers, type Call, type Immediate } from './timers.ts';
-import type { Server, Socket } from './net/index.ts';
+import { Timers, type Call, type Immediate } from './timer-queue.ts';
 import { nobody, type End, type World } from './part.ts';
-
-/** Names and addresses of all nodes. */
-export interface Hosts {
-  /** The address of a host name; null: nobody has it. */
-  address(name: string): string | null;
-  node(address: string): NodeId | null;
-}
-
-/** A compiled file: called once for each life, with what belongs to it. */
-export type Program = (...given: unknown[]) => unknown;
-
-export interface Birth {
-  readonly id: NodeId;
-  readonly program: Program;
-  /** Its files and packages; null: it has none. */
-  readonly shared: Shared | null;
-  readonly seed: number;
-  readonly hosts: Hosts;
-  readonly env: Readonly<Record<string, string>>;
-  readonly args: readonly string[];
-  /** The program's own file as it sees it: /app/worker.ts */
-  readonly file: string;
-  /** What its disk holds when it starts. */
-  readonly disk: DiskImage;
-  /** Folders of this machine in which its code lies, the program's own first. */
-  readonly folders: readonly string[];
-}
 
 /** Thrown by process.exit(): whatever catches it, the program has ended. */
 const EXIT = Symbol('the process has ended');
@@ -49,7 +21,7 @@ const EXIT = Symbol('the process has ended');
 /** So many immediates take so long: a loop that waits by them lets time pass. */
 const [ROUNDS, ROUNDS_MS] = [10_000, 100];
 
-export class Instance extends Machine {
+export class Instance extends Machine implements Running {
   readonly birth: Birth;
   readonly id: NodeId;
   world: World;
@@ -65,9 +37,9 @@ export class Instance extends Machine {
   private ticks: unknown[] = [];
   private tick = 0;
   /** Sockets with something to say when the turn is over. */
-  talkative: Socket[] = [];
-  readonly sockets = new Map<string, Socket>();
-  readonly servers = new Map<number | string, Server>();
+  talkative: OpenSocket[] = [];
+  readonly sockets = new Map<string, OpenSocket>();
+  readonly servers = new Map<number | string, Listening>();
   /** What else may keep it alive. */
   readonly holding = new Set<Holding>();
   /** Counts operations, connections and ports of this life. */

@@ -1,44 +1,8 @@
 /** `require` and `import.meta`: each file is evaluated once in a life, or once for all lives. */
 import { posix } from 'node:path';
 import { running, turn } from '../turn.ts';
-import type { Instance, Program } from './instance.ts';
 import { refusal } from './refusal.ts';
-
-/** A file of a program or of one of its packages. */
-export interface Source {
-  /** `/app/src/worker.ts` */
-  readonly place: string;
-  /** The name of its package; null: it is in none. */
-  readonly package: string | null;
-  /** The simulator's own: it serves every life, whatever it does. */
-  readonly isOurs: boolean;
-  /** Whether it was written as an ES module. */
-  readonly isModern: boolean;
-  compiled(): Program;
-}
-
-export interface Sources {
-  readonly main: Source;
-  /** What `name` or `import:name` means in the file at a place; null: nothing. */
-  resolve(name: string, from: string): Source | null;
-}
-
-/** What all lives of a program have in common. */
-export interface Shared {
-  readonly sources: Sources;
-  /** The life in which shared files are evaluated, and stay. */
-  keeper: Instance | null;
-  /** The names of the packages that are shared. */
-  readonly packages: Set<string>;
-  /** Looks on while a file is evaluated. */
-  watch: ((source: Source, evaluate: () => void) => void) | null;
-}
-
-export interface Module {
-  exports: unknown;
-  loaded: boolean;
-  readonly [more: string]: unknown;
-}
+import type { Module, Shared, Source } from './running.ts';
 
 let builtin: (name: string) => unknown = () => undefined;
 /** Says who knows the modules of Node. */

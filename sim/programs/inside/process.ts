@@ -6,11 +6,11 @@ import type { EventEmitter } from 'node:events';
 import type * as Fs from 'node:fs';
 import { parseEnv } from 'node:util';
 import { running, turn } from '../turn.ts';
-import type { Builtins } from './builtins.ts';
+import type { Builtins } from './running.ts';
 import { fsModule } from './fs/index.ts';
 import { overlay } from './overlay.ts';
 import { refusal } from './refusal.ts';
-import type { Call } from './timers.ts';
+import type { Call } from './timer-queue.ts';
 
 const host = process;
 const own = (): Builtins => running().own;

@@ -1,6 +1,5 @@
 /** The protocol of Postgres (version 3): queries by their text, answers by what they did. */
-import { bytesText, cut, numberAt, shortText, textOf } from './saying.ts';
-import type { Reader, Saying } from './saying.ts';
+import { bytesText, cut, numberAt, shortText, textOf, type Reader, type Saying } from './saying.ts';
 
 const LONGEST_QUERY = 120;
 const STARTUP = 196_608;

@@ -9,7 +9,7 @@ export function eachFault(moves: readonly Move[]): readonly Unit[] {
 }
 
 /**
- * A crash with the restart that follows it, a pause with its resume, a cut or bad weather with its
+ * A crash with the restart that follows it, a pause with its resume, a cut or a link fault with its
  * end: either alone often cannot go, for what comes later needs the node or the link.
  */
 export function faultPairs(moves: readonly Move[]): readonly Unit[] {

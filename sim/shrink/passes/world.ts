@@ -31,8 +31,8 @@ export function simplifyWorld(session: Session): void {
 
 function isSame(session: Session, moves: readonly Move[], world: Session['variant']): boolean {
   const { variant } = session;
-  const { clients, weather, instantDisk } = world;
-  if (clients !== variant.clients || weather !== variant.weather) return false;
+  const { clients, weather: links, instantDisk } = world;
+  if (clients !== variant.clients || links !== variant.weather) return false;
   if (instantDisk !== variant.instantDisk || moves.length !== session.moves.length) return false;
   return moves.every((move, i) => move === session.moves[i]);
 }
@@ -53,8 +53,8 @@ export function resolved(move: Move): Move {
 }
 
 /**
- * Weather that hits every message, or none: else what it hits changes with everything that is left
- * out. Untimed, a message that is late or never comes needs no weather: it is not delivered.
+ * Link faults that hit every message, or none: else what they hit changes with everything that is
+ * left out. Untimed, a message that is late or never comes needs no fault: it is not delivered.
  */
 function withoutChance(move: Move): readonly Move[] {
   if (move.kind !== EventKind.fault) return [move];

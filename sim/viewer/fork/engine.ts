@@ -1,12 +1,9 @@
 /** Opens scenarios in the page: with the protocols that the page was built with. */
-import type { Strategy } from '../../engine/index.ts';
-import { catalogue } from '../../registry/index.ts';
-import { entryOf } from '../../registry/user-modules.ts';
+import { valueOf, type DrawKey, type Strategy } from '../../engine/index.ts';
+import { catalogue, entryOf } from '../../registry/index.ts';
 import { editScenario, formatProblems, loadScenario, moduleNamedIn } from '../../scenario/index.ts';
 import { prepare, type Catalogue, type Prepared } from '../../scenario/index.ts';
-import { valueOf } from '../../engine/strategy.ts';
-import type { DrawKey } from '../../engine/index.ts';
-import type { TracedDraw } from '../../trace/draws.ts';
+import type { TracedDraw } from '../../trace/index.ts';
 import { ownModuleOf } from '../model/own-module.ts';
 
 /** A scenario that is ready to run, or a sentence why it cannot. */

@@ -2,11 +2,17 @@
 import { World } from '../../engine/index.ts';
 import type { EndReason, FaultAction, PendingEvent, Violation } from '../../engine/index.ts';
 import type { Prepared } from '../../scenario/index.ts';
-import { identityOf, type TraceEvent } from '../../trace/format.ts';
-import { findExact, findOldest, wantedOf } from '../../trace/find.ts';
-import { Recorder, verdictsOf } from '../../trace/recorder.ts';
-import { runScenario } from '../../trace/run-scenario.ts';
-import { joinParts } from '../../trace/write.ts';
+import {
+  findExact,
+  findOldest,
+  identityOf,
+  joinParts,
+  Recorder,
+  runScenario,
+  verdictsOf,
+  wantedOf,
+  type TraceEvent,
+} from '../../trace/index.ts';
 import { editText, type Edit } from './edit.ts';
 import { knownDraws, prepareText, rewritten } from './engine.ts';
 import type { ForkDone, ForkRequest, RunRequest, WorkerAnswer, WorkerRequest } from './request.ts';

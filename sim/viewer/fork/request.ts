@@ -1,5 +1,5 @@
 /** What the page asks of its worker, and what it is answered: plain data that can be posted. */
-import type { TraceEvent, TraceHeader, TraceStart } from '../../trace/format.ts';
+import type { TraceEvent, TraceHeader, TraceStart } from '../../trace/index.ts';
 import type { Edit, Onward } from './edit.ts';
 
 export interface ForkRequest {

@@ -22,13 +22,13 @@ export function align(left: Store, right: Store): Alignment {
   }
   const waiting = new Map<string, number[]>();
   for (let i = right.count - 1; i >= divergence; i--) {
-    const name = nameOf(right, i);
+    const name = eventKey(right, i);
     const list = waiting.get(name);
     if (list === undefined) waiting.set(name, [i]);
     else list.push(i);
   }
   for (let i = divergence; i < left.count; i++) {
-    const match = waiting.get(nameOf(left, i))?.pop();
+    const match = waiting.get(eventKey(left, i))?.pop();
     if (match === undefined) continue;
     toRight[i] = match;
     toLeft[match] = i;
@@ -48,10 +48,10 @@ export function follow(map: Int32Array, index: number): number {
 function isSame(left: Store, right: Store, index: number): boolean {
   return (
     left.columns.at[index] === right.columns.at[index] &&
-    nameOf(left, index) === nameOf(right, index)
+    eventKey(left, index) === eventKey(right, index)
   );
 }
 
-function nameOf(store: Store, index: number): string {
+function eventKey(store: Store, index: number): string {
   return `${store.stems.texts[store.columns.stem[index] as number]}#${store.event(index).content}`;
 }

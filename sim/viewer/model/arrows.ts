@@ -1,6 +1,6 @@
 /** The arrows of the space-time diagram that a window of rows shows. */
-import { EventKind } from '../../engine/event.ts';
-import { Flag } from './columns.ts';
+import { EventKind } from '../../engine/index.ts';
+import { Flag } from './packed/columns.ts';
 import type { Effects } from './causes.ts';
 import type { Store } from './store.ts';
 

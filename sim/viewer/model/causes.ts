@@ -1,5 +1,5 @@
 /** Who made whom: what an event goes back to, and what follows from it. */
-import type { TracedViolation } from '../../trace/format.ts';
+import type { TracedViolation } from '../../trace/index.ts';
 import type { Store } from './store.ts';
 
 export interface Why {

@@ -1,8 +1,7 @@
 /** The one filter box: `node:n3 type:AppendEntries term>2 kind:drop "text" /re/`. */
-import { kindNames } from '../../engine/event.ts';
-import { labelOf, nameOf } from '../../trace/format.ts';
-import { consequences } from '../../trace/line.ts';
-import { Flag } from './columns.ts';
+import { kindNames } from '../../engine/index.ts';
+import { consequences, labelOf, nameOf } from '../../trace/index.ts';
+import { Flag } from './packed/columns.ts';
 import type { Store } from './store.ts';
 
 /** Whether an event is shown. */

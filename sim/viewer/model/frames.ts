@@ -1,5 +1,5 @@
 /** Walks the frames of a trace file without decoding them: where the blocks of events lie. */
-import { checksum, frameHead, frameNames, FrameType, magic } from '../../trace/container.ts';
+import { checksum, frameHead, frameNames, FrameType, magic } from '../../trace/index.ts';
 
 /** The type of a frame that only pages have: a block of events as `pack.ts` writes it. */
 export const packedEvents = 16;

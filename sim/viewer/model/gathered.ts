@@ -1,7 +1,7 @@
 /** What one pass over the events leaves behind for the overview: roles, cuts, marks, operations. */
-import type { Panel } from '../../engine/panel.ts';
-import type { Snapshot, TracedNode, TraceEvent, TraceHeader } from '../../trace/format.ts';
-import { stateAfter } from '../../trace/state.ts';
+import type { Panel } from '../../engine/index.ts';
+import { stateAfter } from '../../trace/index.ts';
+import type { Snapshot, TracedNode, TraceEvent, TraceHeader } from '../../trace/index.ts';
 import { projectionOf, type Projection } from './project.ts';
 
 /** A node is so from this event on, until its next span begins. */

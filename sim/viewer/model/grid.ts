@@ -1,6 +1,6 @@
 /** What all nodes know as one table: a row per node, a column per position, transaction or key. */
-import type { Panel, PanelCell, PanelRow } from '../../engine/panel.ts';
-import type { TracedNode } from '../../trace/format.ts';
+import type { Panel, PanelCell, PanelRow } from '../../engine/index.ts';
+import type { TracedNode } from '../../trace/index.ts';
 import { projectionOf, type Projection } from './project.ts';
 
 export interface GridCell extends PanelCell {

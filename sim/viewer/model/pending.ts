@@ -1,7 +1,6 @@
 /** What could happen next at a step, as far as the trace tells: it happens later, or never. */
-import { identityOf, nameOf } from '../../trace/format.ts';
-import { hex32 } from '../../engine/hash.ts';
-import { kindNames } from '../../engine/event.ts';
+import { identityOf, nameOf } from '../../trace/index.ts';
+import { hex32, kindNames } from '../../engine/index.ts';
 import type { Effects } from './causes.ts';
 import { sentBy } from './arrows.ts';
 import type { Store } from './store.ts';

@@ -1,5 +1,5 @@
 /** "Run until": `n3.role = leader`, `commitIndex >= 5`, `violation`, `fault`, `leader`. */
-import type { TracedNode } from '../../trace/format.ts';
+import type { TracedNode } from '../../trace/index.ts';
 import { isFields, projectionOf, valueAt } from './project.ts';
 import type { States } from './states.ts';
 import type { Store } from './store.ts';

@@ -1,6 +1,6 @@
 /** A node's plain state in the words that its protocol's panel has for it. */
-import type { Panel } from '../../engine/panel.ts';
-import type { TracedNode } from '../../trace/format.ts';
+import type { Panel } from '../../engine/index.ts';
+import type { TracedNode } from '../../trace/index.ts';
 
 export interface Projection {
   readonly status: TracedNode['status'];

@@ -1,7 +1,5 @@
 /** What one event changed, path by path, and the tree of a node's state with the changes marked. */
-import { differences } from '../../trace/difference.ts';
-import type { ClusterState } from '../../trace/state.ts';
-import { pathText } from '../../trace/text.ts';
+import { differences, pathText, type ClusterState } from '../../trace/index.ts';
 import { isFields } from './project.ts';
 import type { States } from './states.ts';
 import type { Store } from './store.ts';

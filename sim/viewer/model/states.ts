@@ -1,6 +1,5 @@
 /** The states of all nodes at any event: from the nearest snapshot, then patches, remembered. */
-import type { ClusterState } from '../../trace/state.ts';
-import { stateAfter } from '../../trace/state.ts';
+import { stateAfter, type ClusterState } from '../../trace/index.ts';
 import type { Store } from './store.ts';
 
 /** States that are remembered: walking back then costs nothing. */

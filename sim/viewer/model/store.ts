@@ -2,18 +2,21 @@
  * A trace as the page holds it: the file's bytes, columns of all events, and blocks of 500 events
  * that are decoded when somebody looks at them. A million events fit; their objects would not.
  */
-import type { Panel } from '../../engine/panel.ts';
-import { traceDecoder } from '../../trace/codec.ts';
-import { FrameType } from '../../trace/container.ts';
-import type { Snapshot, TraceEvent, TraceFooter } from '../../trace/format.ts';
-import type { TracedViolation, TraceHeader, TraceStart } from '../../trace/format.ts';
-import { readTrace } from '../../trace/read.ts';
-import { stateAfter, type ClusterState } from '../../trace/state.ts';
-import { writeTrace } from '../../trace/write.ts';
-import { emptyColumns, fillColumns, Stems, type Columns } from './columns.ts';
+import type { Panel } from '../../engine/index.ts';
+import { FrameType, readTrace, stateAfter, traceDecoder, writeTrace } from '../../trace/index.ts';
+import type {
+  ClusterState,
+  Snapshot,
+  TracedViolation,
+  TraceEvent,
+  TraceFooter,
+  TraceHeader,
+  TraceStart,
+} from '../../trace/index.ts';
+import { emptyColumns, fillColumns, Stems, type Columns } from './packed/columns.ts';
 import { isSound, packedEvents, walkFrames, type Frame } from './frames.ts';
 import { Gathered } from './gathered.ts';
-import { unpackBlock, type PackedBlock } from './pack.ts';
+import { unpackBlock, type PackedBlock } from './packed/pack.ts';
 import { panelFor } from './panel.ts';
 
 /** Blocks that stay decoded. */

@@ -1,6 +1,6 @@
 /** The last and the next event that wrote a field of a node's state. */
-import { EventKind } from '../../engine/event.ts';
-import { Flag } from './columns.ts';
+import { EventKind } from '../../engine/index.ts';
+import { Flag } from './packed/columns.ts';
 import type { Store } from './store.ts';
 
 type Path = readonly (string | number)[];

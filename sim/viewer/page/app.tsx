@@ -14,13 +14,13 @@ import {
 import { Banners } from './banner.tsx';
 import { spoken } from './event-words.ts';
 import { Help } from './help.tsx';
-import { Inspector } from './inspector.tsx';
+import { Inspector } from './inspector/inspector.tsx';
 import { onKey } from './keys.ts';
 import { LessonBar } from './lesson-bar.tsx';
 import { isAsking, isTelling, readingMs } from './lesson-state.ts';
-import { Overview } from './overview.tsx';
+import { Overview } from './diagram/overview.tsx';
 import type { Side } from './side.ts';
-import { SpaceTime } from './space-time.tsx';
+import { SpaceTime } from './diagram/space-time.tsx';
 import { Story } from './story.tsx';
 import { Toolbar } from './toolbar.tsx';
 

@@ -1,5 +1,5 @@
 /** What is wrong: the violation with its facts side by side, and what a file lacks. */
-import { milliseconds } from '../../trace/text.ts';
+import { milliseconds } from '../../trace/index.ts';
 import { divergence, go, problem, sides } from './app-state.ts';
 import { isTelling } from './lesson-state.ts';
 import { toViolation } from './moves.ts';

@@ -1,9 +1,7 @@
 /** An event in words: a glyph and a line for the list, a sentence for those who listen. */
 import type { FaultAction } from '../../engine/index.ts';
-import { faultText } from '../../faults/fault-words.ts';
-import { resolvedLabel, consequences } from '../../trace/line.ts';
-import { milliseconds } from '../../trace/text.ts';
-import type { TraceEvent } from '../../trace/format.ts';
+import { faultText } from '../../faults/index.ts';
+import { consequences, milliseconds, resolvedLabel, type TraceEvent } from '../../trace/index.ts';
 import type { Side } from './side.ts';
 
 export interface EventWords {

@@ -2,7 +2,7 @@
 import { signal, type Signal } from '@preact/signals';
 import type { Edit, Onward } from '../fork/edit.ts';
 import type { ForkDone, WorkerAnswer } from '../fork/request.ts';
-import { identityOf } from '../../trace/format.ts';
+import { identityOf } from '../../trace/index.ts';
 import { divergence, go, openSide, say, showBeside, sides, tab } from './app-state.ts';
 import type { Side } from './side.ts';
 import { ask } from './worker-client.ts';

@@ -2,8 +2,7 @@
 import { render } from 'preact';
 import type { PageSource, PageTrace } from '../model/source.ts';
 import { App } from './app.tsx';
-import { openSide, problem, readAddress, show, sides, source } from './app-state.ts';
-import { writeAddress } from './app-state.ts';
+import { openSide, problem, readAddress, show, sides, source, writeAddress } from './app-state.ts';
 import { begin } from './lesson-state.ts';
 import type { Side } from './side.ts';
 import { story } from './story.tsx';

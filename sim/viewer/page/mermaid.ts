@@ -1,5 +1,5 @@
 /** The rows around the cursor as a sequence diagram in Mermaid's words, for a report or a wiki. */
-import { resolvedLabel } from '../../trace/line.ts';
+import { resolvedLabel } from '../../trace/index.ts';
 import { side } from './app-state.ts';
 import { copy } from './moves.ts';
 import type { Side } from './side.ts';

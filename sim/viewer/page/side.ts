@@ -1,7 +1,6 @@
 /** One trace on the page: its store, where its cursor is, which of its rows are shown. */
 import { computed, effect, signal, type Signal } from '@preact/signals';
-import { nameOf, type TraceEvent } from '../../trace/format.ts';
-import type { ClusterState } from '../../trace/state.ts';
+import { nameOf, type ClusterState, type TraceEvent } from '../../trace/index.ts';
 import { Effects, whyViolated, type Why } from '../model/causes.ts';
 import { filterRows } from '../model/filter.ts';
 import { States } from '../model/states.ts';

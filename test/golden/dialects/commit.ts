@@ -1,17 +1,16 @@
 /** How conversations speak of two- and three-phase commit. */
-import type { NodeId, Plain } from '../../../sim/engine/index.ts';
-import { erase } from '../../../sim/engine/index.ts';
+import { erase, type NodeId, type Plain } from '../../../sim/engine/index.ts';
 import { threePhaseCommit, twoPhaseCommit } from '../../../protocols/transactions/commit/index.ts';
 import { defaultOptions } from '../../../protocols/transactions/commit/options.ts';
 import type { CommitRules } from '../../../protocols/transactions/commit/rules.ts';
-import type { CommitState, Outcome } from '../../../protocols/transactions/commit/state.ts';
+import type { CommitState, Fate } from '../../../protocols/transactions/commit/state.ts';
 import type { Table } from '../../../protocols/common/table.ts';
 import type { Dialect } from '../dialect.ts';
 
 /** A node as it was before an event. */
 interface Memory {
   readonly values: Table<Plain>;
-  readonly outcomes: Table<Outcome>;
+  readonly outcomes: Table<Fate>;
   readonly decisions: readonly string[];
 }
 

@@ -1,18 +1,16 @@
 /** The protocols that hold conversations: the folder of each, its dialect, and what must hold. */
-import { safety } from '../../../invariants/multi-paxos/index.ts';
-import { pbftInvariants } from '../../../invariants/pbft/index.ts';
-import { fifoOrder } from '../../../invariants/broadcast/order.ts';
-import { total } from '../../../invariants/consistent-cut/index.ts';
-import { agreement } from '../../../invariants/two-generals/index.ts';
-import { uniqueness } from '../../../invariants/unique-ids/index.ts';
-import { chainInvariants } from '../../../invariants/chain-replication/index.ts';
-import { conflictInvariants } from '../../../invariants/conflict-resolution/index.ts';
-import { registerInvariants } from '../../../invariants/quorum-register/index.ts';
-import { figure3, internal } from '../../../invariants/raft/index.ts';
-import { onePrimary } from '../../../invariants/replication/one-primary.ts';
-import { sameLog } from '../../../invariants/replication/same-log.ts';
-import type { Invariant } from '../../../sim/engine/index.ts';
-import type { Dialect } from '../dialect.ts';
+import { safety } from '../../../protocols/multi-paxos/invariants/index.ts';
+import { pbftInvariants } from '../../../protocols/pbft/invariants/index.ts';
+import { fifoOrder } from '../../../protocols/broadcast/invariants/order.ts';
+import { total } from '../../../protocols/consistent-cut/invariants.ts';
+import { agreement } from '../../../protocols/two-generals/invariants.ts';
+import { uniqueness } from '../../../protocols/unique-ids/invariants.ts';
+import { chainInvariants } from '../../../protocols/chain-replication/invariants/index.ts';
+import { conflictInvariants } from '../../../protocols/conflict-resolution/invariants/index.ts';
+import { registerInvariants } from '../../../protocols/quorum-register/invariants/index.ts';
+import { figure3, internal } from '../../../protocols/raft/invariants/index.ts';
+import { onePrimary } from '../../../protocols/replication/invariants/one-primary.ts';
+import { sameLog } from '../../../protocols/replication/invariants/same-log.ts';
 import { multiPaxosDialect } from './multi-paxos.ts';
 import { transactionSpeakers } from './transactions.ts';
 import { pbftDialect } from './pbft.ts';
@@ -21,15 +19,7 @@ import { conflictDialect } from './conflict-resolution.ts';
 import * as plain from './plain.ts';
 import { raftDialect } from './raft.ts';
 import { replicationDialect } from './replication.ts';
-
-export interface Speaker {
-  /** As a heading of the tests. */
-  readonly name: string;
-  /** Below test/golden. */
-  readonly folder: string;
-  readonly dialect: Dialect;
-  readonly invariants: readonly Invariant[];
-}
+import type { Speaker } from './speaker.ts';
 
 export const speakers: readonly Speaker[] = [
   {

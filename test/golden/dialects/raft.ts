@@ -1,10 +1,10 @@
 /** How conversations speak of Raft. */
 import { describeCommand, erase } from '../../../sim/engine/index.ts';
-import { administration } from '../../../protocols/raft/administration.ts';
+import { administration } from '../../../protocols/raft/membership/administration.ts';
 import {
   describeConfiguration,
   type ConfigurationAt,
-} from '../../../protocols/raft/configuration.ts';
+} from '../../../protocols/raft/membership/configuration.ts';
 import { Log } from '../../../protocols/common/log.ts';
 import { raft } from '../../../protocols/raft/index.ts';
 import type { Entry } from '../../../protocols/raft/messages.ts';

@@ -1,17 +1,17 @@
 /** The protocols of transactions and of partitioning that hold conversations. */
-import { rangeInvariants } from '../../../invariants/partitioning/index.ts';
-import { ringInvariants } from '../../../invariants/partitioning/ring.ts';
+import { rangeInvariants } from '../../../protocols/partitioning/ranges/invariants.ts';
+import { ringInvariants } from '../../../protocols/partitioning/ring-store/invariants.ts';
 import {
   threePhaseInvariants,
   twoPhaseInvariants,
-} from '../../../invariants/transactions/index.ts';
-import { oneFate } from '../../../invariants/transactions/one-fate.ts';
-import { percolatorInvariants } from '../../../invariants/transactions/percolator.ts';
-import { votesLast } from '../../../invariants/transactions/votes-last.ts';
-import { sagaInvariants } from '../../../invariants/transactions/saga.ts';
+} from '../../../protocols/transactions/invariants/index.ts';
+import { oneFate } from '../../../protocols/transactions/invariants/one-fate.ts';
+import { percolatorInvariants } from '../../../protocols/transactions/percolator/invariants.ts';
+import { votesLast } from '../../../protocols/transactions/invariants/votes-last.ts';
+import { sagaInvariants } from '../../../protocols/transactions/saga/invariants.ts';
 import { threePhaseDialect, twoPhaseDialect } from './commit.ts';
 import { replicatedDialect } from './commit-over-raft.ts';
-import type { Speaker } from './index.ts';
+import type { Speaker } from './speaker.ts';
 import { percolatorDialect } from './percolator.ts';
 import { rangesDialect } from './ranges.ts';
 import { ringDialect } from './ring.ts';

@@ -1,10 +1,10 @@
 /** Figure 3 against states made by hand: silent when it holds, exact when it does not. */
 import { describe, expect, test } from 'vitest';
-import { electionSafety } from '../../../invariants/raft/election-safety.ts';
-import { leaderAppendOnly } from '../../../invariants/raft/leader-append-only.ts';
-import { leaderCompleteness } from '../../../invariants/raft/leader-completeness.ts';
-import { logMatching } from '../../../invariants/raft/log-matching.ts';
-import { stateMachineSafety } from '../../../invariants/raft/state-machine-safety.ts';
+import { electionSafety } from '../../../protocols/raft/invariants/election-safety.ts';
+import { leaderAppendOnly } from '../../../protocols/raft/invariants/leader-append-only.ts';
+import { leaderCompleteness } from '../../../protocols/raft/invariants/leader-completeness.ts';
+import { logMatching } from '../../../protocols/raft/invariants/log-matching.ts';
+import { stateMachineSafety } from '../../../protocols/raft/invariants/state-machine-safety.ts';
 import { Log } from '../../../protocols/common/log.ts';
 import { Cluster, noOp, put, told } from '../../helpers/raft-cluster.ts';
 

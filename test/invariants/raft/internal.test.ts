@@ -4,9 +4,12 @@ import {
   monotonicCommitIndex,
   monotonicLastApplied,
   monotonicTerm,
-} from '../../../invariants/raft/monotonic.ts';
-import { matchBelowNext, monotonicMatchIndex } from '../../../invariants/raft/progress.ts';
-import { stableTerm } from '../../../invariants/raft/stable-term.ts';
+} from '../../../protocols/raft/invariants/monotonic.ts';
+import {
+  matchBelowNext,
+  monotonicMatchIndex,
+} from '../../../protocols/raft/invariants/progress.ts';
+import { stableTerm } from '../../../protocols/raft/invariants/stable-term.ts';
 import type { RaftState } from '../../../protocols/raft/state.ts';
 import type { Invariant } from '../../../sim/engine/index.ts';
 import { Cluster, told } from '../../helpers/raft-cluster.ts';

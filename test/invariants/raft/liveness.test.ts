@@ -1,9 +1,9 @@
 /** Bounded liveness against states made by hand; its bound here is 10 timeouts of 300 ms. */
 import { describe, expect, test } from 'vitest';
-import { liveness, livenessWithin } from '../../../invariants/raft/liveness.ts';
+import { liveness, livenessWithin } from '../../../protocols/raft/invariants/liveness.ts';
 import { run } from '../../../sim/engine/index.ts';
 import { Cluster, told } from '../../helpers/raft-cluster.ts';
-import { raftWorld } from '../../helpers/raft-world.ts';
+import { raftWorld } from '../../helpers/worlds/raft.ts';
 
 const BOUND_US = 3_000_000;
 

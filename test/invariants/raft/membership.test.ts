@@ -5,9 +5,9 @@ import {
   jointIsLeft,
   leaderInConfiguration,
   promotion,
-} from '../../../invariants/raft/membership.ts';
-import { transferOfWholeLog, transferTarget } from '../../../invariants/raft/transfer.ts';
-import { votersOnly } from '../../../protocols/raft/configuration.ts';
+} from '../../../protocols/raft/invariants/membership.ts';
+import { transferOfWholeLog, transferTarget } from '../../../protocols/raft/invariants/transfer.ts';
+import { votersOnly } from '../../../protocols/raft/membership/configuration.ts';
 import type { RaftState } from '../../../protocols/raft/state.ts';
 import { Cluster, told } from '../../helpers/raft-cluster.ts';
 

@@ -1,11 +1,11 @@
 /** What the monitors remember does not grow with the length of a run. */
 import { describe, expect, test } from 'vitest';
-import { raftInvariants } from '../../../invariants/raft/index.ts';
-import { logMatching } from '../../../invariants/raft/log-matching.ts';
-import { stateMachineSafety } from '../../../invariants/raft/state-machine-safety.ts';
+import { raftInvariants } from '../../../protocols/raft/invariants/index.ts';
+import { logMatching } from '../../../protocols/raft/invariants/log-matching.ts';
+import { stateMachineSafety } from '../../../protocols/raft/invariants/state-machine-safety.ts';
 import { run, type World } from '../../../sim/engine/index.ts';
 import { Cluster, noOp } from '../../helpers/raft-cluster.ts';
-import { raftWorld } from '../../helpers/raft-world.ts';
+import { raftWorld } from '../../helpers/worlds/raft.ts';
 
 /** How many objects hang on a value. */
 function reachable(root: unknown): number {

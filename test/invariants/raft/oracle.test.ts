@@ -1,7 +1,7 @@
 /** The incremental monitors against a naive reading of Figure 3, over random changes of states. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { figure3 } from '../../../invariants/raft/index.ts';
+import { figure3 } from '../../../protocols/raft/invariants/index.ts';
 import type { Finding, Invariant } from '../../../sim/engine/index.ts';
 import { Naive, type Property } from '../../helpers/naive-raft-invariants.ts';
 import { Cluster, noOp, put } from '../../helpers/raft-cluster.ts';

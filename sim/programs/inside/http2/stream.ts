@@ -1,9 +1,18 @@
 /** One request of an HTTP/2 session and its response, at either end. */
 import { constants } from 'node:http2';
 import { Duplex } from 'node:stream';
-import { clearTimeout, setTimeout, type Timer } from '../timers.ts';
+import { clearTimeout, setTimeout } from '../timers.ts';
+import type { Timer } from '../timer-queue.ts';
 import { failure, fieldsOf, headersOf, type Frame, type Headers } from './frames.ts';
-import type { Session } from './session.ts';
+
+/** What a stream asks of its session. */
+interface Session {
+  readonly connecting: boolean;
+  readonly isServer: boolean;
+  send(frame: Frame, done?: () => void): void;
+  emit(event: string, ...given: unknown[]): boolean;
+  forget(stream: Stream): void;
+}
 
 type Done = (error?: Error | null) => void;
 export interface Sending {

@@ -2,7 +2,7 @@
 import { EventEmitter } from 'node:events';
 import type { NodeId } from '../../../engine/index.ts';
 import { running } from '../../turn.ts';
-import type { Call } from '../timers.ts';
+import type { Call } from '../timer-queue.ts';
 import { lookUp, networkError, notFound, ownAddress } from '../net/index.ts';
 import { ownerOf } from '../net/names.ts';
 import type { Datagram } from '../part.ts';

@@ -34,7 +34,7 @@ import { readlineModule, readlinePromises } from './readline.ts';
 import { refusedModule } from './refused.ts';
 import { osModule, perfHooksModule, v8Module } from './system.ts';
 import { tls } from './tls.ts';
-import { SimulatedBlob, SimulatedFile } from '../blob.ts';
+import { SimulatedBlob, SimulatedFile } from '../web/blob.ts';
 import { webStreams } from './web.ts';
 
 const real = { constants, events, path, punycode, querystring, stream, url, util };

@@ -1,7 +1,7 @@
 /**
  * Modules that leave the simulation: loading them does no harm, for many packages never use them.
  */
-import { MessageChannel, MessagePort } from '../message-channel.ts';
+import { MessageChannel, MessagePort } from '../web/message-channel.ts';
 import { refusal } from '../refusal.ts';
 
 export const refusals: Readonly<Record<string, string>> = {

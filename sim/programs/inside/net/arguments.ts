@@ -1,5 +1,5 @@
 /** The many ways in which connect() and listen() can be called. */
-import type { Call } from '../timers.ts';
+import type { Call } from '../timer-queue.ts';
 import { missing, wrongPort } from '../wrong-argument.ts';
 
 type Found = (

@@ -1,18 +1,18 @@
 /** TCP keep-alive: by it alone a silent connection learns that the other machine is gone. */
 import { running } from '../../turn.ts';
-import type { Timer } from '../timers.ts';
+import type { Timer } from '../timer-queue.ts';
 import { networkError } from './errors.ts';
-import type { Socket } from './socket.ts';
+import type { SocketEnd } from './socket-end.ts';
 
 /** Node has the kernel ask ten times, once a second; here no probe is lost, so one is enough. */
 const PATIENCE_MS = 10_000;
 
 export class KeepAlive {
-  private readonly socket: Socket;
+  private readonly socket: SocketEnd;
   private readonly delayMs: number;
   private timer: Timer | null = null;
 
-  constructor(socket: Socket, delayMs: number) {
+  constructor(socket: SocketEnd, delayMs: number) {
     this.socket = socket;
     this.delayMs = delayMs;
   }

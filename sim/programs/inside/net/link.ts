@@ -6,7 +6,7 @@ import type { NodeId, OpenStream } from '../../../engine/index.ts';
 import { running } from '../../turn.ts';
 import { PROBE, type Item, type Opening, type Part } from '../part.ts';
 import type { KeepAlive } from './keep-alive.ts';
-import type { Socket } from './socket.ts';
+import type { SocketEnd } from './socket-end.ts';
 import { transmit } from './loopback.ts';
 
 /** So many bytes may be on their way before write() asks the writer to wait. */
@@ -15,7 +15,7 @@ const WINDOW = 65_536;
 const CHUNK = 65_536;
 
 export class Link {
-  private readonly socket: Socket;
+  private readonly socket: SocketEnd;
   /** Empty: not connected to anybody. */
   key = '';
   peer: NodeId = '';
@@ -38,7 +38,7 @@ export class Link {
   isReset = false;
   keepAlive: KeepAlive | null = null;
 
-  constructor(socket: Socket) {
+  constructor(socket: SocketEnd) {
     this.socket = socket;
   }
   get isOpen(): boolean {

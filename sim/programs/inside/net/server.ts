@@ -3,6 +3,7 @@ import { EventEmitter } from 'node:events';
 import type { NodeId } from '../../../engine/index.ts';
 import { running } from '../../turn.ts';
 import { PROBE, type Opening, type Part } from '../part.ts';
+import type { Listening } from '../running.ts';
 import { expectPort, isGiven, normalize, type Options } from './arguments.ts';
 import { networkError } from './errors.ts';
 import { LOOPBACK } from './names.ts';
@@ -10,12 +11,10 @@ import { receiveHere, transmit } from './loopback.ts';
 import { Socket } from './socket.ts';
 
 /** A server with what `makeListener` has put upon it. */
-export interface Server extends EventEmitter {
+export interface Server extends EventEmitter, Listening {
   allowHalfOpen?: boolean;
   maxConnections?: number;
   closeIdleConnections?: () => void;
-  /** Whether the process stays alive for it; absent: yes. */
-  holds?: boolean;
   /** Set by servers that expect TLS. */
   expectsTls?: boolean;
   welcome(socket: Socket): void;
@@ -143,7 +142,8 @@ export function receive(from: NodeId, part: Part): void {
   if (part.reset === true) return;
   const [first] = part.items;
   const opening = typeof first === 'object' && first !== null ? first : null;
-  const server = opening === null ? undefined : it.servers.get(opening.port);
+  const server =
+    opening === null ? undefined : (it.servers.get(opening.port) as Server | undefined);
   if (opening !== null && server !== undefined && mayTalk(server, opening)) {
     welcome(server, from, part, opening);
   } else if (part.got === PROBE || part.items.some((item) => item !== null)) {

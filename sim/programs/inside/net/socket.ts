@@ -2,7 +2,8 @@
 import { isIP } from 'node:net';
 import { Duplex } from 'node:stream';
 import { running } from '../../turn.ts';
-import { setImmediate, type Timer } from '../timers.ts';
+import { setImmediate } from '../timers.ts';
+import type { Timer } from '../timer-queue.ts';
 import { expectPlace, isGiven, normalize, type Options } from './arguments.ts';
 import { networkError, notFound } from './errors.ts';
 import { KeepAlive } from './keep-alive.ts';

@@ -2,7 +2,7 @@
 import * as polyfill from 'web-streams-polyfill';
 import { Readable, Writable, type Duplex } from 'node:stream';
 import zlib from 'node:zlib';
-import { chunks } from '../promises/index.ts';
+import { chunks } from '../promises/streams.ts';
 
 type Chunk = unknown;
 

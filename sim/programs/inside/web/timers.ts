@@ -3,7 +3,8 @@
  * each program has its clock.
  */
 import { running } from '../../turn.ts';
-import { clearTimeout, setTimeout, type Call, type Timer } from '../timers.ts';
+import { clearTimeout, setTimeout } from '../timers.ts';
+import type { Call, Timer } from '../timer-queue.ts';
 
 /** Longer ones are coarse with undici, and keep no process alive. */
 function start(call: Call, ms: number, given: unknown): Timer {

@@ -12,7 +12,8 @@ import {
 import { join } from 'node:path';
 import { obey, silentClient } from './obedience.ts';
 import { ProtocolError, request, Requests } from './requests.ts';
-import type { Listener, Server } from './server.ts';
+import type { Server } from './server.ts';
+import type { Listener } from './listener.ts';
 
 const name = 'appendonly.aof';
 const syncMs = 1000;

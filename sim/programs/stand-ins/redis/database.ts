@@ -1,7 +1,7 @@
 /** Keys, what they hold and when they expire. */
 import { Refusal } from './reply.ts';
-import { SortedSet } from './sorted-set.ts';
-import { Stream } from './stream.ts';
+import { SortedSet } from './values/sorted-set.ts';
+import { Stream } from './values/stream.ts';
 
 /** What a key may hold. Strings are bytes, one character each. */
 interface Types {

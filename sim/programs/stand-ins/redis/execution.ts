@@ -1,8 +1,7 @@
 /** From a client's words to the answer: what may run now, and who hears of it. */
 import type { Client } from './client.ts';
-import type { Call, Command } from './command.ts';
+import type { Call, Command, Server } from './server.ts';
 import { errorReply, nothing, Refusal, status, type Reply } from './reply.ts';
-import type { Server } from './server.ts';
 
 /** What a client with few rights may still say. */
 const withoutPassword = new Set(['auth', 'hello', 'quit', 'reset']);

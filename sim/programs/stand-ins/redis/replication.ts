@@ -1,8 +1,16 @@
 /** The primary's side of replication: all data once, then every write, some time later. */
 import type { Client } from './client.ts';
 import { request } from './requests.ts';
-import type { Listener, Server } from './server.ts';
+import type { Listener } from './listener.ts';
 import { snapshot } from './snapshot.ts';
+import type { Database } from './database.ts';
+
+/** What replication reads of its server. */
+interface Server {
+  readonly runId: string;
+  readonly clients: ReadonlyMap<number, Client>;
+  readonly databases: readonly Database[];
+}
 
 /** The connection to the primary that this server follows. */
 export interface Primary {

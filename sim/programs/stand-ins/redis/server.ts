@@ -1,18 +1,10 @@
 /** What a Redis server knows: databases, clients, subscriptions, and who hears of its writes. */
 import { Client, type Wire } from './client.ts';
-import type { Commands } from './command.ts';
 import { Database, type Surroundings } from './database.ts';
 import { Replication } from './replication.ts';
 import type { Settings } from './settings.ts';
-
-/** Who hears of every write: replicas, and the append-only file. */
-export interface Listener {
-  /** One transaction or one command, in the form that does the same elsewhere. */
-  readonly record: (database: number, commands: readonly (readonly string[])[]) => void;
-  /** Before answers leave the server. */
-  readonly beforeAnswers: () => void;
-  readonly stop: () => void;
-}
+import type { Reply } from './reply.ts';
+import type { Listener } from './listener.ts';
 
 /** Timers know no longer delay. */
 const maxDelayMs = 2_147_483_647;
@@ -184,3 +176,30 @@ export class Server implements Surroundings {
     }, delay);
   }
 }
+
+/** One execution of a command. */
+export interface Call {
+  readonly server: Server;
+  readonly client: Client;
+  readonly database: Database;
+  /** Whether the client can be made to wait; not within a transaction or a script. */
+  readonly mayWait: boolean;
+  /** What replicas and the file are told, if the command itself would do something else there. */
+  instead: readonly (readonly string[])[] | undefined;
+}
+
+/** Its arguments without the name; there are as many as the arity demands. */
+export type Run = (call: Call, ...args: string[]) => Reply;
+
+/** Positions of the first key, the last one (-1 is the end) and the step between them. */
+export type Keys = readonly [first: number, last: number, step: number];
+
+export interface Command {
+  /** With the name; a negative one says at least so many. */
+  readonly arity: number;
+  readonly flags: readonly string[];
+  readonly keys: Keys;
+  readonly run: Run;
+}
+
+export type Commands = Readonly<Record<string, Command>>;

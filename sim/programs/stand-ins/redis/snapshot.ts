@@ -1,12 +1,11 @@
 /** All data as the commands that make it again: for a new replica, and for a shorter file. */
 import type { Database, Entry } from './database.ts';
 import { formatNumber } from './reply.ts';
-import type { Server } from './server.ts';
-import { formatId, type Stream } from './stream.ts';
+import { formatId, type Stream } from './values/stream.ts';
 
 type Commands = string[][];
 
-export function snapshot(server: Server): Commands {
+export function snapshot(server: { readonly databases: readonly Database[] }): Commands {
   return server.databases
     .filter(({ size }) => size > 0)
     .flatMap((database) => [['SELECT', String(database.index)], ...commandsFor(database)]);

@@ -1,6 +1,7 @@
 /** Strings as rows of bits, the highest of each byte first. */
 import * as read from '../arguments.ts';
-import { reads, writes, type Commands, type Run } from '../command.ts';
+import { reads, writes } from '../command.ts';
+import type { Commands, Run } from '../server.ts';
 import { Refusal } from '../reply.ts';
 
 const maxOffset = 2 ** 32 - 1;

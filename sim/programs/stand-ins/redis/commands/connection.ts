@@ -1,10 +1,10 @@
 /** What clients say about themselves: who they are, how they speak, which database they use. */
 import type { Client } from '../client.ts';
 import { integer, options, syntaxError } from '../arguments.ts';
-import { other, type Commands, type Run } from '../command.ts';
+import { other } from '../command.ts';
+import type { Commands, Run, Server } from '../server.ts';
 import { release } from '../execution.ts';
 import { errorReply, fields, nothing, ok, Refusal, status, type Reply } from '../reply.ts';
-import type { Server } from '../server.ts';
 import { version } from '../version.ts';
 import { otherDatabase } from './keys.ts';
 import { unsubscribeAll } from './subscriptions.ts';

@@ -1,7 +1,8 @@
 /** Hashes: fields and their values below one key. */
 import * as read from '../arguments.ts';
-import { reads, writes, type Commands, type Run } from '../command.ts';
-import { addDecimals } from '../decimal.ts';
+import { reads, writes } from '../command.ts';
+import type { Commands, Run } from '../server.ts';
+import { addDecimals } from '../values/decimal.ts';
 import { map, ok, Refusal } from '../reply.ts';
 import { compactSize, scanOptions, scanPage } from '../scan.ts';
 import { some } from '../sample.ts';

@@ -1,5 +1,5 @@
 /** All commands by their names. */
-import type { Commands } from '../command.ts';
+import type { Commands } from '../server.ts';
 import { connection } from './connection.ts';
 import { keys } from './keys.ts';
 import { scripting } from './scripting.ts';

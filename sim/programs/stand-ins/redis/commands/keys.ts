@@ -1,6 +1,7 @@
 /** Keys, whatever they hold: existence, expiry, names, and walks over all of them. */
 import * as read from '../arguments.ts';
-import { allKeys, noKeys, reads, writes, type Call, type Commands, type Run } from '../command.ts';
+import { allKeys, noKeys, reads, writes } from '../command.ts';
+import type { Call, Commands, Run } from '../server.ts';
 import { copyOf } from '../database.ts';
 import { countOf, expiryAt, type ExpiryOption } from '../expiry.ts';
 import { ok, Refusal, status } from '../reply.ts';

@@ -1,6 +1,7 @@
 /** Lists: queues from both ends. */
 import * as read from '../arguments.ts';
-import { noKeys, reads, writes, type Call, type Commands, type Run } from '../command.ts';
+import { noKeys, reads, writes } from '../command.ts';
+import type { Call, Commands, Run } from '../server.ts';
 import { waitFor } from '../execution.ts';
 import { noArray, ok, Refusal, type Reply } from '../reply.ts';
 

@@ -1,11 +1,11 @@
 /** Who follows whom, and waiting until replicas have a write. */
 import * as read from '../arguments.ts';
-import { other, type Commands, type Run } from '../command.ts';
+import { other } from '../command.ts';
+import type { Commands, Run, Server } from '../server.ts';
 import { retry, waitFor } from '../execution.ts';
 import { PrimaryLink } from '../primary-link.ts';
 import { hostOf } from '../replication.ts';
 import { nothing, ok, Refusal, type Reply } from '../reply.ts';
-import type { Server } from '../server.ts';
 
 /** Follows a primary, or nobody any more. */
 export function follow(server: Server, primary?: { host: string; port: number }): void {

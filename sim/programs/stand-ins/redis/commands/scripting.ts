@@ -1,11 +1,12 @@
 /** Scripts: EVAL and its relatives. What a script writes reaches others as one transaction. */
 import { integer } from '../arguments.ts';
-import { other, type Call, type Commands, type Run } from '../command.ts';
+import { other } from '../command.ts';
+import type { Call, Commands, Run, Server } from '../server.ts';
 import { findCommand, perform, refuseOnReplica } from '../execution.ts';
-import { Interpreter, type Host, type Script } from '../lua/interpreter.ts';
+import { Interpreter, type Script } from '../lua/interpreter.ts';
+import type { Host } from '../lua/host.ts';
 import { sha1 } from '../lua/redis-functions.ts';
 import { errorReply, ok, Refusal, type Reply } from '../reply.ts';
-import type { Server } from '../server.ts';
 
 const shared = Symbol.for('schism.lua');
 

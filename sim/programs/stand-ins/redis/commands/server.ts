@@ -1,9 +1,9 @@
 /** What clients and their libraries ask about the server itself. */
 import { glob } from '../arguments.ts';
-import { noKeys, other, reads, type Command, type Commands, type Run } from '../command.ts';
+import { noKeys, other, reads } from '../command.ts';
+import type { Command, Commands, Run, Server } from '../server.ts';
 import { informationOf } from '../information.ts';
 import { map, ok, Refusal, set, status, type Reply } from '../reply.ts';
-import type { Server } from '../server.ts';
 
 /** Parameters of CONFIG that libraries ask for, as a server without a file has them. */
 const parameters = ({ settings, password }: Server): Readonly<Record<string, string>> => ({

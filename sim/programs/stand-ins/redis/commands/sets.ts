@@ -1,6 +1,7 @@
 /** Sets: members without order, and what several sets have in common. */
 import * as read from '../arguments.ts';
-import { allKeys, reads, writes, type Commands, type Run } from '../command.ts';
+import { allKeys, reads, writes } from '../command.ts';
+import type { Commands, Run } from '../server.ts';
 import type { Database } from '../database.ts';
 import { Refusal, set } from '../reply.ts';
 import { some } from '../sample.ts';

@@ -1,6 +1,7 @@
 /** SORT: members by themselves or by what other keys hold for them. */
 import * as read from '../arguments.ts';
-import { reads, writes, type Call, type Commands, type Run } from '../command.ts';
+import { reads, writes } from '../command.ts';
+import type { Call, Commands, Run } from '../server.ts';
 import type { Database } from '../database.ts';
 import { Refusal } from '../reply.ts';
 

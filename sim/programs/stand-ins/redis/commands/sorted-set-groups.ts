@@ -1,9 +1,10 @@
 /** Several sorted sets at once: what they have in common, and the first that has anything. */
 import * as read from '../arguments.ts';
-import { noKeys, reads, writes, type Call, type Commands, type Run } from '../command.ts';
+import { noKeys, reads, writes } from '../command.ts';
+import type { Call, Commands, Run } from '../server.ts';
 import { waitFor } from '../execution.ts';
 import { double, noArray, Refusal, type Reply } from '../reply.ts';
-import type { Scored, SortedSet } from '../sorted-set.ts';
+import type { Scored, SortedSet } from '../values/sorted-set.ts';
 import { timeout } from './lists.ts';
 import { listed, storeMembers } from './sorted-sets.ts';
 

@@ -1,12 +1,13 @@
 /** Sorted sets: members with scores. */
 import * as read from '../arguments.ts';
-import { reads, writes, type Call, type Commands, type Run } from '../command.ts';
+import { reads, writes } from '../command.ts';
+import type { Call, Commands, Run } from '../server.ts';
 import { countOf } from '../expiry.ts';
-import { byLex, byRank, byScore, membersOf, rangeOptions, type Range } from '../ranges.ts';
+import { byLex, byRank, byScore, membersOf, rangeOptions, type Range } from '../values/ranges.ts';
 import { double, formatNumber, Refusal, type Reply } from '../reply.ts';
 import { some } from '../sample.ts';
 import { compactSize, scanOptions, scanPage } from '../scan.ts';
-import { SortedSet, type Scored } from '../sorted-set.ts';
+import { SortedSet, type Scored } from '../values/sorted-set.ts';
 
 const none = new SortedSet();
 const find = ({ database }: Call, key: string) => database.read(key, 'zset') ?? none;

@@ -1,9 +1,10 @@
 /** Pending entries of streams: who has them, and how another consumer takes them over. */
 import * as read from '../arguments.ts';
-import { reads, writes, type Commands, type Run } from '../command.ts';
+import { reads, writes } from '../command.ts';
+import type { Commands, Run } from '../server.ts';
 import { fields, noArray, Refusal, type Reply } from '../reply.ts';
-import { bound, idFrom, shown } from '../stream-arguments.ts';
-import { lagOf } from '../stream-counts.ts';
+import { bound, idFrom, shown } from '../values/stream-arguments.ts';
+import { lagOf } from '../values/stream-counts.ts';
 import {
   compareIds,
   formatId,
@@ -12,7 +13,7 @@ import {
   type Id,
   type Pending,
   type Stream,
-} from '../stream.ts';
+} from '../values/stream.ts';
 import { claimOf, findPending, groupOf, makePending, meet } from './stream-groups.ts';
 
 const pendingEntries: Run = (call, key, name, ...rest) => {

@@ -1,10 +1,11 @@
 /** Groups of consumers: each entry goes to one of them, and stays pending until it says so. */
 import * as read from '../arguments.ts';
-import { noKeys, writes, type Call, type Commands, type Run } from '../command.ts';
+import { noKeys, writes } from '../command.ts';
+import type { Call, Commands, Run } from '../server.ts';
 import { waitFor } from '../execution.ts';
 import { noArray, ok, Refusal, type Reply } from '../reply.ts';
-import { idFrom, shown } from '../stream-arguments.ts';
-import { advance } from '../stream-counts.ts';
+import { idFrom, shown } from '../values/stream-arguments.ts';
+import { advance } from '../values/stream-counts.ts';
 import { byStream, readOptions } from './streams.ts';
 import {
   compareIds,
@@ -15,7 +16,7 @@ import {
   type Id,
   type Pending,
   type Stream,
-} from '../stream.ts';
+} from '../values/stream.ts';
 
 export function groupOf(call: Call, key: string, name: string, suffix = '') {
   const stream = call.database.read(key, 'stream');

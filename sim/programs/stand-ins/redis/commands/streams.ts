@@ -1,10 +1,11 @@
 /** Streams: logs that many may read, from wherever they are. */
 import * as read from '../arguments.ts';
-import { noKeys, reads, writes, type Call, type Commands, type Run } from '../command.ts';
+import { noKeys, reads, writes } from '../command.ts';
+import type { Call, Commands, Run } from '../server.ts';
 import { waitFor } from '../execution.ts';
 import { map, noArray, ok, Refusal, type Reply } from '../reply.ts';
-import { bound, idFrom, limitFrom, shown, trim, type Limit } from '../stream-arguments.ts';
-import { compareIds, following, formatId, maxSeq, type Id, type Stream } from '../stream.ts';
+import { bound, idFrom, limitFrom, shown, trim, type Limit } from '../values/stream-arguments.ts';
+import { compareIds, following, formatId, maxSeq, type Id, type Stream } from '../values/stream.ts';
 
 const tooSmall = 'ERR The ID specified in XADD is equal or smaller than the target stream top item';
 

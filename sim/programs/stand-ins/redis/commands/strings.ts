@@ -1,7 +1,8 @@
 /** Strings: values, counters and parts of them. */
 import * as read from '../arguments.ts';
-import { allKeys, reads, writes, type Call, type Commands, type Run } from '../command.ts';
-import { addDecimals } from '../decimal.ts';
+import { allKeys, reads, writes } from '../command.ts';
+import type { Call, Commands, Run } from '../server.ts';
+import { addDecimals } from '../values/decimal.ts';
 import { countOf, expiryAt, expiryFrom, invalid, type ExpiryOption } from '../expiry.ts';
 import { ok, Refusal, type Reply } from '../reply.ts';
 

@@ -1,9 +1,9 @@
 /** Publish and subscribe: channels, patterns of channels, and their state. */
 import { glob } from '../arguments.ts';
 import type { Client } from '../client.ts';
-import { other, type Commands, type Run } from '../command.ts';
+import { other } from '../command.ts';
+import type { Commands, Run, Server } from '../server.ts';
 import { push, Refusal, type Reply } from '../reply.ts';
-import type { Server } from '../server.ts';
 
 type Kind = 'channels' | 'patterns' | 'shardChannels';
 

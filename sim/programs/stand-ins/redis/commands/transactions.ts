@@ -1,9 +1,9 @@
 /** Transactions: queued commands that run together, unless a watched key has changed. */
 import type { Client } from '../client.ts';
-import { allKeys, other, type Commands, type Run } from '../command.ts';
+import { allKeys, other } from '../command.ts';
+import type { Commands, Run, Server } from '../server.ts';
 import { findCommand, perform, refuseOnReplica } from '../execution.ts';
 import { errorReply, noArray, ok, Refusal, type Reply } from '../reply.ts';
-import type { Server } from '../server.ts';
 
 /** Ends a transaction and forgets what was watched for it. */
 export function forgetTransaction(server: Server, client: Client): void {

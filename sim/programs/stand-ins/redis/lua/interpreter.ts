@@ -1,5 +1,5 @@
 /** Runs scripts for all servers of a process: each is compiled once, and leaves nothing behind. */
-import { errorReply, type Reply, type Version } from '../reply.ts';
+import { errorReply, type Reply } from '../reply.ts';
 import { bitFunctions } from './bit.ts';
 import { jsonFunctions } from './json.ts';
 import { globals, LuaMachine, registry, type HostFunction } from './machine.ts';
@@ -9,17 +9,7 @@ import { randomFunctions } from './random.ts';
 import { redisFunctions } from './redis-functions.ts';
 import { structFunctions } from './struct.ts';
 import { toReply } from './values.ts';
-
-/** The server on whose behalf a script runs. */
-export interface Host {
-  /** Carries out a command and answers, errors included. */
-  readonly call: (args: string[]) => Reply;
-  readonly log: (level: number, text: string) => void;
-  /** The version of the protocol in which the script reads answers. */
-  version: Version;
-  /** Where the server's generator for scripts has arrived. */
-  readonly random: { state: bigint };
-}
+import type { Host } from './host.ts';
 
 export interface Script {
   readonly source: string;

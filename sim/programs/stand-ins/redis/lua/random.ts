@@ -1,5 +1,5 @@
 /** `math.random` of scripts: Redis' own generator, the same numbers after each start. */
-import type { Host } from './interpreter.ts';
+import type { Host } from './host.ts';
 import { ScriptError, type HostFunction } from './machine.ts';
 
 const multiplier = 0x5deece66dn;

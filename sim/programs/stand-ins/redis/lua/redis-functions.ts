@@ -1,7 +1,7 @@
 /** The table `redis` of scripts. */
 import { createHash } from 'node:crypto';
 import { formatNumber, isError, type Reply } from '../reply.ts';
-import type { Host } from './interpreter.ts';
+import type { Host } from './host.ts';
 import { luaType, ScriptError, type HostFunction, type LuaMachine } from './machine.ts';
 import { version } from '../version.ts';
 import { pushReply } from './values.ts';

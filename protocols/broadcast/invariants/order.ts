@@ -1,0 +1,115 @@
+/** In which order posts may be delivered: Hadzilacos and Toueg, TR 94-1425, 1994, §3. */
+import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
+import type { Post } from '../messages.ts';
+import type { BroadcastState } from '../state.ts';
+
+export const fifoOrder: Invariant = {
+  id: 'broadcast/fifo-order',
+  title: "a node delivers an author's posts in the order in which they were made",
+  source: 'Hadzilacos and Toueg, TR 94-1425, §3.2',
+  create: () => new Context((before, { author }) => before.filter((one) => one.author === author)),
+};
+
+export const causalOrder: Invariant = {
+  id: 'broadcast/causal-order',
+  title: 'a node delivers a post only after all that its author had seen before',
+  source: 'Hadzilacos and Toueg, TR 94-1425, §3.3; Lamport 1978 (happened before)',
+  create: () => new Context((before) => before),
+};
+
+export const totalOrder: Invariant = {
+  id: 'broadcast/total-order',
+  title: 'all nodes deliver the same posts in the same order',
+  source: 'Hadzilacos and Toueg, TR 94-1425, §3.4',
+  create: () => {
+    const monitor: Monitor = { afterEvent: otherOrder, fork: () => monitor };
+    return monitor;
+  },
+};
+
+/** How far a node was when it was last looked at. */
+interface Before {
+  readonly posted: number;
+  readonly delivered: number;
+}
+
+/** Remembers what each author had seen, whatever its posts say of it. O(posts) a new delivery. */
+class Context implements Monitor {
+  private readonly relevant: (before: readonly Post[], post: Post) => readonly Post[];
+  /** By the name of a post: what has to come before it. */
+  private contexts = new Map<string, readonly Post[]>();
+  private looked = new Map<number, Before>();
+
+  constructor(relevant: (before: readonly Post[], post: Post) => readonly Post[]) {
+    this.relevant = relevant;
+  }
+
+  afterEvent(world: WorldView, node: number): Finding | null {
+    const { state = null, id: name = '' } = world.nodes[node] ?? {};
+    if (state === null) return null;
+    const { posted, delivered, waiting } = state as BroadcastState;
+    const before = this.looked.get(node) ?? { posted: 0, delivered: 0 };
+    this.looked.set(node, { posted, delivered: delivered.length });
+    if (posted > before.posted) {
+      const own = [...delivered, ...waiting].filter(({ author }) => author === name);
+      const latest = own.find(({ number }) => number === posted);
+      const seen = [...delivered.slice(0, before.delivered), ...own].filter(
+        (one) => one !== latest,
+      );
+      if (latest !== undefined) this.contexts.set(idOf(latest), this.relevant(seen, latest));
+    }
+    for (let place = before.delivered; place < delivered.length; place++) {
+      const post = delivered[place] as Post;
+      const earlier = new Set(delivered.slice(0, place).map(idOf));
+      const missing = this.contexts.get(idOf(post))?.find((one) => !earlier.has(idOf(one)));
+      if (missing !== undefined) return tooEarly(world, name, post, missing);
+    }
+    return null;
+  }
+
+  fork(): Context {
+    const copy = new Context(this.relevant);
+    copy.contexts = new Map(this.contexts);
+    copy.looked = new Map(this.looked);
+    return copy;
+  }
+}
+
+function tooEarly(world: WorldView, name: string, post: Post, missing: Post): Finding {
+  const [said, before] = [JSON.stringify(post.text), JSON.stringify(missing.text)];
+  return {
+    message: `${name} delivers ${said} of ${post.author} before ${before} of ${missing.author}`,
+    facts: [
+      { text: `${post.author} had seen ${before} when it posted ${said}`, node: post.author },
+      { text: `${name} delivers ${said} without it`, node: name, event: world.eventIndex },
+    ],
+  };
+}
+
+/** O(nodes × posts). */
+function otherOrder(world: WorldView, node: number): Finding | null {
+  const own = deliveredBy(world, node);
+  for (let other = 0; other < world.nodes.length; other++) {
+    const theirs = deliveredBy(world, other);
+    const place = own.findIndex((post, i) => {
+      return theirs[i] !== undefined && idOf(theirs[i]) !== idOf(post);
+    });
+    if (place < 0) continue;
+    const facts = [other, node].map((one) => {
+      const name = world.nodeIds[one] ?? '';
+      const text = JSON.stringify(deliveredBy(world, one)[place]?.text);
+      return { text: `${name} delivers ${text} as number ${place + 1}`, node: name };
+    });
+    return { message: facts.map(({ text }) => text).join(', '), facts };
+  }
+  return null;
+}
+
+function deliveredBy(world: WorldView, node: number): readonly Post[] {
+  const state = world.nodes[node]?.state ?? null;
+  return state === null ? [] : (state as BroadcastState).delivered;
+}
+
+function idOf({ author, number }: Post): string {
+  return `${author}/${number}`;
+}

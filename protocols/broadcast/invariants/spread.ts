@@ -1,0 +1,64 @@
+/** What a broadcast costs, and whom it reaches. */
+import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
+import type { BroadcastState } from '../state.ts';
+
+export const frugal: Invariant = {
+  id: 'broadcast/frugal',
+  title: 'a post costs one message for each node that has to hear of it',
+  source: 'Fly.io and Jepsen, Gossip Glomers 3d (messages per operation)',
+  create: () => wherever(dear),
+};
+
+export const reachesAll: Invariant = {
+  id: 'broadcast/reaches-all',
+  title: 'in the end every node that runs has delivered what any other has',
+  source: 'Hadzilacos and Toueg, TR 94-1425, §3.1 (agreement)',
+  create: () => atTheEnd(unequal),
+};
+
+/** What was sent in vain stays so. */
+function wherever(judge: (world: WorldView) => Finding | null): Monitor {
+  const monitor: Monitor = { afterEvent: () => null, atStop: judge, fork: () => monitor };
+  return monitor;
+}
+
+function atTheEnd(judge: (world: WorldView) => Finding | null): Monitor {
+  const monitor: Monitor = { afterEvent: () => null, atEnd: judge, fork: () => monitor };
+  return monitor;
+}
+
+function running({ nodes }: WorldView) {
+  return nodes.flatMap(({ id, state }) => {
+    return state === null ? [] : [{ id, ...(state as BroadcastState) }];
+  });
+}
+
+function dear(world: WorldView): Finding | null {
+  const nodes = running(world);
+  const [posts, sent] = [sum(nodes, 'posted'), sum(nodes, 'sent')];
+  const needed = posts * (world.nodes.length - 1);
+  if (sent <= needed) return null;
+  const what = posts === 1 ? 'a post costs' : `${posts} posts cost`;
+  return {
+    message: `${what} ${sent} messages, where ${needed} would do`,
+    facts: nodes.map(({ id, sent: own }) => ({ text: `${id} sent ${own}`, node: id })),
+  };
+}
+
+function unequal(world: WorldView): Finding | null {
+  const nodes = running(world).toSorted((a, b) => b.delivered.length - a.delivered.length);
+  const [most] = nodes;
+  const fewer = nodes.filter(({ delivered }) => delivered.length < (most?.delivered.length ?? 0));
+  if (most === undefined || fewer.length === 0) return null;
+  return {
+    message: `${fewer.map(({ id }) => id).join(' ')} never hear of all that ${most.id} has`,
+    facts: [most, ...fewer].map(({ id, delivered }) => ({
+      text: `${id} has delivered ${delivered.length}`,
+      node: id,
+    })),
+  };
+}
+
+function sum(nodes: readonly BroadcastState[], field: 'posted' | 'sent'): number {
+  return nodes.reduce((total, node) => total + node[field], 0);
+}

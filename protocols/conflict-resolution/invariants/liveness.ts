@@ -1,0 +1,39 @@
+/** Eventual delivery: what one replica has, all have before long (Shapiro et al. 2011, §2). */
+import type { Finding, Invariant, WorldView } from '../../../sim/engine/index.ts';
+import type { ConflictOptions } from '../options.ts';
+import type { ConflictState } from '../state.ts';
+import { nodeIdOf, Settled } from '../../../invariants/index.ts';
+import { isSameState, stateOf } from './replicas.ts';
+
+export const liveness: Invariant = {
+  id: 'conflict-resolution/liveness',
+  title: 'settle_ms after the last fault and update all replicas are equal',
+  source: 'Shapiro et al., SSS 2011, Definition 2.1 (eventual convergence)',
+  create: () =>
+    new Settled({
+      activity: (state) => (state as ConflictState).writes.version,
+      settleMs: (options) => (options as ConflictOptions).settleMs,
+      judge: differing,
+    }),
+};
+
+/** O(keys × nodes). */
+function differing(world: WorldView): Finding | null {
+  for (let node = 1; node < world.nodes.length; node++) {
+    const [one, other] = [stateOf(world, 0)?.items, stateOf(world, node)?.items];
+    const keys = new Set([...(one?.entries() ?? []), ...(other?.entries() ?? [])].map(([k]) => k));
+    for (const key of keys) {
+      const [own, theirs] = [one?.get(key), other?.get(key)];
+      if (own !== undefined && theirs !== undefined && isSameState(own, theirs)) continue;
+      const names = [nodeIdOf(world, 0), nodeIdOf(world, node)];
+      return {
+        message: `${names.join(' and ')} still differ in ${key}, though nothing happens any more`,
+        facts: [own, theirs].map((item, i) => ({
+          text: `${names[i]} has ${JSON.stringify(item?.state ?? null)}`,
+          node: names[i] ?? '',
+        })),
+      };
+    }
+  }
+  return null;
+}

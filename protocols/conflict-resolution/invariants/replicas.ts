@@ -1,0 +1,43 @@
+/** What the monitors of conflict resolution read of a world. */
+import { Table } from '../../common/index.ts';
+import type { Item } from '../messages.ts';
+import type { ConflictState } from '../state.ts';
+import type { Vector } from '../vectors.ts';
+import type { WorldView } from '../../../sim/engine/index.ts';
+import { plainKey } from '../../../invariants/history/index.ts';
+
+/** Null while the node is down. */
+export function stateOf(world: WorldView, node: number): ConflictState | null {
+  return (world.nodes[node]?.state ?? null) as ConflictState | null;
+}
+
+/** Whether everything in the other is in this one: said once more, for it is what is checked. */
+export function includes(one: Vector | undefined, other: Vector): boolean {
+  return Object.keys(other).every((name) => (one?.[name] ?? 0) >= (other[name] ?? 0));
+}
+
+export function isSameVector(one: Vector, other: Vector): boolean {
+  return includes(one, other) && includes(other, one);
+}
+
+export function isSameState(one: Item, other: Item): boolean {
+  return one.state === other.state || plainKey(one.state) === plainKey(other.state);
+}
+
+/** A replica as it was last seen, by node. */
+export interface Before {
+  readonly incarnation: number;
+  readonly items: Table<Item>;
+}
+
+/** What was seen of the node in this life, and what is now; null when nothing has changed. */
+export function changeOf(world: WorldView, node: number, seen: Map<number, Before>) {
+  const state = stateOf(world, node);
+  if (state === null) return null;
+  const incarnation = world.nodes[node]?.incarnation ?? 0;
+  const last = seen.get(node);
+  const isSame = last?.incarnation === incarnation;
+  if (isSame && last.items.version === state.items.version) return null;
+  seen.set(node, { incarnation, items: state.items.fork() });
+  return { state, before: isSame ? last.items : new Table<Item>() };
+}

@@ -1,0 +1,35 @@
+/** A snapshot of a bank shows all the money that there is. */
+import type { Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
+import type { CutOptions, CutState, Recording } from './state.ts';
+
+export const total: Invariant = {
+  id: 'consistent-cut/total',
+  title: 'a complete snapshot shows as much money as there is',
+  source: 'Chandy and Lamport, ACM TOCS 3(1), 1985, Theorem 1',
+  create: () => {
+    const monitor: Monitor = { afterEvent: addUp, fork: () => monitor };
+    return monitor;
+  },
+};
+
+/** O(nodes). */
+function addUp(world: WorldView): Finding | null {
+  const parts: (readonly [name: string, part: Recording])[] = [];
+  for (const { id, state } of world.nodes) {
+    const part = state === null ? null : (state as CutState).recording;
+    if (part === null || part.open.length > 0) return null;
+    parts.push([id, part]);
+  }
+  const [, first] = parts[0] ?? [];
+  if (first === undefined || parts.some(([, { number }]) => number !== first.number)) return null;
+  const found = parts.reduce((sum, [, { coins, inFlight }]) => sum + coins + inFlight, 0);
+  const all = parts.length * (world.options as CutOptions).opening;
+  if (found === all) return null;
+  return {
+    message: `snapshot ${first.number} shows ${found} coins, and there are ${all}`,
+    facts: parts.map(([name, { coins, inFlight }]) => ({
+      text: `${name} recorded ${coins} coins, and ${inFlight} on their way to it`,
+      node: name,
+    })),
+  };
+}

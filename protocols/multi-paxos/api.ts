@@ -1,0 +1,3 @@
+/** Multi-Paxos, with the rules to override. */
+export { multiPaxos } from './index.ts';
+export { paperRules, type MultiPaxosRules } from './rules.ts';

@@ -1,0 +1,93 @@
+/** When a value is chosen: Paxos Made Simple §2.3; and what one ballot may propose, §2.2. */
+import type { Fact, WorldView } from '../../../sim/engine/index.ts';
+import type { Proposal } from '../messages.ts';
+import { acceptQuorumOf, ballotText, describeValue, isSameValue, storedBy } from './cluster.ts';
+import { nodeIdOf } from '../../../invariants/index.ts';
+import type { Ledger } from './ledger.ts';
+import { paxosInvariant, type Checker } from './watch.ts';
+
+export const chosenByQuorum = paxosInvariant(
+  {
+    id: 'multi-paxos/chosen-by-quorum',
+    title: 'nobody learns a value before a quorum stores it under the same ballot in that slot',
+    source: 'Paxos Made Simple, §2.3; §2.5 for stable storage',
+  },
+  () => quorumChecker,
+);
+
+const quorumChecker: Checker = {
+  onLearned({ world, node, ledger, slot, proposal }) {
+    const { ballot, value } = proposal;
+    if (ledger.isForgotten(slot) || ledger.chosenBy(world, slot, ballot)) return null;
+    if (isInSnapshots(world, ledger, slot, proposal)) return null;
+    const name = nodeIdOf(world, node);
+    const acceptors = ledger.acceptorsAt(slot);
+    const proposed = `${describeValue(value)} in slot ${slot} under ballot ${ballotText(ballot)}`;
+    const needed = `${acceptQuorumOf(world, acceptors.length)} of ${acceptors.join(' ')}`;
+    const held = ledger.holdersOf(slot).map(({ ballot: under, holders, event }): Fact => {
+      const who = holders.map((holder) => nodeIdOf(world, holder)).join(', ');
+      return { text: `ballot ${ballotText(under)} in slot ${slot} is stored by ${who}`, event };
+    });
+    return {
+      message: `${name} learned a value in slot ${slot} that no quorum stores`,
+      facts: [
+        { text: `${name} learned ${proposed}`, node: name, event: world.eventIndex },
+        { text: `a quorum is ${needed}` },
+        ...held,
+      ],
+    };
+  },
+  fork: () => quorumChecker,
+};
+
+/**
+ * An acceptor that takes a snapshot before anybody sees its acceptance on disk has the slot there,
+ * and no longer the ballot: the value may just have been chosen, or be proposed anew by a later
+ * leader.
+ */
+function isInSnapshots(
+  world: WorldView,
+  ledger: Ledger,
+  slot: number,
+  { ballot, value }: Proposal,
+): boolean {
+  const choice = ledger.choiceOf(slot);
+  if (choice !== null && !isSameValue(choice.value, value)) return false;
+  const storing = ledger.holdersOf(slot).find((held) => held.ballot === ballot)?.holders ?? [];
+  const acceptors = ledger.acceptorsAt(slot);
+  const having = world.nodes.filter(
+    ({ id, index }) =>
+      acceptors.includes(id) &&
+      (storing.includes(index) || (storedBy(world, index)?.base ?? 0) >= slot),
+  );
+  return having.length >= acceptQuorumOf(world, acceptors.length);
+}
+
+export const oneProposalABallot = paxosInvariant(
+  {
+    id: 'multi-paxos/one-proposal-a-ballot',
+    title: 'under one ballot at most one value is proposed in a slot',
+    source: 'Paxos Made Simple, §2.2: proposal numbers are never used twice',
+  },
+  () => conflictChecker,
+);
+
+const conflictChecker: Checker = {
+  onConflict({ world, node, slot, proposal }, other) {
+    const name = nodeIdOf(world, node);
+    const first = nodeIdOf(world, other.holders[0] ?? node);
+    const ballot = ballotText(proposal.ballot);
+    return {
+      message: `ballot ${ballot} has two values in slot ${slot}`,
+      facts: [
+        { text: `${first} stored ${describeValue(other.value)}`, node: first, event: other.event },
+        {
+          text: `${name} stored ${describeValue(proposal.value)}`,
+          node: name,
+          event: world.eventIndex,
+        },
+      ],
+    };
+  },
+  fork: () => conflictChecker,
+};

@@ -1,0 +1,2 @@
+/** The placement of keys, as the specification describes it. */
+export { ConsistentHashRing, type RingOptions } from './ring.ts';

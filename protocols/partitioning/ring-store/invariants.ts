@@ -1,0 +1,206 @@
+/** A store on a ring: what was confirmed is on disks, and copies agree in the end. */
+import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
+import type { Table } from '../../common/index.ts';
+import { nodeIdOf } from '../../../invariants/index.ts';
+import type { Membership } from './membership.ts';
+import type { Version } from './messages.ts';
+import type { StoreOptions, StoreState } from './state.ts';
+
+export const ringInvariants: readonly Invariant[] = [
+  {
+    id: 'consistent-hashing/acknowledged-is-stored',
+    title:
+      'a write that was confirmed, or a later one, is on W disks, also while nodes come and go',
+    source: 'DeCandia et al. 2007, §4.5 and §4.8; scylladb/scylladb#2308',
+    create: () => new AcknowledgedIsStored(),
+  },
+  {
+    id: 'consistent-hashing/copies-agree',
+    title:
+      'after the last write and fault the owners of a key have one version of it, and no others',
+    source: 'DeCandia et al. 2007, §4.7; Vogels, ACM Queue 2008',
+    create: () => new CopiesAgree(),
+  },
+];
+
+function stateOf(world: WorldView, node: number): StoreState | null {
+  return (world.nodes[node]?.state ?? null) as StoreState | null;
+}
+
+function isLater(one: Version, other: Version): boolean {
+  return one.at === other.at ? one.node > other.node : one.at > other.at;
+}
+
+/** Every join and every leave counts: who has an odd number is in the ring. */
+function sizeOf(ring: Membership): number {
+  return Object.values(ring).filter((changes) => changes % 2 === 1).length;
+}
+
+/** O(clients + keys of this node) after an event that changed its writes or its disk, else O(1). */
+class AcknowledgedIsStored implements Monitor {
+  /** By key: the latest version that a client was told to be written. */
+  private readonly known: Map<string, Version>;
+  /**
+   * The smallest ring since a version was written, of those that may count yet: that ring had no
+   * more copies, and a larger one gets them in time.
+   */
+  private readonly fewest: Map<Version, number>;
+  private readonly rings: Map<number, Membership>;
+  private readonly writes: Map<number, StoreState['writes']>;
+  private readonly items: Map<number, Table<Version>>;
+
+  constructor(from?: AcknowledgedIsStored) {
+    this.known = new Map(from?.known);
+    this.fewest = new Map(from?.fewest);
+    this.rings = new Map(from?.rings);
+    this.writes = new Map(from?.writes);
+    this.items = new Map(from?.items);
+  }
+
+  afterEvent(world: WorldView, node: number): Finding | null {
+    this.lookAtRing(world, node);
+    const keys = [...this.confirmed(world, node), ...this.changed(world, node)];
+    for (const key of keys) {
+      const finding = this.check(world, node, key);
+      if (finding !== null) return finding;
+    }
+    return null;
+  }
+
+  fork(): AcknowledgedIsStored {
+    return new AcknowledgedIsStored(this);
+  }
+
+  private lookAtRing({ nodes }: WorldView, node: number): void {
+    const { ring } = (nodes[node]?.durable ?? {}) as Partial<StoreState>;
+    if (ring === undefined || ring === this.rings.get(node)) return;
+    this.rings.set(node, ring);
+    const size = sizeOf(ring);
+    for (const [version, before] of this.fewest) {
+      if (size < before) this.fewest.set(version, size);
+    }
+  }
+
+  /** Keys of which this node has just confirmed a later version than anybody before. */
+  private confirmed(world: WorldView, node: number): string[] {
+    // By its disk: an answer waits until the coordinator's own copy is there, too.
+    const { writes } = (world.nodes[node]?.durable ?? {}) as Partial<StoreState>;
+    const before = this.writes.get(node);
+    if (writes === undefined || writes.version === before?.version) return [];
+    this.writes.set(node, writes.fork());
+    return [...writes.entries()].flatMap(([client, write]) => {
+      const last = before?.get(client);
+      if (last === write) return [];
+      const { key, version, confirmed } = write;
+      if (last !== undefined && last.version !== version) this.forget(last.key, last.version);
+      if (!this.fewest.has(version)) this.fewest.set(version, this.smallest());
+      const known = this.known.get(key);
+      if (!confirmed || (known !== undefined && !isLater(version, known))) return [];
+      if (known !== undefined) this.fewest.delete(known);
+      this.known.set(key, version);
+      return [key];
+    });
+  }
+
+  private smallest(): number {
+    return Math.min(...[...this.rings.values()].map(sizeOf));
+  }
+
+  /** A client's earlier write counts only if it is the last one that was confirmed. */
+  private forget(key: string, version: Version): void {
+    if (this.known.get(key) !== version) this.fewest.delete(version);
+  }
+
+  /** Keys that this node's disk has no more, or otherwise. */
+  private changed({ nodes }: WorldView, node: number): string[] {
+    const { items } = (nodes[node]?.durable ?? {}) as Partial<StoreState>;
+    const before = this.items.get(node);
+    if (items === undefined || items.version === before?.version) return [];
+    this.items.set(node, items.fork());
+    return [...(before?.entries() ?? [])].flatMap(([key, version]) =>
+      items.get(key) === version ? [] : [key],
+    );
+  }
+
+  private check(world: WorldView, node: number, key: string): Finding | null {
+    const version = this.known.get(key);
+    if (version === undefined) return null;
+    const disks = world.nodes.map(({ durable }) => (durable ?? {}) as Partial<StoreState>);
+    const holders = world.nodeIds.filter((_, i) => {
+      const held = disks[i]?.items?.get(key);
+      return held !== undefined && !isLater(version, held);
+    });
+    const { writeQuorum } = world.options as StoreOptions;
+    const fewest = this.fewest.get(version) ?? Infinity;
+    if (holders.length >= Math.min(writeQuorum, fewest)) return null;
+    const where = holders.length === 0 ? 'no disk' : `the disk of ${holders.join(', ')} only`;
+    const what = `${key}=${JSON.stringify(version.value)}`;
+    return {
+      message: `${what} was confirmed by ${version.node}, and is on ${where}`,
+      facts: [
+        { text: `${version.node} confirmed ${what}`, node: version.node },
+        { text: `it is on ${where}`, node: nodeIdOf(world, node), event: world.eventIndex },
+      ],
+      witness: { copies: holders.length },
+    };
+  }
+}
+
+/** O(1) after an event; O(keys × nodes) at the end. */
+class CopiesAgree implements Monitor {
+  judged = false;
+  /** When a node last took a write of a client, in microseconds. */
+  private writtenAt = 0;
+  private versions = new Map<number, number>();
+
+  afterEvent(world: WorldView, node: number): null {
+    const writes = stateOf(world, node)?.writes;
+    if (writes === undefined || this.versions.get(node) === writes.version) return null;
+    this.versions.set(node, writes.version);
+    this.writtenAt = world.now;
+    return null;
+  }
+
+  atStop(world: WorldView): Finding | null {
+    const settleMs = world.protocol.settlesMs?.(world.options) ?? 0;
+    const since = Math.max(this.writtenAt, world.lastFaultAt);
+    const isQuiet = world.faultsPending === 0 && world.now >= since + settleMs * 1000;
+    if (!isQuiet || world.nodes.some(({ status }) => status !== 'up')) return null;
+    this.judged = true;
+    const message = differences(world);
+    return message === null ? null : { message, facts: [{ text: message }] };
+  }
+
+  fork(): CopiesAgree {
+    const copy = new CopiesAgree();
+    copy.judged = this.judged;
+    copy.writtenAt = this.writtenAt;
+    copy.versions = new Map(this.versions);
+    return copy;
+  }
+}
+
+function differences(world: WorldView): string | null {
+  const states = world.nodes.flatMap(({ index }) => stateOf(world, index) ?? []);
+  const rings = new Set(
+    states.map(({ ring }) => JSON.stringify(Object.entries(ring).sort(byName))),
+  );
+  if (rings.size > 1) return `nodes know ${rings.size} different rings`;
+  const { copies } = world.options as StoreOptions;
+  const wanted = Math.min(copies, sizeOf(states[0]?.ring ?? {}));
+  const keys = new Set(states.flatMap(({ items }) => [...items.entries()].map(([key]) => key)));
+  for (const key of keys) {
+    const held = states.flatMap(({ items }) => items.get(key) ?? []);
+    const [first, ...others] = held as [Version, ...Version[]];
+    if (held.length !== wanted)
+      return `${key} is on ${held.length} nodes, and should be on ${wanted}`;
+    if (others.some((other) => isLater(first, other) || isLater(other, first))) {
+      return `nodes have different versions of ${key}`;
+    }
+  }
+  return null;
+}
+
+function byName([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}

@@ -1,0 +1,242 @@
+/**
+ * One look at a replica after each event: what changed there? Only the invariants that care about
+ * such a change are asked, and only about correct replicas.
+ */
+import type {
+  Finding,
+  Invariant,
+  Monitor,
+  NodeView,
+  WorldView,
+} from '../../../sim/engine/index.ts';
+import type { LogCursor } from '../../common/index.ts';
+import type { Slot } from '../message-log.ts';
+import type { CertifiedCheckpoint, Executed, OwnCheckpoint, PbftState } from '../state.ts';
+import { NONE, pbftState } from './replicas.ts';
+
+/** A replica whose state has changed. Valid only during the call it is passed to. */
+export interface Change {
+  readonly world: WorldView;
+  readonly node: number;
+  readonly state: PbftState;
+}
+
+type Answer = Finding | null;
+
+/** An invariant's part: a memory, and what it says to changes. */
+export interface Checker {
+  /** The first event of one of the replica's lives: what follows may repeat what was before. */
+  onStart?(change: Change): void;
+  /** A slot is new or has changed; `old` is null for a new one. */
+  onSlot?(change: Change, slot: Slot, old: Slot | null): Answer;
+  /** A slot is gone from the log. */
+  onDiscard?(change: Change, old: Slot): Answer;
+  onExecuted?(change: Change, sequence: number, entry: Executed): Answer;
+  /** What was executed came in a snapshot that ends there. */
+  onInstalled?(change: Change, sequence: number): void;
+  /** The replica has taken a checkpoint or fetched one. */
+  onCheckpoint?(change: Change, checkpoint: OwnCheckpoint): Answer;
+  onStable?(change: Change, stable: CertifiedCheckpoint): Answer;
+  /** The view has changed, or the replica has become active or inactive in it. */
+  onView?(change: Change): Answer;
+  fork(): Checker;
+  /** What the states do not show; absent when the memory mirrors them. */
+  hash?(): number;
+}
+
+export interface PbftInvariant extends Invariant {
+  check(): Checker;
+}
+
+/** An invariant from its description and its part of the watch. */
+export function pbftInvariant(
+  description: Pick<Invariant, 'id' | 'title' | 'source'>,
+  check: () => Checker,
+): PbftInvariant {
+  const invariant: PbftInvariant = {
+    ...description,
+    correctOnly: true,
+    check,
+    create: (world) => watchTogether(world, [invariant]),
+    together: watchTogether,
+  };
+  return invariant;
+}
+
+function watchTogether(world: WorldView, invariants: readonly Invariant[]): Monitor {
+  const asked = invariants.map((invariant) => ({
+    id: invariant.id,
+    checker: (invariant as PbftInvariant).check(),
+  }));
+  return new Watch(asked, world.nodes.map(unseen));
+}
+
+/** A replica as it was last seen; as a cursor it says how far its log was read. */
+interface Seen extends LogCursor {
+  incarnation: number;
+  view: number;
+  isActive: boolean;
+  slots: readonly Slot[];
+  logVersion: number;
+  checkpoints: readonly OwnCheckpoint[] | null;
+  stable: CertifiedCheckpoint | null;
+}
+
+function unseen(): Seen {
+  return {
+    incarnation: NONE,
+    view: NONE,
+    isActive: false,
+    slots: [],
+    logVersion: NONE,
+    truncations: 0,
+    lastIndex: 0,
+    checkpoints: null,
+    stable: null,
+  };
+}
+
+/** An invariant's id and its part. */
+interface Asked {
+  readonly id: string;
+  readonly checker: Checker;
+}
+
+type Topic = Exclude<keyof Checker, 'fork' | 'hash' | 'onStart' | 'onInstalled'>;
+type About = Readonly<Record<Topic, readonly number[]>>;
+
+function aboutOf(asked: readonly Asked[]): About {
+  const about = (topic: Topic) =>
+    asked.flatMap(({ checker }, place) => (checker[topic] === undefined ? [] : [place]));
+  return {
+    onSlot: about('onSlot'),
+    onDiscard: about('onDiscard'),
+    onExecuted: about('onExecuted'),
+    onCheckpoint: about('onCheckpoint'),
+    onStable: about('onStable'),
+    onView: about('onView'),
+  };
+}
+
+class Watch implements Monitor {
+  private readonly asked: readonly Asked[];
+  /** By replica. */
+  private readonly seen: Seen[];
+  /** Who has something to say to a topic, as places in `asked`: most have to one or two only. */
+  private readonly about: About;
+
+  constructor(asked: readonly Asked[], seen: Seen[], about: About = aboutOf(asked)) {
+    this.asked = asked;
+    this.seen = seen;
+    this.about = about;
+  }
+
+  afterEvent(world: WorldView, node: number): Answer {
+    const state = pbftState(world, node);
+    if (state === null) return null;
+    const change = { world, node, state };
+    const { incarnation } = world.nodes[node] as NodeView;
+    let seen = this.seen[node] as Seen;
+    if (incarnation !== seen.incarnation) {
+      seen = { ...unseen(), incarnation };
+      this.seen[node] = seen;
+      for (const { checker } of this.asked) checker.onStart?.(change);
+    }
+    // What was executed comes first: a checkpoint lets go of what it covers.
+    return (
+      this.readLog(change, seen) ??
+      this.readCheckpoints(change, seen) ??
+      this.readSlots(change, seen) ??
+      this.readView(change, seen)
+    );
+  }
+
+  fork(): Monitor {
+    return new Watch(
+      this.asked.map(({ id, checker }) => ({ id, checker: checker.fork() })),
+      this.seen.map((seen) => ({ ...seen })),
+      this.about,
+    );
+  }
+
+  hash(): number {
+    return this.asked.reduce((sum, { checker }) => (sum + (checker.hash?.() ?? 0)) | 0, 0);
+  }
+
+  private ask<T extends Topic>(topic: T, ...what: Parameters<Required<Checker>[T]>): Answer {
+    for (const place of this.about[topic]) {
+      const { id, checker } = this.asked[place] as Asked;
+      const answer = checker[topic] as (...what: Parameters<Required<Checker>[T]>) => Answer;
+      const finding = answer.apply(checker, what);
+      if (finding !== null) return { ...finding, invariant: id };
+    }
+    return null;
+  }
+
+  private readLog(change: Change, seen: Seen): Answer {
+    const { log } = change.state;
+    if (log.version === seen.logVersion) return null;
+    const first = log.firstChange(seen);
+    if (log.baseIndex > seen.lastIndex) {
+      for (const { checker } of this.asked) checker.onInstalled?.(change, log.baseIndex);
+    }
+    seen.logVersion = log.version;
+    seen.truncations = log.truncations;
+    seen.lastIndex = log.lastIndex;
+    for (let sequence = first; sequence <= log.lastIndex; sequence++) {
+      const entry = log.at(sequence) as Executed; // firstIndex <= sequence <= lastIndex
+      const finding = this.ask('onExecuted', change, sequence, entry);
+      if (finding !== null) return finding;
+    }
+    return null;
+  }
+
+  private readCheckpoints(change: Change, seen: Seen): Answer {
+    const { checkpoints, stable } = change.state;
+    if (checkpoints !== seen.checkpoints) {
+      const known = seen.checkpoints ?? [];
+      seen.checkpoints = checkpoints;
+      for (const checkpoint of checkpoints) {
+        if (known.includes(checkpoint)) continue;
+        const finding = this.ask('onCheckpoint', change, checkpoint);
+        if (finding !== null) return finding;
+      }
+    }
+    if (stable === seen.stable) return null;
+    seen.stable = stable;
+    return stable.sequence === 0 ? null : this.ask('onStable', change, stable);
+  }
+
+  /** Both lists are ordered by sequence number. */
+  private readSlots(change: Change, seen: Seen): Answer {
+    const { list } = change.state.slots;
+    const { slots: before } = seen;
+    if (list === before) return null;
+    seen.slots = list;
+    let place = 0;
+    for (let i = 0; i <= list.length; i++) {
+      const slot = list[i];
+      const sequence = slot?.sequence ?? Infinity;
+      let old = before[place];
+      for (; old !== undefined && old.sequence < sequence; old = before[++place]) {
+        const discarded = old;
+        const finding = this.ask('onDiscard', change, discarded);
+        if (finding !== null) return finding;
+      }
+      if (old?.sequence === sequence) place++;
+      else old = undefined;
+      if (slot === undefined || slot === old) continue;
+      const finding = this.ask('onSlot', change, slot, old ?? null);
+      if (finding !== null) return finding;
+    }
+    return null;
+  }
+
+  private readView(change: Change, seen: Seen): Answer {
+    const { view, isActive } = change.state;
+    if (view === seen.view && isActive === seen.isActive) return null;
+    seen.view = view;
+    seen.isActive = isActive;
+    return this.ask('onView', change);
+  }
+}

@@ -1,0 +1,27 @@
+/** What the register's invariants read of a node, and how timestamps compare. */
+import type { WorldView } from '../../../sim/engine/index.ts';
+import type { Timestamp, Version } from '../messages.ts';
+import type { RegisterState } from '../state.ts';
+import type { Table } from '../../common/index.ts';
+
+/** Null while the node is down. */
+export function stateOf(world: WorldView, node: number): RegisterState | null {
+  return (world.nodes[node]?.state ?? null) as RegisterState | null;
+}
+
+/** What the node would still hold after a crash now; null: nothing. */
+export function durableRegisters(world: WorldView, node: number): Table<Version> | null {
+  const durable: Partial<RegisterState> | null | undefined = world.nodes[node]?.durable;
+  return durable?.registers ?? null;
+}
+
+/** Below 0 when `a` is older than `b`, 0 when they are equal. */
+export function compareTimestamps(a: Timestamp, b: Timestamp): number {
+  if (a.counter !== b.counter) return a.counter - b.counter;
+  return a.node < b.node ? -1 : a.node > b.node ? 1 : 0;
+}
+
+/** `5 under 2.n1` */
+export function describeVersion({ value, counter, node }: Version): string {
+  return `${JSON.stringify(value)} under ${counter}.${node}`;
+}

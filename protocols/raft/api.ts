@@ -1,0 +1,3 @@
+/** Raft, with the rules to override. */
+export { raft } from './index.ts';
+export { paperRules, type RaftRules } from './rules.ts';

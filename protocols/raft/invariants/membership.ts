@@ -1,0 +1,258 @@
+/** Who may lead, and how configurations follow one another: §6; dissertation, §4. */
+import type { Finding, NodeId } from '../../../sim/engine/index.ts';
+import type { Configuration, ConfigurationAt } from '../membership/configuration.ts';
+import type { RaftState } from '../state.ts';
+import { plainKey } from '../../../invariants/history/index.ts';
+import { nodeIdOf } from '../../../invariants/index.ts';
+import { raftInvariant, type Change } from './watch.ts';
+
+export const leaderInConfiguration = raftInvariant(
+  {
+    id: 'raft/leader-in-configuration',
+    title: 'a leader votes in its configuration, until its removal is committed',
+    source: 'Raft (extended), §6; dissertation, §4.2.2',
+  },
+  () => ({
+    onElected: compare,
+    onConfiguration: compare,
+    onCommitIndex: compare,
+    fork() {
+      return this;
+    },
+  }),
+);
+
+function compare({ world, node, state }: Change): Finding | null {
+  const { role, configurations, currentTerm } = state;
+  const { configuration } = configurations[configurations.length - 1] as ConfigurationAt;
+  if (role !== 'leader') return null;
+  const name = nodeIdOf(world, node);
+  if (isVoter(configuration, name) || isBeingRemoved(state, name)) return null;
+  const event = world.eventIndex;
+  return {
+    message: `${name} leads term ${currentTerm} of a configuration in which it has no vote`,
+    facts: [
+      { text: `${name} is leader of term ${currentTerm}`, node: name, event },
+      { text: `${name} uses ${inWords(configuration)}`, node: name, event },
+    ],
+  };
+}
+
+/** It had a vote before, and does not know yet that it has none any more. */
+function isBeingRemoved({ configurations, commitIndex }: RaftState, name: NodeId): boolean {
+  const [before, latest] = configurations.slice(-2);
+  if (before === undefined || latest === undefined || latest.index <= commitIndex) return false;
+  return isVoter(before.configuration, name);
+}
+
+export const configurationChange = raftInvariant(
+  {
+    id: 'raft/configuration-change',
+    title: 'configurations change one at a time, each to one whose majorities meet the old ones',
+    source: 'Raft (extended), §6; dissertation, §4.1, §4.3',
+  },
+  () => ({
+    onConfiguration(change) {
+      const { configurations } = change.state;
+      const [before, latest] = configurations.slice(-2);
+      if (before === undefined || latest === undefined) return null;
+      return apart(change, before, latest) ?? tooEarly(change, before, latest);
+    },
+    fork() {
+      return this;
+    },
+  }),
+);
+
+function apart(change: Change, before: ConfigurationAt, latest: ConfigurationAt): Finding | null {
+  const meets = groupsOf(before.configuration).some((old) =>
+    groupsOf(latest.configuration).some((next) => alwaysMeet(old, next)),
+  );
+  return meets ? null : found(change, before, latest, 'has majorities that do not meet those');
+}
+
+/** A leader that goes on leading: whoever begins to lead may inherit changes that are open. */
+function tooEarly(
+  change: Change,
+  before: ConfigurationAt,
+  latest: ConfigurationAt,
+): Finding | null {
+  const { role, currentTerm, commitIndex, log } = change.state;
+  const isOwn = role === 'leader' && log.termAt(latest.index) === currentTerm;
+  if (!isOwn || before.index <= commitIndex) return null;
+  return found(change, before, latest, 'began before the commitment');
+}
+
+export const promotion = raftInvariant(
+  {
+    id: 'raft/promotion',
+    title: 'a learner gets its vote only when it has everything that is committed',
+    source: 'Raft, dissertation, §4.2.1',
+  },
+  () => ({
+    onConfiguration({ world, node, state, before }) {
+      const { role, configurations, log, currentTerm, progress } = state;
+      const [old, latest] = configurations.slice(-2);
+      const isNew = latest !== undefined && latest !== before.configurations?.at(-1);
+      if (role !== 'leader' || !isNew || log.termAt(latest.index) !== currentTerm) return null;
+      const { learners = [] } = old?.configuration ?? {};
+      const promoted = learners.filter((name) => latest.configuration.voters.includes(name));
+      const lacks = (name: NodeId) => (progress[name]?.matchIndex ?? 0) < before.commitIndex;
+      const early = promoted.find(lacks);
+      if (early === undefined) return null;
+      const [leader, event] = [nodeIdOf(world, node), world.eventIndex];
+      const { matchIndex = 0 } = progress[early] ?? {};
+      return {
+        message: `${leader} gives ${early} a vote before it has everything that is committed`,
+        facts: [
+          { text: `${leader} uses ${inWords(latest.configuration)}`, node: leader, event },
+          {
+            text: `${leader} has committed up to ${before.commitIndex}`,
+            node: leader,
+            event: before.commitIndexSince,
+          },
+          { text: `${leader} knows that ${early} has 1..${matchIndex}`, node: leader, event },
+        ],
+      };
+    },
+    fork() {
+      return this;
+    },
+  }),
+);
+
+export const jointIsLeft = raftInvariant(
+  {
+    id: 'raft/joint-is-left',
+    title: 'a leader that has committed a joint configuration leaves it, unless it is to wait',
+    source: 'Raft (extended), §6; etcd/raft, AutoLeave',
+  },
+  () => ({
+    onCommitIndex({ world, node, state }) {
+      const { role, configurations, commitIndex, log, currentTerm, transfer } = state;
+      const { index, configuration } = configurations[configurations.length - 1] as ConfigurationAt;
+      const isDue = configuration.outgoing.length > 0 && configuration.autoLeave;
+      if (role !== 'leader' || !isDue || index > commitIndex || transfer?.isTold) return null;
+      // Until it has committed an entry of its own it only knows what it was told.
+      if (log.termAt(commitIndex) !== currentTerm) return null;
+      const [name, event] = [nodeIdOf(world, node), world.eventIndex];
+      return {
+        message: `${name} stays in a joint configuration that is committed`,
+        facts: [
+          { text: `${name} uses ${inWords(configuration)}, of index ${index}`, node: name, event },
+          {
+            text: `${name}, leader of term ${currentTerm}, has committed ${commitIndex}`,
+            node: name,
+            event,
+          },
+        ],
+      };
+    },
+    fork() {
+      return this;
+    },
+  }),
+);
+
+export const latestConfiguration = raftInvariant(
+  {
+    id: 'raft/latest-configuration',
+    title: 'a server uses the latest configuration in its log, committed or not',
+    source: 'Raft (extended), §6; dissertation, §5.1 for snapshots',
+  },
+  () => ({
+    onConfiguration: look,
+    onLog: look,
+    fork() {
+      return this;
+    },
+  }),
+);
+
+/** The entry that is in force is there, and nothing new behind it is a configuration. */
+function look(change: Change): Finding | null {
+  const { state, before } = change;
+  const { log, snapshot, configurations } = state;
+  const inForce = configurations[configurations.length - 1] as ConfigurationAt;
+  const first = Math.max(inForce.index + 1, log.firstChange(before));
+  for (let index = first; index <= log.lastIndex; index++) {
+    const configuration = log.at(index)?.configuration;
+    if (configuration !== undefined) return differs(change, inForce, { index, configuration });
+  }
+  if (inForce.index > log.baseIndex) {
+    const configuration = log.at(inForce.index)?.configuration;
+    return isSame(configuration, inForce.configuration) ? null : differs(change, inForce, null);
+  }
+  const last = snapshot?.lastConfig ?? null;
+  const isOfSnapshot = last === null || isSame(last.configuration, inForce.configuration);
+  return isOfSnapshot ? null : differs(change, inForce, last);
+}
+
+/** They travel by reference; after an error, or out of a file, the contents have to do. */
+function isSame(a: Configuration | undefined, b: Configuration): boolean {
+  return a === b || (a !== undefined && plainKey(a) === plainKey(b));
+}
+
+function differs(
+  { world, node }: Change,
+  inForce: ConfigurationAt,
+  latest: ConfigurationAt | null,
+): Finding {
+  const name = nodeIdOf(world, node);
+  const event = world.eventIndex;
+  const used = inWords(inForce.configuration);
+  const there =
+    latest === null
+      ? `${name} has another entry at index ${inForce.index}`
+      : `${name} has the configuration ${inWords(latest.configuration)} at index ${latest.index}`;
+  return {
+    message: `${name} uses a configuration that is not the latest in its log`,
+    facts: [
+      { text: `${name} uses ${used}, of index ${inForce.index}`, node: name, event },
+      { text: there, node: name, event },
+    ],
+  };
+}
+
+/** Whether each majority of one group has a server in common with each of the other. */
+function alwaysMeet(a: readonly NodeId[], b: readonly NodeId[]): boolean {
+  const common = a.filter((server) => b.includes(server)).length;
+  const fromCommon = (group: readonly NodeId[]) =>
+    Math.max(0, Math.floor(group.length / 2) + 1 - (group.length - common));
+  return fromCommon(a) + fromCommon(b) > common;
+}
+
+function found(
+  { world, node }: Change,
+  before: ConfigurationAt,
+  latest: ConfigurationAt,
+  what: string,
+): Finding {
+  const name = nodeIdOf(world, node);
+  const event = world.eventIndex;
+  const facts = [before, latest].map(({ index, configuration }) => ({
+    text: `${name} has ${inWords(configuration)} at index ${index}`,
+    node: name,
+    event,
+  }));
+  return {
+    message: `${name}: the configuration of index ${latest.index} ${what} of index ${before.index}`,
+    facts,
+  };
+}
+
+/** The groups of which each decides by its own majority: C_new, and C_old while there is one. */
+function groupsOf({ voters, outgoing }: Configuration): readonly (readonly NodeId[])[] {
+  return outgoing.length === 0 ? [voters] : [voters, outgoing];
+}
+
+export function isVoter(configuration: Configuration, name: NodeId): boolean {
+  return groupsOf(configuration).some((group) => group.includes(name));
+}
+
+/** `n1 n2 n4 with n1 n2 n3, learners n5` */
+export function inWords(configuration: Configuration): string {
+  const { learners } = configuration;
+  const groups = groupsOf(configuration).map((group) => group.join(' '));
+  return groups.join(' with ') + (learners.length === 0 ? '' : `, learners ${learners.join(' ')}`);
+}

@@ -1,0 +1,76 @@
+/** Leadership on its way to another server: dissertation, §3.10. */
+import type { Finding } from '../../../sim/engine/index.ts';
+import type { ConfigurationAt } from '../membership/configuration.ts';
+import { nodeIdOf } from '../../../invariants/index.ts';
+import { inWords, isVoter } from './membership.ts';
+import { raftInvariant, type Change } from './watch.ts';
+
+export const transferTarget = raftInvariant(
+  {
+    id: 'raft/transfer-target',
+    title: 'a leader hands over only to a server that has a vote, and gives up one that loses it',
+    source: 'Raft, dissertation, §3.10, §4.2',
+  },
+  () => ({
+    onConfiguration: aim,
+    onTransfer: aim,
+    fork() {
+      return this;
+    },
+  }),
+);
+
+function aim({ world, node, state }: Change): Finding | null {
+  const { role, transfer, configurations, currentTerm } = state;
+  if (role !== 'leader' || transfer === null) return null;
+  const { configuration } = configurations[configurations.length - 1] as ConfigurationAt;
+  if (isVoter(configuration, transfer.to)) return null;
+  const name = nodeIdOf(world, node);
+  const event = world.eventIndex;
+  return {
+    message: `${name} waits for ${transfer.to} to lead, which has no vote`,
+    facts: [
+      {
+        text: `${name}, leader of term ${currentTerm}, hands over to ${transfer.to}`,
+        node: name,
+        event,
+      },
+      { text: `${name} uses ${inWords(configuration)}`, node: name, event },
+    ],
+  };
+}
+
+export const transferOfWholeLog = raftInvariant(
+  {
+    id: 'raft/transfer-of-whole-log',
+    title: 'a server that is told to take over has all of the log of its leader',
+    source: 'Raft, dissertation, §3.10',
+  },
+  () => ({
+    onTransfer: compare,
+    onLeaderLog: compare,
+    fork() {
+      return this;
+    },
+  }),
+);
+
+function compare({ world, node, state }: Change): Finding | null {
+  const { role, transfer, progress, log, currentTerm } = state;
+  if (role !== 'leader' || !transfer?.isTold) return null;
+  const { matchIndex = 0 } = progress[transfer.to] ?? {};
+  if (matchIndex >= log.lastIndex) return null;
+  const name = nodeIdOf(world, node);
+  const event = world.eventIndex;
+  return {
+    message: `${name} has told ${transfer.to} to take over, which lacks the end of its log`,
+    facts: [
+      {
+        text: `${name}, leader of term ${currentTerm}, has 1..${log.lastIndex}`,
+        node: name,
+        event,
+      },
+      { text: `${name} knows that ${transfer.to} has 1..${matchIndex}`, node: name, event },
+    ],
+  };
+}

@@ -1,0 +1,59 @@
+/** Terms (§5.1): a server that learns of a newer one follows, and waits for its leader. */
+import type { RaftEffects } from './messages.ts';
+import { optionsOf } from './options.ts';
+import type { RaftRules } from './rules.ts';
+import type { RaftState } from './state.ts';
+
+/** Figure 2, rules for all servers: a newer term turns any server into a follower (§5.1). */
+export function adoptNewerTerm(
+  rules: RaftRules,
+  state: RaftState,
+  term: number,
+  effects: RaftEffects,
+): boolean {
+  if (term <= state.currentTerm) return false;
+  becomeFollower(rules, state, term, effects);
+  return true;
+}
+
+/** The server follows, in `term`, nobody yet. Its vote is free again only if the term is new. */
+export function becomeFollower(
+  rules: RaftRules,
+  state: RaftState,
+  term: number,
+  effects: RaftEffects,
+): void {
+  const wasLeader = state.role === 'leader';
+  state.votedFor = rules.voteInTerm(state.currentTerm, term, state.votedFor);
+  if (term > state.currentTerm) state.leaderId = null;
+  state.currentTerm = term;
+  state.role = 'follower';
+  state.votesGranted = [];
+  state.progress = rules.progressRemembered(state.progress);
+  if (wasLeader) {
+    effects.cancelTimer('heartbeat');
+    effects.cancelTimer('quorum');
+    effects.cancelTimer('batch');
+    state.leaderId = null;
+    dropReads(state, effects);
+    restartElectionTimer(rules, state, effects);
+  }
+}
+
+/** §5.2: timeouts are drawn anew each time, from a fixed interval. */
+export function restartElectionTimer(
+  rules: RaftRules,
+  state: RaftState,
+  effects: RaftEffects,
+): void {
+  const [least, most] = rules.electionTimeout(optionsOf(state));
+  effects.setTimer('election', least, most);
+}
+
+/** Reads have no effect, so whoever leads no more can tell their clients to ask elsewhere. */
+function dropReads(state: RaftState, effects: RaftEffects): void {
+  for (const read of state.reading?.waiting ?? []) {
+    if (read.asker === null) effects.respond(read, { type: 'error', code: 'LEADER_NOT_FOUND' });
+  }
+  state.reading = null;
+}

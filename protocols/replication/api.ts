@@ -1,0 +1,3 @@
+/** Primary and backups, with the rules to override. */
+export { replication } from './index.ts';
+export { paperRules, type ReplicationRules } from './rules.ts';

@@ -1,0 +1,87 @@
+/** Two-phase commit over groups: a vote stays until its outcome is known, and that is done. */
+import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
+import type { Row, RowLock } from '../replicated/record.ts';
+import { Changes, type Changed } from './groups.ts';
+import { nodeIdOf } from '../../../invariants/index.ts';
+
+export const votesLast: Invariant = {
+  id: 'transactions/votes-last',
+  title: 'all rows that a committed transaction has locked keep its lock until they take its value',
+  source: 'Gray and Lamport 2006, §3: committed only when all are prepared; §4',
+  create: () => new VotesLast(new Map(), new Set(), new Map(), new Changes()),
+};
+
+/** The vote in a row, as a replica had it after one of its entries. */
+interface Held {
+  readonly lock: RowLock;
+  readonly applied: number;
+}
+
+class VotesLast implements Monitor {
+  /** By row, replica and its life. */
+  private readonly held: Map<string, Held>;
+  private readonly committed: Set<string>;
+  /** By attempt: a row that has given its vote up before the attempt was committed. */
+  private readonly givenUp: Map<string, string>;
+  private readonly changes: Changes;
+
+  constructor(
+    held: Map<string, Held>,
+    committed: Set<string>,
+    givenUp: Map<string, string>,
+    changes: Changes,
+  ) {
+    this.held = held;
+    this.committed = committed;
+    this.givenUp = givenUp;
+    this.changes = changes;
+  }
+
+  afterEvent(world: WorldView, node: number): Finding | null {
+    const name = nodeIdOf(world, node);
+    const life = `${name}/${world.nodes[node]?.incarnation ?? 0}`;
+    for (const changed of this.changes.of(world, node)) {
+      const text = this.look(life, changed);
+      if (text !== null) {
+        return { message: text, facts: [{ text, node: name, event: world.eventIndex }] };
+      }
+    }
+    return null;
+  }
+
+  fork(): VotesLast {
+    const { held, committed, givenUp, changes } = this;
+    return new VotesLast(new Map(held), new Set(committed), new Map(givenUp), changes.fork());
+  }
+
+  private look(life: string, { rows, records, lastApplied }: Changed): string | null {
+    for (const [key, row] of rows) {
+      const problem = this.follow(`${life}/${key}`, key, row, lastApplied);
+      if (problem !== null) return problem;
+    }
+    for (const [, { committed }] of records) {
+      if (committed === null || this.committed.has(committed.id)) continue;
+      this.committed.add(committed.id);
+      const gone = this.givenUp.get(committed.id);
+      if (gone === undefined) continue;
+      return `${committed.id} is committed, and its lock on ${gone} has been taken away`;
+    }
+    return null;
+  }
+
+  private follow(place: string, key: string, { value, lock }: Row, applied: number): string | null {
+    const before = this.held.get(place);
+    if (lock === null) this.held.delete(place);
+    else this.held.set(place, { lock, applied });
+    if (before === undefined || before.lock.id === lock?.id) return null;
+    const { id, value: voted } = before.lock;
+    if (!this.committed.has(id)) {
+      this.givenUp.set(id, key);
+      return null;
+    }
+    // After several entries at once the row may have had other values in between.
+    const isNext = lock === null && applied === before.applied + 1;
+    if (!isNext || JSON.stringify(value) === JSON.stringify(voted)) return null;
+    return `${id} is committed, and ${key} does not take what it has voted for`;
+  }
+}

@@ -1,0 +1,68 @@
+/** Percolator in scenarios: its options, its invariants, its mutants. */
+import { z } from 'zod';
+import { percolatorInvariants } from './invariants.ts';
+import { mutatedPercolator, percolatorMutants } from './mutants.ts';
+import { defaultOptions, type PercolatorOptions } from './state.ts';
+import { erase } from '../../../sim/engine/index.ts';
+import type { ClusterFacts, ProtocolEntry } from '../../../sim/scenario/index.ts';
+import { mutantEntry } from '../../common/entry.ts';
+import { attemptOptions, homeOptions, homesOf, nameProblems } from '../entry-options.ts';
+
+const milliseconds = z.number().positive().max(3_600_000).optional();
+
+const optionsSchema = z
+  .strictObject({
+    oracle: z.string().optional().describe('The node that gives all timestamps. Default: n1.'),
+    ...homeOptions,
+    isolation: z
+      .enum(['snapshot', 'serializable'], { error: 'expected snapshot or serializable' })
+      .optional()
+      .describe(
+        'snapshot: two transactions conflict when both write a key. serializable: reads are ' +
+          'locked, too, so that there is no write skew. Default: snapshot.',
+      ),
+    resend_ms: milliseconds.describe('What is not answered is said again after so long.'),
+    lock_ttl_ms: milliseconds.describe(
+      'A lock that is older counts as left behind by a crash; left out: by the latency.',
+    ),
+    ...attemptOptions,
+  })
+  .describe('Options of Percolator.');
+
+type Written = z.output<typeof optionsSchema>;
+
+export const percolatorEntry: ProtocolEntry = {
+  name: 'percolator',
+  description: 'Snapshot isolation over shards: a timestamp oracle, locks in the rows.',
+  create: (mutants) => erase(mutatedPercolator(mutants)),
+  optionsSchema,
+  options,
+  optionProblems: (written, nodes) =>
+    nameProblems({ ...written, coordinator: written['oracle'] }, nodes).map((problem) =>
+      problem.option === 'coordinator' ? { ...problem, option: 'oracle' } : problem,
+    ),
+  consistency: 'strong-snapshot-isolation',
+  invariants: percolatorInvariants,
+  operations: 'list-append',
+  mutants: percolatorMutants.map((mutant) => mutantEntry('percolator', mutant)),
+  searchOptions: () => ({ lock_ttl_ms: 1, resend_ms: 5 }),
+};
+
+function options(
+  writtenOptions: Readonly<Record<string, unknown>>,
+  { latencyMs, syncMs, deduplicate }: ClusterFacts,
+): PercolatorOptions {
+  const written: Written = optionsSchema.parse(writtenOptions);
+  const answerMs = 2 * (latencyMs + syncMs);
+  const resendMs = written.resend_ms ?? Math.max(defaultOptions.resendMs, Math.ceil(3 * answerMs));
+  return Object.freeze({
+    oracle: written.oracle ?? defaultOptions.oracle,
+    ...homesOf(written),
+    isolation: written.isolation ?? defaultOptions.isolation,
+    resendMs,
+    lockTtlMs: written.lock_ttl_ms ?? 4 * resendMs,
+    attempts: written.attempts ?? defaultOptions.attempts,
+    backoffMs: written.backoff_ms ?? defaultOptions.backoffMs,
+    deduplicate,
+  });
+}

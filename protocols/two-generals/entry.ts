@@ -1,0 +1,36 @@
+/** What a scenario may say of the two generals: options, invariants, mutants. */
+import { z } from 'zod';
+import { agreement, attack } from './invariants.ts';
+import { generalsMutants, mutatedTwoGenerals } from './mutants.ts';
+import { erase } from '../../sim/engine/index.ts';
+import { milliseconds, type ProtocolEntry } from '../../sim/scenario/index.ts';
+import { mutantEntry } from '../common/entry.ts';
+
+const generalsOptions = z
+  .strictObject({
+    enough: z
+      .int()
+      .min(1)
+      .optional()
+      .describe(
+        'A general attacks that has heard of so many levels. Left out: one who is certain.',
+      ),
+    resend_ms: milliseconds.default(50).describe('Who hears nothing new sends again.'),
+    dawn_ms: milliseconds.default(1000).describe('When the generals decide.'),
+  })
+  .describe('Options of the two generals.');
+
+export const twoGeneralsEntry: ProtocolEntry = {
+  name: 'two-generals',
+  description: 'Two generals who must attack together, and messengers who may be caught.',
+  create: (mutants) => erase(mutatedTwoGenerals(mutants)),
+  optionsSchema: generalsOptions,
+  options(written) {
+    const { enough = null, resend_ms: resendMs, dawn_ms: dawnMs } = generalsOptions.parse(written);
+    return Object.freeze({ enough, resendMs, dawnMs });
+  },
+  consistency: 'nothing',
+  invariants: [agreement],
+  unpromised: [attack],
+  mutants: generalsMutants.map((mutant) => mutantEntry('two-generals', mutant)),
+};

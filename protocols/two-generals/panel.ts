@@ -1,0 +1,4 @@
+/** The viewer shows the fields of each node's state. */
+import { fieldsPanel } from '../common/index.ts';
+
+export const panels = { 'two-generals': fieldsPanel };

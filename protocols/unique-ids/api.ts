@@ -1,0 +1,2 @@
+/** Unique ids, with the rules to override. */
+export { uniqueIds, paperRules, type IdRules } from './index.ts';

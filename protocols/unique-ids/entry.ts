@@ -1,0 +1,18 @@
+/** What a scenario may say of unique identifiers: invariants and mutants. */
+import { z } from 'zod';
+import { uniqueness } from './invariants.ts';
+import { idMutants, mutatedUniqueIds } from './mutants.ts';
+import { erase } from '../../sim/engine/index.ts';
+import type { ProtocolEntry } from '../../sim/scenario/index.ts';
+import { mutantEntry } from '../common/entry.ts';
+
+export const uniqueIdsEntry: ProtocolEntry = {
+  name: 'unique-ids',
+  description: 'Identifiers made of time, node and counter, without asking anybody (Snowflake).',
+  create: (mutants) => erase(mutatedUniqueIds(mutants)),
+  optionsSchema: z.strictObject({}).describe('There are none.'),
+  options: () => Object.freeze({}),
+  consistency: 'nothing',
+  invariants: [uniqueness],
+  mutants: idMutants.map((mutant) => mutantEntry('unique-ids', mutant)),
+};

@@ -1,0 +1,40 @@
+// Finds the protocols by their files, and writes the lists through which code imports them.
+
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+const protocols = join(import.meta.dirname, '../protocols');
+
+/** @returns {boolean} whether a protocol or a panel has come or gone */
+export function writeProtocolLists() {
+  const files = readdirSync(protocols, { recursive: true, encoding: 'utf8' })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => !path.startsWith('common/'))
+    .toSorted();
+  const changes = Object.entries({ entries: 'entry', panels: 'panel' }).map(([list, kind]) => {
+    const path = join(protocols, `${list}.generated.ts`);
+    const text = listOf(
+      kind,
+      files.filter((file) => file.endsWith(`/${kind}.ts`)),
+    );
+    if (existsSync(path) && readFileSync(path, 'utf8') === text) return false;
+    writeFileSync(path, text);
+    return true;
+  });
+  return changes.includes(true);
+}
+
+/**
+ * @param {string} kind
+ * @param {string[]} files
+ */
+function listOf(kind, files) {
+  const names = files.map((file) => `_${file.replace(/\/\w+\.ts$/, '').replaceAll(/\W/g, '_')}`);
+  return `/** Every ${kind}.ts below this folder. Written by \`npm run generate\`; do not edit. */
+${files.map((file, i) => `import * as ${names[i]} from './${file}';`).join('\n')}
+
+export const ${kind}Modules = [
+${names.map((name) => `  ${name},`).join('\n')}
+];
+`;
+}

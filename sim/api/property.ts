@@ -1,0 +1,26 @@
+/** The public names of `schism/property`. */
+export {
+  clientOperations,
+  faultPlans,
+  GeneratedScenario,
+  historyMatchers,
+  operationKinds,
+  planKinds,
+  reporter,
+  reportingTo,
+  runMatchers,
+  scenarios,
+  Schedule,
+  ScheduleArbitrary,
+  schedules,
+  type ClientOperations,
+  type ClientOperationsOptions,
+  type FaultPlan,
+  type FaultPlansOptions,
+  type Kept,
+  type OperationKind,
+  type PlanKind,
+  type ScenariosOptions,
+  type SchedulesOptions,
+} from '../property/index.ts';
+export { subject, type ProtocolModule, type Subject, type SubjectInput } from '../run/index.ts';

@@ -1,0 +1,29 @@
+/** The public names of `schism/shrink`. */
+export {
+  applyVariant,
+  isSameKind,
+  polish,
+  recordSteps,
+  scheduleOf,
+  shrink,
+  shrunkScenario,
+  storyOf,
+  storyText,
+  variantOf,
+  worldsOf,
+} from '../shrink/index.ts';
+export type {
+  MakeWorld,
+  Need,
+  Polished,
+  Progress,
+  Recording,
+  ShrinkRequest,
+  Shrunk,
+  ShrunkStep,
+  Story,
+  StoryLine,
+  Variant,
+  LinkFaults,
+  LinkFaults as Weather,
+} from '../shrink/index.ts';

@@ -1,0 +1,108 @@
+/** Reads histories, checks them and reports. */
+import { closest } from 'fastest-levenshtein';
+import { check, ConsistencyError, judgeAsRead, models } from '../../../invariants/history/index.ts';
+import type {
+  CheckRequest,
+  CheckResult,
+  Model,
+  TransactionModel,
+} from '../../../invariants/history/index.ts';
+import { otherNames, promises } from '../../history/formats/index.ts';
+import { toJson } from '../../history/index.ts';
+import { initialOf } from './initial.ts';
+import type { CheckFlags } from './flags.ts';
+import { pageOf } from './page.ts';
+import { jsonOf, textOf, type Checked } from './report.ts';
+import { ExitCode, UsageError, writeWhole, type Session } from '../terminal/index.ts';
+import { type NamedHistory, formatNames, readHistories } from './read-histories.ts';
+
+const transactionModels: readonly string[] = ['list-append', 'rw-register'];
+const modelNames = [...Object.keys(models), ...transactionModels, ...Object.keys(otherNames)];
+
+/** Checks every file; when one cannot be used, all problems are told and nothing is checked. */
+export function checkCommand(
+  files: readonly string[],
+  flags: CheckFlags,
+  session: Session,
+): ExitCode {
+  const { io } = session;
+  expectKnown('--format', flags.format, formatNames);
+  expectKnown('--model', flags.model, modelNames);
+  if (flags.page !== undefined && files.length > 1) {
+    throw new UsageError('--page takes one history: name a single file');
+  }
+  const histories = readHistories(files, flags.format, flags.model, io);
+  const checked = histories.map((history) => checkOne(history, flags));
+  for (const each of checked) {
+    io.print(flags.json === true ? `${toJson(jsonOf(each))}\n` : textOf(each, session));
+  }
+  const [first] = checked;
+  if (flags.page !== undefined && first !== undefined) {
+    writeWhole(flags.page, pageOf(first), files);
+  }
+  const verdicts = checked.map(({ result }) => result.verdict);
+  if (verdicts.includes('invalid')) return ExitCode.violated;
+  return verdicts.includes('unknown') ? ExitCode.inconclusive : ExitCode.ok;
+}
+
+/** CPU seconds for finding a verdict, and then for making the counterexample short. */
+const secondsForVerdict = 10;
+const secondsForCounterexample = 3;
+
+function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
+  // Without problems a history has both.
+  const [modelName, object] = [read.model ?? '', read.object ?? ''];
+  const isTransactions = transactionModels.includes(object);
+  const initial = initialOf(flags.initial, object, read.history);
+  const model = isTransactions
+    ? (object as TransactionModel)
+    : (models[object]?.(initial) as Model);
+  const consistency = flags.consistency ?? defaultConsistency(modelName, isTransactions);
+  const quiescentAt = flags.quiescentAt ?? read.quiescentAt;
+  const request: CheckRequest = {
+    consistency,
+    ...(isTransactions && initial !== undefined ? { initial } : {}),
+    ...(flags.configurations === undefined ? {} : { configurations: flags.configurations }),
+    ...(quiescentAt === null ? {} : { quiescentAt }),
+  };
+  try {
+    const seconds = flags.seconds ?? secondsForVerdict;
+    const before = process.cpuUsage();
+    const judge = (options: CheckRequest): CheckResult =>
+      judgeAsRead(read, flags.initial !== undefined, (history) => check(history, model, options));
+    const quick = judge({ ...request, counterexample: false, mayContinue: within(seconds) });
+    const cpuMs = cpuMsSince(before);
+    const mayContinue = within(cpuMs / 1000 + secondsForCounterexample);
+    const told = quick.verdict === 'invalid' ? judge({ ...request, mayContinue }) : quick;
+    // The second time may be slower than the first, which must not cost the verdict.
+    const result = told.verdict === quick.verdict ? told : quick;
+    return { file, read, model, modelName, consistency, result, cpuMs };
+  } catch (error) {
+    if (error instanceof ConsistencyError) throw new UsageError(`--consistency ${error.message}`);
+    throw error;
+  }
+}
+
+function defaultConsistency(modelName: string, isTransactions: boolean): string {
+  const most = isTransactions ? 'strict-serializable' : 'linearizable';
+  return promises[modelName] ?? most;
+}
+
+/** True until so many seconds of CPU time are spent. */
+function within(seconds: number): () => boolean {
+  const start = process.cpuUsage();
+  return () => cpuMsSince(start) < 1000 * seconds;
+}
+
+function cpuMsSince(start: NodeJS.CpuUsage): number {
+  const { user, system } = process.cpuUsage(start);
+  return (user + system) / 1000;
+}
+
+function expectKnown(option: string, name: string | undefined, known: readonly string[]): void {
+  if (name === undefined || known.includes(name)) return;
+  const near = closest(name, [...known]);
+  throw new UsageError(
+    `${option} ${name}: expected one of ${known.join(', ')}; did you mean ${near}?`,
+  );
+}

@@ -1,0 +1,46 @@
+/** Reads the histories that `check` is to judge, or says what is wrong with them. */
+import { formats, mostProblems, readHistory } from '../../history/formats/index.ts';
+import type { FormatName, ReadHistory } from '../../history/formats/index.ts';
+import { attempts, decodeText, readBytes, UsageError, type Io } from '../terminal/index.ts';
+
+/** 700,000 operations as Jepsen writes them: with their verdict they fit into 2 GB of memory. */
+const mostBytes = 128_000_000;
+
+export interface NamedHistory {
+  readonly file: string;
+  readonly read: ReadHistory;
+}
+
+/** Throws with the problems of all files, the first ones of each. */
+export function readHistories(
+  files: readonly string[],
+  format: string | undefined,
+  model: string | undefined,
+  io: Io,
+): NamedHistory[] {
+  const problems: string[] = [];
+  const histories = files.flatMap((file): NamedHistory[] => {
+    const text = attempts(problems)(() => textOf(file, io));
+    if (text === null) return [];
+    const read = readHistory(text, format as FormatName | undefined, model);
+    const told = read.problems.slice(0, mostProblems);
+    problems.push(...told.map(({ line, message }) => `${file}:${line}: ${message}`));
+    if (read.problems.length >= mostProblems) {
+      problems.push(`${file}: these are the first ${mostProblems} problems; there may be more`);
+    }
+    return [{ file, read }];
+  });
+  if (problems.length > 0) throw new UsageError(problems.join('\n'));
+  return histories;
+}
+
+export const formatNames: readonly string[] = Object.keys(formats);
+
+function textOf(file: string, io: Io): string {
+  const bytes = readBytes(file, io, '.jsonl', mostBytes);
+  try {
+    return decodeText(bytes, { fatal: true });
+  } catch {
+    throw new UsageError(`${file} is no text: expected a history in UTF-8 or UTF-16`);
+  }
+}

@@ -1,0 +1,136 @@
+/** What `schism check` prints about one history: text for people, JSON for programs. */
+import {
+  describeOperation,
+  type CheckResult,
+  type Counterexample,
+  type Model,
+  type TransactionModel,
+  type TransactionResult,
+} from '../../../invariants/history/index.ts';
+import type { Operation } from '../../history/index.ts';
+import type { Session } from '../terminal/index.ts';
+import type { ReadHistory } from '../../history/formats/index.ts';
+
+/** The object of `--json`; its first fields are a promise, the others may grow. */
+export function jsonOf({ file, read, modelName, consistency, result, cpuMs }: Checked): object {
+  const { verdict, algorithm, operations, configurations, counterexample, exhausted } = result;
+  const strength = transactionResult(result);
+  return {
+    file,
+    verdict,
+    operations,
+    configurations,
+    cpuMs,
+    counterexample:
+      counterexample === undefined
+        ? null
+        : {
+            because: counterexample.because,
+            minimal: counterexample.minimal,
+            operations: counterexample.history.map((operation, place) => ({
+              ...operation,
+              position: counterexample.positions[place],
+            })),
+          },
+    format: read.format,
+    model: modelName,
+    consistency,
+    algorithm,
+    ...(exhausted === undefined ? {} : { exhausted }),
+    ...(result.anomalies === undefined ? {} : { anomalies: result.anomalies }),
+    ...(strength === null ? {} : { strongest: strength.strongest }),
+  };
+}
+
+/** A line with the verdict; below it the counterexample, one operation a line. */
+export function textOf(checked: Checked, { paint }: Session): string {
+  const { file, modelName, consistency, result, cpuMs } = checked;
+  const { verdict, operations, configurations, algorithm, counterexample, exhausted } = result;
+  const sign = {
+    valid: paint.good(`${paint.yes} valid`),
+    invalid: paint.bad(`${paint.no} invalid`),
+    unknown: paint.warn(`${paint.open} unknown`),
+  }[verdict];
+  const effort = configurations > 0 ? `, ${configurations} configurations` : '';
+  const how = `${operations} operations, ${cpuMs.toFixed(1)} ms, ${algorithm}${effort}`;
+  const lines = [`${sign}  ${file}  ${modelName} ${consistency} (${how})`];
+  if (exhausted !== undefined) lines.push(`  exhausted: ${exhausted}`);
+  const strength = transactionResult(result);
+  const { anomalies = [] } = result;
+  if (anomalies.length > 0) lines.push(`  anomalies: ${anomalies.join(', ')}`);
+  if (strength !== null) lines.push(strengthLine(strength));
+  if (counterexample !== undefined) lines.push('', ...conflictLines(counterexample, checked.model));
+  return `${lines.join('\n')}\n`;
+}
+
+/** How many of a kind a counterexample shows at most; `--json` has them all. */
+const mostInConflict = 20;
+const mostBeside = 6;
+
+function conflictLines(
+  { because, conflict, history, positions, minimal }: Counterexample,
+  model: Checked['model'],
+): string[] {
+  const isInConflict = new Set(conflict);
+  const lineOf = (operation: Operation): string => `    ${operationLine(operation, model)}`;
+  const isMeant = (place: number): boolean => isInConflict.has(positions[place] ?? -1);
+  const inConflict = history.filter((_, place) => isMeant(place)).map(lineOf);
+  const beside = history.filter((_, place) => !isMeant(place)).map(lineOf);
+  const size = inConflict.length;
+  const what = size === 1 ? 'This operation' : `These ${size} operations`;
+  const quality = minimal ? 'minimal' : 'not proven minimal';
+  return [
+    `  ${what} cannot be explained (${quality}):`,
+    ...last(inConflict, mostInConflict),
+    ...(beside.length === 0 ? [] : ['  beside what they speak of:', ...last(beside, mostBeside)]),
+    '',
+    ...last(
+      because.map((sentence) => `  ${sentence}`),
+      mostInConflict,
+    ),
+  ];
+}
+
+/** The end tells the most: that is where an answer came that cannot be. */
+function last(lines: readonly string[], most: number): string[] {
+  const left = lines.length - most;
+  if (left <= 0) return [...lines];
+  return [`    … ${left} before that (--json has them all)`, ...lines.slice(left)];
+}
+
+function strengthLine({ strongest }: TransactionResult): string {
+  const names = [strongest.plain, strongest.session, strongest.realtime];
+  const holds = names.map((name) => name ?? 'nothing').join(', ');
+  return `  strongest that holds (alone, per session, in real time): ${holds}`;
+}
+
+/** `c1   12 … 15   write 3` */
+function operationLine(operation: Operation, model: Checked['model']): string {
+  const end = operation.outcome === 'info' ? '?' : String(operation.completedAt);
+  const when = `${operation.invokedAt} … ${end}`;
+  const what = describeOperation(operation, asModel(model));
+  const doubt = { ok: '', info: ' (may have happened, then or later)', fail: ' (failed)' }[
+    operation.outcome
+  ];
+  return `${operation.client.padEnd(6)} ${when.padEnd(14)} ${what}${doubt}`;
+}
+
+function asModel(model: Checked['model']): Model | undefined {
+  return typeof model === 'string' ? undefined : model;
+}
+
+function transactionResult(result: CheckResult): TransactionResult | null {
+  return 'strongest' in result ? (result as TransactionResult) : null;
+}
+
+/** A history, what it was held against, and what came out. */
+export interface Checked {
+  readonly file: string;
+  readonly read: ReadHistory;
+  readonly model: Model | TransactionModel;
+  readonly modelName: string;
+  readonly consistency: string;
+  readonly result: CheckResult;
+  /** CPU milliseconds of the verdict, without the counterexample. */
+  readonly cpuMs: number;
+}

@@ -1,0 +1,102 @@
+/** Examines a scenario, and prints the findings. */
+import { setImmediate } from 'node:timers/promises';
+import { findings, ImpossibleStep, type Diagnosis, type Finding } from '../../advisor/index.ts';
+import type { Subject } from '../../run/index.ts';
+import { readSource } from '../../scenario/index.ts';
+import { ExitCode, Interruption, parseSeed, wrapper, type Session } from '../terminal/index.ts';
+import type { DoctorFlags } from './flags.ts';
+import { Mistakes, mistakesIn, openEach } from '../input/index.ts';
+
+export async function doctorCommand(
+  file: string,
+  flags: DoctorFlags,
+  session: Session,
+): Promise<ExitCode> {
+  const { io } = session;
+  const attempts = await openEach([file], session);
+  const [attempt] = attempts;
+  if (attempt === undefined || !('open' in attempt)) throw mistakesIn(attempts);
+  const { scenario } = attempt.open;
+  const seed = parseSeed(flags.seed ?? String(scenario.seed ?? 1));
+  const interruption = new Interruption(io, 'the questions so far are answered');
+  const found: Finding[] = [];
+  try {
+    for (const finding of findingsOf(attempt.open, file, seed)) {
+      found.push(finding);
+      // Signals are heard only between turns of the event loop.
+      await setImmediate();
+      if (interruption.isOn) break;
+    }
+  } finally {
+    interruption.ignore();
+  }
+  const diagnosis = { seed, findings: found };
+  const { isOn: interrupted } = interruption;
+  const more = interrupted ? { interrupted } : {};
+  if (flags.json === true) {
+    io.print(`${JSON.stringify({ scenario: file, ...diagnosis, ...more })}\n`);
+  } else {
+    const head = `${file} · ${scenario.protocol} · seed ${seed}`;
+    io.print(`${session.paint.bold(head)}\n${session.paint.dim(scenario.name)}\n\n`);
+    io.print(diagnosisText(diagnosis, session));
+  }
+  if (interrupted) return ExitCode.interrupted;
+  const answers = diagnosis.findings.map(({ answer }) => answer);
+  if (answers.includes('no')) return ExitCode.violated;
+  return answers.includes('unknown') ? ExitCode.inconclusive : ExitCode.ok;
+}
+
+/** A schedule that cannot be performed is a mistake in the file, and it is said where. */
+function* findingsOf(
+  { scenario, catalogue, text }: Subject,
+  file: string,
+  seed: string,
+): Generator<Finding, void> {
+  try {
+    yield* findings(scenario, catalogue, seed);
+  } catch (error) {
+    if (!(error instanceof ImpossibleStep)) throw error;
+    const { step, message } = error;
+    const problem = readSource(text, file).locate({
+      path: ['schedule', step],
+      at: 'value',
+      message: `step ${step + 1} of the schedule cannot be performed: ${message}`,
+    });
+    throw new Mistakes([problem]);
+  }
+}
+
+function diagnosisText({ findings }: Diagnosis, session: Session): string {
+  const { paint } = session;
+  const wrap = wrapper(session);
+  const signs = {
+    yes: paint.good(paint.yes),
+    no: paint.bad(paint.no),
+    unknown: paint.warn(paint.open),
+    'does not apply': paint.dim('-'),
+  };
+  const blocks = findings.map(({ question, answer, evidence }) => [
+    `  ${signs[answer]} ${question}  ${paint.bold(answer)}\n`,
+    ...evidence.map(({ by, text }) => wrap(paint.dim(`      ${by.padEnd(8)}  `), text)),
+  ]);
+  return [...blocks.flat(), ...remedyLines(findings, session)].join('');
+}
+
+/** What to change, once, whichever answers it would turn; and what became of the run then. */
+function remedyLines(findings: readonly Finding[], session: Session): string[] {
+  const { paint } = session;
+  const wrap = wrapper(session);
+  // What cures a violation matters most.
+  const causes = findings.filter(({ name }) => name === 'cause');
+  const outcomes = new Map(
+    [...causes, ...findings].flatMap(({ remedies }) =>
+      remedies.map(({ change, outcome }) => [change, outcome]),
+    ),
+  );
+  if (outcomes.size === 0) return [];
+  const lines = [...outcomes].flatMap(([change, outcome]) => [
+    wrap('      ', change),
+    ...(outcome === null ? [] : [wrap(paint.dim('        then  '), outcome)]),
+  ]);
+  return [`\n  ${paint.bold('What to change')}\n`, ...lines];
+}

@@ -1,0 +1,9 @@
+/** The flags of `schism init`. */
+import type { GlobalOptions } from '../terminal/index.ts';
+
+export interface InitFlags extends GlobalOptions {
+  readonly protocol?: boolean;
+  readonly programs?: boolean;
+  readonly campaign?: boolean;
+  readonly ci: boolean;
+}

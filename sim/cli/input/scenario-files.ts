@@ -1,0 +1,52 @@
+/** Opens the scenario files that a command is given, and gathers what is wrong with them. */
+import { catalogue } from '../../registry/index.ts';
+import { openScenario, type Subject } from '../../run/index.ts';
+import type { Problem } from '../../scenario/index.ts';
+import { decodeText, readBytes, UsageError, type Session } from '../terminal/index.ts';
+import { Mistakes } from './mistakes.ts';
+
+/** A scenario, or what is wrong with it, or why it cannot even be read. */
+export type Attempt =
+  | Usable
+  | { readonly file: string; readonly problems: readonly Problem[] }
+  | { readonly file: string; readonly refusal: string };
+
+/** Reads and checks all files, whatever is wrong with one of them. */
+export async function openEach(files: readonly string[], session: Session): Promise<Attempt[]> {
+  const attempts: Attempt[] = [];
+  for (const file of files) {
+    try {
+      const text = scenarioText(file, session);
+      const result = await openScenario(text, file, catalogue);
+      if (result.ok) attempts.push({ file, open: result.open });
+      else attempts.push({ file, problems: result.problems });
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      attempts.push({ file, refusal: error.message });
+    }
+  }
+  return attempts;
+}
+
+/** All that is wrong with all files. */
+export function mistakesIn(attempts: readonly Attempt[]): Mistakes {
+  const refusals = attempts.flatMap((attempt) => ('refusal' in attempt ? [attempt.refusal] : []));
+  const problems = attempts.flatMap((attempt) => ('problems' in attempt ? attempt.problems : []));
+  return new Mistakes(problems, refusals);
+}
+
+/** The text of a scenario file. */
+export function scenarioText(file: string, { io, call }: Session): string {
+  const bytes = readBytes(file, io, '.yaml');
+  if (bytes[0] === 0x89 && bytes[1] === 0x53) {
+    throw new UsageError(
+      `${file} is a trace, not a scenario; to run it again: ${call} replay ${file}`,
+    );
+  }
+  return decodeText(bytes);
+}
+
+export interface Usable {
+  readonly file: string;
+  readonly open: Subject;
+}

@@ -1,0 +1,117 @@
+/** Runs a trace again, strictly or leniently. */
+import type { Observer, Violation } from '../../engine/index.ts';
+import { moduleNamedIn, type Prepared } from '../../scenario/index.ts';
+import { followPrepared, momentOf, replayPrepared, whenText } from '../../trace/index.ts';
+import type { Divergence, Moment, Trace } from '../../trace/index.ts';
+import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
+import { inspect } from './inspect.ts';
+import type { ReplayFlags } from './flags.ts';
+import { count } from '../../story/index.ts';
+import { openTrace } from '../searching/index.ts';
+import { readTraceFile } from '../input/index.ts';
+import { packageVersion } from '../../package/index.ts';
+
+/** Returns the exit code. */
+export async function replayCommand(
+  path: string,
+  flags: ReplayFlags,
+  session: Session,
+): Promise<ExitCode> {
+  const { trace, isWhole } = readTraceFile(path, session);
+  const { header } = trace;
+  const version = packageVersion();
+  if (header.engine !== version) {
+    session.io.note(`the trace is by schism ${header.engine}, this is ${version}\n`);
+  }
+  const inspection = flags.inspect === true ? await inspect(trace, flags, session) : null;
+  if (flags.at !== undefined && inspection === null) {
+    throw new UsageError('--at: says where to stop for a debugger; add --inspect');
+  }
+  const prepared = (await openTrace(trace)).prepare(header.seed);
+  if (flags.json !== true) session.io.print(`${path} · seed ${header.seed}\n`);
+  if (flags.lenient === true) return lenient(path, trace, prepared, flags, session);
+  try {
+    return strict(path, trace, isWhole, prepared, flags, session, inspection?.observers);
+  } finally {
+    inspection?.end();
+  }
+}
+
+function strict(
+  path: string,
+  trace: Trace,
+  isWhole: boolean,
+  prepared: Prepared,
+  flags: ReplayFlags,
+  { io, paint }: Session,
+  observers: readonly Observer[] = [],
+): ExitCode {
+  const report = replayPrepared(trace, prepared, observers);
+  const { divergence, events, hash, violation, notAsked } = report;
+  const outcome = divergence !== null ? 'diverged' : isWhole ? 'same' : 'incomplete';
+  const { seed } = trace.header;
+  if (flags.json === true) {
+    const result = { trace: path, outcome, seed, events, hash, violation, divergence };
+    io.print(`${JSON.stringify(result)}\n`);
+  } else if (divergence !== null) {
+    io.print(`${paint.bad(`${paint.no} diverged`)} ${divergedText(divergence)}\n`);
+    io.print(`seed ${seed} · the first ${count(events, 'event')} are the same\n`);
+    if (moduleNamedIn(trace.header.scenario.text) !== null) io.print(unsteady);
+  } else {
+    const all = isWhole ? 'the same run' : 'the part that is left is the same run';
+    const sign = isWhole ? paint.good(paint.yes) : paint.warn(paint.open);
+    io.print(`${sign} ${all}: times, messages, faults and states\n`);
+    if (violation !== null) io.print(`  ${violationText(violation, momentOf(trace, violation))}\n`);
+    if (notAsked !== null) {
+      io.print(`  ${notAsked} was violated: ${trace.footer?.violation?.message}\n`);
+      io.print('  (its rule is a function in a test: run that test to ask it again)\n');
+    }
+    io.print(`seed ${seed} · ${count(events, 'event')} · hash ${hash}\n`);
+  }
+  if (divergence !== null) return ExitCode.diverged;
+  return isWhole ? ExitCode.ok : ExitCode.usage;
+}
+
+/** Why a protocol of one's own may part from its trace. */
+const unsteady = `
+Either the protocol has changed since, or a handler reads something that no seed decides: Date,
+Math.random, a variable outside its state. effects.now() and effects.choose() replay.
+`;
+
+function lenient(
+  path: string,
+  trace: Trace,
+  prepared: Prepared,
+  flags: ReplayFlags,
+  { io, paint }: Session,
+): ExitCode {
+  const { world, followed, hash, atEnd } = followPrepared(trace, prepared);
+  const { violation } = world;
+  const moment = (violation?.event ?? 0) < 0 ? 'start' : atEnd ? 'end' : 'event';
+  const performed = followed.performed.length;
+  const inexact = followed.inexact.length;
+  const skipped = followed.skipped.length;
+  const { seed } = trace.header;
+  if (flags.json === true) {
+    const counts = { performed, inexact, skipped };
+    const result = { trace: path, outcome: 'followed', seed, events: performed, hash, violation };
+    io.print(`${JSON.stringify({ ...result, followed: counts })}\n`);
+  } else {
+    const events = trace.events.length;
+    io.print(`followed ${performed} of ${count(events, 'event')}: ${skipped} skipped, `);
+    io.print(`${inexact} with another content\n`);
+    if (violation === null) io.print(`${paint.good(paint.yes)} no invariant is violated\n`);
+    else io.print(`${paint.bad(paint.no)} ${violationText(violation, moment)}\n`);
+    io.print(`seed ${seed} · ${count(performed, 'event')} · hash ${hash}\n`);
+  }
+  return violation === null ? ExitCode.ok : ExitCode.violated;
+}
+
+function divergedText({ index, message }: Divergence): string {
+  return index < 0 ? `at the beginning: ${message}` : `at event ${index}: ${message}`;
+}
+
+function violationText(violation: Violation, moment: Moment): string {
+  const { invariant, message } = violation;
+  return `${invariant} violated ${whenText(violation, moment)}: ${message}`;
+}

@@ -1,0 +1,11 @@
+/** The flags of `schism replay`. */
+import type { GlobalOptions } from '../terminal/index.ts';
+
+export interface ReplayFlags extends GlobalOptions {
+  readonly lenient?: boolean;
+  readonly json?: boolean;
+  /** Stop in the user's file for a debugger. */
+  readonly inspect?: boolean;
+  /** The event at which. */
+  readonly at?: string;
+}

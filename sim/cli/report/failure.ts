@@ -1,0 +1,71 @@
+/** The block that says what is violated, which facts contradict one another, and why it came so. */
+import {
+  beforeText,
+  cycleOf,
+  explain,
+  labelOf,
+  momentOf,
+  whenText,
+  type Trace,
+  type TraceEvent,
+} from '../../trace/index.ts';
+import type { Session } from '../terminal/index.ts';
+import { ms } from '../../faults/index.ts';
+
+/** Events of the chain that are shown; `schism explain` shows all. */
+const SHOWN = 12;
+
+/** Empty when nothing is violated. `isWanted`: the scenario expects it, so it is no alarm. */
+export function failureText(trace: Trace, isWanted: boolean, { paint, io }: Session): string {
+  const found = explain(trace);
+  if (found === null) return '';
+  const { violation, chain } = found;
+  const { events } = trace;
+  const alarm = isWanted ? paint.bold : paint.bad;
+  const where = violation.node === null ? '' : ` (${violation.node})`;
+  const moment = momentOf(trace, violation);
+  const marks = new Map<number, string>(moment === 'event' ? [[violation.event, 'here']] : []);
+  const facts = violation.facts.map(({ text, event: index }, i) => {
+    const event = index === undefined ? undefined : events[index];
+    if (event !== undefined) marks.set(event.index, `fact ${i + 1}`);
+    const when = event === undefined ? '' : `  (event ${event.index}, ${ms(event.at)})`;
+    return `    ${i + 1}  ${text}${when}`;
+  });
+  const shown = chain.slice(-SHOWN);
+  const width = Math.max(...shown.map((index) => ms((events[index] as TraceEvent).at).length), 0);
+  const room = io.out.isTty ? Math.max(40, io.out.columns - width - 24) : 200;
+  const lines = shown.map((index) => {
+    const event = events[index] as TraceEvent;
+    const label = labelOf(event);
+    const text = label.length > room ? `${label.slice(0, room - 1)}…` : label;
+    const mark = marks.get(index);
+    const end = mark === undefined ? '' : paint.warn(`   ← ${mark}`);
+    return `    ${String(index).padStart(5)}  ${ms(event.at).padStart(width)}  ${text}${end}`;
+  });
+  const left = chain.length - shown.length;
+  return [
+    alarm(
+      `  ${violation.invariant} violated ${whenText(violation, moment)}, ` +
+        `${ms(violation.at)}${where}`,
+    ),
+    `    ${violation.message}`,
+    ...(facts.length === 0 ? [] : ['', '  Facts in conflict', ...facts]),
+    '',
+    `  Why  (${beforeText(trace, found)})`,
+    ...(left > 0 ? [`           … ${left} earlier`] : []),
+    ...lines,
+    ...cycleLines(trace),
+    '',
+  ].join('\n');
+}
+
+/** What went round and round, when time is what was violated. */
+function cycleLines(trace: Trace): string[] {
+  const cycle = cycleOf(trace);
+  if (cycle === null) return [];
+  const { events, rounds, lastUs } = cycle;
+  const head = `  Again and again  (${rounds} times; the last time took ${ms(lastUs)})`;
+  const shown = events.slice(0, SHOWN).map((event) => `    ${labelOf(event)}`);
+  const left = events.length - shown.length;
+  return ['', head, ...shown, ...(left > 0 ? [`    … ${left} more`] : [])];
+}

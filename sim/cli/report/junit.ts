@@ -1,0 +1,60 @@
+/** The results of scenarios as JUnit XML, which most servers for continuous integration show. */
+
+/** One scenario, whatever became of it. */
+export interface TestCase {
+  readonly file: string;
+  readonly name: string;
+  /** Wall-clock time. */
+  readonly seconds: number;
+  /** A run that did not end, or a scenario that cannot be used, is an error and no failure. */
+  readonly kind: 'passed' | 'failure' | 'error' | 'skipped';
+  /** What is wrong, the most important first. */
+  readonly lines: readonly string[];
+}
+
+export function junitText(cases: readonly TestCase[]): string {
+  const numberOf = (kind: TestCase['kind']) => cases.filter((one) => one.kind === kind).length;
+  const seconds = cases.reduce((sum, one) => sum + one.seconds, 0);
+  const counts =
+    `tests="${cases.length}" failures="${numberOf('failure')}" errors="${numberOf('error')}" ` +
+    `skipped="${numberOf('skipped')}" time="${seconds.toFixed(3)}"`;
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    `<testsuites ${counts}>`,
+    `  <testsuite name="schism" ${counts}>`,
+    ...cases.map(testCase),
+    '  </testsuite>',
+    '</testsuites>',
+    '',
+  ].join('\n');
+}
+
+/** Some servers show the attribute `message`, others only the text inside: both say it all. */
+function testCase({ file, name, seconds, kind, lines }: TestCase): string {
+  const attributes = { classname: className(file), name, file, time: seconds.toFixed(3) };
+  const words = Object.entries(attributes).map(([key, value]) => `${key}="${escaped(value)}"`);
+  const head = `    <testcase ${words.join(' ')}`;
+  if (kind === 'passed') return `${head}/>`;
+  const body = lines.map(escaped).join('\n');
+  const inside = `<${kind} message="${escaped(lines[0] ?? '')}">${body}</${kind}>`;
+  return `${head}>\n      ${inside}\n    </testcase>`;
+}
+
+/**
+ * `scenarios.raft.figure-8`: of a class name readers take what follows the last dot for the class,
+ * and the rest for its package.
+ */
+function className(file: string): string {
+  const parts = file.replace(/\.ya?ml$/i, '').split(/[/\\]+/);
+  const names = parts.filter((part) => !/^(\.*|-|[A-Za-z]:)$/.test(part));
+  return names.map((part) => part.replaceAll('.', '_')).join('.') || 'stdin';
+}
+
+/** Control characters have no place in XML 1.0, escaped or not; line ends vanish in attributes. */
+function escaped(text: string): string {
+  const signs: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '"': '&quot;' };
+  return text
+    .replaceAll(/[&<"]/g, (sign) => signs[sign] ?? '')
+    .replaceAll(/[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu, '\uFFFD')
+    .replaceAll(/[\t\n\r]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+}

@@ -1,0 +1,222 @@
+/** Runs scenario files: checks all of them first, then runs one after the other. */
+import { basename, dirname, join } from 'node:path';
+import {
+  annotate,
+  attempts,
+  chooseSeed,
+  ExitCode,
+  isFile,
+  isFolder,
+  keep,
+  openOutput,
+  UsageError,
+  writeBytes,
+  writeWhole,
+} from '../terminal/index.ts';
+import type { Output, Session, UserProblem } from '../terminal/index.ts';
+import { junitText, writePageBeside, type TestCase } from '../report/index.ts';
+import { caseNotRun, caseOf } from './test-cases.ts';
+import { MOST_RUNS, runMany } from './many-seeds.ts';
+import { Mistakes, mistakesIn, openEach, wholeNumber, type Usable } from '../input/index.ts';
+import { jsonOf } from './report-json.ts';
+import { printHead, printResult, reasonOf } from './report.ts';
+import type { RunFlags } from './flags.ts';
+import { runOne, type RunReport, type Plan } from './run-one.ts';
+
+/** Returns the exit code. */
+export async function runCommand(
+  files: readonly string[],
+  flags: RunFlags,
+  session: Session,
+): Promise<ExitCode> {
+  const { io } = session;
+  if (flags.runs !== undefined) return many(files, flags.runs, flags, session);
+  const opened = await openAll(files, session, flags.junit);
+  const { plans, junit } = planAll(opened, flags, session);
+  let isInterrupted = false;
+  const stopListening = io.onInterrupt(() => {
+    isInterrupted = true;
+    io.note('interrupted: the run stops and its trace is ended; once more to stop at once\n');
+  });
+  const outcomes: RunReport[] = [];
+  const cases: TestCase[] = [];
+  try {
+    for (const [i, plan] of plans.entries()) {
+      if (i > 0 && isInterrupted) break;
+      if (i > 0 && flags.json !== true && flags.quiet !== true) io.print('\n');
+      printHead(plan, flags, session);
+      if (flags.verbose > 0) for (const remark of plan.open.remarks ?? []) io.note(`${remark}\n`);
+      const outcome = await runOne(plan, flags, session, () => isInterrupted);
+      cases.push(caseOf(outcome));
+      printResult(outcome, flags, session);
+      if (flags.html && outcome.run.violation !== null) keepPage(outcome, session);
+      outcomes.push(outcome);
+    }
+  } catch (error) {
+    const broken = opened[cases.length] as Usable;
+    cases.push({ ...caseNotRun(broken), kind: 'error', lines: [textOf(error)] });
+    throw error;
+  } finally {
+    stopListening();
+    // Whatever breaks in one run, CI hears of all.
+    annotate(session.exact, outcomes.filter(({ outcome }) => outcome === 'failed').map(remarkOf));
+    if (junit !== null) {
+      const all = [...cases, ...opened.slice(cases.length).map(caseNotRun)];
+      writeBytes(junit, new TextEncoder().encode(junitText(all)));
+      keep(junit);
+    }
+  }
+  if (flags.json === true) {
+    const values = outcomes.map(jsonOf);
+    io.print(`${JSON.stringify(files.length === 1 ? values[0] : values)}\n`);
+  } else if (outcomes.length > 1) io.print(summary(outcomes));
+  return worst(outcomes);
+}
+
+function textOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
+
+function remarkOf(outcome: RunReport): UserProblem {
+  return { file: outcome.plan.file, message: reasonOf(outcome) };
+}
+
+/** Nothing is kept of so many runs: who wants to see one runs its seed. */
+async function many(
+  files: readonly string[],
+  asked: string,
+  flags: RunFlags,
+  session: Session,
+): Promise<ExitCode> {
+  const { out, log, metrics, junit, verbose } = flags;
+  const kept = Object.entries({
+    '--out': out,
+    '--log': log,
+    '--metrics': metrics,
+    '--junit': junit,
+  })
+    .filter(([, value]) => value !== undefined)
+    .map(([flag]) => flag);
+  if (verbose > 0) kept.push('--verbose');
+  const problems = kept.map((flag) => `${flag}: is for one run; first find its seed with --runs`);
+  if (files.length > 1) problems.push('--runs: expected one scenario');
+  const runs = attempts(problems)(() => wholeNumber('--runs', asked, MOST_RUNS));
+  if (problems.length > 0 || runs === null) throw new UsageError(problems.join('\n'));
+  const [{ file, open }] = (await openAll(files, session)) as [Usable];
+  return runMany({ file, open, runs }, flags, session);
+}
+
+/** Only a file can be read again; a trace that went into a pipe has no place beside it. */
+function keepPage({ plan: { trace }, tale }: RunReport, session: Session): void {
+  const page =
+    trace !== null && isFile(trace.path) ? writePageBeside(trace.path, tale, session) : null;
+  if (page !== null) session.io.note(`page: ${page}\n`);
+}
+
+/** All scenarios; one that has problems is a mistake, of which the file `junit` tells as well. */
+async function openAll(
+  files: readonly string[],
+  session: Session,
+  junit?: string,
+): Promise<Usable[]> {
+  const attempts = await openEach(files, session);
+  const usable = attempts.filter((attempt) => 'open' in attempt);
+  if (usable.length === attempts.length) return usable;
+  const mistakes = mistakesIn(attempts);
+  try {
+    if (junit !== undefined) writeWhole(junit, junitText(attempts.map(caseNotRun)), files);
+  } catch (error) {
+    session.io.note(`${textOf(error)}\n`);
+  }
+  throw mistakes;
+}
+
+/** Opens all files before anything runs, so that a path that cannot be written is told at once. */
+function planAll(
+  opened: readonly Usable[],
+  flags: RunFlags,
+  { io }: Session,
+): { readonly plans: readonly Plan[]; readonly junit: Output | null } {
+  const files = opened.map(({ file }) => file);
+  const seeds = opened.map(({ open }) =>
+    chooseSeed(flags.seed, open.scenario.seed, io.env['SCHISM_SEED']),
+  );
+  const names = traceNames(files, seeds);
+  const problems: string[] = [];
+  const attempt = attempts(problems);
+  const output = (flag: string, value: string | undefined, name: string) =>
+    value === undefined
+      ? null
+      : attempt(() => openOutput(outputPath(flag, value, name, files), files));
+  const { trace, out, log, metrics, junit } = flags;
+  if (!trace && out !== undefined) {
+    problems.push('--out: --no-trace keeps nothing that could go there; leave one of them out');
+  }
+  const plans = opened.map(({ file, open }, i): Plan => {
+    const name = names[i] as string;
+    return {
+      file,
+      open,
+      seed: seeds[i] as string,
+      trace: output('--out', trace ? (out ?? 'out/') : undefined, `${name}.msgpack`),
+      log: output('--log', log, `${name}.jsonl`),
+      metrics: output('--metrics', metrics, `${name}.prom`),
+    };
+  });
+  const results = junit === undefined ? null : attempt(() => openOutput(junit, files));
+  if (problems.length > 0) throw new Mistakes([], [...new Set(problems)]);
+  return { plans, junit: results };
+}
+
+/**
+ * `split-brain-42`; with its folder where two scenarios have one name, and with a number where
+ * that is not enough: no trace replaces another.
+ */
+function traceNames(files: readonly string[], seeds: readonly string[]): string[] {
+  const bases = files.map((file) =>
+    file === '-' ? 'stdin' : basename(file).replace(/\.ya?ml$/i, ''),
+  );
+  const taken = new Set<string>();
+  return files.map((file, i) => {
+    const base = bases[i] as string;
+    const isTwin = bases.indexOf(base) !== bases.lastIndexOf(base);
+    const folder = isTwin ? `${basename(dirname(file))}-` : '';
+    const name = `${folder}${base}-${seeds[i]}`.replaceAll(/[^\p{L}\p{M}\p{N}_.-]+/gu, '-');
+    let free = name;
+    for (let n = 2; taken.has(free); n++) free = `${name}-${n}`;
+    taken.add(free);
+    return free;
+  });
+}
+
+/** What a flag means: a file, or a folder in which it gets its own name. */
+function outputPath(flag: string, value: string, name: string, files: readonly string[]): string {
+  if (/[/\\]$/.test(value) || isFolder(value)) return join(value, name);
+  if (files.length === 1) return value;
+  throw new UsageError(`${flag} ${value}: for several scenarios name a folder, ${value}/`);
+}
+
+const codes = {
+  passed: ExitCode.ok,
+  failed: ExitCode.violated,
+  inconclusive: ExitCode.inconclusive,
+  interrupted: ExitCode.interrupted,
+  unusable: ExitCode.usage,
+} as const;
+
+/** In this order one outcome decides over the others. */
+const gravity = ['interrupted', 'unusable', 'failed', 'inconclusive', 'passed'] as const;
+
+function worst(outcomes: readonly RunReport[]): ExitCode {
+  const found = gravity.find((word) => outcomes.some(({ outcome }) => outcome === word));
+  return found === undefined ? ExitCode.interrupted : codes[found];
+}
+
+function summary(outcomes: readonly RunReport[]): string {
+  const counts = gravity
+    .toReversed()
+    .map((word) => [word, outcomes.filter(({ outcome }) => outcome === word).length] as const)
+    .filter(([, number]) => number > 0)
+    .map(([word, number]) => `${number} ${word}`);
+  return `\n${outcomes.length} scenarios: ${counts.join(', ')}\n`;
+}

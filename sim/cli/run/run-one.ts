@@ -1,0 +1,120 @@
+/** One run of one scenario: told, recorded, interruptible. */
+import { readFileSync } from 'node:fs';
+import type { World } from '../../engine/index.ts';
+import { LogWriter, Metrics } from '../../observe/index.ts';
+import { outcomeOf, type RunEnding, type Subject } from '../../run/index.ts';
+import { PROGRAMS, type Prepared } from '../../scenario/index.ts';
+import { joinParts, readTrace, runInSlices, runScenario } from '../../trace/index.ts';
+import type { RunObserver, ScenarioRun, Sink, Trace } from '../../trace/index.ts';
+import { isFile, keep, RunError, TextOutput, UsageError, writeBytes } from '../terminal/index.ts';
+import type { Output, Session } from '../terminal/index.ts';
+import { ProgramStory, Story, type Tale } from '../../story/index.ts';
+import { Progress } from './progress.ts';
+import type { RunFlags } from './flags.ts';
+import { packageVersion } from '../../package/index.ts';
+
+export interface Plan {
+  readonly file: string;
+  readonly open: Subject;
+  readonly seed: string;
+  /** Where the trace goes; null: nowhere. */
+  readonly trace: Output | null;
+  readonly log: Output | null;
+  readonly metrics: Output | null;
+}
+
+export interface RunReport {
+  readonly plan: Plan;
+  readonly prepared: Prepared;
+  readonly run: ScenarioRun;
+  readonly outcome: RunEnding;
+  readonly tale: Tale;
+  /** Wall-clock time. */
+  readonly seconds: number;
+  /** Present when something is to be shown of it: a violation, or every event. */
+  readonly trace: Trace | null;
+}
+
+/** Events between two looks at signals and clocks. */
+const SLICE = 1024;
+
+export async function runOne(
+  plan: Plan,
+  flags: RunFlags,
+  { io }: Session,
+  interrupted: () => boolean,
+): Promise<RunReport> {
+  const { seed, open, file, trace } = plan;
+  const prepared = open.prepare(seed);
+  const about = { engine: packageVersion(), file, text: open.text, mutants: open.scenario.mutants };
+  const memory: Uint8Array[] = [];
+  const sink = sinkOf(plan, flags.verbose > 0 ? memory : null);
+  const story = open.scenario.protocol === PROGRAMS ? new ProgramStory() : new Story();
+  let world: World | null = null;
+  const witness = { begin: (made: World) => void (world = made), afterEvent() {} };
+  const reports = reportsOf(plan);
+  const observers = [witness, story, ...reports.observers];
+  const options = { observers, interrupted, ...(sink === null ? {} : { record: { about, sink } }) };
+  const progress = new Progress(io, prepared.limits.untilUs, flags.quiet === true);
+  try {
+    const began = io.clock();
+    const run = await drain(runInSlices(prepared, options, SLICE), progress);
+    reports.end();
+    for (const output of [trace, plan.log, plan.metrics]) if (output !== null) keep(output);
+    const outcome = outcomeOf(run, prepared);
+    const isTold = run.violation !== null || flags.verbose > 0;
+    // What went into a pipe cannot be read again.
+    const isKept = trace !== null && isFile(trace.path);
+    const read = () => readTrace(isKept ? readFileSync(trace.path) : again()).trace;
+    const tale = story.finish();
+    const seconds = (io.clock() - began) / 1000;
+    return { plan, prepared, run, outcome, tale, seconds, trace: isTold ? read() : null };
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+    const index = (world as World | null)?.eventIndex ?? -1;
+    throw new RunError(error, `${file}, seed ${seed}, event ${index}`);
+  } finally {
+    progress.clear();
+  }
+
+  /** The trace of a run that kept none comes of running it again: it is the same run. */
+  function again(): Uint8Array {
+    const keep = (part: Uint8Array) => void memory.push(part);
+    if (memory.length === 0) runScenario(open.prepare(seed), { record: { about, sink: keep } });
+    return joinParts(memory);
+  }
+}
+
+/** The log and the metrics, if somebody wants them. */
+function reportsOf({ log, metrics }: Plan): { observers: RunObserver[]; end: () => void } {
+  const lines = log === null ? null : new TextOutput(log);
+  const watch = metrics === null ? null : new Metrics();
+  const writer = lines === null ? null : new LogWriter((line) => lines.write(line));
+  return {
+    observers: [writer, watch].filter((one) => one !== null),
+    end() {
+      lines?.end();
+      if (metrics !== null && watch !== null) {
+        writeBytes(metrics, new TextEncoder().encode(watch.text()));
+      }
+    },
+  };
+}
+
+async function drain(
+  slices: Generator<World, ScenarioRun, void>,
+  progress: Progress,
+): Promise<ScenarioRun> {
+  for (;;) {
+    const { done, value } = slices.next();
+    if (done === true) return value;
+    progress.show(value);
+    // Signals are heard only between turns of the event loop.
+    await new Promise((resume) => setImmediate(resume));
+  }
+}
+
+function sinkOf({ trace }: Plan, memory: Uint8Array[] | null): Sink | null {
+  if (trace !== null) return (part) => writeBytes(trace, part);
+  return memory === null ? null : (part) => void memory.push(part);
+}

@@ -1,0 +1,36 @@
+/** The runs of scenarios as test cases of JUnit. */
+import type { Attempt } from '../input/index.ts';
+import { reasonOf, scriptText } from './report.ts';
+import type { RunReport } from './run-one.ts';
+import { whyOf } from './verdicts.ts';
+import type { TestCase } from '../report/index.ts';
+
+/** A scenario that was run. */
+export function caseOf(outcome: RunReport): TestCase {
+  const { plan, run, seconds } = outcome;
+  const { name } = plan.open.scenario;
+  const common = { file: plan.file, name, seconds };
+  if (outcome.outcome === 'passed') return { ...common, kind: 'passed', lines: [] };
+  const facts = run.violation?.facts.map(({ text }) => text) ?? [];
+  const end = [...facts, `seed ${plan.seed}`];
+  if (outcome.outcome === 'failed') {
+    return { ...common, kind: 'failure', lines: [reasonOf(outcome), ...end] };
+  }
+  const why = run.script === null ? whyOf(outcome) : scriptText(plan.open, run);
+  return { ...common, kind: 'error', lines: [`${outcome.outcome}: ${why}`, ...end] };
+}
+
+/** A scenario that was not run, for it or another one cannot be used. */
+export function caseNotRun(attempt: Attempt): TestCase {
+  const { file } = attempt;
+  const common = { file, name: file, seconds: 0 };
+  if ('open' in attempt) {
+    const { name } = attempt.open.scenario;
+    return { ...common, name, kind: 'skipped', lines: ['the command ended before it'] };
+  }
+  const lines =
+    'refusal' in attempt
+      ? [attempt.refusal]
+      : attempt.problems.map(({ line, column, message }) => `${file}:${line}:${column} ${message}`);
+  return { ...common, kind: 'error', lines };
+}

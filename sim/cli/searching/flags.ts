@@ -1,0 +1,16 @@
+/** The flags of `schism search`. */
+import type { GlobalOptions } from '../terminal/index.ts';
+
+export interface SearchFlags extends GlobalOptions {
+  readonly runs?: string;
+  readonly time?: string;
+  readonly untilFail?: boolean;
+  readonly jobs: string;
+  readonly strategy: string;
+  readonly bounds?: string;
+  readonly seed?: string;
+  readonly polish: string;
+  readonly coverage?: boolean;
+  readonly out?: string;
+  readonly json?: boolean;
+}

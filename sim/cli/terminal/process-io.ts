@@ -1,0 +1,49 @@
+/** The streams, environment and signals of this process. */
+import { constants } from 'node:os';
+import { ExitCode } from './exit.ts';
+import { codeOf, readOpen, writingProblem } from './files.ts';
+import type { Io } from './io.ts';
+
+/** Ctrl-C, `timeout` and `docker stop`, a terminal that is closed. */
+const endings = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/** The process itself. */
+export function processIo(): Io {
+  const { stdout, stderr, env } = process;
+  let interrupted: number = ExitCode.interrupted;
+  for (const stream of [stdout, stderr]) {
+    stream.on('error', (error: NodeJS.ErrnoException) => {
+      // Who reads us has seen enough (`| head`); but what was asked for is not done.
+      if (error.code === 'EPIPE') process.exit(ExitCode.closedPipe);
+      if (stream === stdout) {
+        stderr.write(`${writingProblem('the standard output', codeOf(error))}\n`);
+      }
+      process.exit(ExitCode.usage);
+    });
+  }
+  return {
+    env,
+    out: { isTty: stdout.isTTY, columns: Math.max(stdout.columns ?? 0, 60) },
+    err: { isTty: stderr.isTTY },
+    print: (text) => void stdout.write(text),
+    note: (text) => void stderr.write(text),
+    readInput: (atMost) => readOpen(0, atMost),
+    clock: () => performance.now(),
+    onInterrupt(listener) {
+      const stop = () => {
+        for (const signal of endings) process.off(signal, onSignal);
+      };
+      function onSignal(signal: NodeJS.Signals) {
+        // Without a listener the next one ends the process.
+        stop();
+        interrupted = 128 + constants.signals[signal];
+        listener();
+      }
+      for (const signal of endings) process.on(signal, onSignal);
+      return stop;
+    },
+    exit(code) {
+      process.exitCode = code === ExitCode.interrupted ? interrupted : code;
+    },
+  };
+}

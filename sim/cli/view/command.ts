@@ -1,0 +1,103 @@
+/** Shows traces: writes a page, or serves one. */
+import { moduleNamedIn } from '../../scenario/index.ts';
+import { embedded, openStore, pageOf } from '../../viewer/index.ts';
+import { ExitCode, isFile, quoted, readBytes, UsageError, writeWhole } from '../terminal/index.ts';
+import type { Session } from '../terminal/index.ts';
+import { catalogueOf, retold, taleLines } from '../report/index.ts';
+import type { ViewFlags } from './flags.ts';
+import { requirePage } from './built-page.ts';
+
+/** Returns the exit code, when the page is written or the server has been stopped. */
+export async function viewCommand(
+  paths: readonly string[],
+  flags: ViewFlags,
+  session: Session,
+): Promise<ExitCode> {
+  refuseContradictions(paths, flags);
+  if (flags.lessons !== undefined && flags.lessons !== false) {
+    const { lessonCommand } = await import('./lessons.ts');
+    return lessonCommand(flags, session);
+  }
+  if (paths.length === 0 && flags.html?.endsWith('.msgpack') === true) {
+    const page = quoted(flags.html.replace(/msgpack$/, 'html'));
+    const right = `${session.call} view --html ${page} ${quoted(flags.html)}`;
+    throw new UsageError(`--html: name the page to write before the trace: ${right}`);
+  }
+  if (paths.length === 0 || paths.length > 2) {
+    throw new UsageError(
+      `name one trace to look at, or two to compare: ${session.call} view out/run.msgpack`,
+    );
+  }
+  requirePage();
+  const own = await ownModuleIn(
+    paths.map((path) => check(path, session)),
+    session,
+  );
+  const source = { replay: replayCommand(paths, session), ...own };
+  const story = await storyOf(paths, flags, session);
+  if (flags.html === undefined) {
+    const { serve } = await import('./server.ts');
+    return serve(paths, { ...source, story }, flags, session);
+  }
+  const traces = paths.map((path) => embedded(path, readBytes(path, session.io, '.msgpack')));
+  writeWhole(flags.html, pageOf({ traces, ...source, story: story() }), paths);
+  session.io.print(`${flags.html}\n`);
+  return ExitCode.ok;
+}
+
+/** Tells one trace as it is when asked. Code that it names runs only with `--story`. */
+async function storyOf(paths: readonly string[], flags: ViewFlags, { io }: Session) {
+  const [path = ''] = paths;
+  const bytes = () => readBytes(path, io, '.msgpack');
+  const catalogue = flags.story === true ? await catalogueOf(bytes()) : undefined;
+  return () => {
+    const tale = paths.length === 1 && isFile(path) ? retold(bytes(), catalogue) : null;
+    return tale && taleLines(tale);
+  };
+}
+
+/** Options that say nothing about what is asked for would be forgotten without a word. */
+function refuseContradictions(paths: readonly string[], flags: ViewFlags): void {
+  const { html, port, lessons = false } = flags;
+  const problems: string[] = [];
+  if (html !== undefined && port !== undefined) {
+    problems.push('--port: with --html nothing is served; leave one of them out');
+  }
+  if (lessons === true && html !== undefined) {
+    problems.push('--html: name the lesson to write: --lessons <id>');
+  }
+  if (lessons !== false && paths.length > 0) {
+    problems.push(`--lessons: a lesson brings its own trace; leave ${paths.join(' ')} out`);
+  }
+  if (paths.includes('-')) problems.push('-: a trace is looked at as often as asked: name a file');
+  if (problems.length > 0) throw new UsageError(problems.join('\n'));
+}
+
+/** The text of the trace's scenario; a damaged trace is told, and shown as far as it goes. */
+function check(path: string, { io, call }: Session): string {
+  const { store, problem } = openStore(readBytes(path, io, '.msgpack'));
+  if (store === null) {
+    const hint = /\.ya?ml$/i.test(path) ? `; to run a scenario: ${call} ${path}` : '';
+    throw new UsageError(`${path}: ${problem ?? 'it is empty'}${hint}`);
+  }
+  if (problem !== null) io.note(`${path}: ${problem}\n`);
+  return store.header.scenario.text;
+}
+
+/** The user's own protocol for the page, if a scenario names one, from the present folder. */
+async function ownModuleIn(
+  scenarios: readonly string[],
+  { io }: Session,
+): Promise<{ own?: string }> {
+  const name = scenarios.map(moduleNamedIn).find((one) => one !== null);
+  if (name === undefined || name === null) return {};
+  const { ownScript } = await import('../../viewer/index.ts');
+  const { script, note } = await ownScript(name);
+  if (script !== null) return { own: script };
+  io.note(`${note}\n`);
+  return {};
+}
+
+function replayCommand(paths: readonly string[], { call }: Session): string {
+  return `${call} replay ${quoted(paths[0] ?? '')}`;
+}

@@ -1,6 +1,0 @@
-/** Consistent cuts, with the rules to override. */
-export {
-  consistentCut,
-  paperRules,
-  type CutRules,
-} from '../../../protocols/consistent-cut/index.ts';

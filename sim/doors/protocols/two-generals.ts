@@ -1,6 +1,0 @@
-/** The two generals, with the rules to override. */
-export {
-  twoGenerals,
-  paperRules,
-  type GeneralsRules,
-} from '../../../protocols/two-generals/index.ts';

@@ -1,2 +1,0 @@
-/** Unique ids, with the rules to override. */
-export { uniqueIds, paperRules, type IdRules } from '../../../protocols/unique-ids/index.ts';

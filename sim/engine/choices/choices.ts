@@ -1,0 +1,317 @@
+/**
+ * Everything that may happen next in untimed order, class by class, kept up to date from event to
+ * event: an event costs a look at the actor that it happened to, not at all that is pending.
+ */
+import { choiceClasses, ChoiceClass } from './classes.ts';
+import { byAge, EventKind, type PendingEvent } from '../event.ts';
+import { overdueBefore } from './lateness.ts';
+import type { TimerRecord } from '../nodes/node.ts';
+import type { Enabled } from './strategy.ts';
+import { isRefused, streamOf } from '../network/streams.ts';
+import type { NodeStatus } from '../view.ts';
+import type { World } from '../world-interface.ts';
+import type { BoundsOver } from './bounds.ts';
+
+export type Bounds = BoundsOver<Choices>;
+
+export class Choices implements Enabled {
+  readonly ends = new Int32Array(choiceClasses);
+  private readonly bounds: Bounds | null;
+  private world!: World; // `begin` comes first.
+  /** Each in the order of creation. What would wait for its node, or be lost there, is left out. */
+  private readonly deliveries: PendingEvent[] = [];
+  /** How many of them are writes that complete. */
+  private writes = 0;
+  /** How many of them are requests of clients. */
+  private requests = 0;
+  /** How many of them are parts of streams. */
+  private parts = 0;
+  private readonly invocations: PendingEvent[] = [];
+  private readonly timeline: PendingEvent[] = [];
+  /** The armed timers by actor: nodes, then clients. */
+  private timers: TimerRecord[][] = [];
+  private statuses: readonly NodeStatus[] = [];
+  private lives: readonly number[] = [];
+  /** What was taken last: where it stood, and to whom it happens. */
+  private takenAt = 0;
+  private takenActor = -1;
+
+  constructor(bounds: Bounds | null = null) {
+    this.bounds = bounds;
+  }
+
+  get count(): number {
+    return this.ends[choiceClasses - 1] as number;
+  }
+
+  /** Looks at all that is pending in a world, and watches it from now on. */
+  begin(world: World): this {
+    this.world = world;
+    world.schedule.watcher = this;
+    this.bounds?.begin(world);
+    this.rescan();
+    return this;
+  }
+
+  /** Watches no longer. */
+  end(): void {
+    this.world.schedule.watcher = null;
+  }
+
+  /** Brings everything up to date after the event that was taken. */
+  afterEvent(): void {
+    const { world, takenActor: actor, statuses } = this;
+    // A node may end by itself: that is no less than a fault.
+    const isOver = actor >= 0 && world.nodes[actor]?.status !== statuses[actor];
+    this.bounds?.afterEvent(world, isOver ? -1 : actor);
+    if (actor >= 0 && !isOver) this.lookAtTimers(actor);
+    else if (isOver || this.anyStatusChanged()) return this.rescan();
+    this.countAll();
+  }
+
+  /**
+   * The pending event of a choice, ready to be performed; a fault is scheduled for now. In its
+   * place comes a timer of the same node that may not be later than it.
+   */
+  take(index: number): PendingEvent {
+    const choiceClass = this.classAt(index);
+    this.takenAt = index - this.startOf(choiceClass);
+    const pending = this.at(index);
+    // A client that loses patience goes on with the operation that it has.
+    if (pending?.kind !== EventKind.clientTimer) this.bounds?.taken(choiceClass);
+    const event = pending ?? this.makeFault(choiceClass, this.takenAt);
+    this.takenActor = event.actor;
+    return overdueBefore(this.world, event) ?? event;
+  }
+
+  at(index: number): PendingEvent | null {
+    const { ends } = this;
+    if (index < (ends[ChoiceClass.deliver] as number)) {
+      return this.deliveries[index] as PendingEvent;
+    }
+    if (index >= (ends[ChoiceClass.timeline] as number)) return null;
+    if (index >= (ends[ChoiceClass.partition] as number)) return this.nextFault();
+    const client = index - (ends[ChoiceClass.deliver] as number);
+    if (index < (ends[ChoiceClass.client] as number)) {
+      const invocations = this.invocationCount();
+      if (client < invocations) return this.invocations[client] as PendingEvent;
+      return this.timerAt(client - invocations, this.world.nodes.length, this.timers.length);
+    }
+    if (index >= (ends[ChoiceClass.timer] as number)) return null;
+    return this.timerAt(index - (ends[ChoiceClass.client] as number), 0, this.world.nodes.length);
+  }
+
+  classAt(index: number): ChoiceClass {
+    const { ends } = this;
+    let choiceClass = 0;
+    while (index >= (ends[choiceClass] as number)) choiceClass++;
+    return choiceClass as ChoiceClass;
+  }
+
+  startOf(choiceClass: ChoiceClass): number {
+    return choiceClass === 0 ? 0 : (this.ends[choiceClass - 1] as number);
+  }
+
+  delivery(index: number): PendingEvent {
+    return this.deliveries[index] as PendingEvent;
+  }
+
+  actor(index: number): number {
+    const event = this.at(index);
+    if (event !== null) return event.actor;
+    const choiceClass = this.classAt(index);
+    return this.bounds?.nodeOf(choiceClass, index - this.startOf(choiceClass), this) ?? -1;
+  }
+
+  birth(index: number): number {
+    return this.at(index)?.cause ?? -1;
+  }
+
+  /**
+   * The message on its way with this number, the oldest first, of those that may be lost: neither
+   * writes of disks nor parts of streams.
+   */
+  message(number: number): PendingEvent {
+    if (this.writes + this.parts === 0) return this.deliveries[number] as PendingEvent;
+    return this.without(number, EventKind.disk, EventKind.disk);
+  }
+
+  /**
+   * The same without what clients ask: whom a server refuses may take it that nothing was done, and
+   * would be wrong about a request that came twice.
+   */
+  repeatable(number: number): PendingEvent {
+    if (this.requests === 0) return this.message(number);
+    return this.without(number, EventKind.disk, EventKind.request);
+  }
+
+  /** The messages on their way that byzantine nodes have sent, the oldest first. */
+  fromLiars(): readonly PendingEvent[] {
+    return this.deliveries.filter((event) => {
+      const { kind, from } = event;
+      const isSaid = kind === EventKind.message || kind === EventKind.response;
+      return isSaid && streamOf(event) === null && this.world.isByzantine(from);
+    });
+  }
+
+  /** The schedule says so. */
+  added(event: PendingEvent): void {
+    const { kind, actor } = event;
+    if (kind === EventKind.fault) this.timeline.push(event);
+    else if (kind === EventKind.invoke) this.invocations.push(event);
+    else if (kind === EventKind.timer || kind === EventKind.clientTimer) return;
+    else if (this.isUp(actor) || isRefused(this.world, event)) {
+      this.deliveries.push(event);
+      this.tally(event, 1);
+    }
+  }
+
+  removed(event: PendingEvent): void {
+    const { kind } = event;
+    if (kind === EventKind.timer || kind === EventKind.clientTimer) return;
+    const list =
+      kind === EventKind.fault
+        ? this.timeline
+        : kind === EventKind.invoke
+          ? this.invocations
+          : this.deliveries;
+    let at = this.takenAt;
+    if (list[at] !== event) at = list.indexOf(event);
+    if (at < 0) return;
+    if (list === this.deliveries) this.tally(event, -1);
+    const last = list.length - 1;
+    for (; at < last; at++) list[at] = list[at + 1] as PendingEvent;
+    list.pop();
+  }
+
+  private tally(event: PendingEvent, by: 1 | -1): void {
+    const { kind } = event;
+    if (kind === EventKind.disk) this.writes += by;
+    else if (kind === EventKind.request && this.world.clients.length > 0) this.requests += by;
+    else if (streamOf(event) !== null) this.parts += by;
+  }
+
+  /** Of the deliveries that are of neither kind, nor parts of streams. */
+  private without(number: number, one: EventKind, other: EventKind): PendingEvent {
+    let rest = number;
+    for (const event of this.deliveries) {
+      const isOther = event.kind === one || event.kind === other || streamOf(event) !== null;
+      if (!isOther && rest-- === 0) return event;
+    }
+    throw new Error(`there is no message ${number}`);
+  }
+
+  private rescan(): void {
+    const { world, deliveries, invocations, timeline } = this;
+    deliveries.length = 0;
+    this.writes = 0;
+    this.requests = 0;
+    this.parts = 0;
+    invocations.length = 0;
+    timeline.length = 0;
+    world.schedule.each((event) => this.added(event));
+    deliveries.sort(byAge);
+    invocations.sort(byAge);
+    this.statuses = world.nodes.map(({ status }) => status);
+    this.lives = world.nodes.map(({ incarnation }) => incarnation);
+    while (this.timers.length < world.actors) this.timers.push([]);
+    this.timers.length = world.actors;
+    for (let actor = 0; actor < world.actors; actor++) this.lookAtTimers(actor);
+    this.countAll();
+  }
+
+  /** A node that stops or starts has other timers, and messages that wait for it. */
+  private anyStatusChanged(): boolean {
+    const { world, statuses, lives } = this;
+    // A byzantine node goes on as another within one event.
+    if (world.adversary !== null) return true;
+    return world.nodes.some(
+      ({ status, incarnation }, i) => status !== statuses[i] || incarnation !== lives[i],
+    );
+  }
+
+  private lookAtTimers(actor: number): void {
+    const { world } = this;
+    const armed = this.timers[actor] as TimerRecord[];
+    while (armed.length > 0) armed.pop();
+    const { length } = world.nodes;
+    if (actor < length && (!this.isUp(actor) || this.bounds?.mayFire(actor) === false)) return;
+    const timers = world.nodes[actor]?.timers ?? world.clients[actor - length]?.timers;
+    if (timers === undefined) return;
+    for (const timer of timers.values()) if (timer.armed) armed.push(timer);
+  }
+
+  private countAll(): void {
+    const { ends, bounds, timers } = this;
+    const nodes = this.world.nodes.length;
+    let total = this.deliveries.length;
+    const messages = total - this.writes - this.parts;
+    ends[ChoiceClass.deliver] = total;
+    total += this.invocationCount();
+    for (let actor = nodes; actor < timers.length; actor++) {
+      total += (timers[actor] as TimerRecord[]).length;
+    }
+    if (bounds !== null) total += bounds.count(ChoiceClass.client, messages);
+    ends[ChoiceClass.client] = total;
+    for (let actor = 0; actor < nodes; actor++) total += (timers[actor] as TimerRecord[]).length;
+    ends[ChoiceClass.timer] = total;
+    for (let choice: number = ChoiceClass.restart; choice < ChoiceClass.timeline; choice++) {
+      const among = choice === ChoiceClass.duplicate ? messages - this.requests : messages;
+      if (bounds !== null) total += bounds.count(choice as ChoiceClass, among);
+      ends[choice] = total;
+    }
+    total += this.timeline.length > 0 ? 1 : 0;
+    ends[ChoiceClass.timeline] = total;
+    if (bounds !== null && this.world.adversary !== null) {
+      total += bounds.count(ChoiceClass.lie, this.fromLiars().length);
+    }
+    ends[ChoiceClass.lie] = total;
+  }
+
+  private invocationCount(): number {
+    return this.bounds?.mayInvoke() === false ? 0 : this.invocations.length;
+  }
+
+  private timerAt(index: number, from: number, to: number): PendingEvent | null {
+    let rest = index;
+    for (let actor = from; actor < to; actor++) {
+      const armed = this.timers[actor] as TimerRecord[];
+      const timer = armed[rest];
+      if (timer !== undefined) return this.world.schedule.timerEvent(timer);
+      rest -= armed.length;
+    }
+    return null;
+  }
+
+  private nextFault(): PendingEvent {
+    const { timeline } = this;
+    let next = timeline[0] as PendingEvent;
+    for (let i = 1; i < timeline.length; i++) {
+      const fault = timeline[i] as PendingEvent;
+      if (fault.at < next.at || (fault.at === next.at && fault.id < next.id)) next = fault;
+    }
+    return next;
+  }
+
+  private makeFault(choiceClass: ChoiceClass, index: number): PendingEvent {
+    const { world, bounds } = this;
+    const within = choiceClass === ChoiceClass.client ? this.beyondPending(index) : index;
+    // Only bounds offer choices that are not pending.
+    const fault = (bounds as Bounds).fault(world, choiceClass, within, this);
+    return world.scheduleFault(world.now, fault);
+  }
+
+  /** The place of a request among the requests: behind invocations and the clients' timers. */
+  private beyondPending(index: number): number {
+    let rest = index - this.invocationCount();
+    for (let actor = this.world.nodes.length; actor < this.timers.length; actor++) {
+      rest -= (this.timers[actor] as TimerRecord[]).length;
+    }
+    return rest;
+  }
+
+  private isUp(actor: number): boolean {
+    const node = this.world.nodes[actor];
+    return node === undefined || node.status === 'up';
+  }
+}

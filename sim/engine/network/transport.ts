@@ -1,0 +1,107 @@
+/** From a handler's send to pending deliveries: asks the network, schedules the copies. */
+import { deepFreeze } from '../clone.ts';
+import { EventKind, type HeldPart, type Payload, type PendingEvent } from '../event.ts';
+import type { Packet } from './network.ts';
+import type { AnyMessage } from '../protocol.ts';
+import { isSameWay, partsUnderWay } from './streams.ts';
+import type { World } from '../world-interface.ts';
+
+/** A part that is still so far off, in microseconds, was held up or has a long way. */
+const LATE_US = 100_000;
+
+export class Transport {
+  private readonly world: World;
+  private readonly packet: MutablePacket;
+  private readonly delays: number[] = [];
+
+  constructor(world: World) {
+    this.world = world;
+    this.packet = new MutablePacket(world);
+  }
+
+  /** `from` and `to` are actors. */
+  transmit(kind: EventKind, from: number, to: number, payload: Payload): void {
+    const { world, packet, delays } = this;
+    if (world.config.careful) deepFreeze(payload);
+    world.counters.sent++;
+    if (kind === EventKind.message && (payload as AnyMessage).stream !== undefined) {
+      this.carry({ from, to, payload: payload as AnyMessage, cause: world.eventIndex });
+      world.observer?.onSend?.({ from, to, payload, dropped: null });
+      return;
+    }
+    packet.aim(from, to, payload);
+    const dropped = world.network.route(packet, world.actors, delays);
+    if (dropped !== null) world.counters.dropped++;
+    for (let i = 0; i < delays.length; i++) {
+      const at = world.now + (delays[i] as number);
+      const event = world.schedule.add(kind, at, to, from, payload, '', '', world.eventIndex);
+      if (world.adversary !== null) world.adversary.sent(world, event);
+    }
+    world.observer?.onSend?.({ from, to, payload, dropped });
+  }
+
+  /** After a fault: what cuts have held up goes on its way, or waits for the next. */
+  retry(): void {
+    const { world } = this;
+    const { heldParts } = world;
+    world.heldParts = [];
+    for (const part of heldParts) this.carry(part);
+  }
+
+  private carry(part: HeldPart): void {
+    const { world, packet } = this;
+    const { from, to, payload, cause } = part;
+    packet.aim(from, to, payload);
+    const isBehind = world.heldParts.some(
+      (other) => other.from === from && isSameWay(payload, other.payload),
+    );
+    const delay = isBehind ? null : world.network.carry(packet, world.actors);
+    if (delay === null) {
+      world.heldParts = [...world.heldParts, part];
+      return;
+    }
+    let at = world.now + delay;
+    // What follows a part that is late for its loss waits for it: only latencies may be overtaken.
+    for (const earlier of partsUnderWay(world, from, to, payload)) {
+      if (earlier.at > world.now + LATE_US) at = Math.max(at, earlier.at);
+    }
+    world.schedule.add(EventKind.message, at, to, from, payload, '', '', cause);
+  }
+}
+
+/** Puts a copy of a message on its way once more: a duplicate, an old packet. */
+export function retransmit(world: World, event: PendingEvent, afterUs: number): void {
+  const { kind, actor, from, payload } = event;
+  world.schedule.add(kind, world.now + afterUs, actor, from, payload, '', '', world.eventIndex);
+}
+
+/** The one packet that a world shows to its network's rules, filled anew for each message. */
+class MutablePacket implements Packet {
+  from = 0;
+  to = 0;
+  payload: Payload = null;
+  private stream = 0;
+  private readonly world: World;
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  get now(): number {
+    return this.world.now;
+  }
+
+  aim(from: number, to: number, payload: Payload): void {
+    this.from = from;
+    this.to = to;
+    this.payload = payload;
+    this.stream = this.world.draws.streams.link(from, to);
+  }
+
+  readonly draw = (bound: number): number =>
+    this.world.draws.draw(this.stream, this.world.now, bound);
+
+  latency(): number {
+    return this.world.network.drawLatency(this.from, this.to, this.draw);
+  }
+}

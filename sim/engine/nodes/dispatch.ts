@@ -1,0 +1,87 @@
+/** From an event to the handler that it is for; and what a handler threw, as a finding. */
+import type { ClientActions } from './client-effects.ts';
+import type { NodeActions } from './effects.ts';
+import { EventKind, payloadType, type FaultAction, type PendingEvent } from '../event.ts';
+import type { Finding } from '../monitor.ts';
+import type { AnyMessage, AnyProtocol, NodeId, Request } from '../protocol.ts';
+import { refuse, streamOf, takeEarlier } from '../network/streams.ts';
+import type { World } from '../world-interface.ts';
+
+const NONE: readonly AnyMessage[] = [];
+
+/** Calls the handler with the effects of its actor; it may throw. */
+export function dispatch(
+  world: World,
+  event: PendingEvent,
+  nodeActions: NodeActions,
+  clientActions: ClientActions,
+): void {
+  const { actor, kind } = event;
+  if (kind === EventKind.fault) {
+    world.lastFaultAt = world.now;
+    const done = world.config.performFault(world, event.payload as FaultAction);
+    world.observer?.onFault?.(done);
+    return;
+  }
+  if (actor >= world.nodes.length) {
+    clientActions.deliver(event);
+    return;
+  }
+  const node = world.own(actor);
+  const stream = streamOf(event);
+  const earlier = stream === null ? NONE : takeEarlier(world, event);
+  if (node.status !== 'up' || node.state === null) {
+    // What arrives at a node that is down is lost, but for streams.
+    if (stream !== null) refuse(world, event, stream);
+    return;
+  }
+  node.hashes = null;
+  const { protocol } = world;
+  const actions = nodeActions.of(node);
+  let returned: unknown;
+  if (kind === EventKind.message) {
+    const from = world.nodeIds[event.from] as NodeId;
+    for (const message of earlier) receive(node.state, from, message, protocol, actions);
+    returned = receive(node.state, from, event.payload as AnyMessage, protocol, actions);
+  } else if (kind === EventKind.timer) {
+    const handler = protocol.onTimer[event.name];
+    if (handler === undefined) throw new Error(`no handler for the timer ${event.name}`);
+    returned = handler(node.state, actions, event.key);
+  } else if (kind === EventKind.request) {
+    returned = protocol.onRequest(node.state, event.payload as Request, actions);
+  } else {
+    returned = actions.synced();
+  }
+  // The compiler lets an async function pass for a handler; it would go on at another node's event.
+  if (isPromise(returned)) throw new Error('a handler must not be async, nor await');
+  actions.settle();
+}
+
+function receive(
+  state: object,
+  from: NodeId,
+  message: AnyMessage,
+  protocol: AnyProtocol,
+  actions: NodeActions,
+): unknown {
+  const handler = protocol.onMessage[message.type];
+  if (handler === undefined) throw new Error(`no handler for ${message.type}`);
+  return handler(state, from, message, actions);
+}
+
+function isPromise(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && 'then' in value;
+}
+
+/** `n3 threw on AppendEntries: …`, for real processes crash as well. */
+export function threwOn(world: World, event: PendingEvent, error: unknown): Finding {
+  const { actor, kind, name, payload } = event;
+  const text = error instanceof Error ? error.message : String(error);
+  if (kind === EventKind.fault) {
+    const what = (payload as FaultAction).kind;
+    return { message: `a node threw on ${what}: ${text}`, facts: [], witness: what };
+  }
+  const what = name === '' ? payloadType(payload) : name;
+  const who = actor < world.nodes.length ? world.nodeIds[actor] : 'a client';
+  return { message: `${who} threw on ${what}: ${text}`, facts: [], witness: what };
+}

@@ -1,0 +1,225 @@
+/** The effects of nodes' handlers: one object per world, aimed at an actor before each call. */
+import { assert } from '../assert.ts';
+import { clone, pick } from '../clone.ts';
+import type { Disk } from './disk.ts';
+import { EventKind, LONGEST_US, type Answer } from '../event.ts';
+import { kill } from './lifecycle.ts';
+import { disarm, type NodeRuntime } from './node.ts';
+import type {
+  AnyMessage,
+  DiskRefusal,
+  Effects,
+  LogEvent,
+  NodeId,
+  Plain,
+  RequestId,
+  Response,
+  Signature,
+  WriteToken,
+} from '../protocol.ts';
+import { signAs } from './signatures.ts';
+import type { World } from '../world-interface.ts';
+
+export class NodeActions implements Effects<AnyMessage, string> {
+  self: NodeId = '';
+  private readonly world: World;
+  private node!: NodeRuntime; // `of` aims before every call.
+  /** Writes that were durable at once and whose protocol is still to be told. */
+  private written: WriteToken[] = [];
+  /** Whether the process has ended itself in the event under way. */
+  private exits = false;
+  /** What the writes of the start() under way hold: filled when there is a state. */
+  private first: object = {};
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  get nodes(): readonly NodeId[] {
+    return this.world.nodeIds;
+  }
+
+  /** Aims at a node. */
+  of(node: NodeRuntime): this {
+    this.node = node;
+    this.exits = false;
+    this.self = node.id;
+    return this;
+  }
+
+  /** Starts the protocol at a node from what its disk holds. */
+  start(node: NodeRuntime): void {
+    const { protocol, options } = this.world;
+    const first = (this.first = {});
+    node.state = protocol.start(clone(node.disk.content), options, this.of(node));
+    Object.assign(first, pick(node.state, protocol.durable));
+    this.settle();
+  }
+
+  /** The process is killed: its machine writes what was written, and speaks for it once more. */
+  kill(node: NodeRuntime): void {
+    node.disk.writeBack();
+    this.world.protocol.onKill?.(node.state as object, this.of(node));
+    // What is in the machine's cache was accepted before the disk began to refuse.
+    node.disk.writeBack(false);
+    this.written = [];
+    this.exits = false;
+  }
+
+  /** The process is asked to end; false when it knows no such question. */
+  stop(node: NodeRuntime): boolean {
+    const { protocol } = this.world;
+    if (protocol.onStop === undefined) return false;
+    node.hashes = null;
+    protocol.onStop(node.state as object, this.of(node));
+    this.settle();
+    return true;
+  }
+
+  now(): number {
+    return this.node.clock.read(this.world.now) / 1000;
+  }
+
+  monotonic(): number {
+    return this.node.clock.readMonotonic(this.world.now) / 1000;
+  }
+
+  get version(): number {
+    return this.node.version;
+  }
+
+  exit(): void {
+    this.exits = true;
+  }
+
+  diskRefusal(): DiskRefusal | null {
+    return this.node.disk.refusal;
+  }
+
+  send(to: NodeId, message: AnyMessage): void {
+    const index = this.world.actorIndex.get(to);
+    if (index === undefined) {
+      throw new Error(`there is no node ${to}; the nodes are n1 to n${this.nodes.length}`);
+    }
+    this.emit(EventKind.message, index, message);
+  }
+
+  respond(request: RequestId, response: Response): void {
+    const index = this.world.actorIndex.get(request.client);
+    if (index === undefined) return;
+    const answer: Answer = { sequence: request.sequence, response };
+    this.emit(EventKind.response, index, answer);
+  }
+
+  setTimer(timer: string, atLeastMs: number, atMostMs: number, key = ''): void {
+    const { world, node } = this;
+    const least = Math.round(atLeastMs * 1000);
+    const range = Math.round(atMostMs * 1000) - least;
+    // Written so that NaN, from an option that does not exist, is refused as well.
+    if (!(range >= 0 && least + range <= LONGEST_US)) {
+      const found = `${atLeastMs} to ${atMostMs} ms`;
+      throw new Error(`timer ${timer}: expected at most 2 hours, the least first; found ${found}`);
+    }
+    const stream = world.draws.streams.actor(node.index);
+    const local = least + world.draws.draw(stream, world.now, range + 1);
+    const deadline = world.now + node.clock.duration(local);
+    const { schedule, eventIndex } = world;
+    schedule.arm(EventKind.timer, node.timers, node.index, timer, key, deadline, eventIndex);
+  }
+
+  cancelTimer(timer: string, key = ''): void {
+    disarm(this.node.timers, timer, key);
+  }
+
+  persist(options?: { readonly barrier: boolean }): WriteToken {
+    const { world, node } = this;
+    const disk = node.disk;
+    const token = disk.nextToken++;
+    const { state } = node;
+    const fields = state === null ? this.first : pick(state, world.protocol.durable);
+    if (syncTime(world, disk) === 0 && disk.writes.length === 0) {
+      disk.settle(fields);
+      if (world.protocol.onPersisted !== undefined) this.written.push(token);
+      return token;
+    }
+    disk.writes.push({ token, fields, barrier: options?.barrier ?? true, outbox: null });
+    startSync(world, node);
+    return token;
+  }
+
+  choose(bound: number): number {
+    const { world } = this;
+    return world.draws.draw(world.draws.streams.actor(this.node.index), world.now, bound);
+  }
+
+  sign(payload: Plain): Signature {
+    const signature = signAs(this.world, this.self, payload);
+    this.world.adversary?.signed(signature, payload);
+    return signature;
+  }
+
+  verify(signature: Signature, payload: Plain): boolean {
+    return signature.tag === signAs(this.world, signature.signer, payload).tag;
+  }
+
+  log(event: LogEvent): void {
+    this.world.log(this.node.index, event);
+  }
+
+  /** Ends an event: tells the protocol of writes that were durable at once, then lets it exit. */
+  settle(): void {
+    const { protocol } = this.world;
+    while (this.written.length > 0) {
+      const tokens = this.written;
+      this.written = [];
+      for (const token of tokens) protocol.onPersisted?.(this.node.state as object, token, this);
+    }
+    if (!this.exits) return;
+    this.exits = false;
+    kill(this.world, this.node.index);
+  }
+
+  /**
+   * A sync has completed: its writes are durable, and what waited for them leaves. Returns what the
+   * last handler returned.
+   */
+  synced(): unknown {
+    const { world, node } = this;
+    const disk = node.disk;
+    const done = disk.takeSynced();
+    const last = done[done.length - 1];
+    assert(last !== undefined, 'a sync covers at least one write');
+    disk.settle(last.fields);
+    for (const { outbox } of done) {
+      if (outbox === null) continue;
+      for (const { kind, to, payload } of outbox) world.transmit(kind, node.index, to, payload);
+    }
+    startSync(world, node);
+    const { protocol } = world;
+    let returned: unknown;
+    for (const { token } of done) {
+      returned = protocol.onPersisted?.(node.state as object, token, this);
+    }
+    return returned;
+  }
+
+  private emit(kind: 0 | 2, to: number, payload: AnyMessage | Answer): void {
+    const { world, node } = this;
+    if (node.disk.blocked) node.disk.hold({ kind, to, payload });
+    else world.transmit(kind, node.index, to, payload);
+  }
+}
+
+/** Begins the next sync when one is needed and possible. */
+export function startSync(world: World, node: NodeRuntime): void {
+  const { disk } = node;
+  if (disk.syncing > 0 || disk.writes.length === 0 || disk.refusal !== null) return;
+  disk.syncing = disk.writes.length;
+  const at = world.now + Math.max(1, syncTime(world, disk));
+  world.schedule.add(EventKind.disk, at, node.index, -1, null, '', '', world.eventIndex);
+}
+
+function syncTime(world: World, disk: Disk): number {
+  if (disk.refusal !== null) return Infinity;
+  return world.config.disk.syncUs + disk.faults.slowUs;
+}

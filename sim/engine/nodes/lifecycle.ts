@@ -1,0 +1,67 @@
+/** Births and deaths: start, crash, kill, restart, wipe, pause, resume. Faults call these. */
+import { EventKind, type PendingEvent } from '../event.ts';
+import type { NodeRuntime } from './node.ts';
+import type { World } from '../world-interface.ts';
+
+/** The machine stops at once: volatile state, timers and unsynced writes are gone. */
+export function crash(world: World, index: number): boolean {
+  const node = world.own(index);
+  if (node.status === 'down') return false;
+  resume(world, index);
+  node.hasPower = false;
+  // What it had not got through a cut goes with it.
+  world.heldParts = world.heldParts.filter(({ from }) => from !== index);
+  const stream = world.draws.streams.actor(index);
+  const choose = (bound: number) => world.draws.draw(stream, world.now, bound);
+  const { disk, state } = node;
+  disk.crash(choose, () =>
+    world.protocol.tear?.(state as object, disk.writes[0]?.fields ?? null, choose),
+  );
+  stop(world, node);
+  return true;
+}
+
+/** The process stops at once, its machine lives on: nothing is lost that was written. */
+export function kill(world: World, index: number): boolean {
+  const node = world.own(index);
+  if (node.status === 'down') return false;
+  resume(world, index);
+  world.nodeActions.kill(node);
+  stop(world, node);
+  return true;
+}
+
+function stop(world: World, node: NodeRuntime): void {
+  const { index } = node;
+  node.status = 'down';
+  node.state = null;
+  node.hashes = null;
+  world.schedule.disarm(node.timers);
+  const syncs: PendingEvent[] = [];
+  world.schedule.each((event) => {
+    if (event.kind === EventKind.disk && event.actor === index) syncs.push(event);
+  });
+  for (const event of syncs) world.schedule.remove(event);
+}
+
+/** The node stops handling events; they wait for it. Its timers go on counting. */
+export function pause(world: World, index: number): boolean {
+  const node = world.own(index);
+  if (node.status !== 'up') return false;
+  node.status = 'paused';
+  return true;
+}
+
+/** What came due during the pause happens now, in the order in which it came due. */
+export function resume(world: World, index: number): boolean {
+  const node = world.own(index);
+  if (node.status !== 'paused') return false;
+  node.status = 'up';
+  comeDue(world, node);
+  return true;
+}
+
+export function comeDue(world: World, node: NodeRuntime): void {
+  for (const slot of node.held) world.schedule.putBack(slot);
+  node.held = [];
+}

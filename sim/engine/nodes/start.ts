@@ -1,0 +1,35 @@
+/** The start of a node from its disk, and of the clients. */
+import { assert } from '../assert.ts';
+import type { ClientActions } from './client-effects.ts';
+import type { NodeActions } from './effects.ts';
+import { clientName } from '../event.ts';
+import { ClientRuntime } from './node.ts';
+import type { World } from '../world-interface.ts';
+import { comeDue } from './lifecycle.ts';
+
+/** Starts a node that is down, from what its disk holds. */
+export function startNode(world: World, index: number, actions: NodeActions): void {
+  const node = world.own(index);
+  assert(node.status === 'down', 'only a node that is down can start');
+  if (node.incarnation < 0) {
+    node.disk.durable = world.config.initialDurable?.[index] ?? null;
+  }
+  node.status = 'up';
+  node.incarnation++;
+  node.hasPower = true;
+  node.hashes = null;
+  comeDue(world, node);
+  actions.start(node);
+}
+
+export function startClients(world: World, actions: ClientActions): void {
+  const config = world.clientsConfig;
+  if (config === null) return;
+  for (let i = 0; i < config.count; i++) {
+    const client = new ClientRuntime(clientName(i), i, world.token);
+    world.clients.push(client);
+    actions.of(client);
+    client.state = config.protocol.start(config.options, actions);
+    actions.planNext(config.workload.pauseUs(i, 0, actions.choose, world.now));
+  }
+}

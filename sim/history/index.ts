@@ -1,0 +1,30 @@
+/** What clients ask and see: workloads, and the record of their operations. */
+export type { ArrivalsConfig } from './arrivals.ts';
+export type { History, Operation } from './operation.ts';
+export { Recorder, type ClientHistory } from './recorder.ts';
+export { toJson } from './to-json.ts';
+export { inModelWords } from './translate.ts';
+export type {
+  AccountsInput,
+  AccountsOutput,
+  AppendInput,
+  AppendOutput,
+  BankInput,
+  BankOutput,
+  CounterInput,
+  CounterOutput,
+  LockInput,
+  LockOutput,
+  MicroOperation,
+  QueueInput,
+  QueueOutput,
+  RegisterInput,
+  RegisterOutput,
+  SetInput,
+  SetOutput,
+  TransactionInput,
+  TransactionOutput,
+  UniqueIdsInput,
+  Value,
+} from './vocabulary.ts';
+export { createWorkload, type OperationsConfig } from './workload.ts';

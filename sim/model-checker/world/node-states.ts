@@ -1,0 +1,220 @@
+/**
+ * The nodes' states: all of a world but what is on its way, with disks, timers and monitors. Most
+ * states of an exploration differ in their messages only, so each event at them is executed once
+ * by the engine and remembered.
+ */
+import {
+  assert,
+  EventKind,
+  EventQueue,
+  finish,
+  forkWatchers,
+  isTimer,
+  mix,
+  PendingEvents,
+  timerId,
+  World,
+  type FaultAction,
+  type NodeRuntime,
+  type PendingEvent,
+  type Request,
+  type Strategy,
+  type TimerRecord,
+  type Violation,
+  type Watcher,
+  type WorldConfig,
+} from '../../engine/index.ts';
+import { Parts, type MessagePart, type NodePart } from './parts.ts';
+
+export interface NodeStates {
+  readonly id: number;
+  readonly runtimes: readonly NodeRuntime[];
+  readonly nodes: readonly NodePart[];
+  readonly watchers: readonly Watcher[];
+  readonly violation: Violation | null;
+  /** The highest of its nodes. */
+  readonly epoch: number;
+  /** What each event leads to, as far as it has been executed. */
+  readonly transitions: Map<number, Transition>;
+  /** By renaming; see `NodeStatesTable.low`. */
+  readonly lows: (number | undefined)[];
+  readonly highs: (number | undefined)[];
+}
+
+export interface Transition {
+  readonly states: NodeStates;
+  /** The ids of the messages that were sent, in ascending order. */
+  readonly sent: readonly number[];
+}
+
+/** Time stands still at zero and every draw is the least: what is explored is order and faults. */
+const stillness: Strategy = {
+  name: 'exhaustive',
+  order: 'untimed',
+  begin() {},
+  choose: () => 0,
+  draw: () => 0,
+};
+
+const MONITOR_SEEDS = [0x3c6ef372, 0x1f83d9ab] as const;
+
+export class NodeStatesTable {
+  readonly all: NodeStates[] = [];
+  readonly start: Transition;
+  readonly world: World;
+  readonly parts: Parts;
+  private readonly byKey = new Map<string, NodeStates>();
+
+  constructor(config: WorldConfig, symmetric: boolean) {
+    const { network } = config;
+    const calm = { ...network, lossPpm: 0, duplicatePpm: 0 };
+    // Parts share what they hold, so nobody may change a message.
+    this.world = new World({ ...config, network: calm, careful: true }, stillness);
+    this.parts = new Parts(this.world.nodeIds, symmetric);
+    this.start = this.transition([]);
+  }
+
+  deliver(states: NodeStates, { kind, to, from, payload }: MessagePart): Transition {
+    return this.execute(states, (world) => {
+      own(world, to);
+      world.perform(world.schedule.add(kind, 0, to, from, payload, '', '', -1));
+    });
+  }
+
+  fire(states: NodeStates, node: number, timer: string): Transition {
+    return this.execute(states, (world) => {
+      const { timers } = own(world, node);
+      const { name, key } = timers.get(timer) as TimerRecord;
+      world.schedule.arm(EventKind.timer, timers, node, name, key, 0, -1);
+      const event = world.schedule.peek();
+      assert(event !== null, 'a timer that was armed is pending');
+      world.perform(event);
+    });
+  }
+
+  sync(states: NodeStates, node: number): Transition {
+    return this.execute(states, (world) => {
+      own(world, node);
+      world.perform(world.schedule.add(EventKind.disk, 0, node, -1, null, '', '', -1));
+    });
+  }
+
+  request(states: NodeStates, node: number, request: Request): Transition {
+    return this.execute(states, (world) => {
+      own(world, node);
+      world.perform(world.schedule.add(EventKind.request, 0, node, -1, request, '', '', -1));
+    });
+  }
+
+  fault(states: NodeStates, node: number, action: FaultAction): Transition {
+    return this.execute(states, (world) => {
+      own(world, node);
+      world.perform(world.scheduleFault(0, action));
+    });
+  }
+
+  /** One lane of the nodes' share in a fingerprint, under a renaming of nodes. */
+  low(states: NodeStates, renaming: number): number {
+    return (states.lows[renaming] ??= this.sum(states, renaming, 0));
+  }
+
+  high(states: NodeStates, renaming: number): number {
+    return (states.highs[renaming] ??= this.sum(states, renaming, 1));
+  }
+
+  /** Lets something happen in the world whose nodes are in these states. */
+  private execute(states: NodeStates, happen: (world: World) => void): Transition {
+    const { world } = this;
+    world.token = {};
+    world.nodes = states.runtimes.slice();
+    world.watchers = forkWatchers(states.watchers);
+    world.schedule = new PendingEvents(new EventQueue(8));
+    world.now = 0;
+    world.lastFaultAt = 0;
+    world.violation = states.violation;
+    happen(world);
+    return this.transition(states.nodes);
+  }
+
+  /** What the world is now, as states and messages. `before`: parts of nodes as they were. */
+  private transition(before: readonly NodePart[]): Transition {
+    const { world, parts } = this;
+    const sent: number[] = [];
+    world.schedule.each((event: PendingEvent) => {
+      // Timers and syncs are to be seen at the nodes.
+      if (isTimer(event) || event.kind === EventKind.disk) return;
+      const { kind, actor, from, payload } = event;
+      sent.push(parts.message(kind, actor, from, payload).id);
+    });
+    sent.sort((a, b) => a - b);
+    const runtimes = world.nodes;
+    const nodes = runtimes.map((runtime, i) => {
+      const part = before[i];
+      return part !== undefined && runtime.owner !== world.token ? part : parts.node(runtime);
+    });
+    return { states: this.intern(runtimes, nodes), sent };
+  }
+
+  private intern(runtimes: readonly NodeRuntime[], nodes: readonly NodePart[]): NodeStates {
+    const { watchers, violation } = this.world;
+    const remembered = watchers.map(({ monitor }) => monitor.hash?.() ?? 0);
+    const ids = nodes.map(({ id }) => id);
+    const key = `${ids.join()};${remembered.join()};${violation?.invariant ?? ''}`;
+    let states = this.byKey.get(key);
+    if (states === undefined) {
+      const transitions = new Map<number, Transition>();
+      const id = this.all.length;
+      const epoch = Math.max(...runtimes.map((runtime) => this.epochOf(runtime)));
+      states = {
+        id,
+        runtimes,
+        nodes,
+        watchers,
+        violation,
+        epoch,
+        transitions,
+        lows: [],
+        highs: [],
+      };
+      this.all.push(states);
+      this.byKey.set(key, states);
+    }
+    return states;
+  }
+
+  private epochOf({ state }: NodeRuntime): number {
+    return state === null ? 0 : this.world.protocol.observe(state).epoch;
+  }
+
+  private sum({ nodes, watchers, violation }: NodeStates, renaming: number, lane: 0 | 1): number {
+    const { parts } = this;
+    const place = (node: number) => parts.place(node, renaming);
+    let h: number = MONITOR_SEEDS[lane];
+    for (const { monitor } of watchers) h = mix(h, monitor.hash?.(place) ?? 0);
+    let sum = finish(mix(h, violation === null ? 0 : 1));
+    for (const part of nodes) {
+      sum =
+        (sum + (lane === 0 ? parts.nodeLow(part, renaming) : parts.nodeHigh(part, renaming))) | 0;
+    }
+    return sum;
+  }
+}
+
+/** The node, ready to act; its timers are in no queue, for the world's is new. */
+function own(world: World, index: number): NodeRuntime {
+  const node = world.own(index);
+  for (const timer of node.timers.values()) {
+    timer.slot = -1;
+    timer.deadline = 0;
+  }
+  return node;
+}
+
+/** The timers that could fire and whether a sync could complete, for a node that is up. */
+export function armedTimers({ runtime }: NodePart): readonly string[] {
+  const armed: string[] = [];
+  for (const { armed: isArmed, name, key } of runtime.timers.values()) {
+    if (isArmed) armed.push(timerId(name, key));
+  }
+  return armed.sort((a, b) => (a < b ? -1 : 1));
+}

@@ -1,0 +1,152 @@
+/** A running program as Node's modules see it. Types only: see instance.ts. */
+import type { NodeId, OpenStream, Plain } from '../../engine/index.ts';
+import type { DiskImage } from '../disk-image.ts';
+import type { EventEmitter } from 'node:events';
+import type { Machine } from './machine.ts';
+import type { End, Part, World } from './part.ts';
+import type { Call, Immediate, Timers } from './timer-queue.ts';
+
+export interface Running extends Machine {
+  readonly birth: Birth;
+  readonly id: NodeId;
+  readonly world: World;
+  readonly end: End | null;
+  readonly diskError: 'ENOSPC' | 'EIO' | null;
+  readonly timers: Timers;
+  readonly immediates: Immediate[];
+  readonly talkative: OpenSocket[];
+  readonly sockets: Map<string, OpenSocket>;
+  readonly servers: Map<number | string, Listening>;
+  readonly holding: Set<Holding>;
+  readonly own: Builtins;
+  readonly syncing: number;
+  operations: number;
+  connections: number;
+  ports: number;
+  bound(call: Call): Call;
+  nextTick(call: Call, args: readonly unknown[]): void;
+  step(): void;
+  fail(error: unknown): void;
+  rejected(reason: unknown, promise: unknown): void;
+  exit(code: number): never;
+  finish(end: End): void;
+  signal(name: string): void;
+  persist(image: DiskImage, waits: boolean, done: () => void): void;
+  observe(view: Readonly<Record<string, Plain>>): void;
+}
+
+/** A socket in the table of its program. */
+export interface OpenSocket extends Holding {
+  readonly destroyed: boolean;
+  readonly link: {
+    readonly peer: NodeId;
+    receive(part: Part): void;
+    flush(): void;
+    probe(): void;
+    hangUp(): void;
+    toStream(): OpenStream;
+  };
+}
+
+/** A server in the table of its program. */
+export interface Listening {
+  /** Whether the process stays alive for it; absent: yes. */
+  holds?: boolean;
+}
+
+/** Names and addresses of all nodes. */
+export interface Hosts {
+  /** The address of a host name; null: nobody has it. */
+  address(name: string): string | null;
+  node(address: string): NodeId | null;
+}
+
+/** A compiled file: called once for each life, with what belongs to it. */
+export type Program = (...given: unknown[]) => unknown;
+
+export interface Birth {
+  readonly id: NodeId;
+  readonly program: Program;
+  /** Its files and packages; null: it has none. */
+  readonly shared: Shared | null;
+  readonly seed: number;
+  readonly hosts: Hosts;
+  readonly env: Readonly<Record<string, string>>;
+  readonly args: readonly string[];
+  /** The program's own file as it sees it: /app/worker.ts */
+  readonly file: string;
+  /** What its disk holds when it starts. */
+  readonly disk: DiskImage;
+  /** Folders of this machine in which its code lies, the program's own first. */
+  readonly folders: readonly string[];
+}
+
+/** A file of a program or of one of its packages. */
+export interface Source {
+  /** `/app/src/worker.ts` */
+  readonly place: string;
+  /** The name of its package; null: it is in none. */
+  readonly package: string | null;
+  /** The simulator's own: it serves every life, whatever it does. */
+  readonly isOurs: boolean;
+  /** Whether it was written as an ES module. */
+  readonly isModern: boolean;
+  compiled(): Program;
+}
+
+export interface Sources {
+  readonly main: Source;
+  /** What `name` or `import:name` means in the file at a place; null: nothing. */
+  resolve(name: string, from: string): Source | null;
+}
+
+/** What all lives of a program have in common. */
+export interface Shared {
+  readonly sources: Sources;
+  /** The life in which shared files are evaluated, and stay. */
+  keeper: Running | null;
+  /** The names of the packages that are shared. */
+  readonly packages: Set<string>;
+  /** Looks on while a file is evaluated. */
+  watch: ((source: Source, evaluate: () => void) => void) | null;
+}
+
+export interface Module {
+  exports: unknown;
+  loaded: boolean;
+  readonly [more: string]: unknown;
+}
+
+export interface Builtins {
+  /** Listeners of `process`. */
+  readonly events: EventEmitter;
+  /** What `process` says of this program; a program may add to it. */
+  readonly process: OwnProcess;
+  readonly console: Readonly<Record<string, (...given: unknown[]) => void>>;
+  readonly agents: Map<string, unknown>;
+  /** `globalThis.x = 1` */
+  readonly globals: Record<PropertyKey, unknown>;
+  /** Modules that are made once for each program. */
+  readonly modules: Map<string, unknown>;
+  /** The files that it has evaluated, and the first of them. */
+  readonly files: Map<Source, Module>;
+  main: Module | undefined;
+  isLoadingPackage: boolean;
+  /** What it has put on modules of Node, and how often it changed anything that is overlaid. */
+  readonly patches: Map<object, Record<PropertyKey, unknown>>;
+  changes: number;
+  prepareStackTrace?: unknown;
+  /** Takes out of Node's modules what would stay there after its end. */
+  readonly releases: (() => void)[];
+}
+
+export interface OwnProcess extends Record<PropertyKey, unknown> {
+  emit(event: string, ...given: unknown[]): boolean;
+  exitCode: unknown;
+}
+
+/** Something open that may keep a process alive: a socket, a server, a port for messages. */
+export interface Holding {
+  /** False once it has been told to `unref()`. */
+  readonly holds: boolean;
+}

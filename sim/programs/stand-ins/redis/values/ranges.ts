@@ -1,0 +1,83 @@
+/** Parts of a sorted set: by rank, by score or by the order of its members. */
+import { float, integer, options, slice, syntaxError } from '../arguments.ts';
+import { Refusal } from '../reply.ts';
+import type { Scored, SortedSet } from './sorted-set.ts';
+
+/** From one place of the order to another. */
+type Part = readonly [from: number, to: number];
+
+/** `5`, `(5`, `-inf`: where the members begin that are above it, or with it. */
+function scorePlace(set: SortedSet, text: string, isEnd: boolean): number {
+  const isOpen = text.startsWith('(');
+  const bound = float(isOpen ? text.slice(1) : text, 'ERR min or max is not a float');
+  const isIncluded = isEnd === isOpen;
+  return set.countWhile(({ score }) => (isIncluded ? score < bound : score <= bound));
+}
+
+/** `[a`, `(a`, `-`, `+`: for members that all have the same score. */
+function lexPlace(set: SortedSet, text: string, isEnd: boolean): number {
+  if (text === '-') return 0;
+  if (text === '+') return set.size;
+  const sign = text[0];
+  if (sign !== '[' && sign !== '(') throw new Refusal('ERR min or max not valid string range item');
+  const bound = text.slice(1);
+  const isIncluded = isEnd === (sign === '(');
+  return set.countWhile(({ member }) => (isIncluded ? member < bound : member <= bound));
+}
+
+export const byScore = (set: SortedSet, min: string, max: string): Part => [
+  scorePlace(set, min, false),
+  scorePlace(set, max, true),
+];
+
+export const byLex = (set: SortedSet, min: string, max: string): Part => [
+  lexPlace(set, min, false),
+  lexPlace(set, max, true),
+];
+
+export const byRank = (set: SortedSet, start: string, end: string): Part =>
+  slice(start, end, set.size);
+
+interface Wanted {
+  readonly by: 'rank' | 'score' | 'lex';
+  readonly isReversed: boolean;
+}
+
+/** The options of ZRANGE and of its older relatives, which have some of them in their names. */
+export function rangeOptions(words: readonly string[], wanted?: Wanted) {
+  const known = { BYSCORE: 0, BYLEX: 0, REV: 0, LIMIT: 2, WITHSCORES: 0 };
+  const given = options(words, known);
+  const by =
+    wanted?.by ??
+    (given.BYSCORE !== undefined ? 'score' : given.BYLEX !== undefined ? 'lex' : 'rank');
+  if (wanted !== undefined && (given.BYSCORE ?? given.BYLEX ?? given.REV) !== undefined) {
+    throw syntaxError();
+  }
+  if (given.LIMIT !== undefined && by === 'rank') {
+    throw new Refusal(
+      'ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX',
+    );
+  }
+  if (given.WITHSCORES !== undefined && by === 'lex') {
+    throw new Refusal('ERR syntax error, WITHSCORES not supported in combination with BYLEX');
+  }
+  const [offset = 0, count = -1] = (given.LIMIT ?? []).map((text) => integer(text));
+  const isReversed = wanted?.isReversed ?? given.REV !== undefined;
+  return { by, isReversed, offset, count, withScores: given.WITHSCORES !== undefined };
+}
+
+export type Range = ReturnType<typeof rangeOptions>;
+
+/** The members of a part, in the order that the range asks for. */
+export function membersOf(set: SortedSet, one: string, other: string, range: Range): Scored[] {
+  const { by, isReversed, offset, count } = range;
+  if (by === 'rank') {
+    const ordered = isReversed ? set.ordered.toReversed() : set.ordered;
+    return ordered.slice(...byRank(set, one, other));
+  }
+  const [min, max] = isReversed ? [other, one] : [one, other];
+  const part = set.ordered.slice(...(by === 'score' ? byScore : byLex)(set, min, max));
+  if (isReversed) part.reverse();
+  if (offset < 0) return [];
+  return part.slice(offset, count < 0 ? Infinity : offset + count);
+}

@@ -1,0 +1,44 @@
+/** The protocols that come with Schism, their invariants and their mutants. */
+import { historyInvariants } from '../../invariants/history/index.ts';
+import { defaultClient } from '../../protocols/common/index.ts';
+import type { Invariant } from '../engine/index.ts';
+import type { Catalogue, MutantEntry, ProtocolEntry } from '../scenario/index.ts';
+import { entryModules } from '../../protocols/entries.generated.ts';
+
+/** Lists begin with these; any other protocol follows in the order of the folders. */
+const first = `raft two-phase-commit three-phase-commit commit-over-raft percolator saga
+  range-partitioning consistent-hashing multi-paxos pbft quorum-register replication
+  chain-replication conflict-resolution broadcast consistent-cut two-generals`.split(/\s+/);
+
+const rankOf = ({ name }: ProtocolEntry) =>
+  first.includes(name) ? first.indexOf(name) : first.length;
+
+const entries = entryModules
+  .flatMap((module) => Object.values<ProtocolEntry>(module))
+  .toSorted((a, b) => rankOf(a) - rankOf(b));
+
+export const catalogue: Catalogue = {
+  protocols: new Map(entries.map((entry) => [entry.name, entry])),
+  defaultClient,
+  historyInvariants,
+};
+
+/** Every invariant once, with the protocols that are held to it. */
+export function invariants(): { readonly invariant: Invariant; readonly protocols: string[] }[] {
+  const found = new Map<string, { readonly invariant: Invariant; readonly protocols: string[] }>();
+  for (const { name, invariants, unpromised = [] } of entries) {
+    for (const invariant of [...invariants, ...unpromised]) {
+      const known = found.get(invariant.id);
+      if (known === undefined) found.set(invariant.id, { invariant, protocols: [name] });
+      else known.protocols.push(name);
+    }
+  }
+  const all = entries.map(({ name }) => name);
+  const history = historyInvariants.map((invariant) => ({ invariant, protocols: all }));
+  return [...found.values(), ...history];
+}
+
+/** The mutants of all protocols. */
+export function mutants(): readonly MutantEntry[] {
+  return entries.flatMap((entry) => entry.mutants);
+}

@@ -1,0 +1,64 @@
+/** Ordinary programs as nodes (`programs`): what runs, how often, and with which environment. */
+import { z } from 'zod';
+import { duration } from './common.ts';
+
+const word = z.union([z.string(), z.number(), z.boolean()]).transform(String);
+
+/** Host names: letters, digits and hyphens; a number is put behind when there are several. */
+const NAME = /^[a-z][a-z\d-]{0,40}$/;
+
+export const programConfig = z
+  .strictObject({
+    run: z
+      .string()
+      .min(1)
+      .describe("A file of one's own (./worker.ts), or a stand-in for a service: redis."),
+    count: z.int().min(1).max(100).default(1).describe('How many nodes run it. Default 1.'),
+    env: z
+      .record(z.string(), word)
+      .default({})
+      .describe('Its environment. Nothing of this machine gets in.'),
+    args: z.array(word).default([]).describe('Its arguments.'),
+    options: z
+      .record(z.string(), z.unknown())
+      .default({})
+      .describe('Options of a stand-in; a program of your own has `env` and `args`.'),
+    next: z
+      .array(z.string().regex(/^\.{1,2}\//, { error: 'expected a file: ./worker-2.ts' }))
+      .default([])
+      .describe('Later versions of the program: each `upgrade` starts the next one.'),
+    restart: duration
+      .optional()
+      .describe(
+        'A supervisor starts it again, so long after it ended by itself. Left out: nobody does.',
+      ),
+  })
+  .describe('A program, and how many nodes run it.');
+
+export const programs = z
+  .record(
+    z.string().regex(NAME, {
+      error: 'expected the name of a host: small letters, digits and hyphens',
+    }),
+    programConfig,
+  )
+  .describe(
+    'Ordinary programs, by the names of their hosts: `worker` alone, worker-1 and worker-2 when ' +
+      'there are two.',
+  );
+
+export const rulesModule = z
+  .string()
+  .regex(/^\.{1,2}\//, { error: 'expected a module beside the scenario: ./rules.ts' });
+
+export type ProgramConfig = z.output<typeof programConfig>;
+export type ProgramsConfig = z.output<typeof programs>;
+
+/** The names of all nodes, in the order in which the programs are written. */
+export function hostNames(
+  written: Readonly<Record<string, { readonly count?: number | undefined }>>,
+): string[] {
+  return Object.entries(written).flatMap(([name, { count = 1 }]) =>
+    count === 1 ? [name] : Array.from({ length: count }, (_, i) => `${name}-${i + 1}`),
+  );
+}

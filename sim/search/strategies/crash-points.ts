@@ -1,0 +1,66 @@
+/**
+ * Crashes between writes: who crashes is mostly a node that has something on its way to its disk,
+ * and it is soon up again, without it. Only where memory and disk differ does a crash show what a
+ * protocol has forgotten to wait for. After Alagappan et al., "Correlated crash vulnerabilities"
+ * (PACE, OSDI 2016), which crashes replicas at their updates of files.
+ */
+import {
+  ChoiceClass,
+  EventKind,
+  valueOf,
+  type Enabled,
+  type Strategy,
+} from '../../engine/index.ts';
+import { Chance } from '../chance.ts';
+import { Follow } from './follow.ts';
+import { weighted, weightsOf } from '../weights.ts';
+
+/** While something is being written, a crash happens this often, in a million; drawn for a run. */
+const CRASH_PPM = [20_000, 50_000, 100_000] as const;
+/** While a node is down, it restarts this often. */
+const RESTART_PPM = 300_000;
+
+const restartsOnly = weightsOf({ restart: 1 });
+
+export class CrashPoints implements Strategy {
+  readonly name = 'crash-points';
+  readonly order = 'untimed';
+  readonly draw = valueOf;
+  private readonly chance: Chance;
+  private readonly crashPpm: number;
+  /** What happens between the crashes. */
+  private readonly follow: Follow;
+
+  constructor(seed: number) {
+    this.chance = new Chance(~seed);
+    this.crashPpm = CRASH_PPM[this.chance.below(CRASH_PPM.length)] as number;
+    this.follow = new Follow(seed);
+  }
+
+  begin(): void {}
+
+  choose(enabled: Enabled): number {
+    const { chance, crashPpm, follow } = this;
+    const crash = chance.happens(crashPpm) ? this.crashOfWriter(enabled) : -1;
+    if (crash >= 0) return crash;
+    const restart = chance.happens(RESTART_PPM) ? weighted(enabled, restartsOnly, chance) : -1;
+    return restart >= 0 ? restart : follow.choose(enabled);
+  }
+
+  /** The crash of a node whose disk is writing; -1: there is none, or no crash is left. */
+  private crashOfWriter(enabled: Enabled): number {
+    const { ends } = enabled;
+    const writers: number[] = [];
+    for (let i = 0; i < (ends[ChoiceClass.deliver] as number); i++) {
+      const { kind, actor } = enabled.delivery(i);
+      if (kind === EventKind.disk) writers.push(actor);
+    }
+    if (writers.length === 0) return -1;
+    const writer = writers[this.chance.below(writers.length)];
+    const end = ends[ChoiceClass.crash] as number;
+    for (let i = ends[ChoiceClass.crash - 1] as number; i < end; i++) {
+      if (enabled.actor(i) === writer) return i;
+    }
+    return -1;
+  }
+}

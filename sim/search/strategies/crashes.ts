@@ -1,0 +1,47 @@
+/**
+ * For protocols that take silence for a crash: all messages arrive in time, and nodes do crash, one
+ * at a time, at any event. Afterwards nothing more goes wrong, and bounded promises have to hold.
+ */
+import { run as runWorld, timed, type FaultAction, type World } from '../../engine/index.ts';
+import { UnderSearch, type Arm } from '../arm.ts';
+import { Chance } from '../chance.ts';
+
+/** Between two faults. */
+const MOST_EVENTS = 40;
+
+export const crashes: Arm = {
+  name: 'crashes',
+  source: 'Skeen, Nonblocking commit protocols, SIGMOD 1981, §2: the failures that he assumes',
+  begin: (context) => ({
+    run(number, watch) {
+      const { horizon, crashes: count } = context.scope;
+      const chance = new Chance(context.seedOf(number));
+      const worldSeed = context.timedSeedOf(number);
+      const world = context.make(worldSeed, timed);
+      watch?.(world);
+      for (let i = 0; i < count && world.violation === null; i++) {
+        const node = world.nodeIds[chance.below(world.nodes.length)] as string;
+        pass(world, chance.below(MOST_EVENTS));
+        perform(world, { kind: 'crash', nodes: [node] });
+        pass(world, chance.below(MOST_EVENTS));
+        const isBack = i + 1 < count || chance.below(2) === 0;
+        if (isBack) perform(world, { kind: 'restart', nodes: [node] });
+      }
+      const peaceFrom = world.counters.events;
+      if (world.director instanceof UnderSearch) world.director.isOver = true;
+      pass(world, horizon);
+      if (world.violation === null) world.finish();
+      const { violation, counters } = world;
+      return { events: counters.events, violation, world, worldSeed, peaceFrom };
+    },
+  }),
+};
+
+function pass(world: World, maxEvents: number): void {
+  // Without an end: where nothing is left to happen, time stands still until the next crash.
+  if (world.violation === null) runWorld(world, { untilUs: Infinity, maxEvents });
+}
+
+function perform(world: World, fault: FaultAction): void {
+  if (world.violation === null) world.perform(world.scheduleFault(world.now, fault));
+}

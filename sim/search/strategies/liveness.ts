@@ -1,0 +1,175 @@
+/**
+ * Liveness: after any safety prefix faults end, a core of the cluster is made whole, and then, in
+ * the order of virtual time, it has to make progress before long. The second phase of TigerBeetle's
+ * VOPR; a bounded stand-in for "eventually", so what it finds is a suspicion with a number.
+ */
+import { run as runWorld, timed } from '../../engine/index.ts';
+import type { FaultAction, Observation, Violation, World } from '../../engine/index.ts';
+import { decidersOf } from '../../faults/index.ts';
+import { UnderSearch, type Arm } from '../arm.ts';
+import { Chance } from '../chance.ts';
+import { RandomWalk } from './random-walk.ts';
+
+export interface LivenessOptions {
+  /** How long the core has, and then again for new requests, in microseconds of virtual time. */
+  readonly boundUs: number;
+  /** A fresh request is put into a leader's hands so often within the bound. */
+  readonly requests: number;
+}
+
+export const defaultLiveness: LivenessOptions = Object.freeze({
+  boundUs: 20_000_000,
+  requests: 4,
+});
+
+/** Far more than a small cluster has in the bound. */
+const MOST_EVENTS = 100_000;
+/** After so many events a look whether it is known already. */
+const STRIDE = 32;
+
+/** The id of what `demandProgress` finds where the world has no liveness invariant of its own. */
+export const PROGRESS = 'liveness/core-makes-progress';
+
+/** Random walks, each followed by the demand. */
+export function livenessArm(options: LivenessOptions = defaultLiveness): Arm {
+  return {
+    name: 'liveness',
+    source: 'after the liveness mode of TigerBeetle VOPR',
+    begin: (context) => ({
+      run(number, watch) {
+        const seed = context.seedOf(number);
+        const worldSeed = context.worldSeedOf(number);
+        const prefix = context.copy(number, new RandomWalk(seed));
+        watch?.(prefix);
+        const { events } = context.play(prefix);
+        if (prefix.violation !== null) {
+          return { events, violation: prefix.violation, world: prefix, worldSeed };
+        }
+        const world = prefix.fork(timed);
+        watch?.(world);
+        const core = drawCore(world, new Chance(~seed));
+        const violation = demandProgress(world, core, options);
+        const { events: all } = world.counters;
+        return { events: all, violation, world, worldSeed, peaceFrom: events };
+      },
+    }),
+  };
+}
+
+/**
+ * Ends all faults, leaves only the nodes of `core` up (a quorum, by index), and lets time pass:
+ * after one of some requests that a leader gets, a position has to be decided that was not before
+ * it. The world must draw in timed order; it is used up. Bounded liveness monitors of the world
+ * have their say first; no more time passes than it takes to know.
+ */
+export function demandProgress(
+  world: World,
+  core: readonly number[],
+  { boundUs, requests }: LivenessOptions = defaultLiveness,
+): Violation | null {
+  if (world.director instanceof UnderSearch) world.director.isOver = true;
+  heal(world, core);
+  // Without a log only the world's own monitors know what progress is.
+  const isKnown = () => haveJudged(world);
+  pass(world, world.now + boundUs, isKnown);
+  if (!hasLog(world)) return world.finish();
+  const since = world.now;
+  let before = decidedIn(world, core);
+  const isMade = () => decidedIn(world, core) > before;
+  for (let i = 1; i <= requests && world.violation === null; i++) {
+    before = decidedIn(world, core);
+    perform(world, {
+      kind: 'request',
+      node: '{leader}',
+      command: { type: 'put', key: 'progress', value: i },
+    });
+    pass(world, since + Math.round((boundUs * i) / requests), isMade);
+    if (world.violation === null && isMade()) return world.finish();
+  }
+  return world.violation ?? stuck(world, core, before, boundUs);
+}
+
+/** Until then, or until it is so; that is looked at now and then. */
+function pass(world: World, untilUs: number, isSo: () => boolean): void {
+  for (let events = 0; events < MOST_EVENTS && !isSo(); events += STRIDE) {
+    if (runWorld(world, { untilUs, maxEvents: STRIDE }).reason !== 'events') return;
+  }
+}
+
+/** Whether all invariants about progress have seen it; where there are none, nobody ever has. */
+function haveJudged({ config, unjudged }: World): boolean {
+  const promised = config.invariants.filter(({ id }) => id.endsWith('/liveness'));
+  return promised.length > 0 && !promised.some(({ id }) => unjudged.includes(id));
+}
+
+/**
+ * Nodes that can decide by themselves, drawn: whoever is not among them is not needed. Where there
+ * is no log to decide about, what replicas owe each other is owed by all.
+ */
+export function drawCore(world: World, chance: Chance): number[] {
+  const decides = decidersOf(world);
+  const all = world.nodes.map(({ index }) => index);
+  if (!hasLog(world)) return all;
+  const core: number[] = [];
+  while (!decides(core) && all.length > 0) {
+    core.push(...all.splice(chance.below(all.length), 1));
+  }
+  return core.sort((a, b) => a - b);
+}
+
+function heal(world: World, core: readonly number[]): void {
+  const named = (nodes: readonly number[]) => nodes.map((node) => world.nodeIds[node] as string);
+  const others = world.nodes.map(({ index }) => index).filter((node) => !core.includes(node));
+  const faults: readonly FaultAction[] = [
+    ...(['partitions', 'messages', 'clocks', 'disks'] as const).map((what) => {
+      return { kind: 'heal', what };
+    }),
+    { kind: 'resume', nodes: named(core) },
+    { kind: 'crash', nodes: named(others) },
+    { kind: 'restart', nodes: named(core) },
+  ];
+  for (const fault of faults) {
+    const isNothing = 'nodes' in fault && (fault.nodes as readonly string[]).length === 0;
+    if (world.violation === null && !isNothing) perform(world, fault);
+  }
+}
+
+function perform(world: World, fault: FaultAction): void {
+  world.perform(world.scheduleFault(world.now, fault));
+}
+
+/** How far somebody in the core knows positions to be decided. */
+function decidedIn(world: World, core: readonly number[]): number {
+  return Math.max(...core.map((node) => observationOf(world, node)?.decided ?? 0));
+}
+
+function hasLog(world: World): boolean {
+  return world.nodes.some(({ index }) => (observationOf(world, index)?.log ?? null) !== null);
+}
+
+function observationOf(world: World, node: number): Observation | null {
+  const state = world.nodes[node]?.state ?? null;
+  return state === null ? null : world.protocol.observe(state);
+}
+
+function stuck(world: World, core: readonly number[], before: number, boundUs: number): Violation {
+  const names = core.map((node) => world.nodeIds[node] as string);
+  const facts = core.map((node) => {
+    const name = world.nodeIds[node] as string;
+    const seen = observationOf(world, node);
+    if (seen === null) return { text: `${name} is down`, node: name };
+    const { role, epoch, decided } = seen;
+    return { text: `${name} is ${role} in epoch ${epoch}, decided up to ${decided}`, node: name };
+  });
+  return {
+    invariant: PROGRESS,
+    message:
+      `${names.join(', ')} decide nothing after ${before} ` +
+      `in ${boundUs / 1000} ms without faults`,
+    event: world.eventIndex,
+    at: world.now,
+    node: null,
+    facts,
+    witness: 'no progress',
+  };
+}

@@ -1,0 +1,78 @@
+/**
+ * Quorums: at any time as many nodes as can decide, drawn at random, talk among themselves and the
+ * others stand still. Whatever is decided is decided by a quorum, and errors of consensus lie where
+ * one takes over from another. Ours; after the lossy rounds of Drăgoi et al., "Testing
+ * consensus implementations using communication closure" (OOPSLA 2020).
+ */
+import { ChoiceClass, valueOf } from '../../engine/index.ts';
+import type { Enabled, PendingEvent, RunInfo, Strategy } from '../../engine/index.ts';
+import { shuffled } from '../../faults/index.ts';
+import { Chance } from '../chance.ts';
+import { ordinaryWeights, weighted } from '../weights.ts';
+
+/** So often another quorum takes over, in a million steps; drawn for the run. */
+const TURNS_PPM = [100_000, 200_000, 350_000, 500_000] as const;
+/** So often, at least and at most, the newest message is preferred, in a million. */
+const LEAST_PPM = 300_000;
+const MOST_PPM = 900_000;
+
+export class Quorums implements Strategy {
+  readonly name = 'quorums';
+  readonly order = 'untimed';
+  readonly draw = valueOf;
+  /** By node: 1 while it is active. */
+  active = new Uint8Array(0);
+  private readonly quorum: number;
+  private readonly chance: Chance;
+  private readonly turnPpm: number;
+  private readonly newestPpm: number;
+
+  /** So many nodes are active at a time, two at least where there are two. */
+  constructor(seed: number, quorum: number) {
+    this.quorum = quorum;
+    this.chance = new Chance(seed);
+    this.turnPpm = TURNS_PPM[this.chance.below(TURNS_PPM.length)] as number;
+    this.newestPpm = LEAST_PPM + this.chance.below(MOST_PPM - LEAST_PPM + 1);
+  }
+
+  begin({ nodes }: RunInfo): void {
+    this.active = new Uint8Array(nodes);
+    this.turn();
+  }
+
+  choose(enabled: Enabled): number {
+    const { chance } = this;
+    for (;;) {
+      // A quorum that has nothing to do is followed by another, sooner or later.
+      if (chance.happens(this.turnPpm)) this.turn();
+      if (chance.happens(this.newestPpm)) {
+        const newest = this.newestDelivery(enabled);
+        if (newest >= 0) return newest;
+      }
+      const choice = weighted(enabled, ordinaryWeights, chance);
+      if (choice < 0) return chance.below(enabled.count);
+      const event = enabled.at(choice);
+      if (event === null || this.isAmongActive(event)) return choice;
+    }
+  }
+
+  /** Another quorum, drawn. */
+  private turn(): void {
+    const { active, chance } = this;
+    const order = shuffled(active.length, (bound) => chance.below(bound));
+    order.forEach((node, place) => (active[node] = Number(place < this.quorum)));
+  }
+
+  private newestDelivery(enabled: Enabled): number {
+    for (let at = (enabled.ends[ChoiceClass.deliver] as number) - 1; at >= 0; at--) {
+      if (this.isAmongActive(enabled.delivery(at))) return at;
+    }
+    return -1;
+  }
+
+  /** Clients, and faults of the timeline, are always active. */
+  private isAmongActive({ from, actor }: PendingEvent): boolean {
+    const { active } = this;
+    return active[actor] !== 0 && active[from] !== 0;
+  }
+}

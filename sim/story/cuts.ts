@@ -1,0 +1,194 @@
+/** Cuts of the network: who reaches whom at the moment, and what each side got done. */
+import type { FaultAction, Observation, World } from '../engine/index.ts';
+import { cutsInForce, decidersOf, groups, list, type Fault } from '../faults/index.ts';
+import type { Decided, Entries } from './entries.ts';
+import { count, ranges } from './words.ts';
+
+/** A node as the story sees it; null while it is down. */
+export type Seen = Observation | null;
+
+interface Side {
+  readonly nodes: readonly number[];
+  /** What its nodes were the first to know to be decided. */
+  readonly decided: Decided[];
+}
+
+export interface Told {
+  readonly text: string;
+  readonly details: readonly string[];
+}
+
+export class Cuts {
+  private readonly world: World;
+  private readonly entries: Entries;
+  /** Who is together; empty while the network is whole, or cut so that nobody could say. */
+  private sides: readonly Side[] = [];
+  /** When that began, in microseconds. */
+  private since = 0;
+  /** Another cut began or ended while this one was in force. */
+  private isPart = false;
+
+  constructor(world: World, entries: Entries) {
+    this.world = world;
+    this.entries = entries;
+  }
+
+  get any(): boolean {
+    return cutsInForce(this.world).length > 0;
+  }
+
+  /** A node was the first to know that something is decided. */
+  decided(node: number, found: readonly Decided[]): void {
+    if (found.length === 0) return;
+    this.sides.find(({ nodes }) => nodes.includes(node))?.decided.push(...found);
+  }
+
+  /** How the network is after a fault that began or ended a cut; `text` is about that one alone. */
+  changed(fault: FaultAction, text: string, seen: readonly Seen[]): Told {
+    const { sides: before } = this;
+    const left = cutsInForce(this.world).length;
+    const isEnd = fault.kind === 'end' || fault.kind === 'heal';
+    const others = isEnd ? left : left - 1;
+    const sides = this.sidesNow();
+    const isSame = namesOf(this.world, sides) === namesOf(this.world, before);
+    const head = this.isPart || others > 0 ? 'until then' : 'meanwhile';
+    const deeds = isSame || this.since === this.world.now ? [] : this.deeds(head, seen);
+    if (!isSame) {
+      this.sides = sides.map((nodes) => ({ nodes, decided: [] }));
+      this.since = this.world.now;
+    }
+    this.isPart = others > 0;
+    const details = isEnd ? deeds : [...this.leader(seen), ...deeds];
+    if (isSame && !isEnd && sides.length > 0) {
+      return { text: `another cut changes nothing: ${namesOf(this.world, sides)}`, details };
+    }
+    return { text: this.sentence(fault as Fault, text, others, sides), details };
+  }
+
+  private sentence(
+    fault: Fault,
+    text: string,
+    others: number,
+    sides: readonly (readonly number[])[],
+  ): string {
+    const state = namesOf(this.world, sides);
+    if (fault.kind === 'end' || fault.kind === 'heal') {
+      if (others === 0) return text;
+      const still = others === 1 ? 'another lasts' : 'others last';
+      return sides.length > 0
+        ? `one cut ends; the network is still split: ${state}`
+        : `one cut ends, ${still}`;
+    }
+    if (others > 0 && sides.length > 0) return `the network splits further: ${state}`;
+    if (fault.kind !== 'partition') return text;
+    const named = fault.sides.flat();
+    const between = this.world.nodeIds.filter((id) => !named.includes(id));
+    const apart = fault.sides.map((side) => side.join(' ')).join(' | ');
+    if (others > 0) return `another cut comes: ${apart}`;
+    if (between.length === 0 || fault.sides.some((side) => side.some(isClient))) return text;
+    return `${apart} see each other only through ${list(between)}`;
+  }
+
+  /** On which side the leader is. */
+  private leader(seen: readonly Seen[]): string[] {
+    const { sides, world } = this;
+    const leader = leaderOf(seen);
+    const own = sides.find(({ nodes }) => nodes.includes(leader))?.nodes;
+    if (own === undefined) return [];
+    const total = world.nodeIds.length;
+    const part = Math.sign(own.length * 2 - total);
+    const word = part > 0 ? 'the majority' : part === 0 ? 'one half' : 'a minority';
+    const name = world.nodeIds[leader] as string;
+    const alone = own.length === 1 ? 'is alone' : `is with ${word} (${own.length} of ${total})`;
+    return [`the leader, ${name}, ${alone}`];
+  }
+
+  /** What each side did since the network was last cut or healed. */
+  private deeds(head: string, seen: readonly Seen[]): string[] {
+    const { sides, world } = this;
+    if (sides.length < 2 || isLeaderless(seen)) return [];
+    const decides = decidersOf(world);
+    const rows = sides.map(({ nodes, decided }) => {
+      const names = nodes.map((node) => world.nodeIds[node]).join(' ');
+      const pending = decides(nodes) ? '' : this.pendingText(nodes, seen);
+      return [names, `${doneText(decided)}${pending}`] as const;
+    });
+    const width = Math.max(...rows.map(([names]) => names.length));
+    return [head, ...rows.map(([names, text]) => `  ${names.padEnd(width)}  ${text}`)];
+  }
+
+  /** The entries with which a side without a quorum can do nothing. */
+  private pendingText(nodes: readonly number[], seen: readonly Seen[]): string {
+    const counts = nodes.map((node) => {
+      const one = seen[node] ?? null;
+      if (one === null || one.log === null) return 0;
+      return this.entries.undecidedIn(one.log, one.decided + 1);
+    });
+    const most = Math.max(0, ...counts);
+    return most === 0 ? '' : ` and keeps ${count(most, 'entry', 'entries')} it cannot commit`;
+  }
+
+  /**
+   * Groups of nodes that reach one another and nobody else. Empty when there is but one, and when a
+   * link is cut one way, in turns, or within a group: then nobody is simply on a side.
+   */
+  private sidesNow(): number[][] {
+    const cuts = cutsInForce(this.world);
+    const cut = (from: number, to: number) => cuts.some(({ severs }) => severs(from, to));
+    const all = this.world.nodeIds.map((_, node) => node);
+    const found = groups(all, (a, b) => !cut(a, b) && !cut(b, a));
+    const sideOf = new Map(found.flatMap((side) => side.map((node) => [node, side] as const)));
+    const isClean = all.every((a) =>
+      all.every((b) => a === b || cut(a, b) === (sideOf.get(a) !== sideOf.get(b))),
+    );
+    return found.length > 1 && isClean && !cuts.some(({ flaps }) => flaps) ? found : [];
+  }
+}
+
+/** `n1 | n2 n3`; for sides, or for their nodes. */
+function namesOf({ nodeIds }: World, sides: readonly (Side | readonly number[])[]): string {
+  const nodesOf = (side: Side | readonly number[]) => ('nodes' in side ? side.nodes : side);
+  return sides
+    .map((side) =>
+      nodesOf(side)
+        .map((node) => nodeIds[node])
+        .join(' '),
+    )
+    .join(' | ');
+}
+
+function isClient(name: string): boolean {
+  return name.startsWith('c');
+}
+
+function doneText(decided: readonly Decided[]): string {
+  if (decided.length === 0) return 'commits nothing';
+  const length = decided.reduce((sum, { from, to }) => sum + to - from + 1, 0);
+  const requests = decided.map((one) => one.requests);
+  if (requests.includes(null)) return `commits ${count(length, 'entry', 'entries')}`;
+  const operations = new Set(requests.flatMap((ids) => ids ?? [])).size;
+  const indices = decided.flatMap(({ from, to }) =>
+    Array.from({ length: to - from + 1 }, (_, i) => from + i),
+  );
+  const places = ranges([...new Set(indices)].toSorted((a, b) => a - b));
+  const what = operations === 0 ? 'no operation' : count(operations, 'operation');
+  return `commits ${what} (${length === 1 ? 'entry' : 'entries'} ${places})`;
+}
+
+/** Whether this is a protocol without leaders and logs: nothing is ever decided in it. */
+export function isLeaderless(seen: readonly Seen[]): boolean {
+  const up = seen.filter((one) => one !== null);
+  return up.length > 0 && up.every(({ epoch, log }) => epoch === 0 && log === null);
+}
+
+/** Who leads the highest epoch, as it believes itself; -1: nobody. */
+export function leaderOf(seen: readonly Seen[]): number {
+  let leader = -1;
+  let epoch = -Infinity;
+  seen.forEach((one, node) => {
+    if (one === null || !one.leads || one.epoch <= epoch) return;
+    leader = node;
+    epoch = one.epoch;
+  });
+  return leader;
+}

@@ -1,0 +1,277 @@
+/**
+ * Tells a run as a story: who led when, what was cut off, who lost what, when all agreed again. It
+ * reads nothing but observations, faults and outcomes, so it can tell of any protocol.
+ */
+import { EventKind, payloadType, type Completion, type EventRecord } from '../engine/index.ts';
+import type { FaultAction, PendingEvent, Violation, World, WorldView } from '../engine/index.ts';
+import type { RunObserver } from '../trace/index.ts';
+import { conflictOf } from './conflict.ts';
+import { Cuts, leaderOf, type Seen } from './cuts.ts';
+import { Elections } from './elections.ts';
+import { Entries, type Entry } from './entries.ts';
+import { faultText, list } from '../faults/index.ts';
+import { Lies } from './lies.ts';
+import { Summaries } from './summaries.ts';
+import { agreement, isPartOf, opening } from './agreement.ts';
+import { count, epochWord, ranges, some, type Late } from './words.ts';
+import type { Moment, Tale } from './tale.ts';
+
+export class Story implements RunObserver {
+  private readonly moments: Draft[] = [];
+  private world!: World; // `begin` sets it before the first event.
+  private seen: Seen[] = [];
+  private entries = new Entries(0);
+  private elections = new Elections(0, '');
+  private cuts!: Cuts;
+  private readonly lies = new Lies();
+  private readonly summaries = new Summaries();
+  private fault: FaultAction | null = null;
+  private readonly outcomes = { ok: 0, fail: 0, info: 0 };
+  private lastDropped = '';
+  /** Set from the end of a disturbance until all agree: what was decided when it ended. */
+  private awaited: number | null = null;
+
+  begin(world: World): void {
+    this.world = world;
+    const { nodeIds } = world;
+    this.seen = nodeIds.map(() => null);
+    this.entries = new Entries(nodeIds.length);
+    this.elections = new Elections(nodeIds.length, epochWord(world.protocol.name));
+    this.cuts = new Cuts(world, this.entries);
+    this.tell(0, opening(world));
+    nodeIds.forEach((_, node) => this.look(node, -1));
+  }
+
+  beforeEvent(event: PendingEvent): void {
+    this.elections.before(this.world, event);
+  }
+
+  onFault(done: FaultAction): void {
+    this.fault = done;
+  }
+
+  onOutcome(_client: number, _sequence: number, { type }: Completion): void {
+    this.outcomes[type]++;
+  }
+
+  afterEvent(_world: WorldView, { event }: EventRecord): void {
+    if (event.kind === EventKind.fault) this.afterFault();
+    else if (event.actor < this.seen.length)
+      this.look(event.actor, event.from, payloadType(event.payload));
+    else return;
+    this.agreed();
+  }
+
+  /** The tale so far. */
+  finish(): Tale {
+    const { world } = this;
+    this.tell(world.now, this.elections.failed());
+    const { violation, nodeIds } = world;
+    if (violation !== null) this.tellViolation(violation);
+    const counts = [this.lies.summary(), this.afterlife(), this.operations()];
+    const details = [...this.summaries.ending(world), ...counts].filter((line) => line !== null);
+    const ending = { at: world.now, text: agreement(world, this.seen), details };
+    const moments = this.moments.flatMap(completed);
+    // Several link faults may end at once.
+    const isNew = ({ at, text, details }: Moment, i: number) =>
+      moments[i - 1]?.at !== at || moments[i - 1]?.text !== text || details.length > 0;
+    return { moments: this.summaries.onePage(moments.filter(isNew)), ending, nodeIds };
+  }
+
+  /**
+   * What is violated; and before it, each at its time, the operations that contradict each other.
+   */
+  private tellViolation(violation: Violation): void {
+    const { at, invariant, message } = violation;
+    const operations = conflictOf(this.world, violation);
+    this.moments.push(...operations);
+    this.moments.sort((a, b) => a.at - b.at);
+    const [first = '', ...more] = message.split(/(?<=\.) /);
+    if (more.length === 0) this.tell(at, `violation of ${invariant}: ${message}`);
+    else this.tell(at, `violation of ${invariant}`, [first, ...more]);
+  }
+
+  private afterFault(): void {
+    const { fault, seen } = this;
+    this.fault = null;
+    if (fault === null || this.lies.isKnown(fault)) return;
+    const about = faultText(fault, seen.length);
+    const before = seen.slice();
+    if (about === null) return;
+    this.tell(this.world.now, this.elections.failed());
+    const isCut = isAboutCuts(fault);
+    const { text, details } = isCut
+      ? this.cuts.changed(fault, about, before)
+      : { text: about, details: [] };
+    this.tell(this.world.now, `${text}${this.ledBy(fault, before)}`, details);
+    if (fault.kind === 'wipe') {
+      for (const name of fault['nodes'] as string[]) this.entries.forget(this.nodeOf(name));
+    }
+    seen.forEach((_, node) => this.look(node, -1));
+    // Who agrees at once was not disturbed.
+    if (isEnd(fault)) this.awaited = this.agree(this.entries.decided) ? null : this.entries.decided;
+  }
+
+  /** Whether a fault has stopped the leader. */
+  private ledBy({ kind, nodes }: FaultAction, before: readonly Seen[]): string {
+    if (!stopKinds.includes(kind)) return '';
+    const leader = leaderOf(before);
+    const name = this.world.nodeIds[leader];
+    if (name === undefined || !(nodes as string[]).includes(name)) return '';
+    const word = epochWord(this.world.protocol.name);
+    const who = (nodes as string[]).length === 1 ? 'it' : name;
+    return ` (${who} led ${word} ${before[leader]?.epoch})`;
+  }
+
+  /** Looks at one node, and tells what is new about it. */
+  private look(node: number, from: number, message = ''): void {
+    const { world, entries } = this;
+    const { state, status } = world.nodes[node] as World['nodes'][number];
+    const seen = state === null || status === 'down' ? null : world.protocol.observe(state);
+    this.seen[node] = seen;
+    const change = this.elections.see(world, node, seen, from);
+    if (change !== null) {
+      this.tell(world.now, change.text, change.type === 'elected' ? change.details : []);
+    }
+    if (seen === null) return;
+    const stands = this.summaries.see(world, node);
+    if (stands !== null) this.moments.push(stands);
+    const { lost, snapshot, decided } = entries.see(node, seen);
+    this.cuts.decided(node, decided);
+    if (lost.length > 0) this.lost(node, lost);
+    // A node that learns and takes a snapshot of its own at once was given none.
+    if (snapshot > 0 && /Snapshot|^State$/.test(message)) {
+      this.tell(world.now, `${world.nodeIds[node]} is given a snapshot up to entry ${snapshot}`);
+    }
+  }
+
+  private lost(node: number, lost: readonly Entry[]): void {
+    const { world, entries } = this;
+    const logs = this.seen.map((one) => one?.log ?? null);
+    const committed = lost.filter((entry) => entries.wasDecided(entry));
+    const others = lost.filter((entry) => !entries.wasDecided(entry));
+    const name = world.nodeIds[node] as string;
+    if (committed.length > 0) {
+      const electorates = this.seen[node]?.electorates;
+      const hasVote = electorates?.some((group) => group.includes(name)) ?? true;
+      const isHeld = committed.every(({ index, term }) =>
+        logs.some((log, other) => other !== node && log?.termAt(index) === term),
+      );
+      const why =
+        hasVote || !isHeld ? 'committed!' : 'committed, but it has no vote: others hold them';
+      this.tell(world.now, `${name} loses ${which(committed)}, ${why}`);
+    }
+    if (others.length === 0) return;
+    entries.drop(others, logs);
+    const terms = [...new Set(others.map(({ term }) => term))];
+    const word = epochWord(world.protocol.name);
+    const of = `${word}${terms.length === 1 ? '' : 's'} ${list(terms.map(String))}`;
+    const what = `${which(others)} of ${of}`;
+    const words = others.flatMap(({ request }) => (request === null ? [] : [request.words]));
+    const asked = words.length === 0 ? '' : some(words);
+    if (asked !== '' && `${what} ${asked}` === this.lastDropped) {
+      this.tell(world.now, `${name} drops the same entries`);
+      return;
+    }
+    this.lastDropped = `${what} ${asked}`;
+    // Another node may have had them, and lead one day: the figure 8 of the paper.
+    const ended = () => (entries.wereSaved(others) ? 'not committed so far' : 'never committed');
+    this.tell(world.now, () => `${name} drops ${what}, ${ended()}`, asked === '' ? [] : [asked]);
+  }
+
+  /** Tells once, after a disturbance has ended, that all logs agree again. */
+  private agreed(): void {
+    const { awaited, seen, world } = this;
+    if (awaited === null || this.cuts.any || !this.agree(awaited)) return;
+    this.awaited = null;
+    const all = seen.length === 1 ? 'its log has' : `all ${seen.length} logs agree again and have`;
+    const what =
+      awaited === 0
+        ? 'nothing committed yet'
+        : `everything that was committed, up to entry ${awaited}`;
+    this.tell(world.now, `${all} ${what}`);
+  }
+
+  /** Whether every log is the leader's as far as it goes, and knows that so much is decided. */
+  private agree(decided: number): boolean {
+    const { seen } = this;
+    const log = seen[leaderOf(seen)]?.log ?? null;
+    if (log === null) return false;
+    return seen.every((one) => {
+      if (one === null || one.log === null || one.decided < decided) return false;
+      return isPartOf(one.log, log);
+    });
+  }
+
+  /** What became of the operations in entries that were dropped. */
+  private afterlife(): string | null {
+    const { dropped } = this.entries;
+    if (dropped.size === 0) return null;
+    const found = [...dropped.values()].filter((place) => place !== null);
+    const places = found.toSorted((a, b) => a - b);
+    const many = dropped.size === 1 ? 'operation' : `${dropped.size} operations`;
+    const all = `${many} dropped on the way`;
+    if (places.length === 0) return `the ${all} never happened`;
+    const where = `${places.length === 1 ? 'entry' : 'entries'} ${some(places.map(String), 4)}`;
+    if (places.length === dropped.size) return `the ${all} went through at another try (${where})`;
+    return `of the ${all}, ${places.length} went through at another try (${where})`;
+  }
+
+  private operations(): string | null {
+    const { ok, fail, info } = this.outcomes;
+    const open = this.world.clients.filter((client) => client.open !== null).length;
+    if (ok + fail + info + open === 0) return null;
+    const parts = [`${count(ok, 'operation')} confirmed to clients`];
+    if (fail > 0) parts.push(`${fail} refused`);
+    if (info > 0) parts.push(`${info} in doubt`);
+    if (open > 0) parts.push(`${open} still open`);
+    return parts.join(', ');
+  }
+
+  private nodeOf(name: string): number {
+    return this.world.nodeIds.indexOf(name);
+  }
+
+  private tell(at: number, text: Late, details: readonly Late[] = []): void {
+    this.moments.push({ at, event: this.world.eventIndex, text, details });
+  }
+}
+
+/** A moment of which the end of the run may say more. */
+interface Draft extends Omit<Moment, 'text' | 'details'> {
+  readonly text: Late;
+  readonly details: readonly Late[];
+}
+
+function completed(draft: Draft): Moment[] {
+  const complete = (late: Late) => (typeof late === 'string' ? late : late());
+  const text = complete(draft.text);
+  const details = draft.details.map(complete).filter((line) => line !== null);
+  if (text === null) return [];
+  // By itself a moment is known to those who leave it out when there are too many.
+  return text === draft.text && draft.details.length === 0
+    ? [draft as Moment]
+    : [{ ...draft, text, details }];
+}
+
+const cutKinds = ['partition', 'flapping', 'bridge', 'isolate', 'one-way', 'majorities-ring'];
+
+/** Whether a fault has begun or ended a cut. */
+function isAboutCuts({ kind, what, healed }: FaultAction): boolean {
+  if (kind === 'end') return cutKinds.includes(what as string);
+  if (kind === 'heal') return 'partitions' in ((healed ?? {}) as object);
+  return cutKinds.includes(kind);
+}
+
+const stopKinds = ['crash', 'kill', 'stop', 'wipe', 'pause'];
+
+/** Whether things may get better from here on. */
+function isEnd({ kind }: FaultAction): boolean {
+  return ['heal', 'end', 'restart', 'resume'].includes(kind);
+}
+
+/** `entries 3–5`, with gaps between if there are. */
+function which(entries: readonly Entry[]): string {
+  const word = entries.length === 1 ? 'entry' : 'entries';
+  return `${word} ${ranges(entries.map(({ index }) => index))}`;
+}

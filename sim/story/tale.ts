@@ -1,0 +1,20 @@
+/** A story as data: moments in the order of time, and how the run ended. */
+
+/** Something worth telling. Times in microseconds. */
+export interface Moment {
+  readonly at: number;
+  /** The index of the event that it tells of; -1 is the start. */
+  readonly event?: number;
+  readonly text: string;
+  readonly details: readonly string[];
+}
+
+export interface Tale {
+  readonly moments: readonly Moment[];
+  /** How things stand in the end. */
+  readonly ending: Moment;
+  /** Names that stay as they are where a sentence begins with one. */
+  readonly nodeIds: readonly string[];
+  /** Of a tale longer than a page: so many moments of its beginning are told, and its end. */
+  readonly head?: number;
+}

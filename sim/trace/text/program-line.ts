@@ -1,0 +1,27 @@
+/** What an event brought about at an ordinary program: what it printed, what it shows, its end. */
+import type { Change, TraceEvent } from '../format.ts';
+import { valueText } from './words.ts';
+
+/** `says "ready"`, `shows holding: true`, `ends: Error: enough`. */
+export function programWords({ logs = [], changes = [] }: TraceEvent): string[] {
+  const printed = logs.flatMap(({ event: { event, context } }) =>
+    event === 'printed' ? [`says ${valueText(context?.['text'])}`] : [],
+  );
+  return [...printed, ...changes.flatMap(changeWords)];
+}
+
+function changeWords({ patches }: Change): string[] {
+  return patches.flatMap(({ op, path, value }) => {
+    const [, field, name] = path;
+    if (field === 'ended' && value !== null) return [endWords(value)];
+    if (field !== 'shown' || op === 'remove') return [];
+    if (name !== undefined) return [`shows ${path.slice(2).join('.')}: ${valueText(value)}`];
+    const all = Object.entries(value ?? {});
+    return all.map(([one, shown]) => `shows ${one}: ${valueText(shown)}`);
+  });
+}
+
+function endWords(end: unknown): string {
+  const { code = 0, error } = (end ?? {}) as { code?: number; error?: string };
+  return error === undefined ? `ends with exit code ${code}` : `ends: ${error.split('\n', 1)[0]}`;
+}

@@ -1,0 +1,176 @@
+/** The events of a trace: rows that a screen reader can read, over a canvas of lanes and arrows. */
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { active, rowHeight } from '../app-state.ts';
+import { inkOn, termColour } from '../../model/palette.ts';
+import { coloursOf } from './colours.ts';
+import { spanAt, type Geometry } from './draw-lanes.ts';
+import { drawDiagram } from './draw-diagram.ts';
+import { EventRow } from './event-row.tsx';
+import { focused } from '../lesson-state.ts';
+import { useScrolling } from './scrolling.ts';
+import { slice, type Side } from '../side.ts';
+import { repaint } from '../theme.ts';
+
+/** Pixels of the columns for step and time, and between all columns (`style/events.css`). */
+const NUMBER = 50;
+const TIME = 84;
+const GAP = 8;
+
+export function SpaceTime({ side, number }: { side: Side; number: number }) {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const { header } = side.store;
+  const lanes = header.nodes.length + header.clients.length;
+  const high = rowHeight.value;
+  const { box, room, height, onScroll } = useScrolling(side, high);
+  const place = columnsIn(room, lanes);
+  const { laneWidth, width } = place;
+  const rows = side.rowCount.value;
+  const first = side.top.value;
+  const visible = side.visible.value;
+  const shown = Array.from({ length: Math.max(0, Math.min(visible + 1, rows - first)) }, (_, i) =>
+    side.eventOf(first + i),
+  );
+  const chosen = side.step.value;
+  const isActive = active.value === number;
+  const dim = dimOf(side);
+  // The canvas is drawn in an effect, which follows no signals: these are read for it.
+  void [side.effects.value, side.scanned.value, repaint.value];
+
+  useLayoutEffect(() => {
+    const element = canvas.current;
+    const context = element?.getContext('2d') ?? null;
+    if (element === null || context === null) return;
+    const tall = (visible + 1) * high;
+    const ratio = devicePixelRatio;
+    // Setting a size lays the page out once more, so it is only done when it is another.
+    const [wide, deep] = [Math.floor(width * ratio), Math.floor(tall * ratio)];
+    if (element.width !== wide) element.width = wide;
+    if (element.height !== deep) element.height = deep;
+    context.setTransform(1, 0, 0, 1, 0, 0);
+    context.clearRect(0, 0, wide, deep);
+    context.save();
+    context.setTransform(ratio, 0, 0, ratio, 0, 0);
+    const geometry: Geometry = {
+      x: (lane) => 8 + laneWidth * (lane + 0.5),
+      y: (row) => (row - first + 0.5) * high,
+      laneWidth,
+      rowHeight: high,
+      width,
+      height: tall,
+    };
+    const window = { firstRow: first, events: shown };
+    drawDiagram(context, side, window, geometry, coloursOf(element), dim);
+    context.restore();
+  });
+
+  const columns = `${NUMBER}px ${place.time}px ${width}px minmax(8em, 1fr)`;
+  return (
+    <div
+      class={`rows ${isActive ? 'active' : ''}`}
+      id={`rows-${number}`}
+      ref={box}
+      role="grid"
+      aria-label={`events of ${side.name}`}
+      aria-rowcount={rows + 1}
+      aria-colcount={4}
+      aria-activedescendant={shown.includes(chosen) ? `row-${number}-${chosen}` : undefined}
+      tabIndex={0}
+      onScroll={onScroll}
+      onFocus={() => (active.value = number)}
+    >
+      <div class="head" role="row" aria-rowindex={1} style={{ gridTemplateColumns: columns }}>
+        <span role="columnheader">step</span>
+        <span role="columnheader">time</span>
+        <span role="columnheader" class="names">
+          {[...header.nodes, ...header.clients].map((name, i) => (
+            <span
+              key={name}
+              class={focused.value.has(name) ? 'focused' : ''}
+              style={{ left: `${8 + laneWidth * i}px`, width: `${laneWidth}px` }}
+            >
+              {name}
+              {side.store.gathered.liars.has(name) && <abbr title="may lie">⚑</abbr>}
+              <Standing side={side} lane={i} isNarrow={laneWidth < 36} />
+            </span>
+          ))}
+        </span>
+        <span role="columnheader">event</span>
+      </div>
+      <div class="spacer" role="presentation" style={{ height: `${height}px` }}>
+        <div
+          class="stage"
+          role="presentation"
+          style={{
+            height: `${(visible + 1) * high}px`,
+            '--columns': columns,
+            '--high': `${high}px`,
+          }}
+        >
+          <canvas
+            ref={canvas}
+            aria-hidden="true"
+            style={{
+              left: `${NUMBER + place.time + 3 * GAP}px`,
+              width: `${width}px`,
+              height: `${(visible + 1) * high}px`,
+            }}
+          />
+          {shown.map((index, i) => (
+            <EventRow
+              key={index}
+              side={side}
+              number={number}
+              index={index}
+              place={first + i}
+              isChosen={index === chosen}
+              isDim={dim !== null && dim(index)}
+              isAlone={side.alone.value?.(index) === true}
+              isScanned={index < side.scanned.value}
+            />
+          ))}
+        </div>
+      </div>
+    </div>
+  );
+}
+
+/** The list keeps room for its text: lanes become narrower, and at last the time is left out. */
+function columnsIn(
+  room: number,
+  lanes: number,
+): { time: number; laneWidth: number; width: number } {
+  const time = room < 700 ? 0 : TIME;
+  const free = room - NUMBER - time - 5 * GAP;
+  const share = time === 0 ? 0.42 : 0.55;
+  const laneWidth = Math.max(20, Math.min(66, (free * share) / lanes));
+  return { time, laneWidth, width: Math.ceil(laneWidth * lanes + 2 * GAP) };
+}
+
+/** Where there is no room for the word. */
+const OUT = { down: '✕', paused: '‖' } as const;
+
+/** Under its name: whether a node leads at the cursor, and in which term, view or ballot. */
+function Standing(given: { side: Side; lane: number; isNarrow: boolean }) {
+  const { side, lane, isNarrow } = given;
+  const { gathered, panel } = side.store;
+  // The spans grow while the trace is being looked through.
+  void side.scanned.value;
+  const span = spanAt(gathered.spans[lane] ?? [], side.step.value);
+  if (span === undefined) return null;
+  const { status, leads, epoch, role } = span;
+  const term = epoch < 0 ? '' : panel.epochText(epoch);
+  const style = leads ? { background: termColour(epoch), color: inkOn(epoch) } : {};
+  return (
+    <small aria-hidden="true" class={leads ? 'leads' : ''} style={style} title={role}>
+      {status === 'up' ? `${leads ? '★' : ''}${term}` : isNarrow ? OUT[status] : status}
+    </small>
+  );
+}
+
+/** Which events are dim while the causes of a violation are shown. */
+function dimOf(side: Side): ((index: number) => boolean) | null {
+  const why = side.why.value;
+  if (slice.value !== 1 || why === null) return null;
+  const causes = new Set(why.chain);
+  return (index) => !causes.has(index);
+}

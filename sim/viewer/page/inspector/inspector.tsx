@@ -1,0 +1,75 @@
+/** At the side: what all nodes know, and below it a tab for each question about the step. */
+import type { JSX } from 'preact';
+import { side, tab, tabs, type Tab } from '../app-state.ts';
+import { ClientsPanel } from './clients-panel.tsx';
+import { ForkPanel } from './fork-panel.tsx';
+import { Knowledge } from './knowledge.tsx';
+import { isTelling } from '../lesson-state.ts';
+import { PendingPanel } from './pending-panel.tsx';
+import { ScenarioPanel } from './scenario-panel.tsx';
+import type { Side } from '../side.ts';
+import { StatePanel } from './state-panel.tsx';
+import { StepPanel } from './step-panel.tsx';
+import { WhyPanel } from './why-panel.tsx';
+
+const panels: Readonly<Record<Tab, (given: { side: Side }) => JSX.Element | null>> = {
+  step: StepPanel,
+  state: StatePanel,
+  why: WhyPanel,
+  pending: PendingPanel,
+  clients: ClientsPanel,
+  fork: ForkPanel,
+  scenario: ScenarioPanel,
+};
+
+export function Inspector() {
+  const own = side.value;
+  if (own === null) return null;
+  return (
+    <aside class="inspector" aria-label="inspector">
+      <Knowledge side={own} />
+      {isTelling.value ? (
+        <details class="closer">
+          <summary>look closer</summary>
+          <Tabs side={own} among={['step', 'state']} />
+        </details>
+      ) : (
+        <Tabs side={own} among={tabs} />
+      )}
+    </aside>
+  );
+}
+
+function Tabs({ side: own, among }: { side: Side; among: readonly Tab[] }) {
+  const shown = among.includes(tab.value) ? tab.value : 'step';
+  const Panel = panels[shown];
+  const onArrow = (event: KeyboardEvent) => {
+    const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
+    if (by === 0) return;
+    tab.value = among[(among.indexOf(shown) + by + among.length) % among.length] as Tab;
+    document.getElementById(`tab-${tab.value}`)?.focus();
+  };
+  return (
+    <>
+      <div role="tablist" aria-label="what to look at" onKeyDown={onArrow}>
+        {among.map((name) => (
+          <button
+            key={name}
+            type="button"
+            role="tab"
+            id={`tab-${name}`}
+            aria-selected={shown === name}
+            aria-controls="panel"
+            tabIndex={shown === name ? 0 : -1}
+            onClick={() => (tab.value = name)}
+          >
+            {name}
+          </button>
+        ))}
+      </div>
+      <div id="panel" role="tabpanel" aria-labelledby={`tab-${shown}`} tabIndex={0}>
+        <Panel side={own} />
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,143 @@
+/** What every node knows at the cursor, as one table: logs, slots, transactions. */
+import { signal } from '@preact/signals';
+import type { Panel } from '../../../engine/index.ts';
+import { gap, gridOf, type GridCell, type GridRow } from '../../model/grid.ts';
+import { termColour } from '../../model/palette.ts';
+import { focused, isTelling } from '../lesson-state.ts';
+import type { Side } from '../side.ts';
+
+/** Whether every position of a long log is shown. */
+const isWhole = signal(false);
+
+function Gap() {
+  return (
+    <button type="button" class="link" title="show all" onClick={() => (isWhole.value = true)}>
+      {gap}
+    </button>
+  );
+}
+
+export function Knowledge({ side }: { side: Side }) {
+  const { panel, header } = side.store;
+  const grid = gridOf(panel, header.nodes, side.cluster.value, isWhole.value);
+  const last = typeof grid === 'object' ? grid?.columns.at(-1) : undefined;
+  if (grid === null) return null;
+  if (typeof grid === 'string') return <p class="quiet knowledge">{grid}</p>;
+  const { columns, rows } = grid;
+  const words = [...new Set(rows.flatMap(({ marks }) => [...marks.values()].flat()))];
+  const conflicts = rows.some(({ cells }) => columns.some((at) => cells.get(at)?.conflicts));
+  return (
+    <section class="knowledge" aria-label="what every node knows">
+      <div class="grid" tabIndex={0} role="region" aria-label="the table of all nodes">
+        <table class={typeof last === 'string' ? 'named' : ''}>
+          <thead>
+            <tr>
+              <th scope="col">{panel.columns}</th>
+              {columns.map((at, i) => (
+                <th key={i} scope="col">
+                  {at === gap ? <Gap /> : at}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row) => (
+              <Row key={row.node} row={row} columns={columns} side={side} />
+            ))}
+          </tbody>
+        </table>
+      </div>
+      <details open={isTelling.value}>
+        <summary>
+          how to read it
+          {conflicts && <b class="bad"> · ≠ nodes differ</b>}
+        </summary>
+        <p>
+          {panel.legend}
+          {conflicts && ' ≠ on red: another node has something else there.'}
+        </p>
+        {isWhole.value && (
+          <button type="button" onClick={() => (isWhole.value = false)}>
+            show only the ends
+          </button>
+        )}
+        {words.length > 0 && (
+          <p>Below a cell: {words.map((word) => `${letterOf(word)} ${word}`).join(' · ')}.</p>
+        )}
+      </details>
+    </section>
+  );
+}
+
+const letterOf = (word: string) => word.slice(0, 1).toUpperCase();
+
+interface RowProps {
+  readonly row: GridRow;
+  readonly columns: readonly (number | string)[];
+  readonly side: Side;
+}
+
+function Row({ row, columns, side }: RowProps) {
+  const { node, role, epoch, status, leads } = row;
+  const { panel } = side.store;
+  const word = status === 'up' ? role : status;
+  return (
+    <tr class={`${status} ${focused.value.has(node) ? 'focused' : ''}`}>
+      <th scope="row">
+        {leads ? '★ ' : ''}
+        {node} <small>{epoch < 0 ? '' : panel.epochText(epoch)}</small>
+        <small class="role">{word}</small>
+      </th>
+      {columns.map((at, i) => (
+        <td key={i}>
+          <Cell row={row} at={at} panel={panel} />
+          {typeof at === 'number' && row.marks.has(at) && (
+            <small class="marks" title={row.marks.get(at)?.join(', ')}>
+              {row.marks.get(at)?.map(letterOf).join(' ')}
+            </small>
+          )}
+        </td>
+      ))}
+    </tr>
+  );
+}
+
+interface CellProps {
+  readonly row: GridRow;
+  readonly at: number | string;
+  readonly panel: Panel;
+}
+
+function Cell({ row, at, panel }: CellProps) {
+  const cell: GridCell | undefined = row.cells.get(at);
+  if (cell === undefined) {
+    if (typeof at !== 'number' || at > row.last) return null;
+    return at <= row.folded ? (
+      <span class="folded" title="in a snapshot">
+        ▤
+      </span>
+    ) : (
+      <span class="hole" title="a hole: this node has nothing here">
+        ∅
+      </span>
+    );
+  }
+  const { epoch, text, stage, conflicts, counts = [] } = cell;
+  const colour = epoch === undefined ? 'var(--faint)' : termColour(epoch);
+  return (
+    <span
+      class={`entry ${stage}${conflicts ? ' conflict' : ''}`}
+      style={{ borderColor: colour }}
+      title={`${text} ${counts.join(' ')}: ${stage}`}
+    >
+      <b>
+        {conflicts ? '≠ ' : ''}
+        {epoch === undefined ? '' : panel.epochText(epoch)}
+      </b>
+      <span>{text}</span>
+      {counts.map((count) => (
+        <small key={count}>{count}</small>
+      ))}
+    </span>
+  );
+}

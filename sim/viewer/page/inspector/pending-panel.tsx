@@ -1,0 +1,56 @@
+/** What could happen next, node by node, and what did. */
+import { pendingAfter } from '../../model/pending.ts';
+import type { Side } from '../side.ts';
+import { arrowed } from '../event-words.ts';
+import { addEdit, onward, usualOnward } from '../fork-state.ts';
+import { Step } from '../step-link.tsx';
+
+/** What can be done to a message on its way. */
+const EDITS = ['drop', 'duplicate', 'deliver'] as const;
+
+export function PendingPanel({ side }: { side: Side }) {
+  const effects = side.effects.value;
+  if (!side.isRead.value) return <p class="quiet">The trace is still being read.</p>;
+  const index = side.step.value;
+  const items = pendingAfter(side.store, effects, index);
+  const actors = [...new Set(items.map(({ actor }) => actor))].sort((a, b) => a - b);
+  const forks = (type: (typeof EDITS)[number], event: string) => {
+    onward.value = usualOnward(side);
+    addEdit({ type, event }, index);
+  };
+  return (
+    <div>
+      <p class="quiet">
+        On its way or armed after step {index}, as far as the trace tells. ▶ is what happened next.
+      </p>
+      {actors.map((actor) => (
+        <section key={actor}>
+          <h3>{side.nameOf(actor)}</h3>
+          <ul>
+            {items
+              .filter((item) => item.actor === actor)
+              .slice(0, 30)
+              .map(({ identity, kind, happens }, i) => (
+                <li key={i}>
+                  {happens === index + 1 ? '▶ ' : ''}
+                  <code>{arrowed(identity)}</code>{' '}
+                  {happens === null ? (
+                    <span class="quiet">never in this run</span>
+                  ) : (
+                    <Step side={side} index={happens} text="" />
+                  )}{' '}
+                  <span class="edits">
+                    {(kind === 'message' ? EDITS : (['deliver'] as const)).map((type) => (
+                      <button key={type} type="button" onClick={() => forks(type, identity)}>
+                        {type === 'deliver' ? 'now' : type}
+                      </button>
+                    ))}
+                  </span>
+                </li>
+              ))}
+          </ul>
+        </section>
+      ))}
+    </div>
+  );
+}

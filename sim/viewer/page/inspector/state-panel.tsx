@@ -1,0 +1,86 @@
+/** All that one node has in memory at the step, as a tree; what the step changed is marked. */
+import { pathText } from '../../../trace/index.ts';
+import { valueAt } from '../../model/project.ts';
+import { between, changesOf, treeOf } from '../../model/state-diff.ts';
+import { node, sides } from '../app-state.ts';
+import { Fields, toWrite } from './changes.tsx';
+import type { Side } from '../side.ts';
+
+/** Fields that are listed at most. */
+const LISTED = 60;
+
+/** Beside another run: what the nodes have there, and what they have here. */
+function Against({ side }: { side: Side }) {
+  const other = sides.value.find((one) => one !== side);
+  if (other === undefined) return null;
+  const changes = between(side.store.header.nodes, other.cluster.value, side.cluster.value);
+  return (
+    <>
+      <h3>
+        Other than in {other.name} at step {other.step.value}
+      </h3>
+      {changes.length === 0 && <p class="quiet">All nodes know the same in both runs.</p>}
+      <Fields side={side} changes={changes.slice(0, LISTED)} />
+      {changes.length > LISTED && <p class="quiet">… and {changes.length - LISTED} more</p>}
+      <h3>One node</h3>
+    </>
+  );
+}
+
+export function StatePanel({ side }: { side: Side }) {
+  const { store, states } = side;
+  const { nodes } = store.header;
+  const index = side.step.value;
+  const own = store.columns.actor[index] ?? 0;
+  const changes = changesOf(store, states, index);
+  const changedNode = changes[0]?.node;
+  const fallback = own >= 0 && own < nodes.length ? nodes[own] : (changedNode ?? nodes[0]);
+  const name = nodes.includes(node.value) ? node.value : (fallback ?? '');
+  const number = nodes.indexOf(name);
+  const shown = side.cluster.value[number];
+  const changed = new Set(
+    changes.filter((one) => one.node === name).map(({ path }) => pathText(path)),
+  );
+  return (
+    <div>
+      <Against side={side} />
+      <div class="buttons" role="group" aria-label="node">
+        {nodes.map((one) => (
+          <button
+            key={one}
+            type="button"
+            aria-pressed={one === name}
+            onClick={() => (node.value = one === node.value ? '' : one)}
+          >
+            {one}
+          </button>
+        ))}
+        <span class="quiet">{node.value === '' ? 'the node of the event' : 'stays here'}</span>
+      </div>
+      {shown?.state === null ? (
+        <p class="quiet">{name} is down: nothing of it is in memory.</p>
+      ) : (
+        <ul class="tree">
+          {treeOf(valueAt(shown, ['state']), changed).map((line) => (
+            <li
+              key={pathText(line.path)}
+              class={line.isChanged ? 'changed' : ''}
+              style={{ paddingLeft: `${line.depth * 14}px` }}
+            >
+              <button
+                type="button"
+                class="field"
+                title="last write of this field"
+                onClick={() => toWrite(side, -1, number, line.path)}
+              >
+                {line.name}
+              </button>{' '}
+              <code>{line.value.length > 120 ? `${line.value.slice(0, 119)}…` : line.value}</code>
+              {line.isChanged && <span class="mark"> ◂ changed</span>}
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}

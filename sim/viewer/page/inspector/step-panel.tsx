@@ -1,0 +1,130 @@
+/** The event at the cursor: what it is, what it changed, where it came from, what it led to. */
+import { milliseconds, type TraceEvent } from '../../../trace/index.ts';
+import { sentBy } from '../../model/arrows.ts';
+import { Changes } from './changes.tsx';
+import { wordsOf } from '../event-words.ts';
+import { dropThis } from '../fork-state.ts';
+import { isTelling } from '../lesson-state.ts';
+import type { Side } from '../side.ts';
+import { Step } from '../step-link.tsx';
+
+export function StepPanel({ side }: { side: Side }) {
+  const { event } = side;
+  if (event === null) return <p class="quiet">The run has not begun.</p>;
+  const { glyph, text, tone } = wordsOf(side, event);
+  const { from, payload, kind, logs = [] } = event;
+  const canBeLost = kind === 'message' || kind === 'request' || kind === 'response';
+  return (
+    <div>
+      <h2 class={`what ${tone}`}>
+        <span aria-hidden="true">{glyph}</span> {text}
+      </h2>
+      <Origin side={side} event={event} />
+      {canBeLost && from !== undefined && !isTelling.value && (
+        <p>
+          <button type="button" onClick={() => dropThis(side)}>
+            What if it had been lost?
+          </button>
+        </p>
+      )}
+      <h3>What it changed</h3>
+      <Changes side={side} />
+      {!isTelling.value && <Led side={side} event={event} />}
+      {!isTelling.value && <Beside side={side} event={event} />}
+      {logs.map(({ node, event: log }, i) => (
+        <p key={i}>
+          {node < 0 ? 'The network' : side.nameOf(node)} logs <code>{log.event}</code>{' '}
+          <span class="quiet">{log.context === undefined ? '' : JSON.stringify(log.context)}</span>
+        </p>
+      ))}
+      {payload !== undefined && payload !== null && (
+        <>
+          <h3>What it carries, {JSON.stringify(payload).length} bytes as JSON</h3>
+          <pre tabIndex={0}>{JSON.stringify(payload, null, 1)}</pre>
+        </>
+      )}
+    </div>
+  );
+}
+
+/** When it happened, and which event made it. */
+function Origin({ side, event }: { side: Side; event: TraceEvent }) {
+  const { at, cause, from, actor, lost } = event;
+  const isHeld = cause !== undefined && cause >= side.store.first;
+  const sentAt = isHeld ? side.store.event(cause).at : undefined;
+  return (
+    <p class="quiet">
+      {milliseconds(at)}
+      {actor < 0 ? '' : ` at ${side.nameOf(actor)}`}
+      {lost === true ? ', which is down: it is lost' : ''}
+      {cause !== undefined && sentAt !== undefined && (
+        <>
+          , {milliseconds(at - sentAt)} after it was {from === undefined ? 'made' : 'sent'} in{' '}
+          <Step side={side} index={cause} />
+        </>
+      )}
+    </p>
+  );
+}
+
+/** The messages that it sent, with their fate, and the timers and writes that it began. */
+function Led({ side, event }: { side: Side; event: TraceEvent }) {
+  const effects = side.effects.value;
+  const sent = sentBy(side.store, effects, event.index);
+  const arrived = new Set(sent.map(({ toEvent }) => toEvent));
+  const others = [...effects.of(event.index)].filter((index) => !arrived.has(index));
+  if (sent.length + others.length === 0) return null;
+  return (
+    <>
+      <h3>What it led to</h3>
+      <ul>
+        {sent.map((arrow, i) => (
+          <li key={i}>
+            {arrow.toEvent === null ? (
+              `${arrow.type} to ${side.nameOf(arrow.to)}, `
+            ) : (
+              <Step side={side} index={arrow.toEvent} />
+            )}
+            {arrow.fate === 'dropped' && <b class="bad">✕ lost: {ruleOf(event, arrow.to)}</b>}
+            {arrow.fate === 'open' && <span class="quiet">on its way when the run ended</span>}
+            {arrow.fate === 'lost' && <b class="bad"> ✕ the node is down</b>}
+            {arrow.sort === 'twin' && ' (a second copy)'}
+            {arrow.sort === 'forged' && ' (forged)'}
+          </li>
+        ))}
+        {others.slice(0, 20).map((index) => (
+          <li key={index}>
+            <Step side={side} index={index} />
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+/** What else was sent in the moment in which this message was. */
+function Beside({ side, event }: { side: Side; event: TraceEvent }) {
+  const { cause, from, index } = event;
+  if (cause === undefined || from === undefined || cause < side.store.first) return null;
+  const others = sentBy(side.store, side.effects.value, cause).flatMap(({ toEvent }) =>
+    toEvent === null || toEvent === index ? [] : [toEvent],
+  );
+  if (others.length === 0) return null;
+  return (
+    <>
+      <h3>Sent together with it</h3>
+      <ul>
+        {others.slice(0, 20).map((other) => (
+          <li key={other}>
+            <Step side={side} index={other} />
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+/** The rule that lost a message. */
+function ruleOf({ sends = [] }: TraceEvent, to: number): string {
+  return sends.find((send) => send.to === to && send.dropped !== undefined)?.dropped ?? '';
+}
