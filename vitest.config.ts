@@ -15,7 +15,7 @@ const own = Object.entries(manifest.exports).flatMap(([name, target]) => {
 
 const root = fileURLToPath(new URL('.', import.meta.url)).replaceAll('\\', '/');
 const core =
-  'protocols|invariants|sim/(?:engine|faults|history|scenario|trace|search|model-checker|shrink)';
+  'protocols|invariants|sim/(?:engine|values|faults|history|scenario|trace|search|model-checker|shrink)';
 const sources = new RegExp(`^${root.replaceAll(/\W/g, '\\$&')}(?:${core})/`);
 
 export default defineConfig({

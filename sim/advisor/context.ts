@@ -8,11 +8,11 @@ import {
   problemType,
   readSource,
   shapeProblems,
-  show,
   sortProblems,
   takeAsMeant,
 } from '../scenario/index.ts';
 import type { Located, Path, Problem } from '../scenario/index.ts';
+import { show } from '../values/index.ts';
 
 const network = networkAssumptions.shape;
 

@@ -1,5 +1,4 @@
-/** The table of faults: every kind with its sentence and the code that performs it. */
-
+/** What goes wrong: the kinds of faults, and the timelines and plans that make them happen. */
 export { liarsOf, makeLiars } from './byzantine/adversary.ts';
 export { behaviours, lieAbout, liesAbout } from './byzantine/behaviours.ts';
 export type { OwnLieContext, OwnLies } from './byzantine/liars.ts';
@@ -7,23 +6,33 @@ export { leavesOf, valueAt } from './byzantine/structure.ts';
 export { combine } from './combine.ts';
 export { awaitCondition, holds, type Wait } from './condition.ts';
 export { decidersOf } from './electorate.ts';
-export { faultText } from './fault-words.ts';
 export { behaviourNames } from './fault.ts';
 export type {
-  Alteration,
   BehaviourName,
   Condition,
   DiskFault,
   Fault,
   FaultKind,
-  LieFault,
   MessageFault,
   NodeRef,
   PartitionFault,
   RequestFault,
   TimelineEntry,
 } from './fault.ts';
-export { faultKinds, performFault } from './kinds.ts';
+export { besideFields } from './kinds/liars.ts';
+export { needs, type Family, type WrittenStep } from './kinds/row.ts';
+export {
+  familyOf,
+  faultKinds,
+  faultText,
+  kindsWith,
+  performFault,
+  rowOf,
+  verbKinds,
+  writableKinds,
+  writeFault,
+} from './kinds/table.ts';
+export type { WritableKind } from './kinds/table.ts';
 export { groups } from './links.ts';
 export { shuffled } from './nodes.ts';
 export { cutsInForce } from './partition.ts';

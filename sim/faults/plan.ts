@@ -1,16 +1,14 @@
 /** Random fault plans: a timeline drawn from rates when the run begins. */
 import { hashPlain, type Director, type World } from '../engine/index.ts';
-import { behaviourNames, type Fault, type TimelineEntry } from './fault.ts';
+import { behaviourNames, type TimelineEntry } from './fault.ts';
 import { Timeline } from './timeline.ts';
+import type { Lasting, PlanPart } from './kinds/row.ts';
+import { kindsWith, rowOf } from './kinds/table.ts';
 
 /** A fault that may begin in any second. */
-export interface PlannedFault {
-  readonly fault: Fault;
+export interface PlannedFault extends Lasting {
   /** The chance in a million, for each second of virtual time, that it begins in that second. */
   readonly perSecondPpm: number;
-  /** It lasts this long, in microseconds, drawn evenly; both 0: nothing ends it but a heal. */
-  readonly leastUs: number;
-  readonly mostUs: number;
 }
 
 export interface PlanConfig {
@@ -108,10 +106,6 @@ export function randomLies(everySeconds: number): PlannedFault[] {
   }));
 }
 
-/** What may go wrong in a random plan, beside partitions and lies. */
-export type PlanPart =
-  'crashes' | 'pauses' | 'clocks' | 'messages' | 'disks' | 'kills' | 'connections' | 'upgrades';
-
 export const planParts: readonly PlanPart[] = ['crashes', 'pauses', 'clocks', 'messages', 'disks'];
 
 /** What else may go wrong where nodes are processes with connections between them. */
@@ -127,38 +121,9 @@ export function ordinaryFaults(
   everySeconds: number,
   limit = Math.floor((nodes - 1) / 2),
 ): PlannedFault[] {
-  const any = { nodes: ['{any}'] } as const;
   const perSecondPpm = Math.min(1_000_000, Math.floor(1_000_000 / everySeconds));
-  const lasting = (fault: Fault, leastUs: number, mostUs: number): PlannedFault => ({
-    fault,
-    perSecondPpm,
-    leastUs,
-    mostUs,
-  });
-  const catalogue: { readonly [P in PlanPart]: readonly PlannedFault[] } = {
-    crashes: [lasting({ kind: 'crash', ...any, limit }, 10_000, 5_000_000)],
-    pauses: [lasting({ kind: 'pause', ...any, limit }, 10_000, 2_000_000)],
-    clocks: [
-      lasting({ kind: 'clock-step', ...any, byUs: 300_000 }, 100_000, 3_000_000),
-      lasting({ kind: 'clock-step', ...any, byUs: -300_000 }, 100_000, 3_000_000),
-      lasting({ kind: 'clock-drift', ...any, ppm: 100_000 }, 500_000, 5_000_000),
-      lasting({ kind: 'clock-drift', ...any, ppm: -100_000 }, 500_000, 5_000_000),
-    ],
-    messages: [
-      lasting({ kind: 'loss', ppm: 100_000 }, 500_000, 3_000_000),
-      lasting({ kind: 'duplicate', ppm: 100_000 }, 500_000, 3_000_000),
-      lasting({ kind: 'delay', medianUs: 30_000, shape: 'heavy-tail' }, 500_000, 3_000_000),
-      lasting({ kind: 'reorder', ppm: 200_000, byUs: 100_000 }, 500_000, 3_000_000),
-      lasting({ kind: 'replay-old', ppm: 20_000 }, 500_000, 3_000_000),
-    ],
-    disks: [
-      lasting({ kind: 'disk', ...any, problem: 'slow', byUs: 20_000 }, 100_000, 3_000_000),
-      lasting({ kind: 'disk', ...any, problem: 'full' }, 100_000, 2_000_000),
-      lasting({ kind: 'disk', ...any, problem: 'lose-unsynced', limit }, 10_000, 5_000_000),
-    ],
-    kills: [lasting({ kind: 'kill', ...any, limit }, 10_000, 5_000_000)],
-    connections: [lasting({ kind: 'break', ...any }, 0, 0)],
-    upgrades: [lasting({ kind: 'upgrade', ...any }, 0, 0)],
-  };
-  return parts.flatMap((part) => catalogue[part]);
+  return parts
+    .flatMap((part) => kindsWith(({ random }) => random?.part === part))
+    .flatMap((kind) => rowOf(kind)?.random?.faults(limit) ?? [])
+    .map((planned) => ({ ...planned, perSecondPpm }));
 }

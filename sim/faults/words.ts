@@ -15,3 +15,10 @@ export function verb(n: number, one: string, many: string): string {
 export function ms(us: number): string {
   return us !== 0 && Math.abs(us) < 1000 ? `${us / 1000} ms` : `${Math.round(us / 1000)} ms`;
 }
+
+export function percent(ppm: number): string {
+  return `${ppm / 10_000} %`;
+}
+
+export const networkHeals = 'the network heals';
+export const linksFair = 'the links are fair again';

@@ -1,6 +1,7 @@
 /** A subject under search: its worlds, and how a violating run of it is shrunk. */
 import { nodeName, run, type FaultAction, type Violation, type World } from '../engine/index.ts';
-import { editScenario, formatDuration, mayLie, writeEntry } from '../scenario/index.ts';
+import { editScenario, mayLie, writeEntry } from '../scenario/index.ts';
+import { formatDuration } from '../values/index.ts';
 import {
   defaultPortfolio,
   defaultScope,

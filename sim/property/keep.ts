@@ -1,7 +1,8 @@
 /** What is kept of a violating run: a scenario that does the same, and a trace that replays. */
 import { timed, World, type FaultAction, type Violation } from '../engine/index.ts';
 import { packageVersion } from '../package/index.ts';
-import { editScenario, type WrittenStep } from '../scenario/index.ts';
+import { editScenario } from '../scenario/index.ts';
+import type { WrittenStep } from '../faults/index.ts';
 import { recordSteps, scheduleOf, type Shrunk } from '../shrink/index.ts';
 import { joinParts, readTrace, runScenario, type Step, type Trace } from '../trace/index.ts';
 import { begin } from './notes.ts';

@@ -1,8 +1,8 @@
 /** A subject with less in it: fewer nodes and clients, fewer link faults, faster disks. */
 import { timed, World, type Observer, type Violation } from '../engine/index.ts';
 import { UnderSearch } from '../search/index.ts';
-import { editScenario, liarsIn, mayLie } from '../scenario/index.ts';
-import type { Edit, Scenario, WrittenStep } from '../scenario/index.ts';
+import { editScenario, liarsIn, mayLie, type Edit, type Scenario } from '../scenario/index.ts';
+import type { WrittenStep } from '../faults/index.ts';
 import { shrunkScenario, type Variant } from '../shrink/index.ts';
 import { trySubject, type Subject } from '../run/index.ts';
 

@@ -30,9 +30,7 @@ export {
   networkAssumptions,
   problemType,
 } from './schema/cluster.ts';
-export { duration } from './schema/common.ts';
 export { conditionForms, parseCondition } from './schema/condition.ts';
-export { durationAdvice, formatDuration, parseDuration } from './schema/duration.ts';
 export { timelineEntry } from './schema/faults.ts';
 export { jsonSchema } from './schema/json-schema.ts';
 export { milliseconds } from './schema/options.ts';
@@ -40,10 +38,8 @@ export { hostNames, programConfig, programs } from './schema/programs.ts';
 export type { ProgramConfig, ProgramsConfig } from './schema/programs.ts';
 export { scenarioSchema, type Scenario, type ScenarioInput } from './schema/scenario.ts';
 export { parseStep, type ScriptStep } from './schema/script-grammar.ts';
-export { show } from './show.ts';
 export { hint, nearest } from './suggest.ts';
 export { PROGRAMS, programsIn, type ProgramsSection } from './with-programs.ts';
 export { editScenario, isWritten, type Edit } from './write/edit.ts';
 export { writeEntry } from './write/entry.ts';
-export { writeFault, type WrittenStep } from './write/step.ts';
 export { writeYaml } from './write/yaml.ts';

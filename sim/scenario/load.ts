@@ -8,7 +8,7 @@ import { scenarioSchema, type Scenario } from './schema/scenario.ts';
 import { timelineEntry } from './schema/faults.ts';
 import { beat } from './schema/lesson.ts';
 import { initialNode, scheduleStep } from './schema/schedule.ts';
-import { show } from './show.ts';
+import { show } from '../values/index.ts';
 import { readSource } from './check/source.ts';
 import { withPrograms } from './with-programs.ts';
 

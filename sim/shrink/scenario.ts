@@ -1,5 +1,6 @@
 /** The scenario of a shrunk run: the one in which it was found, without what it does not need. */
-import { editScenario, type Edit, type WrittenStep } from '../scenario/index.ts';
+import { editScenario, type Edit } from '../scenario/index.ts';
+import type { WrittenStep } from '../faults/index.ts';
 import type { Shrunk } from './shrink.ts';
 
 /** As much of a shrunk run as its scenario depends on. */

@@ -1,8 +1,7 @@
 /** A shrunk run as the schedule of a scenario, in words that people can read and write. */
 import { eventIdentity, eventLabel, EventKind, eventStem, findPending } from '../engine/index.ts';
 import type { PendingEvent, Request, World } from '../engine/index.ts';
-import type { Fault, RequestFault } from '../faults/index.ts';
-import { writeFault, type WrittenStep } from '../scenario/index.ts';
+import { writeFault, type Fault, type RequestFault, type WrittenStep } from '../faults/index.ts';
 import { findOldest, wantedOf, type Step } from '../trace/index.ts';
 
 /**

@@ -6,13 +6,13 @@ import type { Rule, Shown } from '../programs/index.ts';
 import { standIns, type StandIn } from '../programs/stand-ins/index.ts';
 import {
   consistencyRequirement,
-  duration,
   nearest,
   programConfig,
   programs,
   shapeProblems,
 } from '../scenario/index.ts';
 import type { ProgramsConfig, ScenarioInput } from '../scenario/index.ts';
+import { duration } from '../values/index.ts';
 import { faultNames, whyImpossible, type FaultName } from './faults.ts';
 import { Told } from './told.ts';
 

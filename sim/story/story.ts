@@ -5,11 +5,11 @@
 import { EventKind, payloadType, type Completion, type EventRecord } from '../engine/index.ts';
 import type { FaultAction, PendingEvent, Violation, World, WorldView } from '../engine/index.ts';
 import type { RunObserver } from '../trace/index.ts';
+import { familyOf, faultText, kindsWith, list } from '../faults/index.ts';
 import { conflictOf } from './conflict.ts';
 import { Cuts, leaderOf, type Seen } from './cuts.ts';
 import { Elections } from './elections.ts';
 import { Entries, type Entry } from './entries.ts';
-import { faultText, list } from '../faults/index.ts';
 import { Lies } from './lies.ts';
 import { Summaries } from './summaries.ts';
 import { agreement, isPartOf, opening } from './agreement.ts';
@@ -254,16 +254,14 @@ function completed(draft: Draft): Moment[] {
     : [{ ...draft, text, details }];
 }
 
-const cutKinds = ['partition', 'flapping', 'bridge', 'isolate', 'one-way', 'majorities-ring'];
-
 /** Whether a fault has begun or ended a cut. */
 function isAboutCuts({ kind, what, healed }: FaultAction): boolean {
-  if (kind === 'end') return cutKinds.includes(what as string);
+  if (kind === 'end') return familyOf(what as string) === 'partitions';
   if (kind === 'heal') return 'partitions' in ((healed ?? {}) as object);
-  return cutKinds.includes(kind);
+  return familyOf(kind) === 'partitions';
 }
 
-const stopKinds = ['crash', 'kill', 'stop', 'wipe', 'pause'];
+const stopKinds: readonly string[] = kindsWith(({ endedBy }) => typeof endedBy === 'string');
 
 /** Whether things may get better from here on. */
 function isEnd({ kind }: FaultAction): boolean {

@@ -1,7 +1,7 @@
 /** Every kind of fault behaves as a fault: it heals, it forks, it repeats. */
 import { expect, test } from 'vitest';
 import type { Fault, FaultKind } from '../../sim/faults/index.ts';
-import { faultKinds } from '../../sim/faults/kinds.ts';
+import { faultKinds } from '../../sim/faults/kinds/table.ts';
 import { faultConformance } from '../conformance/fault.ts';
 
 const halves = [

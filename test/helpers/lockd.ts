@@ -7,7 +7,7 @@ import { defaultDisk, defaultNetwork, erase, timed, World } from '../../sim/engi
 import type { Effects, Invariant, Protocol, StreamPart } from '../../sim/engine/index.ts';
 import type { NetworkConfig, Strategy, WorldConfig } from '../../sim/engine/index.ts';
 import { Timeline, type TimelineEntry } from '../../sim/faults/index.ts';
-import { performFault } from '../../sim/faults/kinds.ts';
+import { performFault } from '../../sim/faults/kinds/table.ts';
 
 export interface LockdState {
   /** On the disk of a server: how often it has lent the lock. */

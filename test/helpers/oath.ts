@@ -10,7 +10,7 @@ import {
 import type { Effects, FaultAction, Plain, Protocol } from '../../sim/engine/index.ts';
 import type { NodeId, Signature } from '../../sim/engine/index.ts';
 import { makeLiars, Timeline, type BehaviourName, type OwnLies } from '../../sim/faults/index.ts';
-import { performFault } from '../../sim/faults/kinds.ts';
+import { performFault } from '../../sim/faults/kinds/table.ts';
 
 export interface Statement {
   readonly view: number;

@@ -1,6 +1,6 @@
 /** What is said of a duration that is none. */
 import { expect, test } from 'vitest';
-import { durationAdvice, parseDuration } from '../../sim/scenario/schema/duration.ts';
+import { durationAdvice, parseDuration } from '../../sim/values/duration.ts';
 
 test('a unit that is missing or spelt out is suggested', () => {
   expect(durationAdvice(10)).toMatch(/did you mean 10ms\?$/);

@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { Fault } from '../../sim/faults/index.ts';
-import { editScenario, writeFault } from '../../sim/scenario/index.ts';
+import { editScenario } from '../../sim/scenario/index.ts';
+import { writeFault } from '../../sim/faults/kinds/table.ts';
 import { subject } from '../../sim/run/subject.ts';
 
 const text = `# A comment that stays.

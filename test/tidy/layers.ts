@@ -22,7 +22,8 @@ const sim = (rooms: string) => rooms.split(' ').map((room) => `sim/${room}`);
 export const layers: readonly Layer[] = [
   { folder: 'sim/package', may: [] },
   { folder: 'sim/engine', may: [], packages: ['seedrandom'], browser: true },
-  { folder: 'sim/faults', may: ['sim/engine'], browser: true },
+  { folder: 'sim/values', may: ['sim/engine'], packages: ['zod'], browser: true },
+  { folder: 'sim/faults', may: sim('values engine'), packages: ['zod'], browser: true },
   { folder: 'sim/history', may: ['sim/engine'], browser: true },
   { folder: 'protocols/common', may: contract, browser: true },
   { folder: 'protocols', may: ['protocols/common', ...contract], browser: true },
@@ -33,7 +34,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/scenario',
-    may: ['sim/faults', 'sim/history', 'sim/engine'],
+    may: sim('faults history values engine'),
     packages: ['zod', 'yaml', 'fastest-levenshtein'],
   },
   {
@@ -60,14 +61,21 @@ export const layers: readonly Layer[] = [
   { folder: 'sim/story', may: sim('registry programs trace scenario faults history engine') },
   { folder: 'sim/search', may: sim('trace faults engine') },
   { folder: 'sim/model-checker', may: sim('engine') },
-  { folder: 'sim/shrink', may: sim('scenario search trace faults engine') },
+  { folder: 'sim/shrink', may: sim('scenario search trace faults values engine') },
   {
     folder: 'sim/property',
-    may: [...sim('shrink search run registry trace scenario history engine package'), 'invariants'],
+    may: [
+      ...sim('shrink search run registry trace scenario faults history values engine package'),
+      'invariants',
+    ],
     packages: ['fast-check', 'vitest'],
   },
   { folder: 'sim/observe', may: sim('history engine') },
-  { folder: 'sim/advisor', may: sim('registry scenario trace history engine'), packages: ['zod'] },
+  {
+    folder: 'sim/advisor',
+    may: sim('registry scenario trace faults history values engine'),
+    packages: ['zod'],
+  },
   {
     folder: 'sim/campaign',
     may: ['sim/scenario'],

@@ -1,6 +1,7 @@
 /** Why the scenario's own run is violated: what has to go, or to be otherwise, for it to hold. */
+import { type Family } from '../../faults/index.ts';
 import { curesOf, remedyOf, wellRun, type Cure } from './cures.ts';
-import { hasFaults, without, type Family } from './families.ts';
+import { hasFaults, without } from './families.ts';
 import { finding, seen, type Finding } from './finding.ts';
 import { mends } from './mends.ts';
 import { outcomeOf, type Examined, type Patient } from './patient.ts';

@@ -1,50 +1,8 @@
 /** Families of faults, and a scenario without those of one family. */
 import { faultOf, hostNames, parseStep, type Scenario } from '../../scenario/index.ts';
+import { familyOf, kindsWith, type Family } from '../../faults/index.ts';
 
 type Fault = ReturnType<typeof faultOf>;
-
-/** As `heal` has them. */
-export type Family = 'clocks' | 'partitions' | 'messages' | 'nodes' | 'disks' | 'liars';
-
-/** What ends faults or asks for something does no harm: it is in no family. */
-const families: Readonly<Partial<Record<Fault['kind'], Family>>> = {
-  'clock-step': 'clocks',
-  'clock-drift': 'clocks',
-  partition: 'partitions',
-  isolate: 'partitions',
-  'one-way': 'partitions',
-  bridge: 'partitions',
-  'majorities-ring': 'partitions',
-  'random-halves': 'partitions',
-  'random-partition': 'partitions',
-  'region-partition': 'partitions',
-  flapping: 'partitions',
-  loss: 'messages',
-  duplicate: 'messages',
-  delay: 'messages',
-  reorder: 'messages',
-  'replay-old': 'messages',
-  break: 'messages',
-  lose: 'messages',
-  repeat: 'messages',
-  crash: 'nodes',
-  kill: 'nodes',
-  stop: 'nodes',
-  upgrade: 'nodes',
-  restart: 'nodes',
-  wipe: 'nodes',
-  pause: 'nodes',
-  resume: 'nodes',
-  disk: 'disks',
-  byzantine: 'liars',
-  lie: 'liars',
-  amnesia: 'liars',
-  twin: 'liars',
-};
-
-export function familyOf(kind: string): Family | null {
-  return (families as Readonly<Record<string, Family>>)[kind] ?? null;
-}
 
 /** The same words in `random_faults.kinds`. */
 const drawnOf: Readonly<Record<Family, readonly string[]>> = {
@@ -56,9 +14,7 @@ const drawnOf: Readonly<Record<Family, readonly string[]>> = {
   liars: ['liars'],
 };
 
-export const cuts: readonly string[] = Object.entries(families)
-  .filter(([, family]) => family === 'partitions')
-  .map(([kind]) => kind);
+export const cuts: readonly string[] = kindsWith(({ family }) => family === 'partitions');
 
 /** What the scenario does to one family, by its timeline, its schedule, and by chance. */
 export function faultsOf(scenario: Scenario, family: Family) {

@@ -2,7 +2,8 @@
 import type { EventRecord, FaultAction, Observation } from '../../engine/index.ts';
 import type { SendRecord, World, WorldView } from '../../engine/index.ts';
 import type { RunObserver } from '../../trace/index.ts';
-import { cuts, familyOf } from './families.ts';
+import { familyOf } from '../../faults/index.ts';
+import { cuts } from './families.ts';
 
 /** Two nodes that believed to lead at one time. */
 export interface Overlap {

@@ -1,5 +1,5 @@
 /** Numbers and times that flags give. */
-import { durationAdvice, parseDuration } from '../../scenario/index.ts';
+import { durationAdvice, parseDuration } from '../../values/index.ts';
 import { UsageError } from '../terminal/index.ts';
 
 /** A whole number from 1 on, or from `least`. */

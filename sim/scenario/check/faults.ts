@@ -1,10 +1,10 @@
 /** Checks of the timeline and of the schedule: one fault an entry, nodes that exist, order. */
 import { nodeName } from '../../engine/index.ts';
-import { faultKinds as faultTable, type NodeRef } from '../../faults/index.ts';
+import { faultKinds, writableKinds, type NodeRef, type WritableKind } from '../../faults/index.ts';
 import type { ProtocolEntry, ScriptCommand } from '../catalogue.ts';
 import { parseCondition } from '../schema/condition.ts';
-import { formatDuration } from '../schema/duration.ts';
-import { faultForms, faultKinds, namesIn, type WritableKind } from '../schema/fault-forms.ts';
+import { formatDuration } from '../../values/index.ts';
+import { namesIn } from './fault-names.ts';
 import type { Located, Path } from './issues.ts';
 import { linkEndProblem, nodeProblem, regionProblem, type Names } from '../schema/nodes.ts';
 import type { TimelineEntryConfig } from '../schema/faults.ts';
@@ -112,7 +112,7 @@ function commandOf(item: object | string | null, names?: Names): ScriptCommand |
 
 /** The kinds of fault that an entry names. */
 export function kindsOf(entry: object): WritableKind[] {
-  return faultKinds.filter((kind) => (entry as Record<string, unknown>)[kind] !== undefined);
+  return writableKinds.filter((kind) => (entry as Record<string, unknown>)[kind] !== undefined);
 }
 
 function checkTrigger(
@@ -148,7 +148,7 @@ function checkTrigger(
 function checkKinds(kinds: readonly WritableKind[], path: Path, what: string): Located[] {
   const [first, second] = kinds;
   if (first === undefined) {
-    const message = `expected a fault in this ${what}: ${faultKinds.join(', ')}`;
+    const message = `expected a fault in this ${what}: ${writableKinds.join(', ')}`;
     return [{ path, at: 'value', message }];
   }
   if (second === undefined) return [];
@@ -162,7 +162,7 @@ function checkLength(
   path: Path,
 ): Located[] {
   const [kind] = kinds;
-  if (entry.for === undefined || kind === undefined || faultTable[kind].ends !== null) {
+  if (entry.for === undefined || kind === undefined || faultKinds[kind].ends !== null) {
     return [];
   }
   const message = `${kind} has no end: leave "for" out`;
@@ -170,7 +170,7 @@ function checkLength(
 }
 
 function checkFault(kind: WritableKind, value: unknown, path: Path, names: Names): Located[] {
-  const what = faultForms[kind].names;
+  const what = faultKinds[kind].form.names;
   const problems = namesIn(kind, value).flatMap((found): Located[] => {
     const message =
       what === 'regions'

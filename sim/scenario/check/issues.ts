@@ -1,7 +1,6 @@
 /** zod's issues in our words: what was expected, what was found, the nearest right word. */
 import type { z } from 'zod';
-import { loneKey, printable, show } from '../show.ts';
-import { placeholders } from '../schema/common.ts';
+import { loneKey, placeholders, printable, show } from '../../values/index.ts';
 import { hint, nearest } from '../suggest.ts';
 
 export type Path = readonly (string | number)[];

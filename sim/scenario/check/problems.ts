@@ -1,5 +1,5 @@
 /** What is wrong with a file: where, what was expected, and the lines around it with a caret. */
-import { printable } from '../show.ts';
+import { printable } from '../../values/index.ts';
 
 export interface Problem {
   readonly file: string;

@@ -12,7 +12,7 @@ import {
 } from 'yaml';
 import type { Located } from './issues.ts';
 import type { Problem } from './problems.ts';
-import { printable } from '../show.ts';
+import { printable } from '../../values/index.ts';
 import { typographyIn } from './typography.ts';
 
 /** A text of a scenario is not longer than this many characters. */

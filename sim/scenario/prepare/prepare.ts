@@ -16,7 +16,7 @@ import { clientsOf, largestLatencyMs } from './clients.ts';
 import { liarsIn, mayLie } from '../liars.ts';
 import type { Names } from '../schema/nodes.ts';
 import type { Scenario } from '../schema/scenario.ts';
-import { ppm } from '../schema/common.ts';
+import { ppm } from '../../values/index.ts';
 import type { InitialNodeConfig } from '../schema/schedule.ts';
 import { chosenIds, knownInvariants } from '../requirements.ts';
 import { parseStep, type ScriptStep } from '../schema/script-grammar.ts';

@@ -1,6 +1,7 @@
 /** From a scenario's faults, as written, to what the fault engine takes. */
 import {
   combine,
+  faultKinds,
   ordinaryFaults,
   Plan,
   planParts,
@@ -8,22 +9,19 @@ import {
   randomLies,
   randomPartitions,
   Timeline,
-  type Fault,
-  type PlannedFault,
-  type TimelineEntry,
 } from '../../faults/index.ts';
+import type { Fault, PlannedFault, TimelineEntry, WritableKind } from '../../faults/index.ts';
 import type { Director } from '../../engine/index.ts';
 import { kindsOf } from '../check/faults.ts';
 import { parseCondition } from '../schema/condition.ts';
-import { faultForms } from '../schema/fault-forms.ts';
 import { liesByChance } from '../liars.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import type { TimelineEntryConfig } from '../schema/faults.ts';
 
 /** The one fault in an entry or a step that has passed the checks. */
 export function faultOf(entry: object): Fault {
-  const kind = kindsOf(entry)[0] as keyof typeof faultForms;
-  return faultForms[kind].make((entry as Record<string, unknown>)[kind], entry);
+  const kind = kindsOf(entry)[0] as WritableKind;
+  return faultKinds[kind].form.make((entry as Record<string, unknown>)[kind], entry);
 }
 
 export function timelineEntries(entries: readonly TimelineEntryConfig[]): TimelineEntry[] {

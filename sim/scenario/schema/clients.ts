@@ -1,6 +1,6 @@
 /** What clients do and when they do it (`workload`). */
 import { z } from 'zod';
-import { pause, probability } from './common.ts';
+import { pause, probability } from '../../values/index.ts';
 
 export const operationKinds = [
   'register',

@@ -1,7 +1,6 @@
 /** The cluster and what connects it: `cluster_config`, `network_assumptions`, `disk`. */
 import { z } from 'zod';
-import { latencyShapes, type LatencyShape } from '../../engine/index.ts';
-import { probability } from './common.ts';
+import { latencyShape, probability } from '../../values/index.ts';
 
 /** The specification's limits: 1 to 1000 nodes. */
 export const clusterConfig = z
@@ -25,16 +24,6 @@ export const clusterConfig = z
       ),
   })
   .describe('The cluster.');
-
-export const latencyShape = z
-  .enum(latencyShapes as unknown as readonly [LatencyShape, ...LatencyShape[]])
-  .meta({
-    id: 'LatencyShape',
-    description:
-      'How latencies lie around their median: fixed (always the median), uniform, normal (a sum ' +
-      'of four draws, so never far out), heavy-tail (one in a hundred takes 6 times the median, ' +
-      'one in a thousand 20 times).',
-  });
 
 export const networkAssumptions = z
   .strictObject({

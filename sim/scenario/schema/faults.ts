@@ -1,16 +1,15 @@
 /** What goes wrong, and when: the timeline (`faults`) and drawn faults (`random_faults`). */
 import { z } from 'zod';
+import { besideFields, faultKinds, writableKinds, type WritableKind } from '../../faults/index.ts';
 import { conditionForms, conditionProblem, parseCondition } from './condition.ts';
-import { faultForms, faultKinds } from './fault-forms.ts';
-import { besideFields } from './liar-forms.ts';
-import { duration, pause } from './common.ts';
+import { duration, pause } from '../../values/index.ts';
 
 /** The kinds of fault as optional fields of an entry; the checks demand exactly one. */
 type FaultFields = {
-  [K in keyof typeof faultForms]: z.ZodOptional<(typeof faultForms)[K]['schema']>;
+  [K in WritableKind]: z.ZodOptional<(typeof faultKinds)[K]['form']['schema']>;
 };
 export const faultFields = Object.fromEntries(
-  faultKinds.map((kind) => [kind, faultForms[kind].schema.optional()]),
+  writableKinds.map((kind) => [kind, faultKinds[kind].form.schema.optional()]),
 ) as FaultFields;
 
 export const condition = z

@@ -1,7 +1,7 @@
 /** A lesson around a scenario: what to ask, what to say when, what to try (`lesson`). */
 import { z } from 'zod';
 import { condition } from './faults.ts';
-import { duration, nodeRef, prose } from './common.ts';
+import { duration, nodeRef, prose } from '../../values/index.ts';
 
 export const beat = z
   .strictObject({

@@ -1,5 +1,5 @@
 /** Names of nodes and groups: which there are in a cluster, and what is wrong with one. */
-import { placeholders } from './common.ts';
+import { placeholders } from '../../values/index.ts';
 import { hint } from '../suggest.ts';
 
 /** What names may refer to. */

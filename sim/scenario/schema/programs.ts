@@ -1,6 +1,6 @@
 /** Ordinary programs as nodes (`programs`): what runs, how often, and with which environment. */
 import { z } from 'zod';
-import { duration } from './common.ts';
+import { duration } from '../../values/index.ts';
 
 const word = z.union([z.string(), z.number(), z.boolean()]).transform(String);
 

@@ -1,6 +1,6 @@
 /** How clients try again (`retry`): the specification's retry_config. */
 import { z } from 'zod';
-import { probability } from './common.ts';
+import { probability } from '../../values/index.ts';
 
 /** The codes of the specification's retry vocabulary. */
 export const retryOnCodes = [

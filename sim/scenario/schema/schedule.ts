@@ -1,8 +1,8 @@
 /** Where a run begins and its first steps: `initial` logs and the `schedule` (a script). */
 import { z } from 'zod';
-import { besideFields } from './liar-forms.ts';
+import { besideFields } from '../../faults/index.ts';
 import { faultFields } from './faults.ts';
-import { commandValue, nodeRef } from './common.ts';
+import { commandValue, nodeRef } from '../../values/index.ts';
 
 const term = z.int().min(0).max(1_000_000_000);
 

@@ -1,7 +1,7 @@
 /** The words of a schedule: one step as text becomes one step as data, or a sentence why not. */
-import type { Condition, Fault } from '../../faults/index.ts';
+import { verbKinds, type Condition, type Fault } from '../../faults/index.ts';
 import { conditionHelp, parseCondition } from './condition.ts';
-import { durationAdvice, parseDuration } from './duration.ts';
+import { durationAdvice, parseDuration } from '../../values/index.ts';
 import { actorProblem, nodeProblem, type Names } from './nodes.ts';
 import { hint } from '../suggest.ts';
 
@@ -12,19 +12,8 @@ export type ScriptStep =
   | { readonly type: 'run-until'; readonly condition: Condition }
   | { readonly type: 'fault'; readonly fault: Fault };
 
-const NODE_VERBS = [
-  'crash',
-  'kill',
-  'upgrade',
-  'restart',
-  'wipe',
-  'pause',
-  'resume',
-  'isolate',
-  'break',
-] as const;
 const EVENT_VERBS = ['deliver', 'fire', 'hold', 'drop', 'duplicate'] as const;
-const VERBS = [...EVENT_VERBS, ...NODE_VERBS, 'partition', 'heal', 'request', 'run'];
+const VERBS = [...EVENT_VERBS, ...verbKinds, 'partition', 'heal', 'request', 'run'];
 const HEALS = ['all', 'partitions', 'messages', 'nodes', 'clocks', 'disks', 'liars'] as const;
 
 /** Fields of a command, in the order in which a script writes their values. */
@@ -41,7 +30,7 @@ const COMMANDS: Readonly<Record<string, readonly string[]>> = {
 export function parseStep(text: string, names: Names): ScriptStep | string {
   const [verb, ...rest] = text.trim().split(/\s+/) as [string, ...string[]];
   if (isOneOf(EVENT_VERBS, verb)) return parseEvent(verb, rest, names);
-  if (isOneOf(NODE_VERBS, verb)) return parseNodeFault(verb, rest, names);
+  if (isOneOf(verbKinds, verb)) return parseNodeFault(verb, rest, names);
   switch (verb) {
     case 'partition':
       return parsePartition(rest, names);
@@ -90,7 +79,7 @@ function parseEvent(
 }
 
 function parseNodeFault(
-  kind: (typeof NODE_VERBS)[number],
+  kind: (typeof verbKinds)[number],
   words: readonly string[],
   names: Names,
 ): ScriptStep | string {

@@ -1,7 +1,7 @@
 /** Faults that end a search's faults, as entries of a scenario's timeline. */
 import type { FaultAction } from '../../engine/index.ts';
 import type { Fault } from '../../faults/index.ts';
-import { formatDuration } from '../schema/duration.ts';
+import { formatDuration } from '../../values/index.ts';
 
 /** At `atUs`, in microseconds; null for a kind of fault that no search ends a run's faults with. */
 export function writeEntry(action: FaultAction, atUs: number): object | null {

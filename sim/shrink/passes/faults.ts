@@ -1,6 +1,7 @@
 /** What went wrong first: faults, and pairs of one that begins and one that ends something. */
 import { EventKind, type FaultAction } from '../../engine/index.ts';
 import type { Move } from '../move.ts';
+import { rowOf } from '../../faults/index.ts';
 import type { Unit } from './units.ts';
 
 /** Every fault alone. */
@@ -29,24 +30,7 @@ function actionOf({ kind, payload }: Move): FaultAction | null {
 }
 
 function endersOf(kind: string | undefined): readonly string[] {
-  switch (kind) {
-    case undefined:
-    case 'end':
-    case 'heal':
-    case 'resume':
-    case 'restart':
-    case 'request':
-    case 'break':
-    case 'upgrade':
-      return [];
-    case 'crash':
-    case 'kill':
-    case 'stop':
-    case 'wipe':
-      return ['restart', 'heal', 'end'];
-    case 'pause':
-      return ['resume', 'heal', 'end'];
-    default:
-      return ['heal', 'end'];
-  }
+  const endedBy = kind === undefined ? null : rowOf(kind)?.endedBy;
+  if (endedBy === null) return [];
+  return endedBy === undefined ? ['heal', 'end'] : [endedBy, 'heal', 'end'];
 }

@@ -1,8 +1,7 @@
 /** Writes down a run as the schedule of a scenario while it is made. */
 import { eventIdentity, EventKind } from '../../engine/index.ts';
 import type { FaultAction, PendingEvent, World } from '../../engine/index.ts';
-import type { Fault } from '../../faults/index.ts';
-import { writeFault, type WrittenStep } from '../../scenario/index.ts';
+import { writeFault, type Fault, type WrittenStep } from '../../faults/index.ts';
 
 export class ScriptNotes {
   readonly steps: WrittenStep[] = [];

@@ -12,7 +12,7 @@ import type {
 } from '../../../sim/engine/index.ts';
 import { eventIdentity } from '../../../sim/engine/index.ts';
 import { Timeline, type Fault, type TimelineEntry } from '../../../sim/faults/index.ts';
-import { performFault } from '../../../sim/faults/kinds.ts';
+import { performFault } from '../../../sim/faults/kinds/table.ts';
 import { echo, echoClient, type EchoState } from '../echo.ts';
 
 export interface EchoSetup {

@@ -17,7 +17,7 @@ import {
   type NetworkConfig,
   type Observer,
 } from '../../../sim/engine/index.ts';
-import { performFault } from '../../../sim/faults/kinds.ts';
+import { performFault } from '../../../sim/faults/kinds/table.ts';
 import { createWorkload, defaultWorkload } from '../../../sim/history/workload.ts';
 
 export interface PaxosWorld {

@@ -15,7 +15,7 @@ import {
   type Observer,
   type Strategy,
 } from '../../../sim/engine/index.ts';
-import { performFault } from '../../../sim/faults/kinds.ts';
+import { performFault } from '../../../sim/faults/kinds/table.ts';
 import { createWorkload, defaultWorkload } from '../../../sim/history/workload.ts';
 import type { OperationsConfig } from '../../../sim/history/workload.ts';
 

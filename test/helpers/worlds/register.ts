@@ -17,7 +17,7 @@ import {
   type Invariant,
   type NetworkConfig,
 } from '../../../sim/engine/index.ts';
-import { performFault } from '../../../sim/faults/kinds.ts';
+import { performFault } from '../../../sim/faults/kinds/table.ts';
 import { Recorder } from '../../../sim/history/recorder.ts';
 import { createWorkload, defaultWorkload } from '../../../sim/history/workload.ts';
 

@@ -1,6 +1,6 @@
 /** The small parts that every section of a scenario is made of. */
 import { z } from 'zod';
-import { LONGEST_US } from '../../engine/index.ts';
+import { latencyShapes, LONGEST_US, type LatencyShape } from '../engine/index.ts';
 import { durationAdvice, durationPattern, parseDuration } from './duration.ts';
 
 const durationText = z
@@ -88,3 +88,13 @@ export const prose = z.string().min(1);
 export function ppm(share: number): number {
   return Math.round(share * 1_000_000);
 }
+
+export const latencyShape = z
+  .enum(latencyShapes as unknown as readonly [LatencyShape, ...LatencyShape[]])
+  .meta({
+    id: 'LatencyShape',
+    description:
+      'How latencies lie around their median: fixed (always the median), uniform, normal (a sum ' +
+      'of four draws, so never far out), heavy-tail (one in a hundred takes 6 times the median, ' +
+      'one in a thousand 20 times).',
+  });

@@ -1,5 +1,5 @@
 /** Durations as scenarios write them (`500ms`, `1.5s`, `2m`), in integer microseconds of time. */
-import { show } from '../show.ts';
+import { show } from './show.ts';
 
 /** Microseconds in a unit. */
 const UNITS: Readonly<Record<string, number>> = {

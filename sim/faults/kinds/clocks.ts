@@ -1,0 +1,82 @@
+/** The kinds of faults of clocks. */
+import { z } from 'zod';
+import { formatDuration, nodeRefs, signedDuration } from '../../values/index.ts';
+import { endClockStep, performClockDrift, performClockStep } from '../clock-skew.ts';
+import { list, ms, percent, verb } from '../words.ts';
+import { anyNode, form, lasting, type Rows } from './row.ts';
+
+export const clockKinds = {
+  'clock-step': {
+    title: 'clocks jump, forwards or back',
+    ends: 'they show true time again',
+    family: 'clocks',
+    form: form(
+      z
+        .strictObject({
+          nodes: nodeRefs,
+          by: signedDuration.describe('How far the clock jumps: 500ms forwards, -2s back.'),
+        })
+        .describe('The clocks of these nodes jump.'),
+      'nodes',
+      ({ nodes, by }) => ({ kind: 'clock-step', nodes, byUs: by }),
+    ),
+    write: (fault) => ({ 'clock-step': { nodes: fault.nodes, by: formatDuration(fault.byUs) } }),
+    perform: performClockStep,
+    text: (fault) => `${clocks(fault.nodes)} by ${fault.byUs < 0 ? '' : '+'}${ms(fault.byUs)}`,
+    end: { perform: endClockStep, text: ({ nodes }) => trueTime(nodes) },
+    need: 'a wrong clock',
+    random: {
+      part: 'clocks',
+      faults: () => [
+        lasting({ kind: 'clock-step', ...anyNode, byUs: 300_000 }, 100_000, 3_000_000),
+        lasting({ kind: 'clock-step', ...anyNode, byUs: -300_000 }, 100_000, 3_000_000),
+      ],
+    },
+  },
+  'clock-drift': {
+    title: 'clocks run fast or slow',
+    ends: 'they run true again, keeping what they gained',
+    family: 'clocks',
+    form: form(
+      z
+        .strictObject({
+          nodes: nodeRefs,
+          ppm: z
+            .int()
+            .min(-900_000)
+            .max(10_000_000)
+            .describe('Microseconds that the clock gains per second; negative: it loses them.'),
+        })
+        .describe('The clocks of these nodes run fast or slow.'),
+      'nodes',
+      (value) => ({ kind: 'clock-drift', ...value }),
+    ),
+    write: ({ kind, ...value }) => ({ [kind]: value }),
+    perform: performClockDrift,
+    text: (fault) => driftText(list(fault.nodes), fault.nodes.length, fault.ppm),
+    need: 'a wrong clock',
+    random: {
+      part: 'clocks',
+      faults: () => [
+        lasting({ kind: 'clock-drift', ...anyNode, ppm: 100_000 }, 500_000, 5_000_000),
+        lasting({ kind: 'clock-drift', ...anyNode, ppm: -100_000 }, 500_000, 5_000_000),
+      ],
+    },
+  },
+} satisfies Partial<Rows>;
+
+function clocks(nodes: readonly string[]): string {
+  const which = verb(nodes.length, 'the clock', 'the clocks');
+  return `${which} of ${list(nodes)} ${verb(nodes.length, 'jumps', 'jump')}`;
+}
+
+function driftText(names: string, many: number, ppm: number): string {
+  const clock = `${verb(many, 'the clock', 'the clocks')} of ${names} ${verb(many, 'runs', 'run')}`;
+  if (ppm === 0) return `${clock} true again`;
+  return `${clock} ${percent(Math.abs(ppm))} ${ppm < 0 ? 'slow' : 'fast'}`;
+}
+
+function trueTime(nodes: readonly string[]): string {
+  const [clock, jumps] = nodes.length === 1 ? ['clock', 'jumps'] : ['clocks', 'jump'];
+  return `the ${clock} of ${list(nodes)} ${jumps} to the true time`;
+}

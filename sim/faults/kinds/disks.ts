@@ -1,0 +1,77 @@
+/** The faults of disks: one kind, with its problems. */
+import { z } from 'zod';
+import { duration, formatDuration, nodeRefs } from '../../values/index.ts';
+import { endDiskProblems, performDisk } from '../disk-faults.ts';
+import { list, ms } from '../words.ts';
+import { anyNode, form, lasting, type Rows } from './row.ts';
+
+export const diskKinds = {
+  disk: {
+    title: 'disks lie, tear a write, forget, damage an entry, slow down or fill up',
+    ends: 'the disk is healthy again; what was damaged or lost stays so',
+    family: 'disks',
+    form: form(
+      z
+        .strictObject({
+          nodes: nodeRefs,
+          problem: z
+            .enum([
+              'lying-fsync',
+              'torn-write',
+              'lose-unsynced',
+              'corrupt-entry',
+              'slow',
+              'full',
+              'failing',
+            ])
+            .describe(
+              'lying-fsync: syncs lie, and a crash loses what they covered; torn-write: the next ' +
+                'crash leaves the last unsynced write half done; lose-unsynced: crash now, with ' +
+                'whatever is unsynced; corrupt-entry: the stored log loses or corrupts an entry; ' +
+                'slow: every sync takes longer; full: no sync completes, programs get ENOSPC; ' +
+                'failing: the same with EIO.',
+            ),
+          by: duration.optional().describe('For slow: added to every sync.'),
+        })
+        .describe('The disks of these nodes go wrong.'),
+      'nodes',
+      ({ by, ...value }) => ({ kind: 'disk', ...value, ...(by === undefined ? {} : { byUs: by }) }),
+    ),
+    write: (fault) => {
+      const { nodes, problem, byUs } = fault;
+      const by = byUs === undefined ? {} : { by: formatDuration(byUs) };
+      return { disk: { nodes, problem, ...by } };
+    },
+    perform: performDisk,
+    text: (fault) => diskText(fault.problem, list(fault.nodes), fault.byUs ?? 0),
+    end: { perform: endDiskProblems, text: () => 'the disk is healthy again' },
+    need: 'a faulty disk',
+    random: {
+      part: 'disks',
+      faults: (limit) => [
+        lasting({ kind: 'disk', ...anyNode, problem: 'slow', byUs: 20_000 }, 100_000, 3_000_000),
+        lasting({ kind: 'disk', ...anyNode, problem: 'full' }, 100_000, 2_000_000),
+        lasting({ kind: 'disk', ...anyNode, problem: 'lose-unsynced', limit }, 10_000, 5_000_000),
+      ],
+    },
+  },
+} satisfies Partial<Rows>;
+
+function diskText(problem: string, nodes: string, byUs: number): string {
+  switch (problem) {
+    case 'lying-fsync':
+      return `the disk of ${nodes} says it has written, and has not`;
+    case 'torn-write':
+      return `the next crash of ${nodes} will leave its last write half done`;
+    case 'lose-unsynced':
+      return `${nodes} crashes in the middle of its writes`;
+    case 'corrupt-entry':
+      return `the next crash of ${nodes} will damage its log`;
+    case 'slow':
+      return `the disk of ${nodes} takes ${ms(byUs)} longer for every write`;
+    case 'failing':
+      return `the disk of ${nodes} fails with I/O errors`;
+    default:
+      return `the disk of ${nodes} is full`;
+  }
+}

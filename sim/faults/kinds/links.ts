@@ -1,0 +1,170 @@
+/** The kinds of link faults: what happens to a share of the messages. */
+import { z } from 'zod';
+import {
+  duration,
+  formatDuration,
+  latencyShape,
+  nodeRefs,
+  ppm,
+  probability,
+} from '../../values/index.ts';
+import type { MessageFault } from '../fault.ts';
+import { endLinkFaults, performLinkFault } from '../messages.ts';
+import { linksFair, list, ms, percent } from '../words.ts';
+import { form, lasting, type Rows, type WrittenStep } from './row.ts';
+
+const between = nodeRefs
+  .optional()
+  .describe('Only links that touch one of these nodes; left out: all links.');
+const share = (what: string) => probability.describe(`The probability that a message ${what}.`);
+
+/** A share of the messages, written as a bare number or with `between`. */
+function shareOnLinks(what: string) {
+  return z
+    .union([share(what), z.strictObject({ probability: share(what), between })], {
+      error: 'expected a probability, or { probability, between }',
+    })
+    .transform((value) => (typeof value === 'number' ? { probability: value } : value));
+}
+
+type Share = z.output<ReturnType<typeof shareOnLinks>>;
+const onLinks = (value: Share) => ({
+  ppm: ppm(value.probability),
+  ...(value.between === undefined ? {} : { between: value.between }),
+});
+
+const linkFault = {
+  ends: 'the links are as configured again',
+  family: 'messages',
+  perform: performLinkFault,
+  end: { perform: endLinkFaults, text: () => linksFair },
+} as const;
+
+export const linkKinds = {
+  loss: {
+    ...linkFault,
+    title: 'a share of the messages is lost',
+    form: form(
+      shareOnLinks('is lost').describe(
+        'Loses messages: 0.05, or { probability: 0.05, between: [n1] }.',
+      ),
+      'links',
+      (value) => ({ kind: 'loss', ...onLinks(value) }),
+    ),
+    write: writeShare,
+    text: (fault) => `${percent(fault.ppm)} of the messages${betweenText(fault)} are lost`,
+    random: {
+      part: 'messages',
+      faults: () => [lasting({ kind: 'loss', ppm: 100_000 }, 500_000, 3_000_000)],
+    },
+  },
+  duplicate: {
+    ...linkFault,
+    title: 'a share of the messages arrives twice',
+    form: form(
+      shareOnLinks('arrives twice').describe('Delivers messages twice: 0.05, or with `between`.'),
+      'links',
+      (value) => ({ kind: 'duplicate', ...onLinks(value) }),
+    ),
+    write: writeShare,
+    text: (fault) => `${percent(fault.ppm)} of the messages${betweenText(fault)} arrive twice`,
+    need: 'a repeated message',
+    random: {
+      part: 'messages',
+      faults: () => [lasting({ kind: 'duplicate', ppm: 100_000 }, 500_000, 3_000_000)],
+    },
+  },
+  delay: {
+    ...linkFault,
+    title: 'messages take longer, by an amount drawn for each',
+    form: form(
+      z
+        .union(
+          [
+            duration.describe('The median of what is added.'),
+            z.strictObject({
+              median: duration.describe('The median of what is added to the latency.'),
+              shape: latencyShape.optional(),
+              between,
+            }),
+          ],
+          { error: 'expected a duration, or { median, shape, between }' },
+        )
+        .describe('Added to the latency: 200ms, or { median: 200ms, shape: heavy-tail }.'),
+      'links',
+      (value) => {
+        if (typeof value === 'number') return { kind: 'delay', medianUs: value, shape: 'uniform' };
+        const { median, shape, between } = value;
+        const where = between === undefined ? {} : { between };
+        return { kind: 'delay', medianUs: median, shape: shape ?? 'uniform', ...where };
+      },
+    ),
+    write: (fault) => {
+      const { medianUs, shape } = fault;
+      return { delay: { median: formatDuration(medianUs), shape, ...where(fault) } };
+    },
+    text: (fault) => `messages${betweenText(fault)} take some ${ms(fault.medianUs)} longer`,
+    random: {
+      part: 'messages',
+      faults: () => [
+        lasting({ kind: 'delay', medianUs: 30_000, shape: 'heavy-tail' }, 500_000, 3_000_000),
+      ],
+    },
+  },
+  reorder: {
+    ...linkFault,
+    title: 'a share of the messages is held back and overtaken by later ones',
+    form: form(
+      z
+        .strictObject({
+          probability: share('is held back'),
+          by: duration.describe('For how long at most.'),
+          between,
+        })
+        .describe('Holds messages back, so that later ones overtake them.'),
+      'links',
+      (value) => ({ kind: 'reorder', byUs: value.by, ...onLinks(value) }),
+    ),
+    write: (fault) => {
+      const probability = fault.ppm / 1_000_000;
+      return { reorder: { probability, by: formatDuration(fault.byUs), ...where(fault) } };
+    },
+    text: (fault) =>
+      `${percent(fault.ppm)} of the messages${betweenText(fault)} are held back and overtaken`,
+    random: {
+      part: 'messages',
+      faults: () => [lasting({ kind: 'reorder', ppm: 200_000, byUs: 100_000 }, 500_000, 3_000_000)],
+    },
+  },
+  'replay-old': {
+    ...linkFault,
+    title: 'a share of the messages arrives once more when it is old',
+    form: form(
+      shareOnLinks('arrives once more, late').describe(
+        'Copies arrive once more when they are old: 0.01, or with `between`.',
+      ),
+      'links',
+      (value) => ({ kind: 'replay-old', ...onLinks(value) }),
+    ),
+    write: writeShare,
+    text: (fault) =>
+      `${percent(fault.ppm)} of the messages${betweenText(fault)} come once more when old`,
+    need: 'a repeated message',
+    random: {
+      part: 'messages',
+      faults: () => [lasting({ kind: 'replay-old', ppm: 20_000 }, 500_000, 3_000_000)],
+    },
+  },
+} satisfies Partial<Rows>;
+
+function writeShare(fault: Extract<MessageFault, { ppm: number }>): WrittenStep {
+  return { [fault.kind]: { probability: fault.ppm / 1_000_000, ...where(fault) } };
+}
+
+function where({ between }: { readonly between?: readonly string[] }): object {
+  return between === undefined ? {} : { between };
+}
+
+function betweenText(fault: { readonly between?: readonly string[] }): string {
+  return fault.between === undefined ? '' : ` from and to ${list(fault.between)}`;
+}

@@ -1,0 +1,171 @@
+/** The kinds of faults of machines, processes and their connections. */
+import { z } from 'zod';
+import { LONGEST_US } from '../../engine/index.ts';
+import { nodeRefs } from '../../values/index.ts';
+import { performBreak } from '../connections.ts';
+import {
+  performCrash,
+  performKill,
+  performPause,
+  performRestart,
+  performResume,
+  performStop,
+  performUpgrade,
+  performWipe,
+} from '../crash.ts';
+import { list } from '../words.ts';
+import { anyNode, asVerb, form, lasting, nodesForm, ofNodes, type Rows } from './row.ts';
+
+/** What a process has to end when nobody says otherwise, as containers do it. */
+const GRACE_MS = 10_000;
+
+export const nodeKinds = {
+  crash: {
+    title: 'nodes stop at once and lose all that is not synced to disk',
+    ends: 'they restart',
+    family: 'nodes',
+    form: nodesForm('crash', 'These nodes stop, and lose what their disks had not synced.'),
+    write: asVerb,
+    perform: performCrash,
+    text: ofNodes('crashes', 'crash'),
+    endedBy: 'restart',
+    need: 'a crash',
+    random: {
+      part: 'crashes',
+      faults: (limit) => [lasting({ kind: 'crash', ...anyNode, limit }, 10_000, 5_000_000)],
+    },
+  },
+  kill: {
+    title: 'processes stop at once; their machines keep what was written and reset connections',
+    ends: 'they restart',
+    family: 'nodes',
+    form: nodesForm(
+      'kill',
+      'The processes of these nodes stop; their machines keep what was written, and reset ' +
+        'connections.',
+    ),
+    write: asVerb,
+    perform: performKill,
+    text: ofNodes('is killed', 'are killed'),
+    endedBy: 'restart',
+    need: 'a crash',
+    random: {
+      part: 'kills',
+      faults: (limit) => [lasting({ kind: 'kill', ...anyNode, limit }, 10_000, 5_000_000)],
+    },
+  },
+  stop: {
+    title: 'processes are asked to end, and killed when their time is up',
+    ends: 'they restart',
+    family: 'nodes',
+    form: form(
+      z
+        .union([
+          nodeRefs.describe('These processes, with 10 seconds to end.'),
+          z.strictObject({
+            nodes: nodeRefs,
+            grace_ms: z
+              .int()
+              .min(0)
+              .max(LONGEST_US / 1000)
+              .default(GRACE_MS)
+              .describe('So many milliseconds they have; then they are killed. Default 10000.'),
+          }),
+        ])
+        .describe(
+          'These processes are asked to end (SIGTERM): n1, or { nodes: n1, grace_ms: 500 }.',
+        ),
+      'nodes',
+      (value) => {
+        const { nodes, grace_ms: graceMs } =
+          'nodes' in value ? value : { nodes: value, grace_ms: GRACE_MS };
+        return { kind: 'stop', nodes, graceUs: graceMs * 1000 };
+      },
+    ),
+    write: (fault) => ({ stop: { nodes: fault.nodes, grace_ms: fault.graceUs / 1000 } }),
+    perform: performStop,
+    text: ofNodes('is asked to end', 'are asked to end'),
+    endedBy: 'restart',
+    need: 'a crash',
+  },
+  upgrade: {
+    title: 'processes are killed and start at once with the next version of their program',
+    ends: null,
+    family: 'nodes',
+    form: nodesForm(
+      'upgrade',
+      'These processes are killed and start at once with the next version of their program.',
+    ),
+    write: asVerb,
+    perform: performUpgrade,
+    text: ofNodes('starts anew, updated', 'start anew, updated'),
+    endedBy: null,
+    need: 'an upgrade',
+    random: { part: 'upgrades', faults: () => [lasting({ kind: 'upgrade', ...anyNode }, 0, 0)] },
+  },
+  restart: {
+    title: 'nodes that are down start from their disks',
+    ends: null,
+    family: 'nodes',
+    form: nodesForm('restart', 'These nodes, being down, start again from their disks.'),
+    write: asVerb,
+    perform: performRestart,
+    text: ofNodes('restarts', 'restart'),
+    endedBy: null,
+  },
+  wipe: {
+    title: 'nodes crash and lose their disks (amnesia)',
+    ends: 'they restart, knowing nothing',
+    family: 'nodes',
+    form: nodesForm('wipe', 'These nodes stop, and their disks are empty afterwards (amnesia).'),
+    write: asVerb,
+    perform: performWipe,
+    text: ofNodes('loses its disk', 'lose their disks'),
+    endedBy: 'restart',
+    need: 'a lost disk',
+  },
+  pause: {
+    title: 'nodes stand still while messages and timers wait for them',
+    ends: 'they resume and handle what came due, in order',
+    family: 'nodes',
+    form: nodesForm('pause', 'These nodes do nothing for a while; what arrives waits for them.'),
+    write: asVerb,
+    perform: performPause,
+    text: ofNodes('stands still', 'stand still'),
+    endedBy: 'resume',
+    random: {
+      part: 'pauses',
+      faults: (limit) => [lasting({ kind: 'pause', ...anyNode, limit }, 10_000, 2_000_000)],
+    },
+  },
+  resume: {
+    title: 'paused nodes handle what came due, in order, and go on',
+    ends: null,
+    family: 'nodes',
+    form: nodesForm('resume', 'These nodes, being paused, go on.'),
+    write: asVerb,
+    perform: performResume,
+    text: ofNodes('goes on', 'go on'),
+    endedBy: null,
+  },
+  break: {
+    title: 'connections are reset while both ends live, and lose what is on its way',
+    ends: null,
+    family: 'messages',
+    form: nodesForm(
+      'break',
+      'Connections between these nodes are reset; of a single node, all that it has.',
+    ),
+    write: asVerb,
+    perform: performBreak,
+    text: (fault) => breakText(fault.nodes),
+    endedBy: null,
+    need: 'a broken connection',
+    random: { part: 'connections', faults: () => [lasting({ kind: 'break', ...anyNode }, 0, 0)] },
+  },
+} satisfies Partial<Rows>;
+
+function breakText(nodes: readonly string[]): string {
+  const where = nodes.length === 2 ? 'between' : nodes.length === 1 ? 'of' : 'among';
+  return `all connections ${where} ${list(nodes)} break`;
+}

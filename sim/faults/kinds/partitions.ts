@@ -1,0 +1,170 @@
+/** The kinds of cuts in the network. */
+import { z } from 'zod';
+import type { World } from '../../engine/index.ts';
+import { duration, formatDuration, nodeRef, nodeRefs } from '../../values/index.ts';
+import type { PartitionFault } from '../fault.ts';
+import { endPartitions, performPartition } from '../partition.ts';
+import type { Concrete } from '../shapes.ts';
+import { list, ms, networkHeals, verb } from '../words.ts';
+import { asVerb, form, type Rows } from './row.ts';
+
+const sides = z
+  .array(z.array(nodeRef).min(1).describe('The nodes of one side.'))
+  .min(2)
+  .describe('Two sides or more; nodes that are in none are cut off from nobody.');
+const yes = z.literal(true, { error: 'expected true: this fault has no parameters' });
+
+const cut = {
+  ends: 'the network is whole again',
+  family: 'partitions',
+  perform: performPartition,
+  end: {
+    // A cut is ended as it was performed: with its shape drawn and its names resolved.
+    perform: (world: World, fault: PartitionFault) => endPartitions(world, fault as Concrete),
+    text: () => networkHeals,
+  },
+} as const;
+
+/** What is drawn, or named by regions, is performed and told as the shape that comes of it. */
+const performedAsAnother = () => null;
+
+export const partitionKinds = {
+  partition: {
+    ...cut,
+    title: 'every link between different sides is cut, both ways',
+    form: form(
+      sides.describe('Cuts every link between different sides: [[n1, n2], [n3, n4, n5]].'),
+      'links',
+      (value) => ({ kind: 'partition', sides: value }),
+    ),
+    write: (fault) => `partition ${fault.sides.map((side) => side.join(' ')).join(' | ')}`,
+    text: (fault) => `the network splits: ${sidesText(fault.sides)}`,
+  },
+  isolate: {
+    ...cut,
+    title: 'each of these nodes is cut off from every other node',
+    form: form(
+      nodeRefs.describe('Cuts each of these nodes off from every other node.'),
+      'links',
+      (value) => ({ kind: 'isolate', nodes: value }),
+    ),
+    write: asVerb,
+    text: (fault) => {
+      const each = verb(fault.nodes.length, 'is', 'are each');
+      return `${list(fault.nodes)} ${each} cut off from everybody`;
+    },
+  },
+  'one-way': {
+    ...cut,
+    title: 'messages one way are lost, the other way they pass',
+    form: form(
+      z
+        .strictObject({
+          from: nodeRefs.describe('Messages of these nodes …'),
+          to: nodeRefs.describe('… to these are lost; the other way they pass.'),
+        })
+        .describe('Loses messages in one direction.'),
+      'links',
+      (value) => ({ kind: 'one-way', ...value }),
+    ),
+    write: ({ kind, ...value }) => ({ [kind]: value }),
+    text: (fault, nodes) => oneWayText(fault.from, fault.to, nodes),
+  },
+  bridge: {
+    ...cut,
+    title: 'two sides see each other only through the nodes of the bridge',
+    form: form(
+      z
+        .strictObject({
+          sides,
+          bridge: nodeRefs.describe('The nodes that both sides can still talk to.'),
+        })
+        .describe('Two sides that see each other only through a bridge.'),
+      'links',
+      (value) => ({ kind: 'bridge', ...value }),
+    ),
+    write: ({ kind, ...value }) => ({ [kind]: value }),
+    text: (fault) => `${sidesText(fault.sides)} see each other only through ${list(fault.bridge)}`,
+  },
+  'majorities-ring': {
+    ...cut,
+    title: 'every node sees a majority, but no two nodes see the same one',
+    form: form(yes.describe('Each node sees a majority, no two the same one.'), 'links', () => ({
+      kind: 'majorities-ring',
+    })),
+    write: (fault) => ({ [fault.kind]: true }),
+    text: () => 'every node sees a majority, but no two see the same one',
+  },
+  'random-halves': {
+    ...cut,
+    title: 'two halves, drawn, are cut off from each other',
+    form: form(
+      yes.describe('Cuts the cluster into two halves drawn from the seed.'),
+      'links',
+      () => ({ kind: 'random-halves' }),
+    ),
+    write: (fault) => ({ [fault.kind]: true }),
+    text: performedAsAnother,
+  },
+  'random-partition': {
+    ...cut,
+    title: 'a cut of drawn shape, unless another cut is in force',
+    form: form(
+      yes.describe('A cut of a shape drawn from the seed: halves, isolate, one-way, bridge, ring.'),
+      'links',
+      () => ({ kind: 'random-partition' }),
+    ),
+    write: (fault) => ({ [fault.kind]: true }),
+    text: performedAsAnother,
+  },
+  'region-partition': {
+    ...cut,
+    title: 'each of these regions is cut off from every other region',
+    form: form(
+      z
+        .union([z.string(), z.array(z.string()).min(1)], { error: 'expected a region or a list' })
+        .transform((value) => (typeof value === 'string' ? [value] : value))
+        .describe('Cuts these regions off from all others.'),
+      'regions',
+      (value) => ({ kind: 'region-partition', regions: value }),
+    ),
+    write: (fault) => ({ 'region-partition': fault.regions }),
+    text: performedAsAnother,
+  },
+  flapping: {
+    ...cut,
+    title: 'a partition comes and goes in turns',
+    form: form(
+      z
+        .strictObject({
+          sides,
+          down: duration.describe('How long the cut lasts each time.'),
+          up: duration.describe('How long the links are whole in between.'),
+        })
+        .describe('A cut that comes and goes.'),
+      'links',
+      ({ sides, down, up }) => ({ kind: 'flapping', sides, downUs: down, upUs: up }),
+    ),
+    write: (fault) => {
+      const { sides, downUs, upUs } = fault;
+      return { flapping: { sides, down: formatDuration(downUs), up: formatDuration(upUs) } };
+    },
+    text: (fault) => {
+      const turns = `${ms(fault.downUs)} cut, ${ms(fault.upUs)} whole`;
+      return `the network splits and heals in turns (${turns}): ${sidesText(fault.sides)}`;
+    },
+  },
+} satisfies Partial<Rows>;
+
+function oneWayText(from: readonly string[], to: readonly string[], nodes: number): string {
+  const isAll = new Set([...from, ...to]).size === nodes;
+  const [one] = from;
+  if (isAll && from.length === 1) return `nobody hears ${one} any more, but ${one} hears all`;
+  if (isAll && to.length === 1) return `${to[0]} hears nobody any more, but all hear ${to[0]}`;
+  return `what ${list(from)} sends to ${list(to)} is lost; the other way it passes`;
+}
+
+/** `n1 n4 | n2 n3 n5` */
+function sidesText(groups: readonly (readonly string[])[]): string {
+  return groups.map((group) => group.join(' ')).join(' | ');
+}

@@ -1,0 +1,108 @@
+/** What scripts and searches do beside faults that last: heal, ask, lose or repeat one message. */
+import { z } from 'zod';
+import { describeCommand, type FaultAction } from '../../engine/index.ts';
+import { commandValue, nodeRef } from '../../values/index.ts';
+import { honestAgain } from '../byzantine/words.ts';
+import type { RequestFault } from '../fault.ts';
+import { performHeal } from '../heal.ts';
+import { performLose, performRepeat } from '../one-message.ts';
+import { performRequest } from '../request.ts';
+import { linksFair, list, networkHeals, verb } from '../words.ts';
+import { form, type Rows, type WrittenStep } from './row.ts';
+
+export const stepKinds = {
+  heal: {
+    title: 'all faults of a class end, or all of them',
+    ends: null,
+    family: null,
+    form: form(
+      z
+        .enum(['all', 'partitions', 'messages', 'nodes', 'clocks', 'disks', 'liars'])
+        .describe('Ends all faults of a kind; nodes that are down restart, paused ones resume.'),
+      'nodes',
+      (value) => ({ kind: 'heal', what: value }),
+    ),
+    write: (fault) => `heal ${fault.what}`,
+    perform: performHeal,
+    text: healText,
+    endedBy: null,
+  },
+  request: {
+    title: 'a node gets a client request out of a script',
+    ends: null,
+    family: null,
+    form: form(
+      z
+        .object({
+          node: nodeRef,
+          type: z.string().min(1).describe('The command: put, get, append, cas, delete, …'),
+        })
+        .catchall(commandValue)
+        .describe(
+          "A request of no client: { node: n1, type: put, key: x, value: '1' }; an " +
+            "administrator's as well: " +
+            "{ node: '{leader}', type: change-membership, add: n4, remove: n1 }.",
+        ),
+      'nodes',
+      ({ node, ...command }) => ({ kind: 'request', node, command: command as { type: string } }),
+    ),
+    write: writeRequest,
+    perform: performRequest,
+    text: (fault) => `a client asks ${fault.node}: ${describeCommand(fault.command)}`,
+    endedBy: null,
+  },
+  lose: {
+    title: 'one message on its way is lost',
+    ends: null,
+    family: 'messages',
+    form: null,
+    write: (fault) => `drop ${fault.message}`,
+    perform: performLose,
+    text: (fault) => `${messageText(fault.message)} is lost`,
+  },
+  repeat: {
+    title: 'one message on its way arrives once more',
+    ends: null,
+    family: 'messages',
+    form: null,
+    write: (fault) => `duplicate ${fault.message}`,
+    perform: performRepeat,
+    text: (fault) => `${messageText(fault.message)} will come twice`,
+    need: 'a repeated message',
+  },
+} satisfies Partial<Rows>;
+
+/** `healed` has, for each class in which something ended, what. */
+function healText(done: FaultAction): string | null {
+  const classes = (done as { healed?: Readonly<Record<string, readonly string[]>> }).healed ?? {};
+  const { partitions, messages, liars, clocks: set, disks, nodes } = classes;
+  const parts = [
+    partitions === undefined ? null : networkHeals,
+    messages === undefined ? null : linksFair,
+    liars === undefined ? null : honestAgain,
+    set === undefined ? null : 'clocks run true again',
+    disks === undefined ? null : 'the disks are healthy again',
+    nodes === undefined ? null : `${list(nodes)} ${verb(nodes.length, 'runs', 'run')} again`,
+  ].filter((part) => part !== null);
+  return parts.length === 0 ? null : parts.join('; ');
+}
+
+/** `the Vote from n1 to n2` */
+function messageText(identity: string): string {
+  const [, to, from, type] = /^(.+?)<-(.+?) ([^#]+)/.exec(identity) ?? [];
+  return `the ${type} from ${from} to ${to}`;
+}
+
+/**
+ * In words unless a value would be read as something else: a text of digits, or of several words.
+ */
+function writeRequest({ node, command }: RequestFault): WrittenStep {
+  const { type, ...fields } = command;
+  const values = Object.values(fields);
+  const isPlain = values.every(
+    (value) => typeof value === 'number' || /^[a-z_][\w.-]*$/i.test(value),
+  );
+  if (!isPlain) return { request: { node, type, ...fields } };
+  const words = Object.entries(fields).map(([field, value]) => `${field}=${value}`);
+  return ['request', node, type, ...words].join(' ');
+}

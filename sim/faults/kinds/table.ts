@@ -1,0 +1,97 @@
+/** The table of faults, one row for each kind, and what is looked up in it. */
+import { assert, type FaultAction, type World } from '../../engine/index.ts';
+import type { Fault, FaultKind } from '../fault.ts';
+import { clockKinds } from './clocks.ts';
+import { diskKinds } from './disks.ts';
+import { liarKinds } from './liars.ts';
+import { linkKinds } from './links.ts';
+import { nodeKinds } from './nodes.ts';
+import { partitionKinds } from './partitions.ts';
+import {
+  asVerb,
+  type Family,
+  type NodesKind,
+  type Row,
+  type Rows,
+  type WrittenStep,
+} from './row.ts';
+import { stepKinds } from './steps.ts';
+
+const end: Rows['end'] & { readonly form: null } = {
+  title: 'one fault ends, exactly as it was performed',
+  ends: null,
+  family: null,
+  form: null,
+  write: ({ what }) => `heal ${familyOf(what)}`,
+  perform(world, done) {
+    rowOf(done.what)?.end?.perform(world, done.fault);
+    return { done, undo: null };
+  },
+  text: ({ what, fault }) => rowOf(what)?.end?.text(fault) ?? null,
+  endedBy: null,
+};
+
+/** In the order in which people look for them. A kind without a row does not compile. */
+export const faultKinds = {
+  ...partitionKinds,
+  ...linkKinds,
+  ...nodeKinds,
+  ...clockKinds,
+  ...diskKinds,
+  ...stepKinds,
+  ...liarKinds,
+  end,
+} satisfies Rows;
+
+/** The row of a kind is given only faults of that kind. */
+const rows = new Map<string, Row>(Object.entries(faultKinds as Rows));
+
+/** Undefined for a kind that a user's own `performFault` knows. */
+export function rowOf(kind: string): Row | undefined {
+  return rows.get(kind);
+}
+
+export function familyOf(kind: string): Family | null {
+  return rowOf(kind)?.family ?? null;
+}
+
+export function kindsWith(isMeant: (row: Row) => boolean): FaultKind[] {
+  return [...rows].flatMap(([kind, row]) => (isMeant(row) ? [kind as FaultKind] : []));
+}
+
+export type WritableKind = {
+  [K in FaultKind]: (typeof faultKinds)[K]['form'] extends null ? never : K;
+}[FaultKind];
+
+/** The keys of faults in a scenario. */
+export const writableKinds = kindsWith(({ form }) => form !== null) as WritableKind[];
+
+/** The kinds that a schedule writes as a verb with nodes behind it. */
+export const verbKinds = kindsWith(({ write }) => write === asVerb) as NodesKind[];
+
+/**
+ * Performs a fault on a world (`WorldConfig.performFault`) and returns what exactly it did. With
+ * `forUs` in the action its end is scheduled so many microseconds later, if it changed anything.
+ */
+export function performFault(world: World, action: FaultAction): FaultAction {
+  const row = rowOf(action.kind);
+  assert(row !== undefined, `${action.kind} is a kind of fault`);
+  const { done, undo } = row.perform(world, action as Fault);
+  const { forUs } = action;
+  if (typeof forUs === 'number' && undo !== null) world.scheduleFault(world.now + forUs, undo);
+  return done;
+}
+
+/** What a fault did, as a sentence; null when it changed nothing. `nodes` is how many there are. */
+export function faultText(done: FaultAction, nodes: number): string | null {
+  const fault = done as Fault;
+  if ('skipped' in done || ('nodes' in fault && fault.nodes.length === 0)) return null;
+  return rowOf(fault.kind)?.text(fault, nodes) ?? null;
+}
+
+/**
+ * A fault as a step that means the same; `for` and `limit`, which steps do not have, are left out.
+ */
+export function writeFault(fault: Fault): WrittenStep {
+  return (rowOf(fault.kind) as Row).write(fault);
+}

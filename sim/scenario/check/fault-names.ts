@@ -1,0 +1,33 @@
+/** Where the value of a fault names nodes or regions. */
+import type { WritableKind } from '../../faults/index.ts';
+
+/** A name in a fault's value, and where it stands in it. */
+export interface NameAt {
+  readonly path: readonly (string | number)[];
+  readonly name: string;
+}
+
+/** Kinds whose text is something else: a duration, what to heal. */
+const NAMELESS: readonly WritableKind[] = ['delay', 'heal'];
+
+/** Fields whose texts are names of nodes, in every kind of fault but a request. */
+const NODE_FIELDS = ['nodes', 'node', 'from', 'to', 'sides', 'bridge', 'between'];
+
+/** The names of nodes (or of regions) in a fault's value as it was written. */
+export function namesIn(kind: WritableKind, value: unknown): NameAt[] {
+  if (typeof value === 'string' || Array.isArray(value)) {
+    return NAMELESS.includes(kind) ? [] : texts(value, []);
+  }
+  if (typeof value !== 'object' || value === null) return [];
+  // The other fields of a request are the command's own: a cas has `from` and `to` as well.
+  const nodeFields = kind === 'request' ? ['node'] : NODE_FIELDS;
+  return Object.entries(value).flatMap(([field, content]) =>
+    nodeFields.includes(field) ? texts(content, [field]) : [],
+  );
+}
+
+function texts(value: unknown, path: readonly (string | number)[]): NameAt[] {
+  if (typeof value === 'string') return [{ path, name: value }];
+  if (!Array.isArray(value)) return [];
+  return value.flatMap((item, i) => texts(item, [...path, i]));
+}
