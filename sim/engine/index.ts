@@ -14,7 +14,7 @@ export type { Answer, EventRecord, FaultAction, HeldPart, Payload, PendingEvent 
 export { fingerprint, fingerprintText } from './fingerprint.ts';
 export { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
 export type { AnyMessage, StreamPart } from './message.ts';
-export { createWatchers, forkWatchers, handlersDoNotThrow } from './monitor.ts';
+export { createWatchers, forkWatchers, handlersDoNotThrow, isEventual } from './monitor.ts';
 export type { Fact, Finding, Invariant, Monitor, Violation, Watcher } from './monitor.ts';
 export {
   actorName,

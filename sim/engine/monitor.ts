@@ -69,6 +69,11 @@ export interface Monitor {
 export interface Invariant {
   /** `group/name`, as scenarios and the command line write it. */
   readonly id: string;
+  /**
+   * `always`: it must hold in every state. `eventually`: it asks for progress, so a search gives it
+   * a fault-free phase and an exhaustive search leaves it out. Left out: see `isEventual`.
+   */
+  readonly kind?: 'always' | 'eventually';
   /** A sentence that could be false. */
   readonly title: string;
   /** Paper and section. */
@@ -123,4 +128,10 @@ export function createWatchers(invariants: readonly Invariant[], world: WorldVie
     if (group[0] === invariant) watchers.push({ id, monitor: together(world, group), correctOnly });
   }
   return watchers;
+}
+
+/** Without a `kind`, by its id: `raft/liveness`, `liveness/progress`. */
+export function isEventual({ id, kind }: Pick<Invariant, 'id' | 'kind'>): boolean {
+  if (kind !== undefined) return kind === 'eventually';
+  return id.endsWith('/liveness') || id.startsWith('liveness/');
 }

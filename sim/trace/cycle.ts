@@ -1,4 +1,5 @@
 /** The cycle of a livelock: what happened again and again while nothing came of it. */
+import { isEventual } from '../engine/index.ts';
 import type { Trace, TraceEvent } from './format.ts';
 
 export interface Cycle {
@@ -22,7 +23,7 @@ const LONGEST = 60;
  */
 export function cycleOf({ events, footer }: Trace): Cycle | null {
   const violation = footer?.violation;
-  if (!violation || !isTimed(violation.invariant)) return null;
+  if (!violation || !isEventual({ id: violation.invariant })) return null;
   const until = events.filter(({ index }) => index <= violation.event);
   const lastFault = until.findLastIndex(({ kind }) => kind === 'fault');
   const timers = until.slice(lastFault + 1).filter(({ kind }) => kind === 'timer');
@@ -35,11 +36,6 @@ export function cycleOf({ events, footer }: Trace): Cycle | null {
     return { events: round, rounds, lastUs: last.at - before.at };
   }
   return null;
-}
-
-/** Bounded liveness says that something has not happened in time. */
-function isTimed(invariant: string): boolean {
-  return invariant.endsWith('/liveness') || invariant.startsWith('liveness/');
 }
 
 /** How often the last `length` timers fired in this order, at the end. */
