@@ -132,6 +132,6 @@ export function createWatchers(invariants: readonly Invariant[], world: WorldVie
 
 /** Without a `kind`, by its id: `raft/liveness`, `liveness/progress`. */
 export function isEventual({ id, kind }: Pick<Invariant, 'id' | 'kind'>): boolean {
-  if (kind !== undefined) return kind === 'eventually';
+  if (kind === 'always' || kind === 'eventually') return kind === 'eventually';
   return id.endsWith('/liveness') || id.startsWith('liveness/');
 }

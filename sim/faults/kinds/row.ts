@@ -96,7 +96,7 @@ export function form<S extends z.ZodType>(
   };
 }
 
-interface OnNodes<Kind = FaultKind> {
+export interface OnNodes<Kind = FaultKind> {
   readonly kind: Kind;
   readonly nodes: readonly NodeRef[];
 }
