@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { isFolder } from '../../sim/cli/terminal/files.ts';
+import { appendices } from './appendices.ts';
 
 /** Code, in which nothing is a link; or the target of a link or of a link's definition. */
 const LINK = /^```[^]*?^```|`[^`]*`|(?<=\]\(|^\[[\w-]+\]: )([^\s)#:]+)(?=[\s)#])/gm;
@@ -35,8 +36,7 @@ export function pagesOf(root: string): Map<string, string | Uint8Array> {
     if (isBinary(path)) return bytes;
     // The mark tells a browser the encoding where the server does not.
     if (!path.endsWith('.md')) return `\ufeff${bytes.toString()}`;
-    return bytes
-      .toString()
+    return `${bytes.toString()}${appendices[path]?.(root) ?? ''}`
       .replaceAll(/^<!--.*-->\n/gm, '')
       .replaceAll(LINK, (all, link?: string) =>
         link === undefined ? all : add(posix.join(posix.dirname(path), link)),

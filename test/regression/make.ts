@@ -8,9 +8,9 @@ import { editScenario } from '../../sim/scenario/index.ts';
 import { explore } from '../../sim/search/index.ts';
 import { shrink, storyText, type Shrunk } from '../../sim/shrink/index.ts';
 import { readTrace } from '../../sim/trace/index.ts';
-import { catalogueText, cases, folderOf, safetyOf, scripted, searched } from './cases.ts';
+import { cases, folderOf, safetyOf, scripted, searched } from './cases.ts';
 import type { Case } from './cases.ts';
-import { allTraces } from './traces.ts';
+import { allTraces, summaryOf } from './traces.ts';
 
 /** Violations that are looked for in each mutant, and runs of the search for each of them. */
 const STARTS = 6;
@@ -28,7 +28,11 @@ function main(args: readonly string[]): void {
     const isMeant = ids.length === 0 || ids.includes(id) || ids.includes(protocol);
     if (isMeant) make(one, args);
   }
-  writeFileSync('traces/README.md', catalogueText(allTraces()));
+  for (const [protocol, traces] of allTraces()) {
+    for (const [id, trace] of traces) {
+      writeFileSync(`${folderOf(protocol)}/${id}.json`, `${JSON.stringify(summaryOf(trace))}\n`);
+    }
+  }
 }
 
 function make(one: Case, args: readonly string[]): void {

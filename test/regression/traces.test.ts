@@ -1,5 +1,6 @@
 /** Regression traces: each still shows its error, and none of them is wrong about the protocol. */
 import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { World, timed } from '../../sim/engine/index.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
@@ -7,8 +8,9 @@ import { catalogue } from '../../sim/registry/catalogue.ts';
 import { prepare } from '../../sim/scenario/index.ts';
 import { followSteps, stepOf } from '../../sim/trace/index.ts';
 import { replayPrepared, runScenario } from '../../sim/trace/run-scenario.ts';
-import { catalogueText, cases, folderOf, missing, safetyOf, withoutMutant } from './cases.ts';
-import { allTraces } from './traces.ts';
+import { cli } from '../cli/harness.ts';
+import { cases, folderOf, missing, safetyOf, withoutMutant } from './cases.ts';
+import { allTraces, summaryOf } from './traces.ts';
 
 const traces = allTraces();
 const files = [...traces].flatMap(([protocol, own]) =>
@@ -51,14 +53,28 @@ describe.each(files)('the trace of $protocol/$id', ({ protocol, id, trace }) => 
   });
 });
 
-test('every mutant that a schedule can betray has a trace, or a reason why it has none', () => {
-  const without = cases.filter(({ mutant }) => !traces.get(mutant.protocol)?.has(mutant.id));
+test('in a protocol with traces every mutant has one, or a reason why it has none', () => {
+  const without = cases.filter(
+    ({ mutant }) => traces.get(mutant.protocol)?.has(mutant.id) === false,
+  );
   const ids = without.map(({ mutant }) => mutant.id);
   expect(ids.toSorted()).toEqual(Object.keys(missing).toSorted());
 });
 
-test('the catalogue has a sentence for each trace', () => {
-  expect(readFileSync('traces/README.md', 'utf8')).toBe(catalogueText(traces));
+test('no protocol has lost its folder of traces', () => {
+  expect(traces.size).toBeGreaterThanOrEqual(17);
+});
+
+test('`list traces` agrees with every trace (else run test/regression/make.ts <id>)', async () => {
+  const listed = JSON.parse((await cli(['list', 'traces', '--json'])).out) as { file: string }[];
+  expect(listed).toHaveLength(files.length);
+  for (const { protocol, id, trace } of files) {
+    const file = resolve(folderOf(protocol), `${id}.msgpack`);
+    expect(listed.find((one) => one.file === file)).toMatchObject({
+      name: id,
+      ...summaryOf(trace),
+    });
+  }
 });
 
 test('traces are small: half of them below 10 kB, none above 23; those of PBFT at most 50', () => {

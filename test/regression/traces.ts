@@ -1,5 +1,6 @@
 /** The regression traces, by protocol and by the names of their files. */
 import { readdirSync, readFileSync } from 'node:fs';
+import type { TraceSummary } from '../../sim/cli/list/traces.ts';
 import { readTrace, type Trace } from '../../sim/trace/index.ts';
 import { folderOf, shown } from './cases.ts';
 
@@ -13,6 +14,11 @@ function tracesOf(path: string): Map<string, Trace> {
       return [file.slice(0, -'.msgpack'.length), trace];
     }),
   );
+}
+
+export function summaryOf({ header, events, footer }: Trace): TraceSummary {
+  const invariant = footer?.violation?.invariant ?? '';
+  return { invariant, events: events.length, nodes: header.nodes.length };
 }
 
 export function allTraces(): Map<string, Map<string, Trace>> {

@@ -4,10 +4,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { catalogue, faults, invariants, mutants, scenarioFiles } from '../../registry/index.ts';
 import { openScenario } from '../../run/index.ts';
-import { ExitCode, type Session } from '../terminal/index.ts';
+import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import { listed, type Listed, type ListFlags } from './flags.ts';
 import { packageRoot } from '../../package/index.ts';
 import { programsIn } from '../../scenario/index.ts';
+import { tracesIn } from './traces.ts';
 
 /** One thing; more than `name` and `text` is for machines. */
 interface Item {
@@ -30,6 +31,7 @@ const tables: Readonly<Record<Listed, () => readonly Item[] | Promise<readonly I
   faults: () => faults.map(({ kind, title, ends }) => ({ name: kind, text: title, ends })),
   mutants: () =>
     mutants().map(({ id, description, ...rest }) => ({ name: id, text: description, ...rest })),
+  traces,
 };
 
 export async function listCommand(
@@ -56,6 +58,12 @@ export async function listCommand(
     }
   }
   return ExitCode.ok;
+}
+
+function traces(): Item[] {
+  const folder = fileURLToPath(new URL('traces', packageRoot()));
+  if (existsSync(folder)) return tracesIn(folder);
+  throw new UsageError('only a checkout of Schism has the traces; `list mutants` names their bugs');
 }
 
 /** Those of the folder one is in, else those that come with Schism. */

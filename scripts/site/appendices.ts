@@ -1,0 +1,27 @@
+/** What the site adds to the end of two pages, from what it finds in the tree. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { tracesIn } from '../../sim/cli/list/traces.ts';
+
+/** Markdown, by the path of the page; its links are followed like the page's own. */
+export const appendices: Readonly<Record<string, (root: string) => string>> = {
+  'docs/protocols.md': protocolFolders,
+  'traces/README.md': regressionTraces,
+};
+
+function protocolFolders(root: string): string {
+  const links = readdirSync(join(root, 'protocols'), { withFileTypes: true })
+    .filter((one) => one.isDirectory() && one.name !== 'common')
+    .map(({ name }) => `- [${name}](../protocols/${name})\n`);
+  return `\n## All folders\n\n${links.join('')}`;
+}
+
+function regressionTraces(root: string): string {
+  return tracesIn(join(root, 'traces'))
+    .map(({ name, protocol, text, sources, remark = '' }, i, all) => {
+      const heading = protocol === all[i - 1]?.protocol ? '' : `\n## ${protocol}\n\n`;
+      const link = `[${name}](${protocol}/${name}.msgpack)`;
+      return `${heading}- **${link}**: ${text} Sources: ${sources.join('; ')}. ${remark}\n`;
+    })
+    .join('');
+}

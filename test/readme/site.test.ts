@@ -1,0 +1,30 @@
+/** The pages of the site, without building it. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { pagesOf } from '../../scripts/site/pages.ts';
+
+test('a protocol that no page names is in the site, with its README or a list of its files', () => {
+  const root = mkdtempSync(join(tmpdir(), 'schism-site-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  for (const [path, text] of Object.entries({
+    'README.md': '[Protocols](docs/protocols.md)\n',
+    'docs/protocols.md': '# Protocols\n',
+    'protocols/ping/README.md': '# Ping\n',
+    'protocols/pong/entry.ts': '',
+  })) {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), text);
+  }
+  const pages = pagesOf(root);
+  expect(pages.get('docs/protocols.md')).toContain('[ping](/protocols/ping/index.md)');
+  expect(pages.get('protocols/ping/index.md')).toBe('# Ping\n');
+  expect(pages.get('protocols/pong/index.md')).toContain('[entry.ts]');
+});
+
+test('the site describes the regression traces and has their files', () => {
+  const pages = pagesOf('.');
+  expect(pages.get('traces/index.md')).toMatch(/dup-vote-count.*election-safety.*akka-raft#45/);
+  expect(pages.has('public/traces/raft/dup-vote-count.msgpack')).toBe(true);
+});
