@@ -1,4 +1,4 @@
-/** The maps in the READMEs of consensus protocols are complete and name only what exists. */
+/** The maps in design.md of the consensus protocols are complete and name only what exists. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { multiPaxosInvariants } from '../../protocols/multi-paxos/invariants/index.ts';
@@ -16,11 +16,11 @@ const maps = [
 
 describe.each(maps)('the map from the papers to the code of $name', (map) => {
   const home = new URL(`../../protocols/${map.name}/`, import.meta.url);
-  const readme = readFileSync(new URL('README.md', home), 'utf8');
+  const page = readFileSync(new URL('design.md', home), 'utf8');
   const conversations = readdirSync(new URL(`./${map.name}/`, import.meta.url));
 
   /** The rows of the first table: section, files, rules, invariants, conversations, scenarios. */
-  const rows = readme
+  const rows = page
     .split('\n')
     .filter((line) => line.startsWith('| '))
     .map((line) => line.split('|').slice(1, -1))
@@ -49,11 +49,6 @@ describe.each(maps)('the map from the papers to the code of $name', (map) => {
     const missing = (name: string) =>
       !existsSync(new URL(`../../scenarios/${name}.yaml`, import.meta.url));
     expect([...namesIn(5)].filter(missing)).toEqual([]);
-  });
-
-  test('links to files that exist', () => {
-    const links = [...readme.matchAll(/\]\(([^)]+)\)/g)].map(second);
-    expect(links.filter((link) => !existsSync(new URL(link, home)))).toEqual([]);
   });
 });
 

@@ -1,7 +1,7 @@
 /** README and guide cannot lie: what they show of a command is what the command prints. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 
 const root = join(import.meta.dirname, '../..');
@@ -51,11 +51,6 @@ describe('the README', () => {
 
   test('leads to every page of the docs', () => {
     expect(pages.filter((page) => !text.includes(`](${page})`))).toEqual([]);
-  });
-
-  test.each(['README.md', ...pages])('%s links to nothing that is not there', (page) => {
-    const links = read(page).match(/(?<=\]\()[^)#:]+(?=[#)])/g) ?? [];
-    expect(links.filter((path) => !existsSync(join(root, dirname(page), path)))).toEqual([]);
   });
 
   test('shows at least three commands with their output', () => {

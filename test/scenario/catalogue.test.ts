@@ -8,7 +8,7 @@ import { loadScenario, type Scenario } from '../../sim/scenario/index.ts';
 
 const folder = fileURLToPath(new URL('../../scenarios', import.meta.url));
 const files = new Map(scenarioFiles(folder).map(({ id, text }) => [id, text]));
-const page = readFileSync(`${folder}/README.md`, 'utf8');
+const page = readFileSync(`${folder}/catalogue.md`, 'utf8');
 const rows = [...page.matchAll(/^\| (\d+) +\|[^|]*\| `([^`]+)` +\| ([VHLD]) +\| ([^|]*)\|$/gm)].map(
   ([, number, id = '', out, cure = '']) => ({ number: Number(number), id, out, cure }),
 );

@@ -1,10 +1,10 @@
-/** The map of the specification (README.md) does not lie. */
+/** The map of the specification (map.md) does not lie. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 const folder = import.meta.dirname;
-const page = readFileSync(join(folder, 'README.md'), 'utf8');
+const page = readFileSync(join(folder, 'map.md'), 'utf8');
 
 /** A link, and the names of tests that stand behind it, up to the next link. */
 const places = [...page.matchAll(/\]\(([^)]+)\)([^[\n]*)/g)].map(([, path = '', behind = '']) => ({

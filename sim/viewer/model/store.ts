@@ -68,7 +68,7 @@ export class Store {
     const isSnapshot = ({ type }: Frame) => type === FrameType.snapshot;
     const [beginning] = frames.filter(isSnapshot) as [Frame];
     this.first = (this.decode(beginning) as Snapshot).index + 1;
-    // All blocks but the last are full (sim/trace/README.md).
+    // All blocks but the last are full (docs/trace-format.md).
     const blocks: Block[] = [];
     const snapshots: Block[] = [];
     for (const frame of frames) {

@@ -1,0 +1,69 @@
+/** Whatever a Markdown file links to, or names as a path of the repository, is there. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+
+const folders = 'docs invariants lint protocols scenarios scripts sim test traces'.split(' ');
+const pages = ['.', ...folders].flatMap((folder) =>
+  readdirSync(folder, { recursive: folder !== '.', encoding: 'utf8' })
+    .filter((path) => path.endsWith('.md') && !path.includes('node_modules'))
+    .map((path) => join(folder, path)),
+);
+
+/** Beginnings of the paths that a reader makes by following a page. */
+const examples = ['scenarios/leader-crash.', 'protocols/heartbeat'];
+
+const read = (page: string) => readFileSync(page, 'utf8');
+const withoutBlocks = (text: string) => text.replaceAll(/^ *```[^]*?^ *```/gm, '');
+
+function anchorsOf(page: string): string[] {
+  return (withoutBlocks(read(page)).match(/(?<=^#+ ).*/gm) ?? []).map((heading) =>
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\w -]/g, '')
+      .replaceAll(' ', '-'),
+  );
+}
+
+function brokenLinks(page: string, text: string): string[] {
+  const prose = withoutBlocks(text).replaceAll(/`[^`]*`/g, '');
+  return (prose.match(/(?<=\]\(|^\[[\w-]+\]: )[^\s):]+(?=[\s)])/gm) ?? []).filter((link) => {
+    const [path = '', anchor] = link.split('#');
+    const target = path === '' ? page : join(dirname(page), path);
+    return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
+  });
+}
+
+/** From the root, anywhere in the text; in a folder's own pages also `file.ts` and `folder/`. */
+function brokenPaths(page: string, text: string): string[] {
+  const words = text.replaceAll(/\]\(.*?\)/g, ']').match(/[\w./@+*<>…-]*[\w/*>…]/g) ?? [];
+  const rooted = words.filter((word) => folders.some((folder) => word.startsWith(`${folder}/`)));
+  const isManual = ['.', 'docs'].includes(dirname(page));
+  const local = isManual ? [] : (text.match(/(?<=`)\w[\w./-]*(?:\.tsx?|\/)(?=`)/g) ?? []);
+  return [...new Set([...rooted, ...local])]
+    .filter((path) => !examples.some((start) => path.startsWith(start)))
+    .map((path) => path.replace(/[^/]*[*<…].*/, ''))
+    .filter((path) => !existsSync(path) && (isManual || !isBelow(dirname(page), path)));
+}
+
+/** Also one level down, for a page may say what each of its subfolders has. */
+function isBelow(folder: string, path: string): boolean {
+  return ['', ...readdirSync(folder)].some((name) => existsSync(join(folder, name, path)));
+}
+
+test.each([
+  ['link', brokenLinks],
+  ['path', brokenPaths],
+])('every %s in Markdown leads somewhere', (_, broken) => {
+  expect(pages).toContain(join('sim', 'engine', 'README.md'));
+  const found = pages.flatMap((page) => broken(page, read(page)).map((one) => `${page}: ${one}`));
+  expect(found).toEqual([]);
+});
+
+test('a missing file, folder or heading is noticed', () => {
+  const page = 'sim/engine/README.md';
+  const links = '[a](run.ts) [b](gone.ts) [c](#the-engine) [d](#gone) [e](https://example.com)';
+  expect(brokenLinks(page, links)).toEqual(['gone.ts', '#gone']);
+  const paths = '`run.ts`, `gone.ts`, `sim/gone/*.ts`, `protocols/<name>/entry.ts` and sim/run.';
+  expect(brokenPaths(page, paths)).toEqual(['sim/gone/', 'gone.ts']);
+});
