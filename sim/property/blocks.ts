@@ -1,7 +1,7 @@
 /** A search as a property of fast-check: its run number n is block n of the search. */
 import * as fc from 'fast-check';
 import { finish, mixString } from '../engine/index.ts';
-import { BLOCK, exploreBatch, type Exploration, type Search } from '../search/index.ts';
+import { BLOCK, type Exploration } from '../search/index.ts';
 
 /** Blocks from `first` on, until `runs` runs of the search are through. */
 export interface Blocks {
@@ -16,9 +16,6 @@ export interface Checked {
   /** Null when nothing failed. */
   readonly path: string | null;
 }
-
-/** Thrown by `afterBlock` to end a check early. */
-export class Enough extends Error {}
 
 /** How many blocks there are to play. */
 export function blockCount({ first, runs }: Blocks): number {
@@ -39,78 +36,31 @@ export function checkSeed(seed: string): number {
 }
 
 /**
- * `fc.check` of "no run of this block violates anything"; `afterBlock` hears of every block before
- * the next one begins, so that it may look at signals and clocks.
+ * `fc.check` of "no run of this block violates anything", for as long as blocks come. What a block
+ * draws comes from its number and the search's seed; it is not shrunk, the run in it is.
  */
 export async function checkBlocks(
-  search: Search,
-  blocks: Blocks,
-  afterBlock: (exploration: Exploration) => Promise<void>,
+  searchSeed: string,
+  played: AsyncGenerator<Exploration, void>,
+  onBlock: (exploration: Exploration) => void,
 ): Promise<Checked> {
-  const seed = checkSeed(search.seed);
-  const numRuns = blockCount(blocks);
-  if (numRuns === 0) return { seed, path: null };
-  const property = new BlockProperty(search, blocks, afterBlock);
-  try {
-    const { counterexamplePath: path } = await fc.check(property, {
-      seed,
-      numRuns,
-      endOnFailure: true,
+  const seed = checkSeed(searchSeed);
+  let block: Exploration | void;
+  const property = fc
+    .asyncProperty(fc.constant(null), () => {
+      // This interrupts the check, which has not failed then.
+      if (block === undefined) throw new fc.PreconditionFailure(true);
+      return Promise.resolve(block.found === null);
+    })
+    // Not in the predicate, where an error would count as a violation.
+    .beforeEach(async () => {
+      block = (await played.next()).value;
+      if (block !== undefined) onBlock(block);
     });
-    return { seed, path };
-  } catch (error) {
-    if (error instanceof Enough) return { seed, path: null };
-    throw error;
-  }
-}
-
-class BlockProperty implements fc.IRawProperty<Exploration, true> {
-  private readonly search: Search;
-  private readonly blocks: Blocks;
-  private readonly afterBlock: (exploration: Exploration) => Promise<void>;
-  private ended: Enough | null = null;
-
-  constructor(
-    search: Search,
-    blocks: Blocks,
-    afterBlock: (exploration: Exploration) => Promise<void>,
-  ) {
-    this.search = search;
-    this.blocks = blocks;
-    this.afterBlock = afterBlock;
-  }
-
-  isAsync(): true {
-    return true;
-  }
-
-  /** Blocks are numbered; what a block draws comes from its number and the search's seed. */
-  generate(_mrng: fc.Random, runId = 0): fc.Value<Exploration> {
-    const { first, runs } = this.blocks;
-    return new fc.Value(exploreBatch(this.search, ...blockRange(first + runId, runs)), undefined);
-  }
-
-  /** A block is not shrunk; the run in it is, by its events. */
-  shrink(): fc.Stream<fc.Value<Exploration>> {
-    return fc.Stream.nil();
-  }
-
-  async run(exploration: Exploration): Promise<fc.PropertyFailure | null> {
-    try {
-      await this.afterBlock(exploration);
-    } catch (error) {
-      if (!(error instanceof Enough)) throw error;
-      this.ended = error;
-    }
-    const { found } = exploration;
-    return found === null ? null : { error: new Error(found.violation.message) };
-  }
-
-  runBeforeEach(): Promise<void> {
-    return Promise.resolve();
-  }
-
-  runAfterEach(): Promise<void> {
-    return this.ended === null ? Promise.resolve() : Promise.reject(this.ended);
+  try {
+    const checked = await fc.check(property, { seed, numRuns: Infinity, endOnFailure: true });
+    return { seed, path: checked.counterexamplePath };
+  } finally {
+    await played.return();
   }
 }

@@ -2,7 +2,7 @@
  * What tests import: schedules, fault plans, client operations and whole scenarios for fast-check,
  * and matchers for vitest.
  */
-export { blockCount, blockRange, checkBlocks, checkSeed, Enough } from './blocks.ts';
+export { blockCount, blockRange, checkBlocks, checkSeed } from './blocks.ts';
 export type { Blocks, Checked } from './blocks.ts';
 export { fewer } from './drafted.ts';
 export { faultEntry, faultPlans, planKinds } from './fault-plans.ts';

@@ -8,5 +8,6 @@ export type { Progress, ShrinkRequest, Shrunk, ShrunkStep } from './shrink.ts';
 export { storyOf, storyText, type Story, type StoryLine } from './story.ts';
 export { applyVariant, variantOf, worldsOf } from './variant.ts';
 export type { LinkFaults, MakeWorld, Variant } from './variant.ts';
+export { sharedVerdicts } from './verdicts.ts';
 export { isSameKind } from './violation.ts';
 export type { Need } from './why.ts';

@@ -8,6 +8,7 @@ import { findMove, isExactly, moveOf, type Move } from './move.ts';
 import { performNoted } from './note.ts';
 import type { MakeWorld, Variant } from './variant.ts';
 import { isSameKind } from './violation.ts';
+import { Verdicts } from './verdicts.ts';
 
 export interface SessionOptions {
   readonly makeWorld: MakeWorld;
@@ -22,6 +23,15 @@ export interface SessionOptions {
   readonly accepted: (session: Session) => void;
 }
 
+/** A run that is better than the best, and has the same first `shared` moves. */
+export interface Better {
+  readonly moves: readonly Move[];
+  readonly shared: number;
+}
+
+/** Tries a candidate by its number, and changes nothing of the session but its counters. */
+type Probe = (index: number) => Better | null;
+
 interface Snapshot {
   /** How many moves have been performed. */
   readonly at: number;
@@ -32,15 +42,18 @@ interface Snapshot {
 const SNAPSHOTS = 48;
 const STRIDE = 3;
 
+/** Threads look at most so many candidates ahead. */
+const WINDOW = 64;
+
 /**
- * False, too, when a user's module can make nothing of a candidate: it was written for a world of
+ * Null when a user's module can make nothing of a candidate: it was written for a world of
  * its own size and order, and the shrinker has made another.
  */
-function isUsable(candidate: () => boolean): boolean {
+function ifUsable<Result>(candidate: () => Result): Result | null {
   try {
     return candidate();
   } catch (error) {
-    if (error instanceof ModuleError || error instanceof EndlessError) return false;
+    if (error instanceof ModuleError || error instanceof EndlessError) return null;
     throw error;
   }
 }
@@ -55,11 +68,13 @@ export class Session {
   /** Events performed, those that snapshots saved not counted. */
   events = 0;
   private readonly options: SessionOptions;
+  private readonly verdicts: Verdicts;
   private root: World | null = null;
   private snapshots: Snapshot[] = [];
 
-  constructor(options: SessionOptions, variant: Variant) {
+  constructor(options: SessionOptions, variant: Variant, verdicts: Int32Array = new Int32Array()) {
     this.options = options;
+    this.verdicts = new Verdicts(verdicts);
     this.variant = variant;
     this.violation = options.violation;
   }
@@ -74,7 +89,7 @@ export class Session {
    * they lead to the violation and are no more than before (or the first); else nothing changes.
    */
   begin(moves: readonly Move[], variant: Variant): boolean {
-    return isUsable(() => this.beginWith(moves, variant));
+    return ifUsable(() => this.beginWith(moves, variant)) ?? false;
   }
 
   private beginWith(moves: readonly Move[], variant: Variant): boolean {
@@ -90,11 +105,43 @@ export class Session {
     return true;
   }
 
-  /** Tries the run without these positions (ascending). */
-  tryWithout(positions: readonly number[]): boolean {
-    const gone = new Set(positions);
-    const rest = this.moves.filter((_, i) => !gone.has(i));
-    return gone.size > 0 && this.tryMoves(rest, positions[0] as number);
+  /** Tries candidates in their order until one becomes the best; returns its number, or -1. */
+  tryEach(count: number, probe: Probe): number {
+    for (let from = 0; from < count; from += WINDOW) {
+      const to = Math.min(count, from + WINDOW);
+      const slot = this.verdicts.reserve(to - from);
+      for (let index = from; index < to; index++) {
+        if (this.isOver) return -1;
+        const better = slot === null ? probe(index) : this.share(probe, index, to, slot - from);
+        if (better === null) continue;
+        this.adopt(better.moves, better.shared);
+        return index;
+      }
+    }
+    return -1;
+  }
+
+  /** `probe(index)`, with the help of other threads. A candidate's slot is `offset` further on. */
+  private share(probe: Probe, index: number, to: number, offset: number): Better | null {
+    const { verdicts, replays, events } = this;
+    for (;;) {
+      const cost = verdicts.failure(offset + index);
+      this.replays = replays + (cost?.replays ?? 0);
+      this.events = events + (cost?.events ?? 0);
+      if (cost !== null) return null;
+      const slot = verdicts.take(offset + index, offset + to);
+      const isDue = slot === offset + index;
+      try {
+        const better = probe(slot - offset);
+        const spent = { replays: this.replays - replays, events: this.events - events };
+        verdicts.publish(slot, better === null ? spent : null);
+        if (isDue) return better;
+      } catch (error) {
+        // The error of a later candidate counts only if the shrink comes to it.
+        if (isDue) throw error;
+        verdicts.publish(slot, null);
+      }
+    }
   }
 
   /**
@@ -102,16 +149,25 @@ export class Session {
    * to the violation with fewer events; with `asLong` as many will do.
    */
   tryMoves(moves: readonly Move[], shared: number, asLong = false): boolean {
-    return !this.isOver && isUsable(() => this.replaceBy(moves, shared, asLong));
+    return this.tryEach(1, () => this.probe(moves, shared, asLong)) === 0;
   }
 
-  private replaceBy(moves: readonly Move[], shared: number, asLong: boolean): boolean {
-    const { world, at } = this.resume(shared);
-    const performed = this.perform(world, moves.slice(at));
-    const length = at + performed.length - (asLong ? 1 : 0);
-    if (length >= this.moves.length || this.judge(world) === null) return false;
-    this.adopt([...this.moves.slice(0, at), ...performed], shared);
-    return true;
+  /** Like `tryMoves`, but the best stays as it is. */
+  probe(moves: readonly Move[], shared: number, asLong = false): Better | null {
+    return ifUsable(() => {
+      const { world, at } = this.resume(shared);
+      const performed = this.perform(world, moves.slice(at));
+      const length = at + performed.length - (asLong ? 1 : 0);
+      if (length >= this.moves.length || this.judge(world) === null) return null;
+      return { moves: [...this.moves.slice(0, at), ...performed], shared };
+    });
+  }
+
+  /** Probes the run without these positions (ascending). */
+  probeWithout(positions: readonly number[]): Better | null {
+    const gone = new Set(positions);
+    const rest = this.moves.filter((_, i) => !gone.has(i));
+    return gone.size === 0 ? null : this.probe(rest, positions[0] as number);
   }
 
   /** A copy of the world after the first `at` moves of the best; at most `position` of them. */

@@ -26,6 +26,8 @@ export interface ShrinkRequest {
   readonly onProgress?: (progress: Progress) => void;
   /** Asked before each candidate; true ends the shrink with the best so far. */
   readonly interrupted?: () => boolean;
+  /** Shared memory, at first zeros, through which threads with this same request split the work. */
+  readonly verdicts?: Int32Array;
 }
 
 export interface Progress {
@@ -76,7 +78,7 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
     onProgress?.({ pass, before: steps.length, now: moves.length, replays });
   };
   const options = { makeWorld, violation, settle, budget, interrupted, accepted };
-  const session = new Session(options, variant);
+  const session = new Session(options, variant, request.verdicts);
   const moves = firstMoves(request);
   if (moves === null) return null;
   // What is drawn depends on the time. A fault may be told what it drew; else it keeps its time.

@@ -23,7 +23,7 @@ export function whyNeeded(session: Session): readonly Need[] | null {
     if (session.isOver) return null;
     const need = without(session, i);
     const isNeeded = need !== null && !session.tryMoves(oldestAfter(session.moves, i), i);
-    if (need === null) session.tryWithout([i]);
+    if (need === null) session.tryMoves(session.moves.toSpliced(i, 1), i);
     if (!isNeeded) return null;
     needs.unshift(need);
   }

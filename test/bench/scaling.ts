@@ -1,53 +1,73 @@
-/** How the search scales over worker threads: the same blocks with one worker, two, and more. */
+/** What a second thread adds: to a search that has warmed up, and to whole commands. */
+import { execSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
-import { Crew } from '../../sim/cli/searching/crew.ts';
-import { writeYaml } from '../../sim/scenario/write/yaml.ts';
-import { BLOCK } from '../../sim/search/index.ts';
+import { explorations, planSearch } from '../../sim/cli/searching/index.ts';
+import { silentSession } from '../../sim/cli/terminal/index.ts';
+import { BUILT, costOf } from './process.ts';
 
-/** All workers share so many blocks; before that each has one, in which it starts and warms up. */
-const BLOCKS = 16;
+const CLEAN = 'scenarios/raft/basic-election.yaml';
+const WARM_MS = 2500;
+const MEASURED_MS = 5000;
 
-const text = writeYaml({
-  name: 'clean Raft in a small world',
-  protocol: 'raft',
-  options: { max_entries: 1 },
-  cluster_config: { nodes: 3 },
-  disk: { sync_ms: 0 },
-});
+const commands = {
+  search: `search ${CLEAN} --runs 20000 --seed 1`,
+  run: 'run scenarios/split-brain.yaml --runs 400',
+  mutants: 'mutants --protocol raft --only vote-not-persisted,no-prev-check --seeds 10',
+};
 
-/** Runs per second of wall clock, and how many times those of one worker. */
+/** Wall-clock figures: they need an idle machine. */
 export async function scalingBench(): Promise<object> {
-  const cores = availableParallelism();
-  const sizes = [...new Set([1, 2, cores])].toSorted((a, b) => a - b);
-  const rates: { workers: number; runs_per_second: number; times_one: number }[] = [];
-  for (const workers of sizes) {
-    const rate = Math.round(await rateOf(workers));
-    const times = rate / (rates[0]?.runs_per_second ?? rate);
-    rates.push({ workers, runs_per_second: rate, times_one: Math.round(100 * times) / 100 });
-  }
-  return { cores, rates };
+  execSync('npm run --silent build');
+  const [one, two] = [await ratesOf('1'), await ratesOf('2')];
+  const whole = Object.entries(commands).map(([command, words]) => {
+    const withJobs = (jobs: string) => costOf([BUILT, ...words.split(' '), '--jobs', jobs]);
+    const [alone, both] = [withJobs('1'), withJobs('2')];
+    const wallMs = [alone.wallMs, both.wallMs].map(Math.round);
+    const cpuMs = [alone.cpuMs, both.cpuMs].map(Math.round);
+    return { command, wallMs, cpuMs, timesAsFast: ratio(alone.wallMs, both.wallMs) };
+  });
+  const goals = [
+    {
+      what: 'search, two threads to one: runs/s',
+      measured: ratio(two.wall, one.wall),
+      goal: { atLeast: 1.9 },
+      baseline: `one thread: ${Math.round(one.wall)} runs/s`,
+      limit:
+        `with V8's collector and compiler one thread keeps ${ratio(one.wall, one.cpu)} ` +
+        `of ${availableParallelism()} cores busy, two keep ${ratio(two.wall, two.cpu)}`,
+    },
+    {
+      what: 'search, two threads to one: runs per CPU second',
+      measured: ratio(two.cpu, one.cpu),
+      goal: { atLeast: 0.95 },
+      baseline: `one thread: ${Math.round(one.cpu)} runs per CPU second`,
+    },
+  ];
+  return { cores: availableParallelism(), whole, goals };
 }
 
-async function rateOf(workers: number): Promise<number> {
-  const crew = new Crew({ text, file: 'bench.yaml', seed: '1', strategy: 'portfolio', scope: {} });
-  let runs = 0;
-  let next = 0;
-  const work = async (end: number) => {
-    while (next < end) {
-      const from = next++ * BLOCK;
-      const reply = await crew.perform({ type: 'explore', from, to: from + BLOCK });
-      if (reply.type === 'explored') runs += reply.exploration.runs;
-    }
+/** Runs in a second of the wall clock, and of processor time. */
+async function ratesOf(jobs: string): Promise<{ wall: number; cpu: number }> {
+  const session = silentSession([]);
+  const flags = { jobs, seed: '1', strategy: 'portfolio', polish: '1' };
+  const plan = await planSearch(CLEAN, flags, session);
+  const blocks = explorations(plan, { first: 0, runs: Infinity }, session.io, () => false);
+  const playFor = async (ms: number) => {
+    let runs = 0;
+    const end = performance.now() + ms;
+    do runs += (await blocks.next()).value?.runs ?? 0;
+    while (performance.now() < end);
+    return runs;
   };
-  const everyone = (end: number) => Promise.all(Array.from({ length: workers }, () => work(end)));
-  try {
-    await everyone(workers);
-    runs = 0;
-    next = 0;
-    const since = performance.now();
-    await everyone(BLOCKS);
-    return (1000 * runs) / (performance.now() - since);
-  } finally {
-    await crew.dismiss();
-  }
+  // The second block is the worker's first.
+  for (const ms of [0, 0, WARM_MS]) await playFor(ms);
+  const [since, usage] = [performance.now(), process.cpuUsage()];
+  const runs = await playFor(MEASURED_MS);
+  const [wallMs, { user, system }] = [performance.now() - since, process.cpuUsage(usage)];
+  await blocks.return();
+  return { wall: (1000 * runs) / wallMs, cpu: (1e6 * runs) / (user + system) };
+}
+
+function ratio(a: number, b: number): number {
+  return Number((a / b).toFixed(2));
 }

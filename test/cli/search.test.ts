@@ -186,7 +186,7 @@ describe('mistakes', () => {
   });
 });
 
-test('a worker that dies is reported with its seed and replaced, and nothing is lost', async () => {
+test('a worker that dies is reported with its seed, and nothing is lost', async () => {
   // The first worker that loads it leaves a note and ends; so does not who finds the note.
   file(
     'mortal.ts',
@@ -212,17 +212,17 @@ export const protocol = {
     `name: a protocol that ends its process once
 protocol: ./mortal.ts
 cluster_config: { nodes: 3 }
-options: { lease: true }
 seed: 5
 `,
   );
-  const out = `${folder}/mortal/`;
-  const result = await cli(['search', mortal, '--jobs', '2', '--json', '--out', out]);
+  // The second block is the worker's.
+  const args = ['search', mortal, '--runs=1030', '--json', '--out', `${folder}/mortal/`];
+  const result = await cli([...args, '--jobs', '2']);
   expect(existsSync(join(folder, 'died'))).toBe(true);
-  expect(result.err).toMatch(/a worker died over runs \d+ to \d+ of seed 5: .*code 9/);
-  expect(result.err).toContain('another one tries them again');
-  expect(result.code).toBe(1);
-  const again = await cli(['search', mortal, '--json', '--out', out]);
+  expect(result.err).toMatch(/a worker died over runs 1024 to 1029 of seed 5: .*code 9/);
+  expect(result.err).toContain('the other threads do its work');
+  expect(result.code).toBe(0);
+  const again = await cli(args);
   expect(JSON.parse(again.out)).toEqual(JSON.parse(result.out));
 });
 

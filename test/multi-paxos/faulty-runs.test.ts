@@ -5,7 +5,8 @@ import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
 import { Digest } from '../../sim/trace/index.ts';
 import { paxosWorld, type PaxosWorld } from '../helpers/worlds/paxos.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
-import { soakMultiPaxos } from '../soak/multi-paxos.ts';
+import { multiPaxos as soak } from '../soak/multi-paxos.ts';
+import { alarmsOf } from '../soak/soak.ts';
 
 /** Random events that clean Multi-Paxos survives in CI; `npm run soak` has the longer figure. */
 const EVENTS_IN_CI = 1_000_000;
@@ -33,7 +34,7 @@ function worldOf(seed: string, extra: Partial<PaxosWorld> = {}): World {
 }
 
 test(`clean Multi-Paxos is silent over ${EVENTS_IN_CI} random events, leases and all`, () => {
-  expect(soakMultiPaxos(EVENTS_IN_CI, () => {})).toBeGreaterThanOrEqual(EVENTS_IN_CI);
+  return expect(alarmsOf(soak, EVENTS_IN_CI)).resolves.toEqual([]);
 });
 
 test('equal seeds give equal hashes and equal worlds (seeds twice-1 to twice-5)', () => {

@@ -6,7 +6,8 @@ import { Recorder } from '../../sim/history/recorder.ts';
 import { pbftInvariants } from '../../protocols/pbft/invariants/index.ts';
 import { linearizable, pbftWorld, type PbftWorld } from '../helpers/worlds/pbft.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
-import { soakPbft } from '../soak/pbft.ts';
+import { pbft as soak } from '../soak/pbft.ts';
+import { alarmsOf } from '../soak/soak.ts';
 
 /** Random events that clean PBFT survives in CI; `npm run soak` has the longer figure. */
 const EVENTS_IN_CI = 1_000_000;
@@ -66,6 +67,6 @@ describe('PBFT under crashes, partitions and loss', () => {
   });
 
   test(`is silent over ${EVENTS_IN_CI} random events`, () => {
-    expect(soakPbft(EVENTS_IN_CI, () => {})).toBeGreaterThanOrEqual(EVENTS_IN_CI);
+    return expect(alarmsOf(soak, EVENTS_IN_CI)).resolves.toEqual([]);
   });
 });

@@ -17,7 +17,8 @@ import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
 import { Digest } from '../../sim/trace/index.ts';
 import { raftWorld, type RaftWorld } from '../helpers/worlds/raft.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
-import { soakedRaft, soakRaft } from '../soak/raft.ts';
+import { soakedRaft, raft as soak } from '../soak/raft.ts';
+import { alarmsOf } from '../soak/soak.ts';
 
 const SEED = 20260117;
 /** Microseconds: faults until FAULTY, then a whole network until END. */
@@ -169,7 +170,7 @@ describe('Raft under random fault plans', () => {
   });
 
   test(`is silent over ${EVENTS_IN_CI} random events with everything on`, () => {
-    expect(soakRaft(EVENTS_IN_CI, () => {})).toBeGreaterThanOrEqual(EVENTS_IN_CI);
+    return expect(alarmsOf(soak, EVENTS_IN_CI)).resolves.toEqual([]);
   });
 
   test('everything is on in these runs, and happens: four of them show all of it', () => {

@@ -2,12 +2,16 @@
 import * as fc from 'fast-check';
 import { advise, rehearse, verdictOf } from '../../sim/advisor/index.ts';
 import { requests } from '../helpers/requests.ts';
+import type { Soak } from './soak.ts';
 
-/** So many requests; throws when all are tried and some advice did not keep its promises. */
-export function soakAdvice(amount: number, report: (done: number) => void): void {
-  const drawn = fc.sample(fc.constantFrom(...requests), { seed: 2, numRuns: amount });
-  const broken: string[] = [];
-  for (const [i, request] of drawn.entries()) {
+export const rehearsedAdvice: Soak = {
+  what: 'requests for advice, which is rehearsed',
+  amount: 500,
+  parts: (amount) => amount,
+  run(i) {
+    const drawn = fc.sample(fc.constantFrom(...requests), { seed: 2, numRuns: i + 1 });
+    const request = drawn[i] as (typeof drawn)[number];
+    const broken: string[] = [];
     const advice = advise(request);
     const rehearsal = rehearse(advice, { seed: `soak-${i}`, runs: 1 });
     if (verdictOf(rehearsal) !== 'passed') {
@@ -22,7 +26,6 @@ export function soakAdvice(amount: number, report: (done: number) => void): void
         `${JSON.stringify(request)}, seed soak-${i}: ${advice.protocol}: ${why.join('; ')}`,
       );
     }
-    report(i + 1);
-  }
-  if (broken.length > 0) throw new Error(`advice breaks its promises\n${broken.join('\n')}`);
-}
+    return { done: 1, alarms: broken };
+  },
+};

@@ -1,17 +1,20 @@
 /** The history checkers against brute force on very many histories; seeds 0 and up. */
 import { differentials } from '../history/differential.ts';
+import type { Soak } from './soak.ts';
 
-/** Runs every duel on `cases` histories; a difference throws and names its seed. */
-export function soakCheckers(cases: number, report: (done: number) => void): void {
-  const duels = Object.entries(differentials);
-  for (const [index, [name, run]] of duels.entries()) {
-    for (let seed = 0; seed < cases; seed += 1) {
+export const checkers: Soak = {
+  what: 'histories for each history checker and form of file, against brute force',
+  amount: 100_000,
+  parts: (amount) => amount,
+  run(seed) {
+    const alarms: string[] = [];
+    for (const [name, run] of Object.entries(differentials)) {
       try {
         run(seed);
       } catch (error) {
-        throw new Error(`${name}, ${(error as Error).message}`, { cause: error });
+        alarms.push(`${name}, ${(error as Error).message}`);
       }
-      if (seed % 1000 === 999) report(Math.floor((index * cases + seed) / duels.length));
     }
-  }
-}
+    return { done: 1, alarms };
+  },
+};

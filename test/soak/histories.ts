@@ -10,6 +10,7 @@ import { defaultMap } from '../../sim/history/workloads/registers.ts';
 import type { ReadMode } from '../../protocols/raft/options.ts';
 import { raftWorld } from '../helpers/worlds/raft.ts';
 import { survivable, withinClockBound } from '../helpers/survivable-faults.ts';
+import type { Soak } from './soak.ts';
 
 const kinds = [defaultMap, defaultAppend, defaultCounter, defaultListAppend];
 const reads: readonly ReadMode[] = ['log', 'read-index', 'lease', 'follower'];
@@ -17,15 +18,22 @@ const wanted = ['history/linearizable', 'history/exactly-once'];
 
 const often = { perSecondPpm: 120_000, leastUs: 100_000, mostUs: 1_500_000 };
 
+export const histories: Soak = {
+  what: 'histories of clean Raft under random faults, each linearizable',
+  amount: 20_000,
+  parts: (amount) => amount,
+  run: (index) => ({ done: soakHistories(1, index).runs }),
+};
+
 /** Throws at the first history that is not what Raft promises, naming its seed. */
 export function soakHistories(
   runs: number,
-  report: (done: number) => void,
+  first = 0,
 ): { readonly runs: number; readonly operations: number; readonly judged: number } {
   const invariants = historyInvariants.filter(({ id }) => wanted.includes(id));
   let operations = 0;
   let judged = 0;
-  for (let index = 0; index < runs; index++) {
+  for (let index = first; index < first + runs; index++) {
     const seed = `history-${index}`;
     const history = new Recorder();
     const mode = reads[(index >> 2) % reads.length] as ReadMode;
@@ -54,7 +62,6 @@ export function soakHistories(
     }
     operations += history.answers;
     if (!world.unjudged.includes('history/linearizable')) judged++;
-    report(index + 1);
   }
   return { runs, operations, judged };
 }

@@ -1,97 +1,57 @@
-/** `npm run soak [-- name …] [--amount N]`: searches that are too long for `npm test`. */
+/** `npm run soak [-- name …] [--amount N] [--jobs N] [--from PART]`: the long searches. */
 import { parseArgs } from 'node:util';
-import { soakAdvice } from './advice.ts';
-import { soakClean } from './clean.ts';
-import { soakDoctor } from './doctor.ts';
-import { soakHistories } from './histories.ts';
-import { soakCheckers } from './checkers.ts';
-import { soakMultiPaxos } from './multi-paxos.ts';
-import { soakPbft } from './pbft.ts';
-import { soakRaft } from './raft.ts';
-import { soakSearch } from './search.ts';
-import { soakStories } from './stories.ts';
-
-interface Soak {
-  readonly what: string;
-  /** How much, when nothing is said. */
-  readonly amount: number;
-  /** Does it; throws when something is found. */
-  run(amount: number, report: (done: number) => void): void | Promise<void>;
-}
-
-const soaks: Readonly<Record<string, Soak>> = {
-  advice: {
-    what: 'requests for advice, which is rehearsed',
-    amount: 500,
-    run: soakAdvice,
-  },
-  checkers: {
-    what: 'histories for each history checker and form of file, against brute force',
-    amount: 100_000,
-    run: soakCheckers,
-  },
-  clean: {
-    what: 'runs of the default search for each protocol with each of many options',
-    amount: 12_000,
-    run: soakClean,
-  },
-  raft: {
-    what: 'events of clean Raft with everything on, under random faults',
-    amount: 50_000_000,
-    run: (events, report) => void soakRaft(events, report),
-  },
-  'multi-paxos': {
-    what: 'events of clean Multi-Paxos under random faults, all invariants on',
-    amount: 50_000_000,
-    run: (events, report) => void soakMultiPaxos(events, report),
-  },
-  pbft: {
-    what: 'events of clean PBFT under random faults, all invariants on',
-    amount: 50_000_000,
-    run: (events, report) => void soakPbft(events, report),
-  },
-  doctor: {
-    what: 'scenarios with a violation whose cause the doctor has to name',
-    amount: 1000,
-    run: soakDoctor,
-  },
-  search: {
-    what: 'events of clean Raft for each strategy of the search',
-    amount: 20_000_000,
-    run: soakSearch,
-  },
-  stories: {
-    what: 'stories of clean Raft under random faults, each sentence of them true',
-    amount: 20_000,
-    run: soakStories,
-  },
-  histories: {
-    what: 'histories of clean Raft under random faults, each linearizable',
-    amount: 20_000,
-    run: (runs, report) => void soakHistories(runs, report),
-  },
-};
+import { jobsOf, wholeNumber } from '../../sim/cli/input/index.ts';
+import { attempts } from '../../sim/cli/terminal/index.ts';
+import { inOrder, type Jobs } from '../../sim/threads/index.ts';
+import type { Soak } from './soak.ts';
+import { soaks, task } from './soaks.ts';
 
 const { values, positionals } = parseArgs({
-  options: { amount: { type: 'string' } },
+  options: {
+    amount: { type: 'string' },
+    from: { type: 'string', default: '0' },
+    jobs: { type: 'string', short: 'j' },
+  },
   allowPositionals: true,
 });
 
-const unknown = positionals.filter((name) => !(name in soaks));
-if (unknown.length > 0) {
-  console.error(`no such soak: ${unknown.join(', ')}; there are: ${Object.keys(soaks).join(', ')}`);
+const names = Object.keys(soaks);
+const problems = positionals
+  .filter((name) => !names.includes(name))
+  .map((name) => `no such soak: ${name}; there are: ${names.join(', ')}`);
+const asked = attempts(problems)(() => jobsOf(values.jobs));
+const first = attempts(problems)(() => wholeNumber('--from', values.from, 1e9, 0)) ?? 0;
+if (!(Number(values.amount ?? 1) >= 1)) {
+  problems.push(`--amount: expected a number from 1 on, found "${values.amount}"`);
+}
+if (problems.length > 0 || asked === null) {
+  console.error(problems.join('\n'));
   process.exit(2);
 }
 
-for (const name of positionals.length > 0 ? positionals : Object.keys(soaks)) {
+for (const name of positionals.length > 0 ? positionals : names) await perform(name, asked);
+
+async function perform(name: string, jobs: Jobs): Promise<void> {
   const soak = soaks[name] as Soak;
-  const amount = values.amount === undefined ? soak.amount : Number(values.amount);
-  console.log(`${name}: ${amount.toLocaleString('en')} ${soak.what}`);
-  let next = amount / 10;
-  await soak.run(amount, (done) => {
-    if (done < next) return;
-    next += amount / 10;
-    console.log(`${name}: ${Math.round((100 * done) / amount)} %`);
-  });
-  console.log(`${name}: silent`);
+  const amount = Number(values.amount ?? soak.amount);
+  const say = (text: string) => console.log(`${name}: ${text}`);
+  say(`${amount.toLocaleString('en')} ${soak.what}`);
+  const count = soak.parts(amount) - first;
+  const onDeath = (why: string) => say(`a worker died: ${why}`);
+  const parts = inOrder(task, { name, amount, first }, { count, jobs, onDeath });
+  let [index, total, alarmCount] = [first, 0, 0];
+  const tenths = () => Math.floor((10 * total) / amount);
+  const state = () => `${Math.round(total).toLocaleString('en')} done before part ${index}`;
+  for await (const { done, alarms = [] } of parts) {
+    for (const alarm of alarms) say(`part ${index}: ${alarm}`);
+    const before = tenths();
+    index++;
+    total += done;
+    alarmCount += alarms.length;
+    if (count === Infinity && total >= amount) break;
+    if (tenths() > before && total < amount) say(state());
+  }
+  const verdict = alarmCount === 0 ? 'silent' : `alarms: ${alarmCount}`;
+  say(`${state()}, ${verdict}`);
+  if (alarmCount > 0) process.exitCode = 1;
 }

@@ -2,7 +2,7 @@
 import { historyInvariants } from '../../invariants/history/monitor.ts';
 import { raftInvariants } from '../../protocols/raft/invariants/index.ts';
 import type { RaftOptions, ReadMode } from '../../protocols/raft/options.ts';
-import { run, type Observer, type World } from '../../sim/engine/index.ts';
+import type { Observer, World } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault, type RequestFault } from '../../sim/faults/index.ts';
 import { Recorder } from '../../sim/history/recorder.ts';
 import { defaultAppend } from '../../sim/history/workloads/append.ts';
@@ -11,6 +11,7 @@ import { defaultListAppend } from '../../sim/history/workloads/list-append.ts';
 import { defaultMap } from '../../sim/history/workloads/registers.ts';
 import { raftWorld } from '../helpers/worlds/raft.ts';
 import { survivable, withinClockBound } from '../helpers/survivable-faults.ts';
+import { judgedRun, type Soak } from './soak.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
 
@@ -96,18 +97,9 @@ export function soakedRaft(index: number, observer: Observer | null = null): Wor
   });
 }
 
-/** Returns the number of events; throws at the first violation, naming its run. */
-export function soakRaft(events: number, report: (done: number) => void): number {
-  let done = 0;
-  for (let index = 0; done < events; index++) {
-    const world = soakedRaft(index);
-    const { violation } = run(world, { untilUs: 25_000_000, maxEvents: 1_000_000 });
-    if (violation !== null) {
-      const facts = violation.facts.map(({ text }) => `\n  ${text}`).join('');
-      throw new Error(`run ${index}: ${violation.invariant}: ${violation.message}${facts}`);
-    }
-    done += world.counters.events;
-    report(done);
-  }
-  return done;
-}
+export const raft: Soak = {
+  what: 'events of clean Raft with everything on, under random faults',
+  amount: 50_000_000,
+  parts: () => Infinity,
+  run: (index) => judgedRun(soakedRaft(index), 25_000_000),
+};

@@ -1,22 +1,19 @@
 /** No false alarm, at length: clean Raft under many events of each strategy. */
 import { arms, explore, only } from '../../sim/search/index.ts';
 import { raftSearch } from '../helpers/raft-search.ts';
+import type { Soak } from './soak.ts';
 
-/**
- * `events` for each arm, half with three nodes, half with five; throws when one finds something.
- */
-export function soakSearch(events: number, report: (done: number) => void): void {
-  let done = 0;
-  for (const arm of arms) {
-    for (const nodes of [3, 5]) {
-      const search = raftSearch({ nodes, seed: 'soak', portfolio: only(arm) });
-      const { found } = explore(search, { events: events / 2 }, (progress) => {
-        report(done + progress.events);
-      });
-      done += events / 2;
-      if (found === null) continue;
-      const { run, violation } = found;
-      throw new Error(`${arm.name}, ${nodes} nodes, run ${run}: ${violation.message}`);
-    }
-  }
-}
+const cases = arms.flatMap((arm) => [3, 5].map((nodes) => ({ arm, nodes })));
+
+export const search: Soak = {
+  what: 'events of clean Raft for each strategy of the search',
+  amount: 20_000_000,
+  parts: () => cases.length,
+  run(index, amount) {
+    const { arm, nodes } = cases[index] as (typeof cases)[number];
+    const searched = raftSearch({ nodes, seed: 'soak', portfolio: only(arm) });
+    const { found, events } = explore(searched, { events: amount / 2 });
+    const alarm = `${arm.name}, ${nodes} nodes, run ${found?.run}: ${found?.violation.message}`;
+    return { done: events / arms.length, alarms: found === null ? [] : [alarm] };
+  },
+};

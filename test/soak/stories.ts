@@ -1,11 +1,17 @@
 /** Many stories under random faults, each held against a witness. */
 import * as fc from 'fast-check';
 import { toldTruly } from '../helpers/told-truly.ts';
+import type { Soak } from './soak.ts';
 
-export function soakStories(runs: number, report: (done: number) => void): void {
-  const batch = Math.ceil(runs / 10);
-  for (let done = 0; done < runs; done += batch) {
-    fc.assert(toldTruly(), { seed: 72 + done, numRuns: Math.min(batch, runs - done) });
-    report(done + batch);
-  }
-}
+const BATCH = 100;
+
+export const stories: Soak = {
+  what: 'stories of clean Raft under random faults, each sentence of them true',
+  amount: 20_000,
+  parts: (amount) => Math.ceil(amount / BATCH),
+  run(index, amount) {
+    const numRuns = Math.min(BATCH, amount - index * BATCH);
+    fc.assert(toldTruly(), { seed: 72 + index, numRuns });
+    return { done: numRuns };
+  },
+};

@@ -21,6 +21,7 @@ const sim = (rooms: string) => rooms.split(' ').map((room) => `sim/${room}`);
 /** The layers, from the bottom up. A folder that is not here may not exist. */
 export const layers: readonly Layer[] = [
   { folder: 'sim/package', may: [] },
+  { folder: 'sim/threads', may: sim('package'), packages: ['tsx'] },
   { folder: 'sim/engine', may: [], packages: ['seedrandom'], browser: true },
   { folder: 'sim/values', may: ['sim/engine'], packages: ['zod'], browser: true },
   { folder: 'sim/faults', may: sim('values engine'), packages: ['zod'], browser: true },

@@ -5,8 +5,9 @@ import { pathToFileURL } from 'node:url';
 import type { Manifest, PoolOptions } from '../../campaign/index.ts';
 import { attempts, chooseSeed, UsageError, type Session } from '../terminal/index.ts';
 import { milliseconds, wholeNumber } from '../input/index.ts';
-import { MOST_JOBS, MOST_RUNS } from '../searching/index.ts';
+import { MOST_RUNS } from '../searching/index.ts';
 import type { CampaignFlags } from './flags.ts';
+import { MOST_JOBS } from '../../threads/index.ts';
 
 /** What may differ from one sitting to the next, and from machine to machine. */
 export interface Settings {

@@ -1,6 +1,7 @@
 /** Numbers and times that flags give. */
 import { durationAdvice, parseDuration } from '../../values/index.ts';
 import { UsageError } from '../terminal/index.ts';
+import { defaultJobs, MOST_JOBS, type Jobs } from '../../threads/index.ts';
 
 /** A whole number from 1 on, or from `least`. */
 export function wholeNumber(flag: string, text: string, most: number, least = 1): number {
@@ -16,4 +17,10 @@ export function milliseconds(flag: string, text: string): number {
   if (us === null) throw new UsageError(`${flag}: ${durationAdvice(text)}`);
   if (us <= 0) throw new UsageError(`${flag}: expected some time, found "${text}"`);
   return us / 1000;
+}
+
+/** What --jobs asks for. */
+export function jobsOf(text: string | undefined): Jobs {
+  if (text === undefined) return defaultJobs();
+  return { threads: wholeNumber('--jobs', text, MOST_JOBS), isLazy: false };
 }

@@ -1,6 +1,6 @@
 /** The mutants as a measuring stick: who is caught, by what, how fast. */
 import { catalogue, mutants } from '../../registry/index.ts';
-import { nearest, PROGRAMS, type MutantEntry, type ProtocolEntry } from '../../scenario/index.ts';
+import { nearest, PROGRAMS } from '../../scenario/index.ts';
 import {
   attempts,
   ExitCode,
@@ -10,9 +10,9 @@ import {
   wrapper,
   type Session,
 } from '../terminal/index.ts';
-import { searchMutant, type MutantBudget, type MutantRow } from './search.ts';
+import { searchMutants, type MutantPlan, type MutantRow, type Wanted } from './search.ts';
 import type { MutantsFlags } from './flags.ts';
-import { milliseconds, wholeNumber } from '../input/index.ts';
+import { jobsOf, milliseconds, wholeNumber } from '../input/index.ts';
 import { portfolioNamed } from '../searching/index.ts';
 
 /** Beyond that a search sees next to nothing of what can happen. */
@@ -21,22 +21,20 @@ const MOST_NODES = 100;
 /** Returns the exit code. */
 export async function mutantsCommand(flags: MutantsFlags, session: Session): Promise<ExitCode> {
   const { io } = session;
-  const { wanted, ...orders } = checked(flags, session);
+  const plan = checked(flags, session);
+  const { wanted } = plan;
   const interruption = new Interruption(io, 'the mutants so far count');
-  const budget: MutantBudget = { ...orders, interrupted: () => interruption.isOn };
   const line = new LiveLine(io, flags.json === true);
   const rows: MutantRow[] = [];
-  const width = Math.max(...wanted.map(({ mutant }) => mutant.id.length));
+  const width = Math.max(...wanted.map(({ id }) => id.length));
+  const progress = () => `${wanted[rows.length]?.id}  (${rows.length + 1} of ${wanted.length})`;
   try {
-    for (const [i, { mutant, nodes }] of wanted.entries()) {
-      line.show(() => `${mutant.id}  (${i + 1} of ${wanted.length})`);
-      // It was found by its name.
-      const entry = catalogue.protocols.get(mutant.protocol) as ProtocolEntry;
-      const row = await searchMutant(mutant, entry, budget, nodes);
+    line.show(progress);
+    for await (const row of searchMutants(plan, io, () => interruption.isOn)) {
       line.clear();
-      if (row === null) break;
       rows.push(row);
       if (flags.json !== true) io.print(rowText(row, width, session));
+      if (rows.length < wanted.length) line.show(progress);
     }
   } finally {
     line.clear();
@@ -53,26 +51,17 @@ export async function mutantsCommand(flags: MutantsFlags, session: Session): Pro
     : ExitCode.inconclusive;
 }
 
-interface Wanted {
-  readonly mutant: MutantEntry;
-  /** Left out: as few as it needs. */
-  readonly nodes?: number;
-}
-
-interface Orders extends Omit<MutantBudget, 'interrupted'> {
-  readonly wanted: readonly Wanted[];
-}
-
 /** Throws a UsageError that says all that is wrong with the flags. */
-function checked(flags: MutantsFlags, session: Session): Orders {
+function checked(flags: MutantsFlags, session: Session): MutantPlan {
   const problems: string[] = [];
   const attempt = attempts(problems);
   const wanted = attempt(() => chosen(flags, session));
   const seeds = attempt(() => wholeNumber('--seeds', flags.seeds, 1000));
   const cpuMs = attempt(() => milliseconds('--budget', flags.budget));
   const portfolio = attempt(() => portfolioNamed(flags.strategy));
-  if (!wanted || !seeds || !cpuMs || !portfolio) throw new UsageError(problems.join('\n'));
-  return { wanted, seeds, cpuMs, portfolio };
+  const jobs = attempt(() => jobsOf(flags.jobs));
+  if (!wanted || !seeds || !cpuMs || !portfolio || !jobs) throw new UsageError(problems.join('\n'));
+  return { wanted, seeds, cpuMs, strategy: flags.strategy, jobs };
 }
 
 /** What is asked for, size by size. Throws a UsageError that names every wrong word. */
@@ -105,9 +94,9 @@ function chosen({ protocol, only, nodes }: MutantsFlags, { call }: Session): rea
   if (problems.length === 0 && all.length === 0) problems.push(`${protocol} has no mutants`);
   if (problems.length > 0) throw new UsageError(problems.join('\n'));
   const named = ids === undefined ? all : all.filter(({ id }) => ids.includes(id));
-  if (sizes === null) return named.map((mutant) => ({ mutant }));
-  const wanted = named.flatMap((mutant) =>
-    sizes.filter((size) => size >= mutant.minNodes).map((size) => ({ mutant, nodes: size })),
+  if (sizes === null) return named.map(({ protocol, id }) => ({ protocol, id }));
+  const wanted = named.flatMap(({ protocol, id, minNodes }) =>
+    sizes.filter((size) => size >= minNodes).map((size) => ({ protocol, id, nodes: size })),
   );
   if (wanted.length > 0) return wanted;
   const least = Math.min(...named.map(({ minNodes }) => minNodes));

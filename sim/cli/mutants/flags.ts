@@ -8,5 +8,6 @@ export interface MutantsFlags extends GlobalOptions {
   readonly strategy: string;
   readonly budget: string;
   readonly seeds: string;
+  readonly jobs?: string;
   readonly json?: boolean;
 }

@@ -1,6 +1,6 @@
 /** `schism mutants`: its options. */
 import type { Command } from 'commander';
-import { sessionOf, type Io } from '../terminal/index.ts';
+import { jobsOption, sessionOf, type Io } from '../terminal/index.ts';
 import type { MutantsFlags } from './flags.ts';
 
 export function registerMutants(program: Command, io: Io): void {
@@ -17,6 +17,7 @@ export function registerMutants(program: Command, io: Io): void {
     .option('--strategy <name>', 'one strategy in place of the portfolio', 'portfolio')
     .option('--budget <duration>', 'CPU time for each search', '60s')
     .option('--seeds <number>', 'searches for each mutant; the median counts', '5')
+    .option(...jobsOption)
     .option('--json', 'print the result as JSON and nothing else')
     .addHelpText('after', help)
     .action(async (_flags: object, command: Command) => {
@@ -30,6 +31,8 @@ const help = `
 Caught means: in every search. Runs, events and CPU time are medians to the first violation (of the
 whole budget where there was none). A control has the budget once, shared by its searches. With
 --nodes a mutant is searched in each of these sizes that is large enough for it.
+
+CPU time is that of the search's thread; before Node 22.19, outside Linux, the wall clock.
 
 A stricter invariant may speak before the one that a mutant's record names. Then one more search
 has only those of the record watching, and what it says is told as well. Where the record knows why

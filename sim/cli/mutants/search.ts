@@ -1,4 +1,4 @@
-/** Searches one mutant with several seeds, and measures. */
+/** Searches mutants with several seeds each, and measures. */
 import { existsSync, readFileSync } from 'node:fs';
 import {
   blockRange,
@@ -9,13 +9,16 @@ import {
   shrinkRequestOf,
 } from '../../property/index.ts';
 import { subjectOf, trySubject, type Subject } from '../../run/index.ts';
-import { catalogue, mutantScenario } from '../../registry/index.ts';
+import { catalogue, mutants, mutantScenario } from '../../registry/index.ts';
 import { packageRoot } from '../../package/index.ts';
 import { editScenario, writeYaml } from '../../scenario/index.ts';
 import type { MutantEntry, ProtocolEntry } from '../../scenario/index.ts';
-import { exploreBatch, type Found, type Portfolio } from '../../search/index.ts';
+import { exploreBatch, type Found } from '../../search/index.ts';
 import { shrink } from '../../shrink/index.ts';
 import { readTrace } from '../../trace/index.ts';
+import { inOrder, threadTimeMs, type Jobs, type Perform, type Task } from '../../threads/index.ts';
+import { portfolioNamed } from '../searching/index.ts';
+import { noteDeath, type Io } from '../terminal/index.ts';
 
 /** What the searches for one mutant came to. */
 export interface MutantRow {
@@ -48,10 +51,20 @@ export interface NamedSearch extends Omit<Searched, 'found'> {
   readonly invariant: string | null;
 }
 
-export interface MutantBudget {
+export interface Wanted extends Pick<MutantEntry, 'protocol' | 'id'> {
+  /** Left out: as few as it needs. */
+  readonly nodes?: number;
+}
+
+export interface MutantPlan {
+  readonly wanted: readonly Wanted[];
   readonly seeds: number;
   readonly cpuMs: number;
-  readonly portfolio: Portfolio;
+  readonly strategy: string;
+  readonly jobs: Jobs;
+}
+
+interface MutantBudget extends Pick<MutantPlan, 'cpuMs' | 'strategy'> {
   /** Asked after each block. */
   readonly interrupted: () => boolean;
 }
@@ -63,31 +76,89 @@ interface Searched {
   readonly found: Found | null;
 }
 
-/** In a cluster of `nodes`, or as few as it needs. Null: interrupted before every seed's turn. */
-export async function searchMutant(
-  mutant: MutantEntry,
-  entry: ProtocolEntry,
-  budget: MutantBudget,
-  nodes?: number,
-): Promise<MutantRow | null> {
-  const { id, control, violates, remark = null } = mutant;
-  const scenario = mutantScenario(mutant, entry, nodes);
-  const subject = subjectOf(writeYaml(scenario), `${id}.yaml`, catalogue);
-  const { seeds } = budget;
-  const cpuMs = control ? budget.cpuMs / seeds : budget.cpuMs;
-  const searched: Searched[] = [];
-  for (let seed = 1; seed <= seeds; seed++) {
-    searched.push(await searchOnce(subject, String(seed), { ...budget, cpuMs }));
-    if (budget.interrupted()) return null;
+interface Measured extends Searched {
+  readonly shrunkEvents: number | null;
+}
+
+/** A row for each mutant all of whose searches have ended before an interruption. */
+export async function* searchMutants(
+  plan: MutantPlan,
+  io: Io,
+  interrupted: () => boolean,
+): AsyncGenerator<MutantRow, void> {
+  const { wanted, seeds, jobs } = plan;
+  const searches = inOrder(task, plan, {
+    count: wanted.length * seeds,
+    jobs,
+    perform: searcherOf(plan, interrupted),
+    isOver: interrupted,
+    onDeath: noteDeath(io, (index) => wantedAt(plan, index).id),
+  });
+  const searched: Measured[] = [];
+  let index = 0;
+  for await (const one of searches) {
+    if (interrupted()) return;
+    if (searched.push(one) === seeds) {
+      yield await rowOf(wantedAt(plan, index), searched.splice(0), { ...plan, interrupted });
+    }
+    index++;
   }
+}
+
+/** @public A part is one seed of one mutant. */
+export const task: Task<MutantPlan, Measured> = {
+  module: 'sim/cli/mutants/search.ts',
+  open: (plan) => searcherOf(plan, () => false),
+};
+
+function searcherOf(plan: MutantPlan, isOver: () => boolean): Perform<Measured> {
+  const { seeds, strategy } = plan;
+  return async (index, tick) => {
+    const { mutant, subject } = opened(wantedAt(plan, index));
+    const interrupted = () => {
+      tick();
+      return isOver();
+    };
+    const budget = { strategy, cpuMs: plan.cpuMs / (mutant.control ? seeds : 1), interrupted };
+    const searched = await searchOnce(subject, String(1 + (index % seeds)), budget);
+    return { ...searched, shrunkEvents: searched.found && shrunkLength(subject, searched.found) };
+  };
+}
+
+function wantedAt({ wanted, seeds }: MutantPlan, index: number): Wanted {
+  return wanted[Math.floor(index / seeds)] as Wanted;
+}
+
+/** The seeds of a mutant share its subject, and so the worlds that were tuned for it. */
+let last: { wanted: Wanted; mutant: MutantEntry; subject: Subject } | undefined;
+
+function opened(wanted: Wanted): { mutant: MutantEntry; subject: Subject } {
+  if (last?.wanted === wanted) return last;
+  const { protocol, id, nodes } = wanted;
+  // The names have been checked.
+  const mutant = mutants().find((one) => one.protocol === protocol && one.id === id) as MutantEntry;
+  const entry = catalogue.protocols.get(protocol) as ProtocolEntry;
+  const text = writeYaml(mutantScenario(mutant, entry, nodes));
+  last = { wanted, mutant, subject: subjectOf(text, `${id}.yaml`, catalogue) };
+  return last;
+}
+
+async function rowOf(
+  wanted: Wanted,
+  searched: readonly Measured[],
+  budget: MutantBudget,
+): Promise<MutantRow> {
+  const { mutant, subject } = opened(wanted);
+  const { id, control, violates, remark = null } = mutant;
+  const seeds = searched.length;
   const hits = searched.flatMap(({ found }) => found ?? []);
-  const lengths = hits.flatMap((found) => shrunkLength(subject, found) ?? []);
+  const lengths = searched.flatMap(({ shrunkEvents }) => shrunkEvents ?? []);
   const invariant = mostFrequent(hits.map(({ violation }) => violation.invariant));
   const expected = invariant !== null && violates.includes(invariant);
   const isOther = invariant !== null && !expected && !control;
   return {
     id,
-    nodes: scenario.cluster_config.nodes,
+    nodes: subject.scenario.cluster_config.nodes,
     control,
     caught: hits.length === seeds,
     found: hits.length,
@@ -124,17 +195,17 @@ async function searchNamed(
 async function searchOnce(
   subject: Subject,
   seed: string,
-  { portfolio, cpuMs, interrupted }: MutantBudget,
+  { strategy, cpuMs, interrupted }: MutantBudget,
 ): Promise<Searched> {
-  const search = searchOf(subject, { seed, portfolio });
-  const since = cpuTimeMs();
+  const search = searchOf(subject, { seed, portfolio: portfolioNamed(strategy) });
+  const since = threadTimeMs();
   let [runs, events, passed] = [0, 0, 0];
   for (let block = 0; passed < cpuMs && !interrupted(); block++) {
     const [from, to] = blockRange(block, Infinity);
     const exploration = exploreBatch(search, from, to);
     runs += exploration.runs;
     events += exploration.events;
-    passed = cpuTimeMs() - since;
+    passed = threadTimeMs() - since;
     if (exploration.found !== null) {
       return { runs, events, cpuMs: passed, found: exploration.found };
     }
@@ -162,11 +233,6 @@ function storedLength({ id, protocol }: MutantEntry): number | null {
   const file = new URL(`traces/${protocol}/${id}.msgpack`, packageRoot());
   if (!existsSync(file)) return null;
   return readTrace(readFileSync(file)).trace?.events.length ?? null;
-}
-
-function cpuTimeMs(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
 }
 
 /** The lower one of two. */

@@ -17,7 +17,14 @@ import type { Output, Session, UserProblem } from '../terminal/index.ts';
 import { junitText, writePageBeside, type TestCase } from '../report/index.ts';
 import { caseNotRun, caseOf } from './test-cases.ts';
 import { MOST_RUNS, runMany } from './many-seeds.ts';
-import { Mistakes, mistakesIn, openEach, wholeNumber, type Usable } from '../input/index.ts';
+import {
+  jobsOf,
+  Mistakes,
+  mistakesIn,
+  openEach,
+  wholeNumber,
+  type Usable,
+} from '../input/index.ts';
 import { jsonOf } from './report-json.ts';
 import { printHead, printResult, reasonOf } from './report.ts';
 import type { RunFlags } from './flags.ts';
@@ -101,9 +108,10 @@ async function many(
   const problems = kept.map((flag) => `${flag}: is for one run; first find its seed with --runs`);
   if (files.length > 1) problems.push('--runs: expected one scenario');
   const runs = attempts(problems)(() => wholeNumber('--runs', asked, MOST_RUNS));
-  if (problems.length > 0 || runs === null) throw new UsageError(problems.join('\n'));
+  const jobs = attempts(problems)(() => jobsOf(flags.jobs));
+  if (problems.length > 0 || !runs || !jobs) throw new UsageError(problems.join('\n'));
   const [{ file, open }] = (await openAll(files, session)) as [Usable];
-  return runMany({ file, open, runs }, flags, session);
+  return runMany({ file, open, runs, jobs }, flags, session);
 }
 
 /** Only a file can be read again; a trace that went into a pipe has no place beside it. */
@@ -149,6 +157,7 @@ function planAll(
       ? null
       : attempt(() => openOutput(outputPath(flag, value, name, files), files));
   const { trace, out, log, metrics, junit } = flags;
+  if (flags.jobs !== undefined) problems.push('--jobs: one run has one thread; it is for --runs');
   if (!trace && out !== undefined) {
     problems.push('--out: --no-trace keeps nothing that could go there; leave one of them out');
   }

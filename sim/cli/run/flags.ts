@@ -12,6 +12,7 @@ export interface RunFlags extends GlobalOptions {
   readonly trace: boolean;
   /** False with --no-html. */
   readonly html: boolean;
+  readonly jobs?: string;
   readonly json?: boolean;
   /** JUnit XML of all results. */
   readonly junit?: string;

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { closest, distance } from 'fastest-levenshtein';
-import { sessionOf, UsageError, type Io } from '../terminal/index.ts';
+import { jobsOption, sessionOf, UsageError, type Io } from '../terminal/index.ts';
 import type { RunFlags } from './flags.ts';
 
 export function registerRun(program: Command, io: Io): void {
@@ -22,6 +22,7 @@ export function registerRun(program: Command, io: Io): void {
     .option('--log <path>', 'write the log of the run as JSON lines (a file, or a folder/)')
     .option('--metrics <path>', "write the run's metrics in Prometheus's text format")
     .option('--junit <file>', 'write the results as JUnit XML, for CI')
+    .option(...jobsOption)
     .option('--json', 'print the result as JSON and nothing else')
     .option('-q, --quiet', 'print one line for each scenario')
     .option('-v, --verbose', 'print every event; -vv with its changes of state', increase, 0)

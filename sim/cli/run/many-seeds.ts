@@ -1,5 +1,4 @@
 /** One scenario with many seeds: how often something is violated, and which seed shows it. */
-import { setImmediate } from 'node:timers/promises';
 import { mayViolate, outcomeOf, wantsViolation, type Subject } from '../../run/index.ts';
 import { runScenario } from '../../trace/index.ts';
 import {
@@ -7,6 +6,7 @@ import {
   ExitCode,
   Interruption,
   LiveLine,
+  noteDeath,
   quoted,
   RunError,
   UsageError,
@@ -15,6 +15,8 @@ import {
 import type { RunFlags } from './flags.ts';
 import { scriptText } from './report.ts';
 import { count, some } from '../../story/index.ts';
+import { inOrder, type Jobs, type Perform, type Task } from '../../threads/index.ts';
+import { reopen, sourceOf, type SubjectSource } from '../input/index.ts';
 
 export const MOST_RUNS = 10_000_000;
 
@@ -25,6 +27,7 @@ export interface Many {
   readonly file: string;
   readonly open: Subject;
   readonly runs: number;
+  readonly jobs: Jobs;
 }
 
 interface Violated {
@@ -37,7 +40,7 @@ interface Violated {
 
 /** Runs the scenario with `runs` seeds and prints how often what is violated. */
 export async function runMany(
-  { file, open, runs }: Many,
+  { file, open, runs, jobs }: Many,
   flags: RunFlags,
   session: Session,
 ): Promise<ExitCode> {
@@ -48,10 +51,17 @@ export async function runMany(
   const cutShort: string[] = [];
   const interruption = new Interruption(io, 'the runs so far are counted');
   const line = new LiveLine(io, flags.quiet === true);
+  const input = { subject: sourceOf(open), file, first };
+  const endings = inOrder(task, input, {
+    count: runs,
+    jobs,
+    perform: runnerOf(open, input),
+    isOver: () => interruption.isOn,
+    onDeath: noteDeath(io, (index) => `seed ${seedAfter(first, index)}`),
+  });
   let done = 0;
-  while (done < runs && !interruption.isOn) {
+  for await (const { invariant, isOpen } of endings) {
     const seed = seedAfter(first, done);
-    const { invariant, isOpen } = endingWith(seed, file, open);
     if (isOpen) cutShort.push(seed);
     if (invariant !== null) {
       const expected = mayViolate(expectation, invariant);
@@ -62,8 +72,6 @@ export async function runMany(
     }
     done++;
     line.show(() => `run ${done.toLocaleString('en')} of ${runs.toLocaleString('en')}`);
-    // Signals are heard only between turns of the event loop.
-    await setImmediate();
   }
   line.clear();
   interruption.ignore();
@@ -91,10 +99,30 @@ interface Ending {
   readonly isOpen: boolean;
 }
 
-function endingWith(seed: string, file: string, open: Subject): Ending {
+interface Input {
+  readonly subject: SubjectSource;
+  readonly file: string;
+  readonly first: string;
+}
+
+/** @public A part is a seed. */
+export const task: Task<Input, Ending> = {
+  module: 'sim/cli/run/many-seeds.ts',
+  open: async (input) => runnerOf(await reopen(input.subject), input),
+};
+
+function runnerOf(open: Subject, { file, first }: Input): Perform<Ending> {
+  return (index, tick) => endingWith(seedAfter(first, index), file, open, tick);
+}
+
+function endingWith(seed: string, file: string, open: Subject, tick: () => void): Ending {
   try {
     const prepared = open.prepare(seed);
-    const run = runScenario(prepared);
+    const interrupted = () => {
+      tick();
+      return false;
+    };
+    const run = runScenario(prepared, { interrupted });
     if (run.script !== null)
       throw new UsageError(`${file}, seed ${seed}: ${scriptText(open, run)}`);
     const isOpen = run.violation === null && outcomeOf(run, prepared) === 'inconclusive';

@@ -1,13 +1,12 @@
 /** Searches one scenario, shrinks what it finds, keeps it and reports. */
-import type { Blocks, Checked } from '../../property/index.ts';
+import { checkBlocks, type Blocks, type Checked } from '../../property/index.ts';
 import { BLOCK, type Found } from '../../search/index.ts';
 import {
   checkPlace,
-  Crew,
   expectsViolation,
+  explorations,
   keepHit,
   lengthOf,
-  ordersOf,
   placeOf,
   planSearch,
   shrinkFound,
@@ -15,7 +14,6 @@ import {
 import type { Hit, SearchFlags, SearchPlan } from '../searching/index.ts';
 import { ExitCode, Interruption, LiveLine, RunError, UsageError } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
-import { exploreHere, exploreWith, type Watch } from './explore.ts';
 import { searchJson } from './json.ts';
 import { Ledger, type SearchResult } from './ledger.ts';
 import { SearchProgress } from './progress.ts';
@@ -41,7 +39,6 @@ class Searching {
   private readonly plan: SearchPlan;
   private readonly flags: SearchFlags;
   private readonly session: Session;
-  private readonly crew: Crew;
   private readonly since: number;
   private readonly interruption: Interruption;
 
@@ -50,7 +47,6 @@ class Searching {
     this.flags = flags;
     this.session = session;
     this.since = session.io.clock();
-    this.crew = new Crew(ordersOf(plan));
     this.interruption = new Interruption(session.io, 'what was found is kept');
   }
 
@@ -71,21 +67,18 @@ class Searching {
       throw new RunError(error, `${plan.file}, seed ${plan.seed}, after run ${ledger.runs}`);
     } finally {
       interruption.ignore();
-      await this.crew.dismiss();
     }
   }
 
   private explore(ledger: Ledger, blocks: Blocks): Promise<Checked> {
-    const { plan, session, crew } = this;
+    const { plan, session } = this;
     const progress = new SearchProgress(session.io, plan, ledger, this.flags.json === true);
-    const watch: Watch = {
-      isOver: () => this.interruption.isOn || this.isOutOfTime(),
-      onBlock: () => progress.show(),
-    };
-    const explored =
-      plan.jobs === 1
-        ? exploreHere(plan, blocks, ledger, watch)
-        : exploreWith(crew, plan, blocks, ledger, watch, session.io);
+    const isOver = () => this.interruption.isOn || this.isOutOfTime();
+    const played = explorations(plan, blocks, session.io, isOver);
+    const explored = checkBlocks(plan.seed, played, (exploration) => {
+      ledger.take(exploration);
+      progress.show();
+    });
     return explored.finally(() => progress.clear());
   }
 
@@ -126,9 +119,8 @@ class Searching {
   }
 }
 
-function exitCodeOf({ hit, isInterrupted, ledger, plan }: SearchResult): ExitCode {
+function exitCodeOf({ hit, isInterrupted, plan }: SearchResult): ExitCode {
   if (isInterrupted) return ExitCode.interrupted;
   if (hit !== null) return hit.isExpected ? ExitCode.ok : ExitCode.violated;
-  const isMissing = expectsViolation(plan);
-  return isMissing || ledger.lost.length > 0 ? ExitCode.inconclusive : ExitCode.ok;
+  return expectsViolation(plan) ? ExitCode.inconclusive : ExitCode.ok;
 }

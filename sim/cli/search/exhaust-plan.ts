@@ -1,5 +1,5 @@
 /** What an exhaustive search is told to do, checked: its scenario and its bounds. */
-import { endingIn, type Invariant } from '../../engine/index.ts';
+import { endingIn, isEventual, type Invariant } from '../../engine/index.ts';
 import { begin } from '../../property/index.ts';
 import type { Subject } from '../../run/index.ts';
 import { nearest, type Problem } from '../../scenario/index.ts';
@@ -62,7 +62,7 @@ export async function planExhaustion(
 
 /** Flags that mean something for a search by chance only. */
 function superfluous(flags: SearchFlags): string[] {
-  const { runs, untilFail, jobs, polish, coverage } = flags;
+  const { runs, untilFail, jobs = '1', polish, coverage } = flags;
   const given = {
     '--runs': runs !== undefined,
     '--until-fail': untilFail === true,
@@ -95,7 +95,7 @@ function inexhaustible({ scenario, catalogue }: Subject): string[] {
     problems.push(`exhaustive search begins at the beginning: leave \`schedule\` out`);
   }
   if (scenario.network_assumptions.fifo) {
-    problems.push(`in exhaustive search links reorder: leave \`fifo\` out`);
+    problems.push(`in exhaustive search links reorder: set \`fifo: false\``);
   }
   return problems;
 }
@@ -147,7 +147,7 @@ function mostOf(name: string): number {
 /** Time stands still, and nobody is a client: who judges by these has nothing to judge. */
 function partitioned(subject: Subject, seed: string) {
   const { invariants } = subject.prepare(seed).world;
-  const isTimed = ({ id }: Invariant) => id.endsWith('/liveness') || id.startsWith('history/');
+  const isTimed = (one: Invariant) => isEventual(one) || one.id.startsWith('history/');
   const ending = endingIn(begin(subject, seed).world);
   const notAsked = invariants
     .filter((invariant) => isTimed(invariant) || ending.includes(invariant.id))

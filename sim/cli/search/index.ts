@@ -1,6 +1,6 @@
 /** `schism search`: its options. */
 import type { Command } from 'commander';
-import { sessionOf, type Io } from '../terminal/index.ts';
+import { jobsOption, sessionOf, type Io } from '../terminal/index.ts';
 import type { SearchFlags } from '../searching/index.ts';
 
 export function registerSearch(program: Command, io: Io): void {
@@ -15,7 +15,7 @@ export function registerSearch(program: Command, io: Io): void {
     .option('-n, --runs <number>', 'how many runs at most (default: 20000)')
     .option('-t, --time <duration>', 'how long at most, such as 60s; what is found may vary then')
     .option('--until-fail', 'no limit: search until something is violated')
-    .option('-j, --jobs <number>', 'worker threads; the result is the same for any number', '1')
+    .option(...jobsOption)
     .option('--strategy <name>', 'one strategy in place of the portfolio', 'portfolio')
     .option('--bounds <list>', 'how far --strategy exhaustive goes: epochs=2,requests=1,crashes=1')
     .option('-s, --seed <seed>', "a number (42, 0x2a) or any word; overrides the scenario's own")
@@ -50,7 +50,7 @@ epochs=2,requests=1,crashes=0,repeats=0,states=2000000.
 
 --json prints { "scenario", "outcome": "violated" | "none" | "interrupted", "seed", "runs",
   "events", "states", "arms": { name: { "runs", "events", "hits" } }, "probes": { id: runs },
-  "fastCheck": { "seed", "path": the block of runs that fails }, "lost": [blocks],
+  "fastCheck": { "seed", "path": the block of runs that fails }, "lost": [],
   "found": null or { "run", "strategy", "invariant", "message", "expected", "events",
     "shrunkEvents", "minimal", "replays", "scenario": path, "trace": path } }
 and of an exhaustive search { "scenario", "outcome": "violated" | "none" | "states" | "interrupted",
@@ -58,10 +58,10 @@ and of an exhaustive search { "scenario", "outcome": "violated" | "none" | "stat
   "found": null or { "invariant", "expected", "actions", "steps", "scenario", "trace" } }
 
 Exit codes: 0 nothing is violated, or what the scenario expects · 1 something else is violated ·
-2 the scenario cannot be used · 3 the budget ended first (an expected violation was not found, a
-worker died, or nothing could happen at all) · 70 our own fault · 130 interrupted
+2 the scenario cannot be used · 3 the budget ended first (an expected violation was not found, or
+nothing could happen at all) · 70 our own fault · 130 interrupted
 
 Examples:
-  schism search scenarios/split-brain.yaml --runs 100000 --jobs 4
+  schism search scenarios/split-brain.yaml --runs 100000
   schism search my-protocol.yaml --until-fail --polish 5
   schism search scenarios/raft/... --strategy exhaustive --bounds crashes=1`;

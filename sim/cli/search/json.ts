@@ -15,7 +15,8 @@ export function searchJson({ plan, ledger, fastCheck, isInterrupted, hit }: Sear
     arms: Object.fromEntries(ledger.arms),
     probes: Object.fromEntries(ledger.probes),
     fastCheck,
-    lost: ledger.lost,
+    // A released field: no block is lost, for a dead worker's is played again.
+    lost: [],
     found: hit === null ? null : hitJson(hit),
   };
 }

@@ -11,8 +11,6 @@ export class Ledger {
   readonly states = new Set<number>();
   /** By id of the probe: in how many runs it held at the end. */
   readonly probes = new Map<string, number>();
-  /** Blocks that could not be played, by their number. */
-  readonly lost: number[] = [];
 
   /** Blocks have to come in their order. */
   take(exploration: Exploration): void {

@@ -77,7 +77,7 @@ function hitText({ seconds, plan }: SearchResult, hit: Hit, session: Session): s
 }
 
 function verdict(result: SearchResult, { paint }: Session): string {
-  const { hit, ledger, plan, isInterrupted, isOutOfTime } = result;
+  const { hit, plan, isInterrupted, isOutOfTime } = result;
   if (hit !== null) {
     const { invariant } = hit.found.violation;
     if (hit.isExpected) {
@@ -93,7 +93,6 @@ function verdict(result: SearchResult, { paint }: Session): string {
     return `${paint.warn(`${paint.open} ${why || 'inconclusive'}`)}: ${text}`;
   }
   if (why !== '' && isInterrupted) return `${paint.warn(`${paint.open} ${why}`)}: ${nothing}`;
-  if (ledger.lost.length > 0) return `${paint.warn(`${paint.open} inconclusive`)}: ${nothing}`;
   return `${paint.good(paint.yes)} ${nothing}`;
 }
 
@@ -125,9 +124,6 @@ function explored({ ledger, plan }: SearchResult): string {
     rows.push(['Not asked', `${ending.join(', ')}: of runs that these bounds cut short`]);
   }
   if (never.length > 0) rows.push(['Never', never.map(({ title }) => title).join('; ')]);
-  if (ledger.lost.length > 0) {
-    rows.push(['Left out', `${count(ledger.lost.length, 'block')} over which workers died`]);
-  }
   return table(rows);
 }
 

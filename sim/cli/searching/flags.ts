@@ -5,7 +5,7 @@ export interface SearchFlags extends GlobalOptions {
   readonly runs?: string;
   readonly time?: string;
   readonly untilFail?: boolean;
-  readonly jobs: string;
+  readonly jobs?: string;
   readonly strategy: string;
   readonly bounds?: string;
   readonly seed?: string;

@@ -16,7 +16,7 @@ import { writeKept, type KeptPaths, type Place } from './kept-files.ts';
 import type { LiveLine, Session } from '../terminal/index.ts';
 import { retold } from '../report/index.ts';
 import type { Tale } from '../../story/index.ts';
-import { ordersOf, type SearchPlan } from './plan.ts';
+import type { SearchPlan } from './plan.ts';
 import { shrinkCatch } from './shrinking.ts';
 
 export interface Hit {
@@ -51,10 +51,8 @@ export function shrinkFound(
   line: LiveLine,
   onStart: (interrupt: () => void) => void,
 ): Promise<Attempt> {
-  return attemptAt(plan.subject, found, (caught) => {
-    const orders = { ...ordersOf(plan), text: caught.subject.text };
-    return shrinkCatch(caught, { orders, line, onStart });
-  });
+  const { subject, jobs } = plan;
+  return attemptAt(subject, found, (caught) => shrinkCatch(caught, { jobs, line, onStart }));
 }
 
 /** Shrinks it by its events alone, else with the end of all faults, else in time. */

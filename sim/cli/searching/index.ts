@@ -1,5 +1,5 @@
 /** What the commands that search or shrink share: plan, workers, kept files. */
-export { Crew, Death } from './crew.ts';
+export { explorations } from './explorations.ts';
 export type { SearchFlags } from './flags.ts';
 export { attemptAt, keepHit, keptOf, lengthOf, placeOf, shrinkFound } from './hit.ts';
 export type { Attempt, Hit } from './hit.ts';
@@ -7,10 +7,8 @@ export { checkPlace, keptText, writeKept, type KeptPaths, type Place } from './k
 export {
   expectsViolation,
   hasPrograms,
-  MOST_JOBS,
   MOST_RUNS,
   openSubject,
-  ordersOf,
   planSearch,
   probesOf,
   unsearchable,

@@ -4,9 +4,9 @@ import { catalogue } from '../../registry/index.ts';
 import { PROGRAMS, type Problem } from '../../scenario/index.ts';
 import { scheduleProblem, searchOf } from '../../property/index.ts';
 import { defaultProbes, type Probe, type Search } from '../../search/index.ts';
-import type { CrewOrders } from './crew.ts';
+import type { Jobs } from '../../threads/index.ts';
 import { attempts, chooseSeed, UsageError, type Session } from '../terminal/index.ts';
-import { milliseconds, Mistakes, scenarioText, wholeNumber } from '../input/index.ts';
+import { jobsOf, milliseconds, Mistakes, scenarioText, wholeNumber } from '../input/index.ts';
 import type { SearchFlags } from './flags.ts';
 import { EXHAUSTIVE, portfolioNamed } from './strategies.ts';
 
@@ -20,13 +20,12 @@ export interface SearchPlan {
   readonly runs: number;
   /** Wall-clock milliseconds; Infinity: however long it takes. */
   readonly timeMs: number;
-  readonly jobs: number;
+  readonly jobs: Jobs;
   readonly polish: number;
 }
 
 const DEFAULT_RUNS = 20_000;
 export const MOST_RUNS = 1e12;
-export const MOST_JOBS = 256;
 const MOST_POLISH = 1000;
 
 /** Throws a UsageError that says all that is wrong with the flags, or with the scenario. */
@@ -39,7 +38,7 @@ export async function planSearch(
   const places: Problem[] = [];
   const attempt = attempts(problems);
   const budget = attempt(() => budgetOf(flags));
-  const jobs = attempt(() => wholeNumber('--jobs', flags.jobs, MOST_JOBS));
+  const jobs = attempt(() => jobsOf(flags.jobs));
   const polish = attempt(() => wholeNumber('--polish', flags.polish, MOST_POLISH));
   const portfolio = attempt(() => portfolioNamed(flags.strategy, [EXHAUSTIVE]));
   const subject = await openSubject(file, session, problems, places);
@@ -117,10 +116,4 @@ export function hasPrograms({ scenario }: Subject): boolean {
 
 export function probesOf(subject: Subject): readonly Probe[] {
   return defaultProbes.filter(({ id }) => !hasPrograms(subject) || id === 'restart');
-}
-
-/** What workers make the same search from. */
-export function ordersOf({ subject, seed, strategy }: SearchPlan): CrewOrders {
-  const { text, file } = subject;
-  return { text, file, seed, strategy, scope: {} };
 }

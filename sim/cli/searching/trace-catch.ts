@@ -6,8 +6,8 @@ import { catalogue } from '../../registry/index.ts';
 import { formatProblems } from '../../scenario/index.ts';
 import type { Shrunk } from '../../shrink/index.ts';
 import { stepOf, type Trace } from '../../trace/index.ts';
-import { UsageError, type LiveLine } from '../terminal/index.ts';
-import { shrinkCatch } from './shrinking.ts';
+import { UsageError } from '../terminal/index.ts';
+import { shrinkCatch, type Shrinking } from './shrinking.ts';
 
 export interface ShrunkTrace {
   readonly caught: Catch;
@@ -40,16 +40,10 @@ function violationOf({ events, footer }: Trace): Violation | null {
 }
 
 /** Shrinks a run by its events alone, or else in time; null: its events do not lead there here. */
-export async function shrinkEither(
-  caught: Catch,
-  line: LiveLine,
-  onStart: (interrupt: () => void) => void,
-): Promise<ShrunkTrace | null> {
+export async function shrinkEither(caught: Catch, how: Shrinking): Promise<ShrunkTrace | null> {
   for (const attempt of [caught, caughtInTime(caught)]) {
     if (attempt === null) continue;
-    const { text, file } = attempt.subject;
-    const orders = { text, file, seed: attempt.seed, strategy: 'portfolio', scope: {} };
-    const shrunk = await shrinkCatch(attempt, { orders, line, onStart });
+    const shrunk = await shrinkCatch(attempt, how);
     if (shrunk !== null) return { caught: attempt, shrunk };
   }
   return null;

@@ -1,24 +1,26 @@
 /** Shrinks the run of a trace. */
 import { basename } from 'node:path';
-import { blockRange, catchOf, keep, searchOf } from '../../property/index.ts';
-import type { Catch, Kept } from '../../property/index.ts';
+import { catchOf, keep, searchOf, type Catch, type Kept } from '../../property/index.ts';
 import { trySubject, type Subject } from '../../run/index.ts';
 import { editScenario } from '../../scenario/index.ts';
-import { BLOCK, exploreBatch, type Found } from '../../search/index.ts';
+import { BLOCK, defaultPortfolio, type Found } from '../../search/index.ts';
 import { storyOf, storyText, type Shrunk } from '../../shrink/index.ts';
-import { ExitCode, Interruption, LiveLine, UsageError, type Session } from '../terminal/index.ts';
+import { attempts, ExitCode, Interruption, LiveLine, UsageError } from '../terminal/index.ts';
+import type { Io, Session } from '../terminal/index.ts';
 import { failureText } from '../report/index.ts';
 import {
   caughtIn,
   checkPlace,
+  explorations,
   keptText,
   shrinkEither,
   shrunkText,
   writeKept,
 } from '../searching/index.ts';
 import type { ShrunkTrace, KeptPaths, Place } from '../searching/index.ts';
-import { readTraceFile, wholeNumber } from '../input/index.ts';
+import { jobsOf, readTraceFile, wholeNumber } from '../input/index.ts';
 import type { ShrinkFlags } from './flags.ts';
+import type { Jobs } from '../../threads/index.ts';
 
 /** Blocks that are searched for each further violation, at most. */
 const BLOCKS = 32;
@@ -33,7 +35,10 @@ export async function shrinkCommand(
   session: Session,
 ): Promise<ExitCode> {
   const { io } = session;
-  const wanted = wholeNumber('--polish', flags.polish, 1000);
+  const problems: string[] = [];
+  const wanted = attempts(problems)(() => wholeNumber('--polish', flags.polish, 1000));
+  const jobs = attempts(problems)(() => jobsOf(flags.jobs));
+  if (wanted === null || jobs === null) throw new UsageError(problems.join('\n'));
   const { trace } = readTraceFile(path, session);
   const caught = await caughtIn(trace);
   if (caught === null) {
@@ -43,8 +48,9 @@ export async function shrinkCommand(
   if (flags.json !== true) io.print(`${path} · ${caught.violation.invariant}\n\n`);
   const since = io.clock();
   const interruption = new Interruption(io, 'the best so far is kept');
+  const line = new LiveLine(io, flags.json === true);
   const attempt = (other: Catch) =>
-    shrinkEither(other, new LiveLine(io, flags.json === true), interruption.passOn);
+    shrinkEither(other, { jobs, line, onStart: interruption.passOn });
   try {
     let best = await attempt(caught);
     if (best === null) {
@@ -53,7 +59,7 @@ export async function shrinkCommand(
     }
     const lengths = [best.shrunk.steps.length];
     for (let block = 0; lengths.length < wanted && !interruption.isOn;) {
-      const found = await findAnother(caught, block, interruption);
+      const found = await findAnother(caught, block, jobs, io, interruption);
       if (found === null) break;
       block = Math.floor(found.run / BLOCK) + 1;
       const other = await attempt(catchOf(searchable(caught.subject), found));
@@ -71,16 +77,18 @@ export async function shrinkCommand(
 
 /** Another violation of the same invariant, from this block of the search on. */
 async function findAnother(
-  { subject, seed, violation }: Catch,
+  { subject: scripted, seed, violation }: Catch,
   first: number,
+  jobs: Jobs,
+  io: Io,
   interruption: Interruption,
 ): Promise<Found | null> {
-  const search = searchOf(searchable(subject), { seed });
-  for (let block = first; block < first + BLOCKS && !interruption.isOn; block++) {
-    const { found } = exploreBatch(search, ...blockRange(block, Infinity));
+  const subject = searchable(scripted);
+  const search = searchOf(subject, { seed });
+  const plan = { subject, search, strategy: defaultPortfolio.name, jobs };
+  const blocks = { first, runs: (first + BLOCKS) * BLOCK };
+  for await (const { found } of explorations(plan, blocks, io, () => interruption.isOn)) {
     if (found?.violation.invariant === violation.invariant) return found;
-    // Signals are heard only between turns of the event loop.
-    await new Promise((resume) => setImmediate(resume));
   }
   return null;
 }

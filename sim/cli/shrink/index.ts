@@ -1,6 +1,6 @@
 /** `schism shrink`: its options. */
 import type { Command } from 'commander';
-import { sessionOf, type Io } from '../terminal/index.ts';
+import { jobsOption, sessionOf, type Io } from '../terminal/index.ts';
 import type { ShrinkFlags } from './flags.ts';
 
 export function registerShrink(program: Command, io: Io): void {
@@ -14,6 +14,7 @@ export function registerShrink(program: Command, io: Io): void {
     .argument('<trace>', 'a trace (.msgpack) in which an invariant is violated')
     .option('-o, --out <path>', 'where scenario and trace go (default: <trace>-shrunk in out/)')
     .option('--polish <number>', 'search for others, shrink so many, keep the shortest', '1')
+    .option(...jobsOption)
     .option('--json', 'print the result as JSON and nothing else')
     .addHelpText('after', help)
     .action(async (path: string, _flags: object, command: Command) => {

@@ -14,6 +14,7 @@ export {
 } from './files.ts';
 export { Interruption } from './interruption.ts';
 export type { Io } from './io.ts';
+export { jobsOption, noteDeath } from './jobs.ts';
 export { LiveLine } from './live-line.ts';
 export { discard, keep, openOutput, TextOutput, writeBytes, writeWhole } from './output-file.ts';
 export type { Output } from './output-file.ts';

@@ -8,6 +8,7 @@ import type { Session } from '../terminal/index.ts';
 import type { RefreshFlags } from './flags.ts';
 import { caughtIn, openTrace, shrinkEither } from '../searching/index.ts';
 import { readTraceFile } from '../input/index.ts';
+import { defaultJobs } from '../../threads/index.ts';
 
 /** What became of one trace. `bytes` is null when the file stays as it is. */
 interface Refreshed {
@@ -69,7 +70,7 @@ async function refreshed(
   if (divergence === null) return { outcome: 'same', text: 'the same run', bytes: null };
   const caught = await caughtIn(trace);
   if (caught === null) return ranAgain(trace, subject);
-  const attempt = await shrinkEither(caught, line, onStart);
+  const attempt = await shrinkEither(caught, { jobs: defaultJobs(), line, onStart });
   const { invariant } = caught.violation;
   if (attempt === null) {
     const text = `its events do not lead to ${invariant} any more: ${divergence.message}`;

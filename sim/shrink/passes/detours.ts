@@ -4,7 +4,7 @@
  */
 import { EventKind, mayHappen, type World } from '../../engine/index.ts';
 import { moveOf, type Move } from '../move.ts';
-import type { Session } from '../session.ts';
+import type { Better, Session } from '../session.ts';
 
 /** Longer runs have too many parts. */
 const LONGEST = 64;
@@ -22,21 +22,18 @@ export function replaceDetours(session: Session): void {
 
 /** The longest part first. */
 function replaceFrom(session: Session, start: number): boolean {
-  const { length } = session.moves;
-  for (let end = length - 1; end >= start + 2 && !session.isOver; end--) {
-    if (replacePart(session, start, end)) return true;
-  }
-  return false;
+  const last = session.moves.length - 1;
+  return session.tryEach(last - start - 1, (i) => replacePart(session, start, last - i)) >= 0;
 }
 
 /** Tries the run without start..end, `end` not included, and with one timer more behind it. */
-function replacePart(session: Session, start: number, end: number): boolean {
+function replacePart(session: Session, start: number, end: number): Better | null {
   const { moves } = session;
   const { world, at } = session.resume(start);
   session.perform(world, moves.slice(at, start));
   const left = moves.slice(end);
   const possible = session.perform(world.fork(), left).length;
-  if (possible + BROUGHT < left.length) return false;
+  if (possible + BROUGHT < left.length) return null;
   for (let next = end; next < moves.length && world.violation === null; next++) {
     const rest = moves.slice(next);
     for (const timer of timersOf(world)) {
@@ -44,11 +41,12 @@ function replacePart(session: Session, start: number, end: number): boolean {
       session.perform(fork, [timer, ...rest]);
       if (session.judge(fork) === null) continue;
       const others = [...moves.slice(0, start), ...moves.slice(end, next), timer, ...rest];
-      if (session.tryMoves(others, start)) return true;
+      const better = session.probe(others, start);
+      if (better !== null) return better;
     }
     session.perform(world, moves.slice(next, next + 1));
   }
-  return false;
+  return null;
 }
 
 function timersOf(world: World): Move[] {

@@ -16,10 +16,8 @@ const LONGEST = 64;
  */
 export function removePairs(session: Session): void {
   for (let i = 0; i < session.moves.length && session.moves.length <= LONGEST; i++) {
-    for (let j = i + 1; j < session.moves.length; j++) {
-      if (session.isOver) return;
-      // What stands at these places now has not been tried.
-      if (session.tryWithout([i, j])) j = i;
-    }
+    const pair = (distance: number) => session.probeWithout([i, i + 1 + distance]);
+    // When a pair has gone, what stands at these places now has not been tried.
+    while (session.tryEach(session.moves.length - i - 1, pair) >= 0);
   }
 }

@@ -19,11 +19,14 @@ export function removeUnits(session: Session, cut: Cut): void {
   let units = cutNow(session, cut);
   let length = session.moves.length;
   for (let size = Math.ceil(units.length / 2); size >= 1 && !session.isOver;) {
-    let end = units.length;
-    while (end > 0 && !session.isOver) {
-      const start = Math.max(0, end - size);
-      if (session.tryWithout(union(units.slice(start, end)))) units = cutNow(session, cut);
-      end = Math.min(start, units.length);
+    for (let end = units.length; end > 0;) {
+      const endOf = (index: number) => Math.max(0, end - index * size);
+      const gone = session.tryEach(Math.ceil(end / size), (index) =>
+        session.probeWithout(union(units.slice(endOf(index + 1), endOf(index)))),
+      );
+      if (gone < 0) break;
+      units = cutNow(session, cut);
+      end = Math.min(endOf(gone + 1), units.length);
     }
     if (size === 1) return;
     if (session.moves.length < MUCH * length) {

@@ -1,0 +1,16 @@
+/** Takes a scenario to a worker thread, which loads the user's modules and programs for itself. */
+import { catalogue } from '../../registry/index.ts';
+import { openScenario, type Subject } from '../../run/index.ts';
+
+export type SubjectSource = Pick<Subject, 'text' | 'file' | 'knobs'>;
+
+export function sourceOf({ text, file, knobs }: Subject): SubjectSource {
+  return { text, file, ...(knobs && { knobs }) };
+}
+
+export async function reopen(source: SubjectSource): Promise<Subject> {
+  const opened = await openScenario(source.text, source.file, catalogue);
+  if (opened.ok) return { ...opened.open, ...source };
+  const problems = opened.problems.map(({ message }) => message).join('; ');
+  throw new Error(`it cannot use the scenario: ${problems}`);
+}

@@ -1,0 +1,49 @@
+/** Plays the blocks of a search on several threads. */
+import { blockCount, blockRange, searchOf, type Blocks } from '../../property/index.ts';
+import { exploreBatch, type Exploration, type Search } from '../../search/index.ts';
+import { inOrder, type Perform, type Task } from '../../threads/index.ts';
+import { reopen, sourceOf, type SubjectSource } from '../input/index.ts';
+import { noteDeath, type Io } from '../terminal/index.ts';
+import type { SearchPlan } from './plan.ts';
+import { portfolioNamed } from './strategies.ts';
+
+interface Input {
+  readonly subject: SubjectSource;
+  readonly seed: string;
+  readonly strategy: string;
+  readonly blocks: Blocks;
+}
+
+/** What each block has seen, in their order. */
+export function explorations(
+  { subject, search, strategy, jobs }: Pick<SearchPlan, 'subject' | 'search' | 'strategy' | 'jobs'>,
+  blocks: Blocks,
+  io: Io,
+  isOver: () => boolean,
+): AsyncGenerator<Exploration, void> {
+  const { seed } = search;
+  const onDeath = noteDeath(io, (index) => {
+    const [from, to] = blockRange(blocks.first + index, blocks.runs);
+    return `runs ${from} to ${to - 1} of seed ${seed}`;
+  });
+  const input = { subject: sourceOf(subject), seed, strategy, blocks };
+  const perform = playerOf(search, blocks);
+  return inOrder(task, input, { count: blockCount(blocks), jobs, perform, isOver, onDeath });
+}
+
+/** @public A part is a block. */
+export const task: Task<Input, Exploration> = {
+  module: 'sim/cli/searching/explorations.ts',
+  async open({ subject, seed, strategy, blocks }) {
+    const portfolio = portfolioNamed(strategy);
+    return playerOf(searchOf(await reopen(subject), { seed, portfolio }), blocks);
+  },
+};
+
+function playerOf(search: Search, { first, runs }: Blocks): Perform<Exploration> {
+  return (index, tick) =>
+    exploreBatch(search, ...blockRange(first + index, runs), () => {
+      tick();
+      return true;
+    });
+}

@@ -1,0 +1,61 @@
+/**
+ * How threads share a shrink. Each does all of it, so all come to the same candidates in the same
+ * order; most candidates fail, and what one thread has seen fail the others skip. Nobody waits: a
+ * thread whose next candidate is being tried elsewhere tries a later one.
+ */
+
+/** What a candidate took. It is counted by those who skip it too, so all use up the same budget. */
+export interface Cost {
+  readonly replays: number;
+  readonly events: number;
+}
+
+/** `repeat`: the candidate was accepted or threw, and each thread has to see that for itself. */
+const State = { free: 0, taken: 1, failed: 2, repeat: 3 } as const;
+
+/** State, replays, events. */
+const WIDTH = 3;
+
+/** Candidates beyond so many are tried by every thread. Untouched memory costs nothing. */
+const SLOTS = 2_000_000;
+
+/** For `ShrinkRequest.verdicts`. */
+export function sharedVerdicts(): Int32Array {
+  return new Int32Array(new SharedArrayBuffer(SLOTS * WIDTH * Int32Array.BYTES_PER_ELEMENT));
+}
+
+export class Verdicts {
+  private readonly table: Int32Array;
+  private used = 0;
+
+  constructor(table: Int32Array) {
+    this.table = table;
+  }
+
+  /** The first of the slots for the next `count` candidates; null when there is no room. */
+  reserve(count: number): number | null {
+    this.used += count;
+    return this.used * WIDTH <= this.table.length ? this.used - count : null;
+  }
+
+  /** The slot to try now: `slot` itself, or one before `end` while another thread has `slot`. */
+  take(slot: number, end: number): number {
+    for (let at = slot; at < end; at++) {
+      const state = Atomics.compareExchange(this.table, at * WIDTH, State.free, State.taken);
+      if (state === State.free) return at;
+      if (state === State.repeat) break;
+    }
+    return slot;
+  }
+
+  /** Null unless the candidate is known to fail. */
+  failure(slot: number): Cost | null {
+    const field = (offset: number) => Atomics.load(this.table, slot * WIDTH + offset);
+    return field(0) === State.failed ? { replays: field(1), events: field(2) } : null;
+  }
+
+  publish(slot: number, failure: Cost | null): void {
+    if (failure !== null) this.table.set([failure.replays, failure.events], slot * WIDTH + 1);
+    Atomics.store(this.table, slot * WIDTH, failure === null ? State.repeat : State.failed);
+  }
+}

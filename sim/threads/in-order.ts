@@ -1,0 +1,93 @@
+/** The results of a task's parts in their order, whichever thread has done them. */
+import { Pool } from './pool.ts';
+import type { Perform, Reply, Task } from './task.ts';
+
+export interface Jobs {
+  /** This one included. */
+  readonly threads: number;
+  /** Workers start only when the task proves long. Otherwise at once, each with a part. */
+  readonly isLazy: boolean;
+}
+
+interface Options<Result> {
+  /** How many parts there are; Infinity: until the caller leaves the loop. */
+  readonly count: number;
+  readonly jobs: Jobs;
+  /** For this thread, if the caller has at hand what `open` would make. */
+  readonly perform?: Perform<Result>;
+  /** Asked between parts, and while a worker is waited for. */
+  readonly isOver?: () => boolean;
+  /** `index`: the part that the worker had taken, which this thread will repeat. */
+  readonly onDeath?: (why: string, index: number | null) => void;
+}
+
+/** About what a worker needs to load and warm up. For less work than that none is started. */
+const START_MS = 1000;
+
+/** Between two looks at `isOver` while there is nothing to do. */
+const WAIT_MS = 50;
+
+/**
+ * This thread does parts as the workers do. The error of a part is thrown when its turn has come,
+ * as with one thread. Leaving the loop ends the workers.
+ */
+export async function* inOrder<Input, Result>(
+  task: Task<Input, Result>,
+  input: Input,
+  options: Options<Result>,
+): AsyncGenerator<Result, void> {
+  const { count, jobs, isOver, onDeath = () => {} } = options;
+  const perform = options.perform ?? (await task.open(input));
+  const ready = new Map<number, () => Result | Promise<Result>>();
+  let wake = () => {};
+  const onReply = (reply: Reply<Result>) => {
+    ready.set(reply.index, () => ('result' in reply ? reply.result : perform(reply.index, tick)));
+    wake();
+  };
+  const pool = new Pool(task, input, count, { onReply, onDeath });
+  const since = performance.now();
+  let ownCount = 0;
+  const tick = () => {
+    while (pool.size + 1 < jobs.threads && pool.left > 0) {
+      if (jobs.isLazy && !needsWorker(pool, performance.now() - since, ownCount)) return;
+      pool.start(jobs.isLazy ? null : pool.take());
+    }
+  };
+  const work = async (index: number) => {
+    ownCount++;
+    tick();
+    const result = (async () => perform(index, tick))();
+    ready.set(index, () => result);
+    await Promise.allSettled([result]);
+    // Signals and replies are heard only between turns of the event loop.
+    await new Promise((resume) => setImmediate(resume));
+  };
+  const wait = (resume: () => void) => {
+    wake = resume;
+    setTimeout(resume, WAIT_MS).unref();
+  };
+  try {
+    for (let turn = 0; turn < count; turn++) {
+      let result;
+      while ((result = ready.get(turn)) === undefined) {
+        if (turn > 0 && isOver?.() === true) return;
+        const index = pool.take();
+        await (index === null ? new Promise<void>(wait) : work(index));
+      }
+      ready.delete(turn);
+      yield await result();
+    }
+  } finally {
+    await pool.close();
+  }
+}
+
+/** Whether with one more worker each thread would still have more to do than a start costs. */
+function needsWorker(
+  { size, left }: { readonly size: number; readonly left: number },
+  passedMs: number,
+  ownCount: number,
+): boolean {
+  const leftMs = (left * passedMs) / ownCount;
+  return passedMs > START_MS && size < left && leftMs / (size + 2) > START_MS;
+}

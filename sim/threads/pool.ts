@@ -1,0 +1,103 @@
+/** The worker threads of one task. */
+import type { Worker } from 'node:worker_threads';
+import { packageRoot } from '../package/index.ts';
+import type { Reply, Task, WorkerData } from './task.ts';
+
+interface Listener<Result> {
+  /** Hears once of every part that a worker takes, even if the worker dies over it. */
+  readonly onReply: (reply: Reply<Result>) => void;
+  /** `index`: the part that it had taken; null when it had none. */
+  readonly onDeath?: (why: string, index: number | null) => void;
+}
+
+export class Pool<Input, Result> {
+  private readonly workers: Worker[] = [];
+  private readonly data: Omit<WorkerData, 'taken'>;
+  private readonly listener: Listener<Result>;
+
+  constructor(task: Task<Input, Result>, input: Input, count: number, listener: Listener<Result>) {
+    this.data = { url: urlOf(task.module).href, input, count, next: sharedNumber(0) };
+    this.listener = listener;
+  }
+
+  /** Workers that were started, dead ones included. */
+  get size(): number {
+    return this.workers.length;
+  }
+
+  /** Parts that nobody has taken. */
+  get left(): number {
+    return Math.max(0, this.data.count - Atomics.load(this.data.next, 0));
+  }
+
+  /** The next part, which no worker will take then; null when none is left. */
+  take(): number | null {
+    const index = Atomics.add(this.data.next, 0, 1);
+    return index < this.data.count ? index : null;
+  }
+
+  /** Starts a worker. `reserved`: a part from `take` with which it begins. */
+  start(reserved: number | null): void {
+    // Loaded only now: short tasks do without it.
+    const threads = process.getBuiltinModule('node:worker_threads');
+    const workerData: WorkerData = { ...this.data, taken: sharedNumber(reserved ?? -1) };
+    const entry = urlOf(`sim/threads/${isBuilt() ? 'worker.ts' : 'boot.mjs'}`);
+    const worker = new threads.Worker(entry, { workerData });
+    this.workers.push(worker);
+    const { onReply, onDeath } = this.listener;
+    let answered = -1;
+    let why: string | undefined;
+    worker.on('message', (reply: Reply<Result>) => {
+      answered = reply.index;
+      onReply(reply);
+    });
+    worker.on('error', (error: unknown) => {
+      why = error instanceof Error ? error.message : String(error);
+    });
+    worker.on('exit', (code) => {
+      const index = Atomics.load(workerData.taken, 0);
+      if (index >= workerData.count || !this.workers.includes(worker)) return;
+      onDeath?.(why ?? `it ended with code ${code}`, index > answered ? index : null);
+      if (index > answered) onReply({ index });
+    });
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.workers.splice(0).map((worker) => worker.terminate()));
+  }
+}
+
+/** Gives each of `count` workers one part, and leaves this thread free. Null: all have failed. */
+export async function firstResult<Input, Result>(
+  task: Task<Input, Result>,
+  input: Input,
+  count: number,
+): Promise<{ readonly result: Result } | null> {
+  let pool: Pool<Input, Result> | undefined;
+  let failures = 0;
+  try {
+    return await new Promise((resolve) => {
+      const onReply = (reply: Reply<Result>) => {
+        if ('result' in reply) resolve(reply);
+        else if (++failures === count) resolve(null);
+      };
+      pool = new Pool(task, input, count, { onReply });
+      while (pool.left > 0) pool.start(pool.take());
+    });
+  } finally {
+    await pool?.close();
+  }
+}
+
+function sharedNumber(value: number): Int32Array {
+  return new Int32Array(new SharedArrayBuffer(4)).fill(value);
+}
+
+/** Not by this file's extension: it may be part of a bundle, in dist/ or beside the sources. */
+function isBuilt(): boolean {
+  return import.meta.url.startsWith(new URL('dist/', packageRoot()).href);
+}
+
+function urlOf(source: string): URL {
+  return new URL(isBuilt() ? `dist/${source.replace(/\.ts$/, '.js')}` : source, packageRoot());
+}

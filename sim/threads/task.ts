@@ -1,0 +1,29 @@
+/** What threads are given to do, and what they say to each other. */
+
+/** Input and results are copied between threads: plain data, maps, sets and shared memory. */
+export interface Task<Input, Result> {
+  /** The source file that exports this object as `task`, from the root of the package. */
+  readonly module: string;
+  /** Called once in each thread. */
+  open(input: Input): Perform<Result> | Promise<Perform<Result>>;
+}
+
+/**
+ * Does one part, with the same result in any thread. A long part calls `tick` now and then, so that
+ * workers can be started before it ends.
+ */
+export type Perform<Result> = (index: number, tick: () => void) => Result | Promise<Result>;
+
+export interface WorkerData {
+  readonly url: string;
+  readonly input: unknown;
+  readonly count: number;
+  /** One number for all threads: the first part that nobody has taken. */
+  readonly next: Int32Array;
+  /** One number for this worker: the part that it has taken last, or -1. */
+  readonly taken: Int32Array;
+}
+
+/** A part that threw has no result. */
+export type Reply<Result> =
+  { readonly index: number; readonly result: Result } | { readonly index: number };

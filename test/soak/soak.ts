@@ -1,0 +1,39 @@
+/** A long check, cut into numbered parts that threads can share. */
+import { run, type World } from '../../sim/engine/index.ts';
+
+export interface Soak {
+  /** What the amount counts. */
+  readonly what: string;
+  /** How much, when nothing is said. */
+  readonly amount: number;
+  /** Infinity: until what the parts have done adds up to the amount. */
+  parts(amount: number): number;
+  /** The same in any thread, whatever ran before it. */
+  run(index: number, amount: number): Part | Promise<Part>;
+}
+
+export interface Part {
+  /** Its share of the amount. */
+  readonly done: number;
+  readonly alarms?: readonly string[];
+}
+
+/** One run as a part that counts events. */
+export function judgedRun(world: World, untilUs: number): Part {
+  const { violation } = run(world, { untilUs, maxEvents: 1_000_000 });
+  const done = world.counters.events;
+  if (violation === null) return { done };
+  const facts = violation.facts.map(({ text }) => `\n  ${text}`).join('');
+  return { done, alarms: [`${violation.invariant}: ${violation.message}${facts}`] };
+}
+
+/** The beginning of a soak, for tests. */
+export async function alarmsOf(soak: Soak, amount: number): Promise<string[]> {
+  const all: string[] = [];
+  for (let index = 0, total = 0; total < amount; index++) {
+    const { done, alarms = [] } = await soak.run(index, amount);
+    all.push(...alarms.map((alarm) => `part ${index}: ${alarm}`));
+    total += done;
+  }
+  return all;
+}

@@ -1,0 +1,41 @@
+/** The soaks by their names. */
+import type { Task } from '../../sim/threads/index.ts';
+import { rehearsedAdvice } from './advice.ts';
+import { checkers } from './checkers.ts';
+import { soakClean } from './clean.ts';
+import { doctor } from './doctor.ts';
+import { histories } from './histories.ts';
+import { multiPaxos } from './multi-paxos.ts';
+import { pbft } from './pbft.ts';
+import { raft } from './raft.ts';
+import { search } from './search.ts';
+import type { Part, Soak } from './soak.ts';
+import { stories } from './stories.ts';
+
+export const soaks: Readonly<Record<string, Soak>> = {
+  advice: rehearsedAdvice,
+  checkers,
+  clean: {
+    what: 'runs of the default search for each protocol with each of many options',
+    amount: 12_000,
+    parts: () => 1,
+    run(_index, amount) {
+      soakClean(amount, () => {});
+      return { done: amount };
+    },
+  },
+  raft,
+  'multi-paxos': multiPaxos,
+  pbft,
+  doctor,
+  search,
+  stories,
+  histories,
+};
+
+export const task: Task<{ name: string; amount: number; first: number }, Part> = {
+  module: 'test/soak/soaks.ts',
+  open({ name, amount, first }) {
+    return (index) => (soaks[name] as Soak).run(first + index, amount);
+  },
+};

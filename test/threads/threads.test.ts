@@ -1,0 +1,71 @@
+/** Parts of a task on real threads: their order, their errors, and when workers start. */
+import { afterEach, expect, test, vi } from 'vitest';
+import { defaultJobs, firstResult, inOrder } from '../../sim/threads/index.ts';
+import { Pool } from '../../sim/threads/pool.ts';
+import { Refused, task, type Troubles } from './squares.ts';
+
+afterEach(() => void vi.restoreAllMocks());
+
+async function squares(troubles: Troubles, threads: number) {
+  const seen = { values: [] as number[], threads: new Set<number>(), deaths: [] as string[] };
+  const onDeath = (why: string, index: number | null) => seen.deaths.push(`${index}: ${why}`);
+  const options = { count: 5, jobs: { threads, isLazy: false }, onDeath };
+  try {
+    for await (const { square, thread } of inOrder(task, troubles, options)) {
+      seen.values.push(square);
+      seen.threads.add(thread);
+    }
+    return { ...seen, error: null };
+  } catch (error) {
+    return { ...seen, error };
+  }
+}
+
+const all = [0, 1, 4, 9, 16];
+
+test('results come in their order, although three threads have computed them', async () => {
+  const { values, threads, deaths } = await squares({}, 3);
+  expect([values, threads.size, deaths]).toEqual([all, 3, []]);
+});
+
+test.each([1, 3])('the error of part %i keeps its class and waits for its turn', async (part) => {
+  const { values, error } = await squares({ throwsAt: part }, 2);
+  expect(values).toEqual(all.slice(0, part));
+  expect(error).toBeInstanceOf(Refused);
+});
+
+test.each([
+  [{ workerExitsAt: 1 }, '1: it ended with code 0'],
+  [{ workerCannotOpen: true }, '1: not in a worker'],
+])('a worker that dies is reported and loses nothing: %o', async (troubles, death) => {
+  expect(await squares(troubles, 2)).toMatchObject({ values: all, deaths: [death] });
+});
+
+test('there is a first result unless all workers fail', async () => {
+  expect(await firstResult(task, { throwsAt: 0 }, 2)).toMatchObject({ result: { square: 1 } });
+  expect(await firstResult(task, { throwsAt: 0 }, 1)).toBeNull();
+});
+
+test.each([
+  [25, 100, 0],
+  [50, 100, 2],
+  [500, 100, 7],
+  [2, 60_000, 1],
+])('%i parts of %i ms start %i of 7 workers', async (count, partMs, workers) => {
+  let now = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => now);
+  const start = vi.spyOn(Pool.prototype, 'start').mockReturnValue();
+  vi.spyOn(Pool.prototype, 'size', 'get').mockImplementation(() => start.mock.calls.length);
+  const perform = (_index: number, tick: () => void) => {
+    now += partMs;
+    tick();
+    return { square: 0, thread: 0 };
+  };
+  for await (const _ of inOrder(task, {}, { count, perform, jobs: { threads: 8, isLazy: true } }));
+  expect(start).toHaveBeenCalledTimes(workers);
+});
+
+test('inside a test runner there is one thread by default', () => {
+  const runners = [process.env, { JEST_WORKER_ID: '1' }, { NODE_TEST_CONTEXT: 'child' }];
+  expect(runners.map((env) => defaultJobs(env).threads)).toEqual([1, 1, 1]);
+});
