@@ -2,6 +2,9 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import manifest from './package.json' with { type: 'json' };
+import { noticeProtocols } from './scripts/protocol-lists.mjs';
+
+noticeProtocols();
 
 /** What a test imports by the package's name is the source here, not what was last built of it. */
 const own = Object.entries(manifest.exports).flatMap(([name, target]) => {
@@ -24,7 +27,7 @@ export default defineConfig({
     include: ['test/**/*.test.ts'],
     pool: 'forks',
     // Node loads the core itself: vitest makes every use of an import a call of a getter.
-    execArgv: ['--import', 'tsx'],
+    execArgv: ['--import', './scripts/sources/register.mjs', '--max-semi-space-size=64'],
     server: { deps: { external: [sources] } },
     maxWorkers: 2,
     // Modules keep no state that a test could leave behind, so files share what is loaded.

@@ -4,7 +4,9 @@ import { execSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { bundleCli } from './bundle-cli.mjs';
+import { noticeProtocols } from './protocol-lists.mjs';
 
+noticeProtocols();
 const root = join(import.meta.dirname, '..');
 rmSync(join(root, 'dist'), { recursive: true, force: true });
 execSync('tsc -p tsconfig.build.json', { cwd: root, stdio: 'inherit' });

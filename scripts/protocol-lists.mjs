@@ -1,27 +1,38 @@
 // Finds the protocols by their files, and writes the lists through which code imports them.
 
+import { execSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const protocols = join(import.meta.dirname, '../protocols');
 
-/** @returns {boolean} whether a protocol or a panel has come or gone */
+/** When a protocol or a panel has come or gone, makes anew all that is made of them. */
+export function noticeProtocols() {
+  const isCurrent = lists().every(
+    ({ path, text }) =>
+      existsSync(path) && readFileSync(path, 'utf8').replaceAll('\r', '') === text,
+  );
+  if (!isCurrent)
+    execSync('npm run --silent generate', { cwd: protocols, stdio: ['ignore', 2, 2] });
+}
+
 export function writeProtocolLists() {
+  for (const { path, text } of lists()) writeFileSync(path, text);
+}
+
+function lists() {
   const files = readdirSync(protocols, { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))
     .filter((path) => !path.startsWith('common/'))
     .toSorted();
-  const changes = Object.entries({ entries: 'entry', panels: 'panel' }).map(([list, kind]) => {
+  return Object.entries({ entries: 'entry', panels: 'panel' }).map(([list, kind]) => {
     const path = join(protocols, `${list}.generated.ts`);
     const text = listOf(
       kind,
       files.filter((file) => file.endsWith(`/${kind}.ts`)),
     );
-    if (existsSync(path) && readFileSync(path, 'utf8') === text) return false;
-    writeFileSync(path, text);
-    return true;
+    return { path, text };
   });
-  return changes.includes(true);
 }
 
 /**

@@ -1,5 +1,5 @@
 // `npm run sim`: the command line from the sources as they are now. What may start quickly
-// (sim/cli/quick.ts) runs from a bundle, made anew when a source has changed; the rest through tsx.
+// (sim/cli/quick.ts) runs from a bundle, made anew when a source has changed; the rest unbundled.
 
 import { createHash } from 'node:crypto';
 import {
@@ -49,19 +49,23 @@ async function make(folder) {
 /** @returns {Promise<{ start(): Promise<void> } | null>} */
 async function quickly() {
   try {
-    const folder = join(bundles, stamp());
-    if (!existsSync(folder)) await make(folder);
+    let folder = join(bundles, stamp());
+    if (!existsSync(folder)) {
+      (await import('./protocol-lists.mjs')).noticeProtocols();
+      folder = join(bundles, stamp());
+      await make(folder);
+    }
     const { quickStart } = await import(pathToFileURL(join(folder, 'quick.js')).href);
     return quickStart(join(folder, 'bundle.cjs'));
   } catch {
-    // The checkout is read-only, another process was first, or a source is broken: tsx will say so.
+    // The checkout is read-only, another process was first, or a source is broken (told later).
     return null;
   }
 }
 
-async function throughTsx() {
-  await import(import.meta.resolve('tsx'));
+async function fromSources() {
+  await import('./sources/register.mjs');
   return import('../sim/cli/start.ts');
 }
 
-await ((await quickly()) ?? (await throughTsx())).start();
+await ((await quickly()) ?? (await fromSources())).start();

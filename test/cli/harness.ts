@@ -58,3 +58,10 @@ workload: { clients: 1, operations: register }
 duration: 5s
 ${more}`;
 }
+
+/** The arguments with which Node runs the command line as a process, from any folder. */
+export const main = [
+  '--import',
+  new URL('../../scripts/sources/register.mjs', import.meta.url).href,
+  join(import.meta.dirname, '../../sim/cli/main.ts'),
+];

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ModuleMistake, thrownText } from '../../sim/cli/terminal/thrown.ts';
-import { cli, temporaryFolder, tinyScenario } from './harness.ts';
+import { cli, main, temporaryFolder, tinyScenario } from './harness.ts';
 
 const folder = temporaryFolder();
 
@@ -157,7 +157,7 @@ test('who debugs a protocol may stand still in it', () => {
 test('a function that does not return ends the process, for it hears no signal', () => {
   const change =
     'export const protocol = { ...lock, onTimer: { ...lock.onTimer, want: () => { for (;;); } } };';
-  const args = ['--import', 'tsx', 'sim/cli/main.ts', locked('loop', change), '--no-trace'];
+  const args = [...main, locked('loop', change), '--no-trace'];
   const { stderr, signal } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   expect(stderr).toContain('loop.ts: a function does not return: is there a loop without an end?');
   expect(signal).toBe('SIGKILL');

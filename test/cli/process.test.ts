@@ -5,12 +5,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { expectGolden } from '../helpers/golden.ts';
-import { cli, temporaryFolder } from './harness.ts';
+import { cli, main, temporaryFolder } from './harness.ts';
 
 const folder = temporaryFolder();
-const main = ['--import', 'tsx', 'sim/cli/main.ts'];
-/** For processes that begin in another folder. */
-const tsx = import.meta.resolve('tsx');
+const line = [process.execPath, ...main].map((word) => `"${word}"`).join(' ');
 const env = { ...process.env, NO_COLOR: undefined, FORCE_COLOR: undefined, CI: '1' };
 
 function schism(...args: string[]) {
@@ -62,7 +60,7 @@ options: { lease: true }
   module("{ type: 'Acquire' }");
   // A trace names its module as it was seen from the folder of the run.
   const there = (...args: string[]) =>
-    spawnSync(process.execPath, ['--import', tsx, join(process.cwd(), main[2] ?? ''), ...args], {
+    spawnSync(process.execPath, [...main, ...args], {
       encoding: 'utf8',
       env,
       cwd: folder,
@@ -86,14 +84,14 @@ options: { lease: true }
 });
 
 test('a reader that has seen enough ends it quietly', () => {
-  const command = `"${process.execPath}" ${main.join(' ')} list --json | head -c 10`;
+  const command = `${line} list --json | head -c 10`;
   const { stdout, stderr } = spawnSync('sh', ['-c', command], { encoding: 'utf8', env });
   expect(stdout).toHaveLength(10);
   expect(stderr).toBe('');
 });
 
 test.runIf(existsSync('/bin/bash'))('what a closed pipe has ended is no success', () => {
-  const run = `"${process.execPath}" ${main.join(' ')} list --json`;
+  const run = `${line} list --json`;
   const shell = ['-o', 'pipefail', '-c', `${run} | head -c 10`];
   expect(spawnSync('/bin/bash', shell, { encoding: 'utf8', env }).status).toBe(141);
   const into = ['-o', 'pipefail', '-c', `${run} > >(exit 0); exit $?`];
@@ -142,7 +140,7 @@ test.runIf(existsSync('/dev/full'))('an output that is full is named, without a 
 test.runIf(existsSync('/bin/sh'))('a trace that goes into a pipe is explained all the same', () => {
   const pipe = join(folder, 'pipe');
   const figure = 'scenarios/raft/figure-8.yaml';
-  const run = `"${process.execPath}" ${main.join(' ')} ${figure} --out "${pipe}"`;
+  const run = `${line} ${figure} --out "${pipe}"`;
   const command = `mkfifo "${pipe}" && (cat "${pipe}" > /dev/null & ${run})`;
   const { stdout, status } = spawnSync('sh', ['-c', command], { encoding: 'utf8', env });
   expect(stdout).toContain('Facts in conflict');

@@ -19,7 +19,10 @@ function ran(protocol: string, module?: ProtocolModule, more = {}) {
   return runScenario(subject(scenario, module).prepare('1'));
 }
 
-test.each([...catalogue.protocols.keys()])(
+const promised = readFileSync('test/released/types.txt', 'utf8');
+const isPublic = (name: string) => promised.includes(`schism/protocols/${name} `);
+
+test.each([...catalogue.protocols.keys()].filter(isPublic))(
   "a module of schism/protocols/%s with the paper's rules runs and is judged as the original",
   async (name) => {
     const path = `schism/protocols/${name}`;

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { secondNode } from '../../scripts/second-node.mjs';
+import { main } from '../cli/harness.ts';
 
 const root = join(import.meta.dirname, '../..');
 const scenarios = ['scenarios/split-brain.yaml', 'scenarios/raft/lossy-reordering-network.yaml'];
@@ -21,14 +22,12 @@ function hashes(program: string, args: readonly string[], cwd: string): string[]
 }
 
 let known: string[] | undefined;
-const here = () =>
-  (known ??= hashes(process.execPath, ['--import', 'tsx', 'sim/cli/main.ts'], root));
+const here = () => (known ??= hashes(process.execPath, main, root));
 
 describe('the hash of a run', () => {
   if (other === null) console.log('NOTICE: no second Node (npm run second-node): test skipped');
   test.skipIf(other === null)('is the same under another version of Node', () => {
-    // Node 24 reads TypeScript without tsx, so this also shows that types alone are stripped.
-    expect(hashes(other as string, ['--import', 'tsx', 'sim/cli/main.ts'], root)).toEqual(here());
+    expect(hashes(other as string, main, root)).toEqual(here());
   });
 
   test('is the same from the bundle of the command line', () => {

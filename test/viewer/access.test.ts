@@ -26,8 +26,10 @@ interface AxeResult {
 
 /** Serious and critical findings, each with the first element that it is about. */
 async function findings(page: Page): Promise<string[]> {
-  await page.evaluate(axe);
-  const result = await page.evaluate<AxeResult>('axe.run()');
+  if (await page.evaluate('window.axe === undefined')) await page.evaluate(axe);
+  // Else it describes every element that passes, too.
+  const run = "axe.run({ resultTypes: ['violations'] }).then(({ violations }) => ({ violations }))";
+  const result = await page.evaluate<AxeResult>(run);
   return result.violations
     .filter(({ impact }) => impact === 'serious' || impact === 'critical')
     .map(({ id, nodes }) => `${id}: ${nodes[0]?.html} ${nodes[0]?.failureSummary}`);

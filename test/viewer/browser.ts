@@ -14,12 +14,22 @@ export const missing =
   'NOTICE: no Chromium on this machine, the tests of the viewer in a browser are skipped; ' +
   'install it: apt-get update && apt-get install -y chromium (or name one in SCHISM_CHROMIUM)';
 
+/**
+ * Each window would prepare the pop-ups of its address bar, which costs more than our page. The
+ * list replaces Playwright's own, so it repeats those that bear on input, navigation and network.
+ */
+const unwanted = `WebUIOmniboxPopup WebUIOmniboxAimPopup InitialWebUI WebUIReloadButton
+  PreloadTopChromeWebUI SpareRendererForSitePerProcess PaintHolding HttpsUpgrades
+  HttpsFirstBalancedModeAutoEnable AvoidUnnecessaryBeforeUnloadCheckSync LensOverlay MediaRouter
+  DestroyProfileOnBrowserClose OptimizationHints NetworkTimeServiceQuerying AimEnabled
+  PreconnectToSearch Translate`.split(/\s+/);
+
 /** Starts it; call only when `chromiumPath` is not null. */
 export function launch(): Promise<Browser> {
   return chromium.launch({
     executablePath: chromiumPath ?? '',
     // Containers give a process no sandbox of its own; the pages are ours.
-    args: ['--no-sandbox', '--disable-dev-shm-usage'],
+    args: ['--no-sandbox', '--disable-dev-shm-usage', `--disable-features=${unwanted.join()}`],
   });
 }
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { States } from '../../sim/viewer/model/states.ts';
 import { lastEvents } from '../../sim/viewer/window.ts';
-import { cli } from '../cli/harness.ts';
+import { cli, main } from '../cli/harness.ts';
 import { storedTrace, opened, recorded, scenarioText } from './examples.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -16,7 +16,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Starts the command; its address, and what stops it and tells its exit code. */
 async function served(path: string): Promise<{ url: string; stop: () => Promise<number | null> }> {
-  const args = ['--import', 'tsx', 'sim/cli/main.ts', 'view', path, '--no-open'];
+  const args = [...main, 'view', path, '--no-open'];
   const child = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'] });
   const url = await new Promise<string>((resolve, reject) => {
     child.stdout.once('data', (data: Buffer) => resolve(data.toString().trim()));

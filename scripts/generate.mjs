@@ -1,0 +1,10 @@
+// `npm run generate`: the lists of protocols, the schema for editors and the viewer's page.
+
+import { writeFileSync } from 'node:fs';
+import { writeProtocolLists } from './protocol-lists.mjs';
+
+writeProtocolLists();
+// These import the lists.
+const { schemaText } = await import('../sim/cli/schema/command.ts');
+writeFileSync(new URL('../schema/scenario.schema.json', import.meta.url), schemaText());
+await import('./build-viewer.mjs');

@@ -1,0 +1,102 @@
+/** CONTRIBUTING.md, followed in a copy of the repository; and what comes of a new folder. */
+import { cpSync, existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { beforeAll, expect, test } from 'vitest';
+import { pagesOf } from '../../scripts/site/pages.ts';
+import { chromiumPath, launch, missing, openPage } from '../viewer/browser.ts';
+import { checkout, Project } from './install/project.ts';
+
+if (chromiumPath === null) console.log(missing);
+
+const copy = new Project();
+const sections = checkout.read('CONTRIBUTING.md').split('\n## ');
+
+/** Writes the files of a section, applies its additions, and gives what each command printed. */
+async function follow(heading: string): Promise<string[]> {
+  const section = sections.find((text) => text.startsWith(heading)) ?? '';
+  const printed: string[] = [];
+  for (const [, language, text = ''] of section.matchAll(/^```(\w+)\n([^]*?)^```/gm)) {
+    const lines = text.trimEnd().split('\n');
+    const path = lines[0]?.split(' ')[1] ?? '';
+    if (language === 'sh') for (const line of lines) printed.push(await copy.run(line));
+    else if (language === 'ts') copy.write(path, text);
+    else {
+      const [, after = '', ...added] = lines.map((line) => `${line.slice(1)}\n`);
+      copy.write(path, copy.read(path).replace(after, after + added.join('')));
+    }
+  }
+  return printed;
+}
+
+const passed = expect.stringMatching(/Tests +[1-9]\d* passed/) as string;
+const scenario = 'name: beats\nprotocol: heartbeat\ncluster_config: { nodes: 3 }\nduration: 1s\n';
+
+beforeAll(async () => {
+  const files = (await checkout.run('git ls-files --cached --others --exclude-standard')).split(
+    '\n',
+  );
+  for (const file of files.filter((one) => existsSync(one))) cpSync(file, join(copy.folder, file));
+  await copy.run('git init --quiet');
+});
+
+test('the set-up runs the first scenario, and one test runs alone', async () => {
+  expect((await follow('Set up'))[1]).toContain('the network splits');
+  await copy.run('git add --all');
+  expect(await follow('Test one thing')).toEqual([passed]);
+});
+
+test('a golden file that is wrong is rewritten', async () => {
+  const [path = ''] = (await copy.run('git ls-files test/golden/broadcast')).split('\n');
+  copy.write(path, copy.read(path).replace('----\n', '----\nnever said\n'));
+  expect(await copy.run('git diff --name-only')).toBe(`${path}\n`);
+  expect(await follow('Update golden files')).toEqual([passed, '']);
+});
+
+test('a new folder is listed and tested, and its mutant is caught', async () => {
+  await follow('Add a protocol');
+  const [listed, mutants, tested] = await follow('Add an invariant');
+  expect(listed).toMatch(/heartbeat +Nodes count their beats/);
+  expect(mutants).toMatch(/beat-not-persisted.*no-beat-lost/);
+  expect(tested).toEqual(passed);
+  expect((await copy.run('git diff --name-only')).trim().split('\n')).toEqual([
+    'protocols/entries.generated.ts',
+    'protocols/panels.generated.ts',
+    'schema/scenario.schema.json',
+  ]);
+});
+
+test('a search finds the error of the new protocol', async () => {
+  copy.write('out/beats.yaml', `${scenario}mutants: [beat-not-persisted]\nexpect: violates\n`);
+  expect(await copy.run('npm run sim -- search out/beats.yaml --seed 1')).toContain(
+    'has forgotten a beat',
+  );
+});
+
+test.skipIf(chromiumPath === null)('the viewer shows it with its own panel', async () => {
+  await copy.run('npm run sim -- view out/beats-1.msgpack --html out/beats.html');
+  const browser = await launch();
+  try {
+    const url = pathToFileURL(join(copy.folder, 'out/beats.html')).href;
+    const { page, complaints } = await openPage(browser, url);
+    await page.getByText('The beats of each node.').waitFor({ state: 'attached' });
+    expect(complaints).toEqual([]);
+  } finally {
+    await browser.close();
+  }
+});
+
+test('the docs have a page for it', () => {
+  const pages = pagesOf(copy.folder);
+  expect([...pages.keys()]).toContain('protocols/heartbeat/index.md');
+  expect(pages.get('docs/protocols.md')).toContain('heartbeat');
+});
+
+test('a new row is a fault that timelines and schedules can write, and stories tell', async () => {
+  expect((await follow('Add a fault'))[1]).toEqual(passed);
+  const faults = 'schedule: [reboot n1]\nfaults: [{ at: 500ms, reboot: [n2, n3] }]\n';
+  copy.write('out/reboot.yaml', scenario + faults);
+  expect(await copy.run('npm run sim -- out/reboot.yaml')).toMatch(
+    /n1 reboots[^]*n2 and n3 reboot/,
+  );
+});
