@@ -18,7 +18,7 @@ function isSource(url = '') {
 export function resolve(specifier, context, next) {
   if (!specifier.startsWith('.') || !isSource(context.parentURL)) return next(specifier, context);
   const url = new URL(specifier, context.parentURL).href;
-  return isSource(url) ? { url, shortCircuit: true } : next(specifier, context);
+  return isSource(url) ? { url, format: 'module', shortCircuit: true } : next(specifier, context);
 }
 
 /** @type {import('node:module').LoadHook} */
