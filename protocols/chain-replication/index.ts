@@ -1,4 +1,4 @@
-/** Chain replication: which handler serves which message. The README maps sections to files. */
+/** Chain replication: which handler serves which message. design.md maps sections to files. */
 import type { Observation, Protocol } from '../../sim/engine/index.ts';
 import { Log } from '../common/index.ts';
 import { onForward, onGap, onPersisted, onStored, recover } from './forward.ts';

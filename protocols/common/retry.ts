@@ -1,7 +1,7 @@
 /** The specification's retry_config: how often, after which delays and codes, under which key. */
 import type { Command, RequestId } from '../../sim/engine/index.ts';
 
-/** Every code an error answer may carry; sim/history/README.md says who emits each, and when. */
+/** Every code an error answer may carry; docs/clients.md says who emits each, and when. */
 export const responseCodes = [
   'LEADER_NOT_FOUND',
   'QUORUM_UNREACHABLE',

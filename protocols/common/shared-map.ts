@@ -34,7 +34,9 @@ export class SharedMap<Value> {
 
   /** Entries in the order of their keys' code units: equal maps give equal lists. */
   sorted(): (readonly [string, Value])[] {
-    return [...this.content].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
+    const entries = [...this.content];
+    const isSorted = entries.every(([key], i) => i === 0 || (entries[i - 1]?.[0] as string) < key);
+    return isSorted ? entries : entries.sort(([a], [b]) => (a < b ? -1 : 1));
   }
 
   fork(): SharedMap<Value> {

@@ -1,66 +1,83 @@
-/** A map inside a node's state: it copies and hashes itself in O(1). */
+/** A map inside a node's state: a copy costs O(1), a change O(log n). */
 import { deepFreeze, finish, hashPlain, mix, mixString } from '../../sim/engine/index.ts';
 import type { Forkable, Plain } from '../../sim/engine/index.ts';
-import { SharedMap } from './shared-map.ts';
+import { difference, emptyTrie, find, keyHash, replace, type Entry, type Trie } from './trie.ts';
 
 let versions = 0;
+
+/** Sums over all entries, so that the order does not count and only changes are hashed again. */
+interface Hashed<Value> {
+  readonly content: Trie<Value>;
+  readonly lanes: readonly number[];
+}
+
+const nothingHashed: Hashed<never> = { content: emptyTrie, lanes: [0, 0] };
 
 /** Values are frozen when they come in: copies share them. */
 export class Table<Value extends Plain> implements Forkable {
   /** Unique in this process: equal versions mean equal contents. */
   version = ++versions;
-  private content: SharedMap<Value>;
-  /** Sums over all entries, so that a change costs one entry and the order does not count. */
-  private lanes: readonly [number, number] = [0, 0];
-
-  constructor() {
-    this.content = new SharedMap();
-  }
+  private content: Trie<Value> = emptyTrie;
+  private hashed: Hashed<Value> = nothingHashed;
 
   get(key: string): Value | undefined {
-    return this.content.get(key);
+    return find(this.content, key, keyHash(key))?.value;
   }
 
   set(key: string, value: Value): void {
-    const old = this.content.get(key);
-    const [low, high] = this.lanes;
-    const change = (lane: number) =>
-      hashEntry(key, value, lane) - (old === undefined ? 0 : hashEntry(key, old, lane));
-    this.lanes = [(low + change(0)) | 0, (high + change(1)) | 0];
+    const hash = keyHash(key);
+    const old = find(this.content, key, hash);
     this.version = ++versions;
-    this.content.set(key, deepFreeze(value));
+    const entry = { key, hash, value: deepFreeze(value), rank: old?.rank ?? this.version };
+    this.content = replace(this.content, hash, old, entry);
   }
 
   delete(key: string): void {
-    const old = this.content.get(key);
+    const old = find(this.content, key, keyHash(key));
     if (old === undefined) return;
-    const [low, high] = this.lanes;
-    this.lanes = [(low - hashEntry(key, old, 0)) | 0, (high - hashEntry(key, old, 1)) | 0];
     this.version = ++versions;
-    this.content.delete(key);
+    this.content = replace(this.content, old.hash, old, undefined);
   }
 
-  entries(): Iterable<readonly [string, Value]> {
-    return this.content.entries();
+  /** In the order in which the keys came in. */
+  entries(): (readonly [string, Value])[] {
+    return this.entriesNotIn(undefined);
+  }
+
+  /** Those whose value is another there, or missing. Between forks it costs only what differs. */
+  entriesNotIn(other: Table<Value> | undefined): (readonly [string, Value])[] {
+    const found = difference(this.content, other?.content ?? emptyTrie);
+    return found.map(({ key, value }) => [key, value]);
   }
 
   fork(): Table<Value> {
     const copy = new Table<Value>();
-    copy.content = this.content.fork();
-    copy.lanes = this.lanes;
+    copy.content = this.content;
+    copy.hashed = this.hashed;
     copy.version = this.version;
     return copy;
   }
 
   hash(lane: number): number {
-    return this.lanes[lane] as number; // There are two lanes.
+    const { content, hashed } = this;
+    if (hashed.content !== content) {
+      const added = difference(content, hashed.content);
+      const gone = difference(hashed.content, content);
+      const lanes = hashed.lanes.map((sum, i) => (sum + sumOf(added, i) - sumOf(gone, i)) | 0);
+      this.hashed = { content, lanes };
+    }
+    return this.hashed.lanes[lane] as number; // There are two lanes.
   }
 
   toPlain(): Plain {
-    return Object.fromEntries<Plain>(this.content.sorted());
+    return Object.fromEntries<Plain>(this.entries().sort(([a], [b]) => (a < b ? -1 : 1)));
   }
 }
 
-function hashEntry(key: string, value: Plain, lane: number): number {
-  return finish(hashPlain(mixString(mix(lane, 3), key), value, lane));
+function sumOf(entries: readonly Entry<Plain>[], lane: number): number {
+  let sum = 0;
+  for (const { key, value } of entries) {
+    sum = (sum + finish(hashPlain(mixString(mix(lane, 3), key), value, lane))) | 0;
+  }
+  return sum;
 }

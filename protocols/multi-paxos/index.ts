@@ -1,4 +1,4 @@
-/** Multi-Paxos: which handler serves which message. The README maps the papers to files. */
+/** Multi-Paxos: which handler serves which message. design.md maps the papers to files. */
 import type { LogView, Observation, Protocol, WriteToken } from '../../sim/engine/index.ts';
 import { defaultClient, Machine } from '../common/index.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
@@ -66,6 +66,7 @@ export function multiPaxos(rules: MultiPaxosRules = paperRules): MultiPaxos {
       Learn(state, _from, message, effects) {
         const before = state.configurations;
         onLearn(rules, state, message, effects);
+        dropLearned(state);
         settle(rules, state, before, effects);
       },
       Heartbeat: (state, from, message, effects) =>
@@ -75,11 +76,13 @@ export function multiPaxos(rules: MultiPaxosRules = paperRules): MultiPaxos {
       CaughtUp(state, from, message, effects) {
         const before = state.configurations;
         onCaughtUp(rules, state, from, message, effects);
+        dropLearned(state);
         settle(rules, state, before, effects);
       },
       InstallSnapshot(state, from, message, effects) {
         const before = state.configurations;
         onInstallSnapshot(rules, state, from, message, effects);
+        dropLearned(state);
         settle(rules, state, before, effects);
       },
     },
@@ -125,13 +128,13 @@ function settle(
   effects: MultiPaxosEffects,
 ): void {
   if (state.role !== 'leader') return;
-  dropLearned(state);
   if (state.configurations !== before) prepareNewcomers(state, rules, effects);
   proposeMore(rules, state, effects);
 }
 
 /** What was learned from others needs no acceptances any more. */
 function dropLearned(state: MultiPaxosState): void {
+  if (state.role !== 'leader') return;
   for (const key of Object.keys(state.proposals)) {
     const slot = Number(key);
     if (slot <= state.decided || state.chosen.get(slot) !== undefined) {

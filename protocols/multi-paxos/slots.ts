@@ -16,17 +16,24 @@ const none: readonly number[] = [];
 
 export class Slots implements Forkable {
   /** Slots base + 1 … last; the array may be longer than that. */
-  private items: Item[] = [];
+  private items: Item[];
   private length = 0;
   /** Everything up to here is decided and forgotten; `baseOrigin` is of the last value there. */
   base = 0;
   baseOrigin: Ballot = noBallot;
   /** How often a slot was filled, and the latest of them, the newest last. */
   changes = 0;
-  private recent: readonly number[] = none;
+  private recent: number[];
+  private noted = 0;
   /** Unique in this process: equal versions mean equal contents. */
   version = ++versions;
   private hashed: { readonly version: number; readonly lanes: readonly number[] } | null = null;
+
+  /** The lists are for `fork`. */
+  constructor(items: Item[] = [], recent: number[] = []) {
+    this.items = items;
+    this.recent = recent;
+  }
 
   /** The highest slot that is filled, or the base. */
   get last(): number {
@@ -48,7 +55,11 @@ export class Slots implements Forkable {
     this.items[at] = proposal;
     this.length = Math.max(this.length, at + 1);
     this.changes++;
-    this.recent = [...this.recent.slice(1 - REMEMBERED), slot];
+    // Copies share this list, too, and each reads it up to its own count.
+    if (this.recent.length !== this.noted || this.noted === 8 * REMEMBERED) {
+      this.recent = this.recent.slice(Math.max(0, this.noted - REMEMBERED), this.noted);
+    }
+    this.noted = this.recent.push(slot);
     this.version = ++versions;
   }
 
@@ -87,18 +98,18 @@ export class Slots implements Forkable {
   /** The slots filled since `changes` was so much; null: too many to say. */
   filledSince(changes: number): readonly number[] | null {
     const missed = this.changes - changes;
-    if (missed < 0 || missed > this.recent.length) return null;
-    return missed === 0 ? none : this.recent.slice(-missed);
+    if (missed < 0 || missed > Math.min(this.noted, REMEMBERED)) return null;
+    if (missed === 1) return [this.recent[this.noted - 1] as number];
+    return missed === 0 ? none : this.recent.slice(this.noted - missed, this.noted);
   }
 
   fork(): Slots {
-    const copy = new Slots();
-    copy.items = this.items;
+    const copy = new Slots(this.items, this.recent);
     copy.length = this.length;
     copy.base = this.base;
     copy.baseOrigin = this.baseOrigin;
     copy.changes = this.changes;
-    copy.recent = this.recent;
+    copy.noted = this.noted;
     copy.version = this.version;
     copy.hashed = this.hashed;
     return copy;
@@ -112,10 +123,12 @@ export class Slots implements Forkable {
   }
 
   toPlain(): Plain {
-    const slots = this.range(this.base + 1, this.last).map(
-      ({ slot, ballot, value }) => [slot, { ballot, value }] as const,
-    );
-    return { base: this.base, slots: Object.fromEntries(slots) as unknown as Plain };
+    const slots: Record<number, Proposal> = {};
+    for (let slot = this.base + 1; slot <= this.last; slot++) {
+      const proposal = this.get(slot);
+      if (proposal !== undefined) slots[slot] = proposal;
+    }
+    return { base: this.base, slots: slots as unknown as Plain };
   }
 
   /** A failing disk loses the last proposal. */

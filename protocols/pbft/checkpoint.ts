@@ -36,7 +36,7 @@ export function ownCheckpoint(
   effects: PbftEffects,
 ): OwnCheckpoint {
   const content = { type: 'Checkpoint' as const, sequence, digest, replica: effects.self };
-  const vote: Checkpoint = { ...content, signature: effects.sign(content) };
+  const vote: Checkpoint = Object.assign({}, content, { signature: effects.sign(content) });
   return deepFreeze({ sequence, digest, snapshot, vote });
 }
 
@@ -66,12 +66,13 @@ function addCheckpointVote(
 ): void {
   const { replica, sequence, digest } = vote;
   const high = state.stable.sequence + state.options.windowSize;
-  const isReplaced = (old: Checkpoint) =>
-    old.replica === replica &&
-    (old.sequence === sequence || (old.sequence > high && sequence > high));
-  const known = state.checkpointVotes.find(isReplaced);
+  const known = state.checkpointVotes.find(
+    (old) =>
+      old.replica === replica &&
+      (old.sequence === sequence || (old.sequence > high && sequence > high)),
+  );
   if (known !== undefined && known.sequence >= sequence) return;
-  const votes = [...state.checkpointVotes.filter((old) => !isReplaced(old)), vote];
+  const votes = [...state.checkpointVotes.filter((old) => old !== known), vote];
   state.checkpointVotes = votes;
   const proof = votes.filter((one) => one.sequence === sequence && one.digest === digest);
   if (proof.length < rules.checkpointQuorum(state.nodes.length, faultsOf(state))) return;

@@ -65,7 +65,7 @@ export function pbftClient(
     const signature = authenticators
       ? rules.proofOf(request, effects)
       : effects.sign(requestPayload(request));
-    return Object.freeze({ ...request, signature });
+    return Object.freeze(Object.assign({}, request, { signature }));
   };
   return {
     start: (options) => ({
@@ -148,7 +148,8 @@ function end(state: PbftClientState, effects: ClientEffects): void {
 
 function isSameResult(a: Response, b: Response): boolean {
   if (a.type === 'error') return b.type === 'error' && a.code === b.code;
-  return b.type === 'ok' && JSON.stringify(a.value) === JSON.stringify(b.value);
+  if (b.type === 'error') return false;
+  return a.value === b.value || JSON.stringify(a.value) === JSON.stringify(b.value);
 }
 
 /** An agreed refusal is final; only that an answer is gone does not say what it was. */

@@ -86,7 +86,7 @@ function execute(
     const response = state.machine.apply(request, 0);
     effects.respond(request, withPrimary(state, response, provisional));
   }
-  return Object.freeze(applied);
+  return applied.length === batch.length ? batch : Object.freeze(applied);
 }
 
 /** §4.1: the last reply is repeated; what it rests on may still be tentative. */
@@ -106,8 +106,8 @@ export function repeatReply(
 
 /** §4.1: a reply tells the view, so that the client knows the primary. */
 function withPrimary(state: PbftState, response: Response, provisional: number | null): Response {
-  const reply = { ...response, hint: primaryOf(state, state.view) };
-  return provisional === null ? reply : { ...reply, provisional };
+  const reply = Object.assign({}, response, { hint: primaryOf(state, state.view) });
+  return provisional === null ? reply : Object.assign(reply, { provisional });
 }
 
 /** Until now, for whatever is tentative may have to be ordered once more. */

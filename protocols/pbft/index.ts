@@ -1,4 +1,4 @@
-/** PBFT: which handler serves which message. The README maps sections of the paper to files. */
+/** PBFT: which handler serves which message. design.md maps sections of the paper to files. */
 import type { Observation, Protocol } from '../../sim/engine/index.ts';
 import { Log, Machine } from '../common/index.ts';
 import { genesis, onCheckpoint, recallVotes } from './checkpoint.ts';

@@ -37,6 +37,23 @@ export function emptySlot(sequence: number): Slot {
   };
 }
 
+/** A copy to fill in before it enters the log. A spread would give slots of many shapes. */
+export function draftOf(slot: Slot): { -readonly [Field in keyof Slot]: Slot[Field] } {
+  const { sequence, prePrepare, batch, prepares, commits } = slot;
+  const { isPrepared, isCommitted, certificate, certified } = slot;
+  return {
+    sequence,
+    prePrepare,
+    batch,
+    prepares,
+    commits,
+    isPrepared,
+    isCommitted,
+    certificate,
+    certified,
+  };
+}
+
 let versions = 0;
 
 export class MessageLog implements Forkable {

@@ -7,7 +7,7 @@ import type {
   SignedRequest,
   Vote,
 } from './messages.ts';
-import type { Slot } from './message-log.ts';
+import { draftOf, type Slot } from './message-log.ts';
 import { quorumOf, type PbftRules } from './rules.ts';
 import { isOrderSigned, signOrder, signVote } from './signatures.ts';
 import { addWaiting, broadcast, faultsOf, isPrimary, slotAt, type PbftState } from './state.ts';
@@ -28,10 +28,11 @@ export function propose(rules: PbftRules, state: PbftState, effects: PbftEffects
     const order = signOrder({ view: state.view, sequence, digest }, effects);
     state.lastAssigned = sequence;
     noteAssigned(state, batch);
-    state.slots.set({ ...slotAt(state, sequence), ...accepted(order, Object.freeze(batch)) });
+    state.slots.set(accepted(state, order, Object.freeze(batch)));
     // A primary that forgot its assignment could make another one after a crash.
     effects.persist();
-    broadcast({ type: 'PrePrepare', ...order, batch }, effects);
+    const { view, replica, signature } = order;
+    broadcast({ type: 'PrePrepare', view, sequence, digest, replica, signature, batch }, effects);
     advance(rules, state, sequence, effects);
   }
 }
@@ -54,7 +55,7 @@ export function onPrePrepare(
   }
   if (!rules.isInView(state, view) || !rules.isListening(state)) return;
   if (!rules.isInWindow(state, sequence)) return;
-  const order: OrderHeader = Object.freeze({ view, sequence, digest, replica, signature });
+  const order: OrderHeader = { view, sequence, digest, replica, signature };
   if (!rules.comesFromPrimary(state, order) || !isOrderSigned(order, effects)) return;
   if (rules.digest(message.batch) !== digest) return;
   const batch = provenBatch(rules, state, message.batch, effects);
@@ -109,21 +110,27 @@ export function acceptOrder(
   batch: Batch | null,
   effects: PbftEffects,
 ): void {
-  const slot = { ...slotAt(state, order.sequence), ...accepted(order, batch) };
+  const slot = accepted(state, order, batch);
   if (order.sequence > state.lastExecuted) noteWaiting(rules, state, batch ?? []);
   if (isPrimary(state)) {
     state.slots.set(slot);
   } else {
     const prepare = signVote('Prepare', order, effects);
-    state.slots.set({ ...slot, prepares: rules.addVote(slot.prepares, prepare) });
+    slot.prepares = rules.addVote(slot.prepares, prepare);
+    state.slots.set(slot);
     effects.persist();
     broadcast(prepare, effects);
   }
   advance(rules, state, order.sequence, effects);
 }
 
-function accepted(order: OrderHeader, batch: Batch | null) {
-  return { prePrepare: order, batch, isPrepared: false, isCommitted: false };
+function accepted(state: PbftState, order: OrderHeader, batch: Batch | null) {
+  const slot = draftOf(slotAt(state, order.sequence));
+  slot.prePrepare = order;
+  slot.batch = batch;
+  slot.isPrepared = false;
+  slot.isCommitted = false;
+  return slot;
 }
 
 /** A prepare or a commit, in whatever order they come: before the pre-prepare, too. */
@@ -133,11 +140,10 @@ export function onVote(rules: PbftRules, state: PbftState, vote: Vote, effects: 
   if (!rules.isInView(state, view) || !rules.isInWindow(state, sequence)) return;
   const slot = slotAt(state, sequence);
   if (isDecided(slot, vote) || !rules.isVoteAuthentic(vote, effects)) return;
-  if (vote.type === 'Prepare') {
-    state.slots.set({ ...slot, prepares: rules.addVote(slot.prepares, vote) });
-  } else {
-    state.slots.set({ ...slot, commits: rules.addVote(slot.commits, vote) });
-  }
+  const voted = draftOf(slot);
+  if (vote.type === 'Prepare') voted.prepares = rules.addVote(slot.prepares, vote);
+  else voted.commits = rules.addVote(slot.commits, vote);
+  state.slots.set(voted);
   advance(rules, state, sequence, effects);
 }
 
@@ -162,7 +168,9 @@ export function advance(
   // Most votes of a large cluster find too few others to look at each.
   if (commits.length < needed) return;
   if (commits.filter((vote) => rules.matches(vote, prePrepare)).length < needed) return;
-  state.slots.set({ ...slot, isCommitted: true });
+  const committed = draftOf(slot);
+  committed.isCommitted = true;
+  state.slots.set(committed);
   if (isPrimary(state)) {
     effects.log({ event: 'log_replicated', term: state.view, context: { index: sequence } });
   }
@@ -185,13 +193,12 @@ function prepareIfDue(
   );
   if (prepares.length < needed) return;
   const commit = signVote('Commit', prePrepare, effects);
-  state.slots.set({
-    ...slot,
-    isPrepared: true,
-    commits: rules.addVote(slot.commits, commit),
-    certificate: Object.freeze({ prePrepare, prepares: Object.freeze(prepares) }),
-    certified: batch,
-  });
+  const prepared = draftOf(slot);
+  prepared.isPrepared = true;
+  prepared.commits = rules.addVote(slot.commits, commit);
+  prepared.certificate = { prePrepare, prepares };
+  prepared.certified = batch;
+  state.slots.set(prepared);
   // The certificate is what a later view rests on: it must not be lost.
   effects.persist();
   broadcast(commit, effects);

@@ -87,7 +87,7 @@ export function isNewViewSigned(message: NewView, effects: Verifier): boolean {
 export function signOrder({ view, sequence, digest }: Assignment, effects: PbftEffects) {
   const replica = effects.self;
   const signature = effects.sign(orderPayload({ view, sequence, digest, replica }));
-  return Object.freeze<OrderHeader>({ view, sequence, digest, replica, signature });
+  return { view, sequence, digest, replica, signature };
 }
 
 /** This replica's vote for what a pre-prepare assigns. */
@@ -98,5 +98,5 @@ export function signVote<Type extends Vote['type']>(
 ) {
   const replica = effects.self;
   const signature = effects.sign(votePayload({ type, view, sequence, digest, replica }));
-  return Object.freeze({ type, view, sequence, digest, replica, signature });
+  return { type, view, sequence, digest, replica, signature };
 }

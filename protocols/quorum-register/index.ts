@@ -1,4 +1,4 @@
-/** The replicated register: which handler serves which message. The README maps phases to files. */
+/** The replicated register: which handler serves which message. design.md maps phases to files. */
 import type { Protocol } from '../../sim/engine/index.ts';
 import { leaderless, Table } from '../common/index.ts';
 import {

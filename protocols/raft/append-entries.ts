@@ -3,6 +3,7 @@ import type { NodeId } from '../../sim/engine/index.ts';
 import { applyCommitted } from './commitment.ts';
 import { followLog } from './membership/log.ts';
 import type { AppendEntries, AppendEntriesReply, Entry, RaftEffects } from './messages.ts';
+import { inRound } from './rounds.ts';
 import type { RaftRules } from './rules.ts';
 import { stopTransfer, type RaftState } from './state.ts';
 import { becomeFollower, restartElectionTimer } from './terms.ts';
@@ -47,9 +48,8 @@ export function onAppendEntries(
     matchIndex: rules.provenMatch(log, message),
     conflictTerm: 0,
     conflictIndex: 0,
-    ...roundOf(message),
   };
-  acknowledge(state, message.leaderId, reply, effects);
+  acknowledge(state, message.leaderId, inRound(reply, message.round), effects);
 }
 
 /**
@@ -108,7 +108,7 @@ function refuse(
   conflictIndex: number,
   effects: RaftEffects,
 ): void {
-  effects.send(message.leaderId, {
+  const reply: AppendEntriesReply = {
     type: 'AppendEntriesReply',
     term: state.currentTerm,
     success: false,
@@ -116,13 +116,8 @@ function refuse(
     matchIndex: 0,
     conflictTerm,
     conflictIndex,
-    ...roundOf(message),
-  });
-}
-
-/** A reply names the round of its heartbeat. */
-function roundOf({ round }: AppendEntries): { readonly round?: number } {
-  return round === undefined ? {} : { round };
+  };
+  effects.send(message.leaderId, inRound(reply, message.round));
 }
 
 function firstIndexOfTerm(state: RaftState, from: number, term: number): number {

@@ -1,4 +1,4 @@
-/** Raft: which handler serves which message. The README maps sections of the paper to files. */
+/** Raft: which handler serves which message. design.md maps sections of the paper to files. */
 import type { Observation, Protocol, Request } from '../../sim/engine/index.ts';
 import { defaultClient, Log, Machine } from '../common/index.ts';
 import { administration } from './membership/administration.ts';
@@ -37,7 +37,9 @@ import {
 export type Raft = Protocol<RaftState, RaftMessage, RaftTimer, RaftOptions>;
 
 /** The protocol made from its rules; the paper's own when none are given. */
-export function raft(rules: RaftRules = paperRules): Raft {
+export function raft(given: RaftRules = paperRules): Raft {
+  // Rules that were merged field by field are a hash table to V8; this copy has a fixed shape.
+  const rules = Object.fromEntries(Object.entries(given)) as RaftRules;
   return {
     name: 'raft',
     paper: 'Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (extended)',

@@ -96,21 +96,34 @@ export type SparseOptions = Readonly<Partial<RaftOptions>>;
 
 /** Recorded states should not repeat what never changes. */
 export function sparse(options: RaftOptions): SparseOptions {
+  const known = sparseOf.get(options);
+  if (known !== undefined) return known;
   const defaults = new Map<string, unknown>(Object.entries(defaultOptions));
   const own = Object.entries(options).filter(([name, value]) => defaults.get(name) !== value);
-  return Object.freeze(Object.fromEntries(own));
+  const made = Object.freeze(Object.fromEntries(own));
+  if (Object.isFrozen(options)) sparseOf.set(options, made);
+  return made;
 }
+
+/** The servers of a cluster share one object. */
+const sparseOf = new WeakMap<RaftOptions, SparseOptions>();
 
 /** Copies of a state share its frozen options, so they are completed once. */
 const complete = new WeakMap<SparseOptions, RaftOptions>();
 
+/** Nearly always the same are asked for again. */
+const last = { options: {} as SparseOptions, whole: defaultOptions };
+
 /** All options of a server. */
 export function optionsOf({ options }: { readonly options: SparseOptions }): RaftOptions {
+  if (options === last.options) return last.whole;
   let whole = complete.get(options);
   if (whole === undefined) {
     whole = Object.freeze({ ...defaultOptions, ...options });
     complete.set(options, whole);
   }
+  last.options = options;
+  last.whole = whole;
   return whole;
 }
 

@@ -4,8 +4,8 @@ import { advanceCommitIndex } from './commitment.ts';
 import { membersOf } from './membership/configuration.ts';
 import { flowOf, hasRoom, isOfProbe, isOpen, noteMatch, noteSent, probeFrom } from './flow.ts';
 import { followLog } from './membership/log.ts';
-import type { AppendEntriesReply, Entry, RaftEffects } from './messages.ts';
-import { beginRound, noteRound } from './rounds.ts';
+import type { AppendEntries, AppendEntriesReply, Entry, RaftEffects } from './messages.ts';
+import { beginRound, inRound, noteRound } from './rounds.ts';
 import type { RaftRules } from './rules.ts';
 import { sendSnapshot } from './snapshot.ts';
 import { noteCut, noteWrite } from './storage.ts';
@@ -69,7 +69,9 @@ export function broadcastAppendEntries(
   state: RaftState,
   effects: RaftEffects,
 ): void {
-  for (const server of membersOf(configurationOf(state))) {
+  const members = membersOf(configurationOf(state));
+  for (let i = 0; i < members.length; i++) {
+    const server = members[i] as NodeId;
     // A snapshot goes piece by piece, each when the one before it is confirmed.
     const isTakingSnapshot = (state.progress[server]?.snapshot ?? null) !== null;
     if (server === effects.self || isTakingSnapshot) continue;
@@ -86,12 +88,14 @@ export function restartHeartbeatTimer(state: RaftState, effects: RaftEffects): v
 export function sendHeartbeats(rules: RaftRules, state: RaftState, effects: RaftEffects): void {
   restartHeartbeatTimer(state, effects);
   const round = beginRound(rules, state, effects);
-  for (const server of membersOf(configurationOf(state))) {
+  const members = membersOf(configurationOf(state));
+  for (let i = 0; i < members.length; i++) {
+    const server = members[i] as NodeId;
     if (server === effects.self) continue;
     const matchIndex = state.progress[server]?.matchIndex ?? 0;
     // It attaches to what is known to match, so nobody refuses it; else to the very beginning.
     const prevLogIndex = state.log.termAt(matchIndex) < 0 ? 0 : matchIndex;
-    effects.send(server, {
+    const heartbeat: AppendEntries = {
       type: 'AppendEntries',
       term: state.currentTerm,
       leaderId: effects.self,
@@ -99,8 +103,8 @@ export function sendHeartbeats(rules: RaftRules, state: RaftState, effects: Raft
       prevLogTerm: prevLogIndex === 0 ? 0 : state.log.termAt(prevLogIndex),
       entries: [],
       leaderCommit: state.commitIndex,
-      ...(round === undefined ? {} : { round }),
-    });
+    };
+    effects.send(server, inRound(heartbeat, round));
   }
 }
 
@@ -190,8 +194,9 @@ function onSuccess(
   }
   // A window is filled as far as it goes.
   if (flow === null) return;
-  const hasMore = () => isOpen(flow) && progress.nextIndex <= state.log.lastIndex;
-  while (hasMore()) sendAppendEntries(rules, state, from, effects);
+  while (isOpen(flow) && progress.nextIndex <= state.log.lastIndex) {
+    sendAppendEntries(rules, state, from, effects);
+  }
 }
 
 function onRefusal(

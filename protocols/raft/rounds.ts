@@ -58,3 +58,11 @@ export function noteRound(
   reading.confirmedAtMs = latest.atMs;
   reading.begun = begun.slice(confirmed.length);
 }
+
+/** A heartbeat and its reply name their round, if there is one. The message is still unsent. */
+export function inRound<Message extends object>(
+  message: Message,
+  round: number | undefined,
+): Message {
+  return round === undefined ? message : Object.assign(message, { round });
+}

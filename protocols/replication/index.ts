@@ -1,4 +1,4 @@
-/** Primary–backup replication: which handler serves which message. The README says why. */
+/** Primary–backup replication: which handler serves which message. design.md says why. */
 import type { Observation, Protocol } from '../../sim/engine/index.ts';
 import { Log } from '../common/index.ts';
 import { onApplyTimer, onFallbackTimer } from './commit.ts';

@@ -96,11 +96,13 @@ export function shardOf(key: string, shards: readonly NodeId[], placement: Place
 
 function stepsIn(ops: unknown): readonly Step[] | null {
   if (!Array.isArray(ops) || ops.length === 0) return null;
-  const isStep = (op: unknown): op is Step =>
-    Array.isArray(op) &&
-    ['append', 'w', 'r'].includes(op[0] as string) &&
-    typeof op[1] === 'string';
   return ops.every(isStep) ? ops : null;
+}
+
+function isStep(op: unknown): op is Step {
+  return (
+    Array.isArray(op) && ['append', 'w', 'r'].includes(op[0] as string) && typeof op[1] === 'string'
+  );
 }
 
 /** `r:x,append:y:1,w:z:2` */

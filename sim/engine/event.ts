@@ -82,11 +82,16 @@ export interface EventRecord {
 
 /** A node's index from its place in a cluster: n1 has index 0. */
 export function nodeName(index: number): NodeId {
-  return `n${index + 1}`;
+  return interned(`n${index + 1}`);
 }
 
 export function clientName(index: number): string {
-  return `c${index + 1}`;
+  return interned(`c${index + 1}`);
+}
+
+/** A text that has been the name of a field exists once, and is compared by its address. */
+function interned(text: string): string {
+  return Object.keys({ [text]: 0 })[0] as string;
 }
 
 /** A word for what an event carries, for messages to people. */

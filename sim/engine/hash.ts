@@ -69,5 +69,11 @@ function hashObject(hash: number, value: object, lane: number): number {
 
 /** Eight hexadecimal digits. */
 export function hex32(value: number): string {
-  return (value >>> 0).toString(16).padStart(8, '0');
+  return hex8(value >>> 24) + hex8(value >>> 16) + hex8(value >>> 8) + hex8(value);
+}
+
+const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
+
+function hex8(value: number): string {
+  return HEX[value & 0xff] as string;
 }

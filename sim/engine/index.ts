@@ -20,6 +20,7 @@ export {
   actorName,
   alongWords,
   contentHash,
+  contentWords,
   describeCommand,
   describeMessage,
   eventIdentity,

@@ -114,7 +114,8 @@ function contentType(event: PendingEvent): string {
   }
 }
 
-function contentWords(protocol: AnyProtocol, event: PendingEvent): string {
+/** What a label says behind the stem about the content. */
+export function contentWords(protocol: AnyProtocol, event: PendingEvent): string {
   const { payload } = event;
   switch (event.kind) {
     case EventKind.message:
@@ -139,7 +140,8 @@ function contentWords(protocol: AnyProtocol, event: PendingEvent): string {
 
 function scalars(value: object): string {
   const words: string[] = [];
-  for (const [field, content] of Object.entries(value) as [string, unknown][]) {
+  for (const field of Object.keys(value)) {
+    const content = (value as Readonly<Record<string, unknown>>)[field];
     if (field === 'type' || field === 'kind' || content === undefined) continue;
     const shown = scalar(content);
     if (shown !== null) words.push(`${field}=${shown}`);
@@ -150,6 +152,7 @@ function scalars(value: object): string {
 /** A short value as text: scalars and lists; null for what would be long. */
 function scalar(content: unknown): string | null {
   if (typeof content === 'string') return content;
+  if (Number.isFinite(content)) return `${content as number}`;
   if (typeof content === 'object' && content !== null && !Array.isArray(content)) return null;
   return JSON.stringify(content).replaceAll('"', '');
 }

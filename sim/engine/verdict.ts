@@ -1,14 +1,21 @@
 /** When the monitors of a world are asked, and whom a violation names. */
 import { EventKind, type PendingEvent } from './event.ts';
-import type { Finding, Violation, Watcher } from './monitor.ts';
+import { handlersDoNotThrow, type Finding, type Violation, type Watcher } from './monitor.ts';
 import type { NodeView } from './view.ts';
 import type { World } from './world-interface.ts';
 
 /**
  * Asks the monitors about what an event may have changed, which happened to `actor`; -1: to all.
+ * What its handler threw is the violation instead.
  */
-export function judgeEvent(world: World, { kind }: PendingEvent, actor: number): void {
-  if (kind === EventKind.fault) judgeAll(world, actor);
+export function judgeEvent(
+  world: World,
+  { kind }: PendingEvent,
+  actor: number,
+  threw: Finding | null,
+): void {
+  if (threw !== null) report(world, handlersDoNotThrow.id, actor, threw);
+  else if (kind === EventKind.fault) judgeAll(world, actor);
   else if (actor < world.nodes.length) judgeNode(world, actor, actor);
   else judgeClients(world);
 }

@@ -19,7 +19,7 @@ import { clientName, EventKind, nodeName } from './event.ts';
 import type { FaultAction, Payload, PendingEvent } from './event.ts';
 import { startClients, startNode } from './nodes/start.ts';
 import { waitsFor } from './choices/may-happen.ts';
-import { createWatchers, forkWatchers, handlersDoNotThrow } from './monitor.ts';
+import { createWatchers, forkWatchers } from './monitor.ts';
 import type { Finding, Violation, Watcher } from './monitor.ts';
 import { Network } from './network/network.ts';
 import { NodeRuntime, timerId, type ClientRuntime, type Timers } from './nodes/node.ts';
@@ -30,7 +30,7 @@ import { EndlessError, takeSteps } from './steps.ts';
 import type { HeldPart } from './event.ts';
 import type { Strategy } from './choices/strategy.ts';
 import { Transport } from './network/transport.ts';
-import { judgeAll, judgeEnd, judgeEvent, livesOf, report, struckBetween } from './verdict.ts';
+import { judgeAll, judgeEnd, judgeEvent, livesOf, struckBetween } from './verdict.ts';
 import type { NodeView, Observer } from './view.ts';
 
 export type World = WorldInterface;
@@ -184,12 +184,8 @@ class Cluster implements World {
     this.counters.events++;
     (this.counters.byKind[event.kind] as number)++;
     this.observer?.beforeEvent?.(event);
-    const lives = event.kind === EventKind.fault ? livesOf(this.nodes) : [];
-    const threw = this.handle(event);
-    if (event.kind === EventKind.fault && this.heldParts.length > 0) this.transport.retry();
-    const actor = lives.length === 0 ? event.actor : struckBetween(lives, livesOf(this.nodes));
-    if (threw !== null) report(this, handlersDoNotThrow.id, actor, threw);
-    else judgeEvent(this, event, actor);
+    if (event.kind === EventKind.fault) this.strike(event);
+    else judgeEvent(this, event, event.actor, this.handle(event));
     if (this.violation === null) this.director?.afterEvent(this, event.actor);
     this.observer?.afterEvent(this, { index: this.eventIndex, at: this.now, event });
     return this.violation;
@@ -263,6 +259,13 @@ class Cluster implements World {
     const { length } = this.nodes;
     if (event.actor < length) return this.own(event.actor).timers;
     return this.ownClient(event.actor - length).timers;
+  }
+
+  private strike(fault: PendingEvent): void {
+    const lives = livesOf(this.nodes);
+    const threw = this.handle(fault);
+    if (this.heldParts.length > 0) this.transport.retry();
+    judgeEvent(this, fault, struckBetween(lives, livesOf(this.nodes)), threw);
   }
 
   /** Calls the handler; returns what it threw, if it threw. */

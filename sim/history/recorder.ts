@@ -110,17 +110,23 @@ function begin({ client, what, at, event }: Note): ClientOperation {
   };
 }
 
+/** Completes what `begin` has made, in place. */
 function end(operation: ClientOperation, { what, at, event }: Note): ClientOperation {
   const completion = what as Completion;
   const { type } = completion;
   if (type === 'ok') {
     const { value } = completion;
-    return { ...operation, outcome: type, output: value, completedAt: at, completeEvent: event };
+    return Object.assign(operation, {
+      outcome: type,
+      output: value,
+      completedAt: at,
+      completeEvent: event,
+    });
   }
   const { error } = completion;
   // Nobody knows when an `info` operation ends, although its client has stopped waiting.
   const completedAt = type === 'fail' ? at : null;
-  return { ...operation, outcome: type, error, completedAt, completeEvent: event };
+  return Object.assign(operation, { outcome: type, error, completedAt, completeEvent: event });
 }
 
 function mixNote(hash: number, { client, sequence, what, isEnd }: Note, lane: number): number {

@@ -49,9 +49,11 @@ export function inModelWords(
 ): History<object, Value> {
   const { input, output } = words[kind];
   return history.map((operation): Operation<object, Value> => {
-    const { output: answer, ...rest } = operation;
-    const translated = { ...rest, input: input(operation.input) };
-    if (answer === undefined) return translated;
-    return { ...translated, output: output(operation.input, answer) as Value };
+    const { input: command, output: answer } = operation;
+    const translated =
+      answer === undefined
+        ? { input: input(command) }
+        : { input: input(command), output: output(command, answer) };
+    return Object.assign({}, operation, translated) as Operation<object, Value>;
   });
 }

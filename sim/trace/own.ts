@@ -13,7 +13,7 @@ export function own(value: unknown): Plain {
   if (Object.isFrozen(value) && isPlain(value)) return value as Plain;
   if (Array.isArray(value)) return value.map(own);
   const copy: Record<string, Plain> = {};
-  for (const field of Object.keys(value)) {
+  for (const field in value) {
     const content = (value as Fields)[field];
     if (content === undefined) continue;
     if (field === '__proto__') define(copy, own(content));

@@ -1,18 +1,18 @@
 /** An observer that writes down a run: every event, what it sent, and how states changed. */
 import { alongWords, assert, contentHash, EventKind } from '../engine/index.ts';
-import { eventLabel, eventStem } from '../engine/index.ts';
-import { kindNames, type Command, type Completion, type EndReason } from '../engine/index.ts';
+import { contentWords, eventStem } from '../engine/index.ts';
+import { kindNames, type Completion, type EndReason } from '../engine/index.ts';
 import type { EventRecord, FaultAction, LogEvent, NodeView, Observer } from '../engine/index.ts';
 import type { PendingEvent, SendRecord, Strategy } from '../engine/index.ts';
 import type { World, WorldView } from '../engine/index.ts';
-import { Digest } from './digest.ts';
-import { watchDraws, type TracedDraw } from './draws.ts';
+import { watchDraws } from './draws.ts';
 import { formatVersion, textHash } from './format.ts';
-import type { Change, Snapshot, TracedSend, TraceEvent } from './format.ts';
-import type { TraceFooter, TraceHeader, TraceStart, Verdict } from './format.ts';
+import type { Change, Snapshot, TraceEvent } from './format.ts';
+import type { TraceFooter, TraceHeader, Verdict } from './format.ts';
 import { countOlderTwins } from './find.ts';
 import { Mirror } from './mirror.ts';
 import { own } from './own.ts';
+import { rollEvent, Rolling, rollSends } from './rolling.ts';
 import { sendOf } from './send.ts';
 import { TraceWriter, type Sink } from './file/write.ts';
 
@@ -35,16 +35,16 @@ export class Recorder implements Observer {
   readonly strategy: Strategy;
   private readonly about: About;
   private readonly sink: Sink;
-  private readonly digest = new Digest();
+  private readonly rolling = new Rolling();
   private writer: TraceWriter | null = null;
   private world!: World; // `begin` sets it before the first event.
   private mirrors: Mirror[] = [];
   /** The last event at each actor; the world's own comes last. */
   private last: number[] = [];
-  private parts: Parts = {};
-  private draws: TracedDraw[] = [];
+  private parts = noParts();
   private listening = true;
-  private arrival: Pick<TraceEvent, 'lost' | 'nth'> = {};
+  private isLost = false;
+  private olderTwins = 0;
   /** What comes along with the event under way. */
   private along = '';
 
@@ -53,7 +53,7 @@ export class Recorder implements Observer {
     this.sink = sink;
     this.strategy = watchDraws(strategy, (draw) => {
       // A fork of the world asks the same strategy, but between events.
-      if (this.listening) this.draws.push(draw);
+      if (this.listening) (this.parts.draws ??= []).push(draw);
     });
   }
 
@@ -77,27 +77,21 @@ export class Recorder implements Observer {
       nodes: [...world.nodeIds],
       clients: world.clients.map(({ id }) => id),
     };
-    const { sends, logs } = this.parts;
-    this.parts = {};
-    const start: TraceStart = {
-      ...(sends === undefined ? {} : { sends }),
-      ...(logs === undefined ? {} : { logs }),
-      ...this.takeDraws(),
-    };
-    this.writer = new TraceWriter(this.sink, header, start, this.snapshot());
+    const { sends, logs, draws } = this.parts;
+    this.parts = noParts();
+    rollSends(this.rolling, sends);
+    this.writer = new TraceWriter(this.sink, header, { sends, logs, draws }, this.snapshot());
   }
 
   beforeEvent(event: PendingEvent): void {
     const { world } = this;
     this.listening = true;
-    const isLost = event.actor >= 0 && world.nodes[event.actor]?.status === 'down';
-    const nth = countOlderTwins(world, event);
+    this.isLost = event.actor >= 0 && world.nodes[event.actor]?.status === 'down';
+    this.olderTwins = countOlderTwins(world, event);
     this.along = alongWords(world, event);
-    this.arrival = { ...(nth > 0 ? { nth } : {}), ...(isLost ? { lost: true } : {}) };
   }
 
   onSend(send: SendRecord): void {
-    this.digest.onSend(send);
     (this.parts.sends ??= []).push(sendOf(send));
   }
 
@@ -106,7 +100,6 @@ export class Recorder implements Observer {
   }
 
   onFault(done: FaultAction): void {
-    this.digest.onFault(done);
     this.parts.fault = own(done) as FaultAction;
   }
 
@@ -118,34 +111,38 @@ export class Recorder implements Observer {
   afterEvent(view: WorldView, record: EventRecord): void {
     const { world, writer, parts } = this;
     assert(view === world && writer !== null, 'a recording was begun with its world');
-    this.digest.afterEvent(view, record);
     this.listening = false;
     const { index, at, event } = record;
-    const stem = eventStem(world, event);
-    const said = eventLabel(world, event).slice(stem.length + 1);
+    const { kind, actor, from, cause, payload } = event;
+    const said = contentWords(world.protocol, event);
     const words = this.along === '' ? said : `${said} ${this.along}`.trimStart();
-    const { violation } = world;
+    // It is written at once, without the fields that are undefined.
     const traced: TraceEvent = {
       index,
       at,
-      kind: kindNames[event.kind] as string,
-      actor: event.actor,
-      ...(event.from >= 0 ? { from: event.from } : {}),
-      stem,
-      ...(words === '' ? {} : { words }),
-      ...(event.payload === null ? {} : { content: contentHash(event.payload) >>> 0 }),
-      ...this.arrival,
-      ...(event.cause >= 0 ? { cause: event.cause } : {}),
-      ...this.previous(event),
-      ...(event.payload === null ? {} : { payload: own(event.payload) }),
-      ...present(parts),
-      ...this.changes(event, index),
-      ...this.invoked(event),
-      ...this.takeDraws(),
-      ...(violation === null ? {} : { violation: own(violation) as never }),
+      kind: kindNames[kind] as string,
+      actor,
+      from: from < 0 ? undefined : from,
+      stem: eventStem(world, event),
+      words: words === '' ? undefined : words,
+      content: payload === null ? undefined : contentHash(payload) >>> 0,
+      nth: this.olderTwins === 0 ? undefined : this.olderTwins,
+      lost: this.isLost ? true : undefined,
+      cause: cause < 0 ? undefined : cause,
+      previous: this.previous(event),
+      payload: payload ?? undefined,
+      fault: parts.fault,
+      sends: parts.sends,
+      logs: parts.logs,
+      outcomes: parts.outcomes,
+      changes: this.changes(event, index),
+      invoked: this.invoked(event),
+      draws: parts.draws,
+      violation: (world.violation ?? undefined) as TraceEvent['violation'],
     };
-    this.parts = {};
-    if (writer.event(traced)) writer.snapshot(this.snapshot());
+    this.parts = noParts();
+    rollEvent(this.rolling, traced);
+    if (writer.soundEvent(traced)) writer.snapshot(this.snapshot());
   }
 
   /** Ends the file; returns the rolling hash. `verdicts`: the world's invariants', and others'. */
@@ -164,7 +161,7 @@ export class Recorder implements Observer {
         dropped,
         byKind: Object.fromEntries(kindNames.map((kind, i) => [kind, byKind[i] as number])),
       },
-      hash: this.digest.value,
+      hash: this.rolling.value,
     };
     writer.end(footer);
     return footer.hash;
@@ -175,15 +172,15 @@ export class Recorder implements Observer {
   }
 
   /** The event before at the same actor; a fault also comes before what its nodes do next. */
-  private previous({ actor }: PendingEvent): Pick<TraceEvent, 'previous'> {
+  private previous({ actor }: PendingEvent): number | undefined {
     const at = actor < 0 ? this.last.length - 1 : actor;
     const previous = this.last[at] as number;
     this.last[at] = this.world.eventIndex;
-    return previous < 0 ? {} : { previous };
+    return previous < 0 ? undefined : previous;
   }
 
   /** Only the node it happened to can have changed; after a fault, any. */
-  private changes({ actor, kind }: PendingEvent, index: number): Pick<TraceEvent, 'changes'> {
+  private changes({ actor, kind }: PendingEvent, index: number): Change[] | undefined {
     const changes: Change[] = [];
     const isFault = kind === EventKind.fault;
     const to = isFault ? this.mirrors.length : Math.min(actor + 1, this.mirrors.length);
@@ -193,30 +190,25 @@ export class Recorder implements Observer {
       changes.push({ node, patches });
       this.last[node] = index;
     }
-    return changes.length === 0 ? {} : { changes };
+    return changes.length === 0 ? undefined : changes;
   }
 
-  private invoked({ actor, kind }: PendingEvent): Pick<TraceEvent, 'invoked'> {
-    if (kind !== EventKind.invoke) return {};
+  private invoked({ actor, kind }: PendingEvent): TraceEvent['invoked'] {
+    if (kind !== EventKind.invoke) return undefined;
     const open = this.world.clients[actor - this.world.nodes.length]?.open ?? null;
-    if (open === null) return {};
-    return { invoked: { sequence: open.sequence, command: own(open.command) as Command } };
-  }
-
-  private takeDraws(): Pick<TraceEvent, 'draws'> {
-    const { draws } = this;
-    if (draws.length === 0) return {};
-    this.draws = [];
-    return { draws };
+    return open === null ? undefined : { sequence: open.sequence, command: open.command };
   }
 }
 
-/** What happened during one event, as far as anything did. */
-interface Parts {
-  fault?: FaultAction;
-  sends?: TracedSend[];
-  logs?: NonNullable<TraceEvent['logs']>;
-  outcomes?: NonNullable<TraceEvent['outcomes']>;
+/** Room for what happens during one event. */
+function noParts(): Pick<TraceEvent, 'fault' | 'sends' | 'logs' | 'outcomes' | 'draws'> {
+  return {
+    fault: undefined,
+    sends: undefined,
+    logs: undefined,
+    outcomes: undefined,
+    draws: undefined,
+  };
 }
 
 /** How a world's invariants stand at its end. */
@@ -228,14 +220,4 @@ export function verdictsOf({ config, violation }: World): Verdict[] {
   if (violation === null || verdicts.some(({ id }) => id === violation.invariant)) return verdicts;
   // Such as a handler that threw.
   return [...verdicts, { id: violation.invariant, outcome: 'violated' }];
-}
-
-/** Its parts in the one order in which a trace has them. */
-function present({ fault, sends, logs, outcomes }: Parts): Parts {
-  return {
-    ...(fault === undefined ? {} : { fault }),
-    ...(sends === undefined ? {} : { sends }),
-    ...(logs === undefined ? {} : { logs }),
-    ...(outcomes === undefined ? {} : { outcomes }),
-  };
 }

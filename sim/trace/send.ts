@@ -5,13 +5,9 @@ import type { TracedSend } from './format.ts';
 
 /** The send without its content, which the event of its arrival has. */
 export function sendOf({ from, to, payload, dropped }: SendRecord): TracedSend {
-  return {
-    from,
-    to,
-    type: sendType(payload),
-    content: payload === null ? 0 : contentHash(payload) >>> 0,
-    ...(dropped === null ? {} : { dropped }),
-  };
+  const type = sendType(payload);
+  const content = payload === null ? 0 : contentHash(payload) >>> 0;
+  return dropped === null ? { from, to, type, content } : { from, to, type, content, dropped };
 }
 
 /** A message's type, a command's, or how an answer ended. */

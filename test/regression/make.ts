@@ -8,8 +8,7 @@ import { editScenario } from '../../sim/scenario/index.ts';
 import { explore } from '../../sim/search/index.ts';
 import { shrink, storyText, type Shrunk } from '../../sim/shrink/index.ts';
 import { readTrace } from '../../sim/trace/index.ts';
-import { cases, folderOf, safetyOf, scripted, searched } from './cases.ts';
-import type { Case } from './cases.ts';
+import { cases, folderOf, safetyOf, scripted, searched, type Case } from './cases.ts';
 import { allTraces, summaryOf } from './traces.ts';
 
 /** Violations that are looked for in each mutant, and runs of the search for each of them. */

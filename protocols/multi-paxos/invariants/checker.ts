@@ -68,21 +68,14 @@ export interface Checker {
   hash?(place: (node: number) => number): number;
 }
 
-export type Hook = Exclude<keyof Checker, 'fork' | 'hash'>;
-
-/** A checker seen from the monitor, which asks only those that have the hook. */
-export type Asked = Readonly<Record<Hook, (about: object, other?: Held) => Answer>>;
-
-export function forEachHook<T>(make: (hook: Hook) => T): Readonly<Record<Hook, T>> {
-  return {
-    onCounted: make('onCounted'),
-    onProposing: make('onProposing'),
-    onPromised: make('onPromised'),
-    onAccepted: make('onAccepted'),
-    onLead: make('onLead'),
-    onConflict: make('onConflict'),
-    onQuorum: make('onQuorum'),
-    onLearned: make('onLearned'),
-    onProgress: make('onProgress'),
-  };
-}
+export const hookNames = [
+  'onCounted',
+  'onProposing',
+  'onPromised',
+  'onAccepted',
+  'onLead',
+  'onConflict',
+  'onQuorum',
+  'onLearned',
+  'onProgress',
+] as const;

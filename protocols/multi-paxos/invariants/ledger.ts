@@ -55,12 +55,11 @@ export class Ledger {
     const { ballot, value } = proposal;
     const known = held.find((one) => one.ballot === ballot);
     if (known?.holders.includes(node) === true && known.value === value) return null;
-    const holders = [...(known?.holders ?? []).filter((other) => other !== node), node];
+    const holders = endingWith(known?.holders ?? [], node, node);
     const event = known?.event ?? world.eventIndex;
     const isChosen = known?.isChosen === true || this.isQuorum(world, slot, holders);
     const next: Held = { ballot, value: known?.value ?? value, holders, isChosen, event };
-    const others = held.filter((one) => one.ballot !== ballot);
-    this.records.set(slot, { held: [...others, next], choice });
+    this.records.set(slot, { held: endingWith(held, known, next), choice });
     if (known !== undefined && !isSameValue(known.value, value)) return known;
     return null;
   }
@@ -78,7 +77,7 @@ export class Ledger {
     if (record.choice !== null) {
       return isSameValue(record.choice.value, choice.value) ? null : record.choice;
     }
-    this.records.set(slot, { ...record, choice });
+    this.records.set(slot, { held: record.held, choice });
     return null;
   }
 
@@ -137,4 +136,14 @@ export class Ledger {
     if (holders.length < quorum) return false;
     return holders.filter((node) => acceptors.includes(nodeIdOf(world, node))).length >= quorum;
   }
+}
+
+/** The list without `old`, and with `last` at its end. It has no spare room: thousands are kept. */
+function endingWith<T>(list: readonly T[], old: T | undefined, last: T): T[] {
+  const gone = old === undefined ? -1 : list.indexOf(old);
+  const length = gone < 0 ? list.length : list.length - 1;
+  const copy = new Array<T>(length + 1);
+  for (let i = 0; i < length; i++) copy[i] = list[gone < 0 || i < gone ? i : i + 1] as T;
+  copy[length] = last;
+  return copy;
 }

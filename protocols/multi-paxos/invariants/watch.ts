@@ -4,21 +4,20 @@
  */
 import { finish, mix } from '../../../sim/engine/index.ts';
 import type { Invariant, Monitor, NodeView, WorldView } from '../../../sim/engine/index.ts';
+import { ask, hooksOf, type Hooks } from '../../../invariants/index.ts';
 import type { Proposal } from '../messages.ts';
 import type { Slots } from '../slots.ts';
 import {
-  forEachHook,
+  hookNames,
   type Answer,
-  type Asked,
   type Before,
   type Change,
   type Checker,
-  type Hook,
   type SlotChange,
   type StoredChange,
 } from './checker.ts';
 import { lowestBase, optionsOf, stateOf, storedBy } from './cluster.ts';
-import { Ledger, type Choice, type Held } from './ledger.ts';
+import { Ledger, type Choice } from './ledger.ts';
 
 export type { Change, Checker, SlotChange, StoredChange } from './checker.ts';
 
@@ -40,8 +39,7 @@ function together(world: WorldView, invariants: readonly Pick<Invariant, 'id'>[]
   const checkers = invariants.map(({ id }) =>
     (makers.get(id) as (of: WorldView) => Checker)(world),
   );
-  const ids = invariants.map(({ id }) => id);
-  return new Watch(ids, checkers, new Ledger(world), []);
+  return new Watch(hooksOf(invariants, checkers, hookNames), checkers, new Ledger(world), []);
 }
 
 const unseen: Before = {
@@ -58,28 +56,20 @@ const unseen: Before = {
   ballot: 0,
 };
 
+type PaxosHooks = Hooks<Checker, (typeof hookNames)[number]>;
+
 class Watch implements Monitor {
-  private readonly ids: readonly string[];
+  private readonly hooks: PaxosHooks;
   private readonly checkers: readonly Checker[];
   private readonly ledger: Ledger;
-  /** For each hook the checkers that have it. */
-  private readonly interests: Readonly<Record<Hook, readonly number[]>>;
   /** By node; notes are replaced, never changed. */
   private readonly seen: Before[];
 
-  constructor(
-    ids: readonly string[],
-    checkers: readonly Checker[],
-    ledger: Ledger,
-    seen: Before[],
-  ) {
-    this.ids = ids;
+  constructor(hooks: PaxosHooks, checkers: readonly Checker[], ledger: Ledger, seen: Before[]) {
+    this.hooks = hooks;
     this.checkers = checkers;
     this.ledger = ledger;
     this.seen = seen;
-    const interested = (hook: Hook) =>
-      checkers.flatMap((checker, i) => (checker[hook] === undefined ? [] : [i]));
-    this.interests = forEachHook(interested);
   }
 
   afterEvent(world: WorldView, node: number): Answer {
@@ -104,7 +94,7 @@ class Watch implements Monitor {
 
   fork(): Monitor {
     const checkers = this.checkers.map((checker) => checker.fork());
-    return new Watch(this.ids, checkers, this.ledger.fork(), this.seen.slice());
+    return new Watch(this.hooks, checkers, this.ledger.fork(), this.seen.slice());
   }
 
   hash(place = (node: number) => node): number {
@@ -126,10 +116,10 @@ class Watch implements Monitor {
       if (proposal === undefined || proposal === known.stored?.get(slot)) continue;
       const about: StoredChange = { world, node, ledger, slot, proposal };
       const other = ledger.store(world, node, slot, proposal);
-      let finding = other === null ? null : this.ask('onConflict', about, other);
+      let finding = other === null ? null : ask(this.hooks.onConflict, this.checkers, about, other);
       if (finding !== null) return finding;
       if (!ledger.chosenBy(world, slot, proposal.ballot)) continue;
-      finding = this.ask('onQuorum', about);
+      finding = ask(this.hooks.onQuorum, this.checkers, about);
       this.choose(world, node, slot, proposal, 'a quorum stores it');
       if (finding !== null) return finding;
     }
@@ -142,32 +132,32 @@ class Watch implements Monitor {
     const { state, before } = change;
     const { accepted, chosen, role } = state;
     let finding: Answer = null;
-    if (role === 'leader') finding = this.ask('onProposing', change);
+    if (role === 'leader') finding = ask(this.hooks.onProposing, this.checkers, change);
     if (isNewLife || state.promised !== before.promised) {
-      finding ??= this.ask('onPromised', change);
+      finding ??= ask(this.hooks.onPromised, this.checkers, change);
     }
     if (role === 'leader' && state.ballot !== before.leads) {
-      finding ??= this.ask('onLead', change);
+      finding ??= ask(this.hooks.onLead, this.checkers, change);
     }
     if (accepted.version !== before.accepted?.version) {
-      finding ??= this.lookAtSlots('onAccepted', change, accepted, before.accepted);
+      finding ??= this.lookAtSlots(this.hooks.onAccepted, change, accepted, before.accepted);
     }
     if (chosen.version !== before.chosen?.version) {
-      finding ??= this.lookAtSlots('onLearned', change, chosen, before.chosen);
+      finding ??= this.lookAtSlots(this.hooks.onLearned, change, chosen, before.chosen);
       this.ledger.advance(optionsOf(change.world).window);
     }
     if (isNewLife || state.decided !== before.decided || state.applied !== before.applied) {
-      finding ??= this.ask('onProgress', change);
+      finding ??= ask(this.hooks.onProgress, this.checkers, change);
     }
     if (role === 'follower') return finding;
     if (state.promises.length !== before.promises || state.ballot !== before.ballot) {
-      finding ??= this.ask('onCounted', change);
+      finding ??= ask(this.hooks.onCounted, this.checkers, change);
     }
     return finding;
   }
 
   private lookAtSlots(
-    hook: 'onAccepted' | 'onLearned',
+    hook: PaxosHooks['onAccepted' | 'onLearned'],
     { world, node, state, before, ledger }: Change,
     slots: Slots,
     old: Slots | null,
@@ -179,8 +169,8 @@ class Watch implements Monitor {
       // Where it is not known what changed, most has not.
       if (proposal === undefined || proposal === was) continue;
       const about: SlotChange = { world, node, state, before, ledger, slot, proposal, was };
-      finding ??= this.ask(hook, about);
-      if (hook === 'onLearned') this.choose(world, node, slot, proposal, 'learned');
+      finding ??= ask(hook, this.checkers, about);
+      if (hook === this.hooks.onLearned) this.choose(world, node, slot, proposal, 'learned');
     }
     return finding;
   }
@@ -194,16 +184,6 @@ class Watch implements Monitor {
   ): void {
     if (this.ledger.choiceOf(slot) !== null) return;
     this.ledger.choose(slot, { ballot, value, node, event, how });
-  }
-
-  private ask(hook: Hook, about: object, other?: Held): Answer {
-    const interested = this.interests[hook];
-    for (let i = 0; i < interested.length; i++) {
-      const part = interested[i] as number;
-      const finding = (this.checkers[part] as unknown as Asked)[hook](about, other);
-      if (finding !== null) return { ...finding, invariant: this.ids[part] as string };
-    }
-    return null;
   }
 
   private note(node: number, before: Before): void {

@@ -85,7 +85,7 @@ function send(
   effects: MultiPaxosEffects,
 ): void {
   const { ballot } = state;
-  state.proposals[slot] = { ...what, accepted: [], ticks: 0 };
+  state.proposals[slot] = { value: what.value, source: what.source, accepted: [], ticks: 0 };
   const acceptors = rules.asked(acceptorsAt(state, slot), state.nodes);
   for (const node of acceptors) {
     if (node !== effects.self) {

@@ -4,7 +4,7 @@ import { isClients } from './requests.ts';
 import type { Slot } from '../message-log.ts';
 import type { Executed } from '../state.ts';
 import { nodeIdOf, Positions } from '../../../invariants/index.ts';
-import { contentOf, describe, hashOf } from './replicas.ts';
+import { contentOf, describe, hashOf, isSameBatch } from './replicas.ts';
 import { pbftInvariant, type Change, type Checker } from './watch.ts';
 
 /** Who was first seen to execute something at a number, and after which event. */
@@ -41,7 +41,7 @@ class Agreement implements Checker {
       this.executed.forget(sequence - REMEMBERED);
       return null;
     }
-    if (contentOf(first.entry.batch) === contentOf(entry.batch)) return null;
+    if (isSameBatch(first.entry.batch, entry.batch)) return null;
     const who = `${nodeIdOf(world, first.node)} and ${nodeIdOf(world, node)}`;
     return {
       message: `${who} execute different requests at ${sequence}`,
@@ -102,9 +102,9 @@ export const executedOnce = pbftInvariant(
 
 class ExecutedOnce implements Checker {
   /** By replica and client: the last request that took effect in this life of the replica. */
-  private readonly last: Map<number, ReadonlyMap<string, readonly [number, number]>>;
+  private readonly last: Map<number, Map<string, readonly [number, number]>>;
 
-  constructor(last: Map<number, ReadonlyMap<string, readonly [number, number]>>) {
+  constructor(last: Map<number, Map<string, readonly [number, number]>>) {
     this.last = last;
   }
 
@@ -113,7 +113,7 @@ class ExecutedOnce implements Checker {
   }
 
   onExecuted({ world, node }: Change, at: number, { applied }: Executed): Finding | null {
-    const known = new Map(this.last.get(node));
+    const known = this.last.get(node) ?? new Map<string, readonly [number, number]>();
     for (const { client, sequence } of applied) {
       const [last = -1, where = 0] = known.get(client) ?? [];
       if (sequence <= last) return again(nodeIdOf(world, node), client, sequence, last, where, at);
@@ -124,7 +124,7 @@ class ExecutedOnce implements Checker {
   }
 
   fork(): Checker {
-    return new ExecutedOnce(new Map(this.last));
+    return new ExecutedOnce(new Map([...this.last].map(([node, known]) => [node, new Map(known)])));
   }
 }
 

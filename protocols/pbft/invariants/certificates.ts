@@ -1,8 +1,15 @@
 /** Certificates: Castro and Liskov, §4.2. */
 import type { Finding, NodeView, WorldView } from '../../../sim/engine/index.ts';
 import type { Slot } from '../message-log.ts';
-import type { OrderHeader } from '../messages.ts';
-import { contentOf, correctQuorum, hashOf, knowledgeOf, lowestStable } from './replicas.ts';
+import type { Batch, OrderHeader } from '../messages.ts';
+import {
+  contentOf,
+  correctQuorum,
+  hashOf,
+  isSameBatch,
+  knowledgeOf,
+  lowestStable,
+} from './replicas.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
 import { pbftInvariant, type Change, type Checker } from './watch.ts';
 
@@ -10,7 +17,7 @@ interface Prepared {
   readonly sequence: number;
   readonly digest: string;
   /** The requests; null while the replica knows their digest only. */
-  readonly content: string | null;
+  readonly batch: Batch | null;
   readonly node: number;
   readonly event: number;
 }
@@ -33,11 +40,10 @@ class PreparedUnique implements Checker {
   }
 
   onSlot({ world, node }: Change, slot: Slot, old: Slot | null): Finding | null {
-    const { certificate, certified, sequence } = slot;
+    const { certificate, certified: batch, sequence } = slot;
     if (certificate === null || certificate === old?.certificate) return null;
     const { view, digest } = certificate.prePrepare;
-    const content = certified === null ? null : contentOf(certified);
-    const second = { sequence, digest, content, node, event: world.eventIndex };
+    const second = { sequence, digest, batch, node, event: world.eventIndex };
     const first = this.prepared.get(`${view}/${sequence}`);
     if (first === undefined) {
       this.prepared.set(`${view}/${sequence}`, second);
@@ -45,13 +51,13 @@ class PreparedUnique implements Checker {
     }
     const isSame =
       first.digest === digest &&
-      (content === null || first.content === null || first.content === content);
+      (batch === null || first.batch === null || isSameBatch(first.batch, batch));
     if (isSame) return null;
     const who = `${nodeIdOf(world, first.node)} and ${nodeIdOf(world, node)}`;
     return {
       message: `${who} are prepared for different requests at ${sequence} in view ${view}`,
       facts: [first, second].map((one) => ({
-        text: `${nodeIdOf(world, one.node)} is prepared for ${one.content ?? one.digest}`,
+        text: `${nodeIdOf(world, one.node)} is prepared for ${requestsOf(one)}`,
         node: nodeIdOf(world, one.node),
         event: one.event,
       })),
@@ -73,6 +79,10 @@ class PreparedUnique implements Checker {
   hash(): number {
     return hashOf([...this.prepared].map(([key, { digest }]) => [key, digest]));
   }
+}
+
+function requestsOf({ batch, digest }: Prepared): string {
+  return batch === null ? digest : contentOf(batch);
 }
 
 export const committedIsPrepared = pbftInvariant(

@@ -35,8 +35,9 @@ class LivenessMonitor implements Monitor {
   private deadline = 0;
   private lastFaultAt = -1;
   private executed = 0;
-  /** Replicas at which something waits, as they were last seen. */
-  private waiting: ReadonlySet<number> = new Set();
+  /** By replica: whether something waited there when it was last seen. */
+  private waiting: boolean[] = [];
+  private waitingCount = 0;
 
   constructor(timeouts: number) {
     this.timeouts = timeouts;
@@ -59,7 +60,7 @@ class LivenessMonitor implements Monitor {
       this.since = -1;
     }
     if (isFaulty) return null;
-    if (this.waiting.size === 0) this.since = -1;
+    if (this.waitingCount === 0) this.since = -1;
     else if (this.since < 0) this.begin(world, world.now);
     return this.judge(world);
   }
@@ -75,7 +76,8 @@ class LivenessMonitor implements Monitor {
     copy.lastFaultAt = this.lastFaultAt;
     copy.deadline = this.deadline;
     copy.executed = this.executed;
-    copy.waiting = this.waiting;
+    copy.waiting = this.waiting.slice();
+    copy.waitingCount = this.waitingCount;
     return copy;
   }
 
@@ -83,13 +85,10 @@ class LivenessMonitor implements Monitor {
     return this.since < 0 ? 0 : mix(mixNumber(1, this.deadline), this.executed);
   }
 
-  /** The set is replaced, never changed: forks share it. */
   private note(node: number, isWaiting: boolean): void {
-    if (this.waiting.has(node) === isWaiting) return;
-    const waiting = new Set(this.waiting);
-    if (isWaiting) waiting.add(node);
-    else waiting.delete(node);
-    this.waiting = waiting;
+    if ((this.waiting[node] ?? false) === isWaiting) return;
+    this.waiting[node] = isWaiting;
+    this.waitingCount += isWaiting ? 1 : -1;
   }
 
   private begin(world: WorldView, since: number): void {
@@ -117,10 +116,9 @@ class LivenessMonitor implements Monitor {
 
 /** The correct replicas that are up. */
 function statesOf(world: WorldView): PbftState[] {
-  return world.correctNodes.flatMap(({ index, status }) => {
-    const state = status === 'up' ? pbftState(world, index) : null;
-    return state === null ? [] : [state];
-  });
+  return world.correctNodes
+    .map(({ index, status }) => (status === 'up' ? pbftState(world, index) : null))
+    .filter((state) => state !== null);
 }
 
 function describe(world: WorldView, node: number): Fact {

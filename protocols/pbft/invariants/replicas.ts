@@ -37,6 +37,11 @@ export function lowestStable(world: WorldView): number {
   return stables.reduce((least, stable) => Math.min(least, stable), Infinity);
 }
 
+/** Batches travel by reference, so the slow comparison is for those of liars. */
+export function isSameBatch(one: Batch, other: Batch): boolean {
+  return one === other || contentOf(one) === contentOf(other);
+}
+
 const keys = new WeakMap<Batch, string>();
 
 /** Equal exactly for batches that ask for the same in the same order, whatever their digests. */

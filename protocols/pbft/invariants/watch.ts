@@ -9,6 +9,7 @@ import type {
   NodeView,
   WorldView,
 } from '../../../sim/engine/index.ts';
+import { ask, hooksOf, type Hooks } from '../../../invariants/index.ts';
 import type { LogCursor } from '../../common/index.ts';
 import type { Slot } from '../message-log.ts';
 import type { CertifiedCheckpoint, Executed, OwnCheckpoint, PbftState } from '../state.ts';
@@ -64,11 +65,8 @@ export function pbftInvariant(
 }
 
 function watchTogether(world: WorldView, invariants: readonly Invariant[]): Monitor {
-  const asked = invariants.map((invariant) => ({
-    id: invariant.id,
-    checker: (invariant as PbftInvariant).check(),
-  }));
-  return new Watch(asked, world.nodes.map(unseen));
+  const checkers = invariants.map((invariant) => (invariant as PbftInvariant).check());
+  return new Watch(hooksOf(invariants, checkers, hookNames), checkers, world.nodes.map(unseen));
 }
 
 /** A replica as it was last seen; as a cursor it says how far its log was read. */
@@ -96,39 +94,26 @@ function unseen(): Seen {
   };
 }
 
-/** An invariant's id and its part. */
-interface Asked {
-  readonly id: string;
-  readonly checker: Checker;
-}
-
-type Topic = Exclude<keyof Checker, 'fork' | 'hash' | 'onStart' | 'onInstalled'>;
-type About = Readonly<Record<Topic, readonly number[]>>;
-
-function aboutOf(asked: readonly Asked[]): About {
-  const about = (topic: Topic) =>
-    asked.flatMap(({ checker }, place) => (checker[topic] === undefined ? [] : [place]));
-  return {
-    onSlot: about('onSlot'),
-    onDiscard: about('onDiscard'),
-    onExecuted: about('onExecuted'),
-    onCheckpoint: about('onCheckpoint'),
-    onStable: about('onStable'),
-    onView: about('onView'),
-  };
-}
+const hookNames = [
+  'onSlot',
+  'onDiscard',
+  'onExecuted',
+  'onCheckpoint',
+  'onStable',
+  'onView',
+] as const;
+type PbftHooks = Hooks<Checker, (typeof hookNames)[number]>;
 
 class Watch implements Monitor {
-  private readonly asked: readonly Asked[];
+  private readonly hooks: PbftHooks;
+  private readonly checkers: readonly Checker[];
   /** By replica. */
   private readonly seen: Seen[];
-  /** Who has something to say to a topic, as places in `asked`: most have to one or two only. */
-  private readonly about: About;
 
-  constructor(asked: readonly Asked[], seen: Seen[], about: About = aboutOf(asked)) {
-    this.asked = asked;
+  constructor(hooks: PbftHooks, checkers: readonly Checker[], seen: Seen[]) {
+    this.hooks = hooks;
+    this.checkers = checkers;
     this.seen = seen;
-    this.about = about;
   }
 
   afterEvent(world: WorldView, node: number): Answer {
@@ -140,7 +125,7 @@ class Watch implements Monitor {
     if (incarnation !== seen.incarnation) {
       seen = { ...unseen(), incarnation };
       this.seen[node] = seen;
-      for (const { checker } of this.asked) checker.onStart?.(change);
+      for (const checker of this.checkers) checker.onStart?.(change);
     }
     // What was executed comes first: a checkpoint lets go of what it covers.
     return (
@@ -153,24 +138,14 @@ class Watch implements Monitor {
 
   fork(): Monitor {
     return new Watch(
-      this.asked.map(({ id, checker }) => ({ id, checker: checker.fork() })),
+      this.hooks,
+      this.checkers.map((checker) => checker.fork()),
       this.seen.map((seen) => ({ ...seen })),
-      this.about,
     );
   }
 
   hash(): number {
-    return this.asked.reduce((sum, { checker }) => (sum + (checker.hash?.() ?? 0)) | 0, 0);
-  }
-
-  private ask<T extends Topic>(topic: T, ...what: Parameters<Required<Checker>[T]>): Answer {
-    for (const place of this.about[topic]) {
-      const { id, checker } = this.asked[place] as Asked;
-      const answer = checker[topic] as (...what: Parameters<Required<Checker>[T]>) => Answer;
-      const finding = answer.apply(checker, what);
-      if (finding !== null) return { ...finding, invariant: id };
-    }
-    return null;
+    return this.checkers.reduce((sum, checker) => (sum + (checker.hash?.() ?? 0)) | 0, 0);
   }
 
   private readLog(change: Change, seen: Seen): Answer {
@@ -178,14 +153,14 @@ class Watch implements Monitor {
     if (log.version === seen.logVersion) return null;
     const first = log.firstChange(seen);
     if (log.baseIndex > seen.lastIndex) {
-      for (const { checker } of this.asked) checker.onInstalled?.(change, log.baseIndex);
+      for (const checker of this.checkers) checker.onInstalled?.(change, log.baseIndex);
     }
     seen.logVersion = log.version;
     seen.truncations = log.truncations;
     seen.lastIndex = log.lastIndex;
     for (let sequence = first; sequence <= log.lastIndex; sequence++) {
       const entry = log.at(sequence) as Executed; // firstIndex <= sequence <= lastIndex
-      const finding = this.ask('onExecuted', change, sequence, entry);
+      const finding = ask(this.hooks.onExecuted, this.checkers, change, sequence, entry);
       if (finding !== null) return finding;
     }
     return null;
@@ -198,13 +173,13 @@ class Watch implements Monitor {
       seen.checkpoints = checkpoints;
       for (const checkpoint of checkpoints) {
         if (known.includes(checkpoint)) continue;
-        const finding = this.ask('onCheckpoint', change, checkpoint);
+        const finding = ask(this.hooks.onCheckpoint, this.checkers, change, checkpoint);
         if (finding !== null) return finding;
       }
     }
     if (stable === seen.stable) return null;
     seen.stable = stable;
-    return stable.sequence === 0 ? null : this.ask('onStable', change, stable);
+    return stable.sequence === 0 ? null : ask(this.hooks.onStable, this.checkers, change, stable);
   }
 
   /** Both lists are ordered by sequence number. */
@@ -214,19 +189,21 @@ class Watch implements Monitor {
     if (list === before) return null;
     seen.slots = list;
     let place = 0;
-    for (let i = 0; i <= list.length; i++) {
+    const common = Math.min(list.length, before.length);
+    while (place < common && list[place] === before[place]) place++;
+    for (let i = place; i <= list.length; i++) {
       const slot = list[i];
       const sequence = slot?.sequence ?? Infinity;
       let old = before[place];
       for (; old !== undefined && old.sequence < sequence; old = before[++place]) {
         const discarded = old;
-        const finding = this.ask('onDiscard', change, discarded);
+        const finding = ask(this.hooks.onDiscard, this.checkers, change, discarded);
         if (finding !== null) return finding;
       }
       if (old?.sequence === sequence) place++;
       else old = undefined;
       if (slot === undefined || slot === old) continue;
-      const finding = this.ask('onSlot', change, slot, old ?? null);
+      const finding = ask(this.hooks.onSlot, this.checkers, change, slot, old ?? null);
       if (finding !== null) return finding;
     }
     return null;
@@ -237,6 +214,6 @@ class Watch implements Monitor {
     if (view === seen.view && isActive === seen.isActive) return null;
     seen.view = view;
     seen.isActive = isActive;
-    return this.ask('onView', change);
+    return ask(this.hooks.onView, this.checkers, change);
   }
 }

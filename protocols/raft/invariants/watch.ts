@@ -7,10 +7,10 @@ import {
   type Finding,
   type Invariant,
   type Monitor,
-  type NodeId,
   type NodeView,
   type WorldView,
 } from '../../../sim/engine/index.ts';
+import { ask, hooksOf, type Hooks } from '../../../invariants/index.ts';
 import type { Progress, RaftState } from '../state.ts';
 import { NONE, perNode } from './cluster.ts';
 import { firstInTurn, forkKnown, lastInTurn, nothingKnown, type Known } from './known-progress.ts';
@@ -84,53 +84,34 @@ export function raftInvariant(
 }
 
 function watchTogether(world: WorldView, invariants: readonly Invariant[]): Monitor {
-  const ids = invariants.map(({ id }) => id);
   const checkers = invariants.map((invariant) => (invariant as RaftInvariant).check(world));
   const known = perNode<Known | null>(world, null);
-  return new Watch(ids, interestsOf(checkers), checkers, world.nodes.map(unseen), known);
+  return new Watch(
+    hooksOf(invariants, checkers, hookNames),
+    checkers,
+    world.nodes.map(unseen),
+    known,
+  );
 }
 
-type Question = (checker: Checker, change: Change) => Answer | undefined;
-
-const onElected: Question = (checker, change) => checker.onElected?.(change);
-const onLog: Question = (checker, change) => checker.onLog?.(change);
-const onLeaderLog: Question = (checker, change) => checker.onLeaderLog?.(change);
-const onCompaction: Question = (checker, change) => checker.onCompaction?.(change);
-const onCommitIndex: Question = (checker, change) => checker.onCommitIndex?.(change);
-const onLastApplied: Question = (checker, change) => checker.onLastApplied?.(change);
-const onTerm: Question = (checker, change) => checker.onTerm?.(change);
-const onDisk: Question = (checker, change) => checker.onDisk?.(change);
-const onFall: Question = (checker, change) => checker.onFall?.(change);
-const onConfiguration: Question = (checker, change) => checker.onConfiguration?.(change);
-const onTransfer: Question = (checker, change) => checker.onTransfer?.(change);
-
-/** For each kind of change, which checkers care about it. */
-type Interests = {
-  readonly [Kind in Exclude<keyof Checker, 'fork' | 'hash'>]-?: readonly number[];
-};
-
-function interestsOf(checkers: readonly Checker[]): Interests {
-  const having = (kind: keyof Checker) =>
-    checkers.flatMap((checker, i) => (checker[kind] === undefined ? [] : [i]));
-  return {
-    onElected: having('onElected'),
-    onLog: having('onLog'),
-    onLeaderLog: having('onLeaderLog'),
-    onCompaction: having('onCompaction'),
-    onCommitIndex: having('onCommitIndex'),
-    onLastApplied: having('onLastApplied'),
-    onTerm: having('onTerm'),
-    onDisk: having('onDisk'),
-    onFall: having('onFall'),
-    onConfiguration: having('onConfiguration'),
-    onTransfer: having('onTransfer'),
-    onProgress: having('onProgress'),
-  };
-}
+const hookNames = [
+  'onElected',
+  'onLog',
+  'onLeaderLog',
+  'onCompaction',
+  'onCommitIndex',
+  'onLastApplied',
+  'onTerm',
+  'onDisk',
+  'onFall',
+  'onConfiguration',
+  'onTransfer',
+  'onProgress',
+] as const;
+type RaftHooks = Hooks<Checker, (typeof hookNames)[number]>;
 
 class Watch implements Monitor {
-  private readonly ids: readonly string[];
-  private readonly interests: Interests;
+  private readonly hooks: RaftHooks;
   private readonly checkers: readonly Checker[];
   /** By server. */
   private readonly seen: Seen[];
@@ -138,14 +119,12 @@ class Watch implements Monitor {
   private readonly known: (Known | null)[];
 
   constructor(
-    ids: readonly string[],
-    interests: Interests,
+    hooks: RaftHooks,
     checkers: readonly Checker[],
     seen: Seen[],
     known: (Known | null)[],
   ) {
-    this.ids = ids;
-    this.interests = interests;
+    this.hooks = hooks;
     this.checkers = checkers;
     this.seen = seen;
     this.known = known;
@@ -173,7 +152,7 @@ class Watch implements Monitor {
       note(seen, view, state, leads, world.eventIndex);
       if (finding !== null) return finding;
     }
-    if (leads === NONE || this.interests.onProgress.length === 0) return null;
+    if (leads === NONE || this.hooks.onProgress.length === 0) return null;
     return this.lookAtProgress(world, node, state);
   }
 
@@ -181,7 +160,7 @@ class Watch implements Monitor {
     const checkers = this.checkers.map((checker) => checker.fork());
     const seen = this.seen.map((server) => ({ ...server }));
     const known = this.known.map((one) => (one === null ? null : forkKnown(one)));
-    return new Watch(this.ids, this.interests, checkers, seen, known);
+    return new Watch(this.hooks, checkers, seen, known);
   }
 
   hash(place?: (node: number) => number): number {
@@ -193,58 +172,49 @@ class Watch implements Monitor {
   private changed(change: Change, leads: number): Answer {
     const { state, before } = change;
     const { currentTerm, commitIndex, lastApplied, log, configurations } = state;
-    const { interests } = this;
+    const { hooks, checkers } = this;
     let finding: Answer = null;
     if (leads !== before.leads && leads !== NONE) {
       this.known[change.node] = nothingKnown(change.world);
-      finding = this.ask(interests.onElected, onElected, change);
+      finding = ask(hooks.onElected, checkers, change);
     }
     if (log.version !== before.logVersion) {
       if (leads !== NONE && leads === before.leads) {
-        finding ??= this.ask(interests.onLeaderLog, onLeaderLog, change);
+        finding ??= ask(hooks.onLeaderLog, checkers, change);
       }
       if (log.baseIndex !== before.baseIndex) {
-        finding ??= this.ask(interests.onCompaction, onCompaction, change);
+        finding ??= ask(hooks.onCompaction, checkers, change);
       }
-      finding ??= this.ask(interests.onLog, onLog, change);
+      finding ??= ask(hooks.onLog, checkers, change);
     }
     if (commitIndex !== before.commitIndex) {
-      finding ??= this.ask(interests.onCommitIndex, onCommitIndex, change);
+      finding ??= ask(hooks.onCommitIndex, checkers, change);
     }
     if (lastApplied !== before.lastApplied) {
-      finding ??= this.ask(interests.onLastApplied, onLastApplied, change);
+      finding ??= ask(hooks.onLastApplied, checkers, change);
     }
-    if (currentTerm !== before.term) finding ??= this.ask(interests.onTerm, onTerm, change);
+    if (currentTerm !== before.term) finding ??= ask(hooks.onTerm, checkers, change);
     if (configurations !== before.configurations)
-      finding ??= this.ask(interests.onConfiguration, onConfiguration, change);
+      finding ??= ask(hooks.onConfiguration, checkers, change);
     if (state.transfer !== before.transfer) {
-      finding ??= this.ask(interests.onTransfer, onTransfer, change);
+      finding ??= ask(hooks.onTransfer, checkers, change);
     }
     if (change.world.nodes[change.node]?.durable !== before.durable) {
-      finding ??= this.ask(interests.onDisk, onDisk, change);
+      finding ??= ask(hooks.onDisk, checkers, change);
     }
     const { term, commitIndex: commit, lastApplied: applied } = before;
     if (currentTerm < term || commitIndex < commit || lastApplied < applied) {
-      finding ??= this.ask(interests.onFall, onFall, change);
+      finding ??= ask(hooks.onFall, checkers, change);
     }
     return finding;
   }
 
-  private ask(interested: readonly number[], how: Question, change: Change): Answer {
-    for (let i = 0; i < interested.length; i++) {
-      const part = interested[i] as number;
-      const finding = how(this.checkers[part] as Checker, change) ?? null;
-      if (finding !== null) return { ...finding, invariant: this.ids[part] as string };
-    }
-    return null;
-  }
-
   private lookAtProgress(world: WorldView, node: number, { progress }: RaftState): Answer {
-    const { nodeIds } = world;
+    const { nodes } = world;
     const { matches, nexts } = this.known[node] as Known; // Set when it was elected.
     const end = lastInTurn(world);
     for (let of = firstInTurn(world); of < end; of++) {
-      const server = progress[nodeIds[of] as NodeId];
+      const server = progress[(nodes[of] as NodeView).id];
       if (server === undefined) matches[of] = NONE;
       else if (server.matchIndex !== matches[of] || server.nextIndex !== nexts[of]) {
         const finding = this.progressed(world, node, of, server);
@@ -261,12 +231,6 @@ class Watch implements Monitor {
     matches[of] = progress.matchIndex;
     nexts[of] = progress.nextIndex;
     if (progress.matchIndex !== matchIndexBefore) since[of] = world.eventIndex;
-    const interested = this.interests.onProgress;
-    for (let i = 0; i < interested.length; i++) {
-      const part = interested[i] as number;
-      const finding = this.checkers[part]?.onProgress?.(change) ?? null;
-      if (finding !== null) return { ...finding, invariant: this.ids[part] as string };
-    }
-    return null;
+    return ask(this.hooks.onProgress, this.checkers, change);
   }
 }

@@ -35,8 +35,10 @@ export const membershipRules = {
 
   /** D §4.2.2: up to where the servers of the group have the log; nobody else's copies count. */
   matchesIn: (state: RaftState, group: readonly NodeId[]): number[] => {
-    const matches: number[] = [];
-    for (const server of group) matches.push(state.progress[server]?.matchIndex ?? 0);
+    const matches = new Array<number>(group.length);
+    for (let i = 0; i < group.length; i++) {
+      matches[i] = state.progress[group[i] as NodeId]?.matchIndex ?? 0;
+    }
     return matches;
   },
 

@@ -168,12 +168,14 @@ export function onAcknowledge(
   from: NodeId,
   { id }: Acknowledge,
 ): void {
-  state.decisions = state.decisions.flatMap((decision) => {
-    if (decision.id !== id || decision.acknowledged.includes(from)) return [decision];
-    const acknowledged = [...decision.acknowledged, from];
-    const known: Decision = Object.freeze({ ...decision, acknowledged });
-    return rules.forgets(known) ? [] : [known];
-  });
+  const at = state.decisions.findIndex((decision) => decision.id === id);
+  const decision = state.decisions[at];
+  if (decision === undefined || decision.acknowledged.includes(from)) return;
+  const acknowledged = [...decision.acknowledged, from];
+  const known: Decision = Object.freeze({ ...decision, acknowledged });
+  state.decisions = rules.forgets(known)
+    ? state.decisions.toSpliced(at, 1)
+    : state.decisions.with(at, known);
 }
 
 /** Tells the client, and forgets the transaction. */

@@ -35,7 +35,9 @@ function attempt(
 ): void {
   const id = nextName(state, effects);
   const transaction: Transaction = {
-    ...wish,
+    request: wish.request,
+    command: wish.command,
+    steps: wish.steps,
     id,
     order: orderOf(wish.steps, state.options.deadlocks === 'ordering'),
     age: age ?? { at: Math.round(effects.now() * 1000), name: id },

@@ -22,7 +22,7 @@ interface Known {
 /**
  * Reads disks: what is on none of them has not been decided, for its node may still forget it.
  * Remembers what it has seen, so that a decision that is taken back is noticed, too.
- * O(transactions) after an event that changed the outcomes on a disk, else O(1).
+ * O(changes) after an event that changed the outcomes on a disk, else O(1).
  */
 class Atomicity implements Monitor {
   private readonly known: Map<string, Known>;
@@ -56,8 +56,7 @@ class Atomicity implements Monitor {
     const before = this.outcomes.get(node);
     if (now === undefined || now.version === before?.version) return null;
     this.outcomes.set(node, now.fork());
-    for (const [id, outcome] of now.entries()) {
-      if (before?.get(id) === outcome) continue;
+    for (const [id, outcome] of now.entriesNotIn(before)) {
       const finding = this.learn(world, node, id, outcome);
       if (finding !== null) return finding;
     }

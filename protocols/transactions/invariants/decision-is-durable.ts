@@ -13,7 +13,7 @@ export const decisionIsDurable: Invariant = {
   create: () => new DecisionIsDurable(new Map()),
 };
 
-/** O(transactions) after an event that changed the outcomes on a disk, else O(1). */
+/** O(changes) after an event that changed the outcomes on a disk, else O(1). */
 class DecisionIsDurable implements Monitor {
   private readonly seen: Map<number, Table<Fate>>;
 
@@ -26,9 +26,8 @@ class DecisionIsDurable implements Monitor {
     const before = this.seen.get(node);
     if (outcomes === undefined || outcomes.version === before?.version) return null;
     this.seen.set(node, outcomes.fork());
-    for (const [id, outcome] of outcomes.entries()) {
-      if (outcome !== 'committed' || before?.get(id) === outcome) continue;
-      if (isDecided(world, node, id)) continue;
+    for (const [id, outcome] of outcomes.entriesNotIn(before)) {
+      if (outcome !== 'committed' || isDecided(world, node, id)) continue;
       const name = nodeIdOf(world, node);
       const coordinator = id.slice(0, id.indexOf('.'));
       return {

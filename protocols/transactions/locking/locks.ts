@@ -36,12 +36,11 @@ export function acquire(locks: Lock[], key: string, claim: Claim): boolean {
 
 /** Gives back all that a transaction holds or waits for; who gets what by that. */
 export function release(locks: Lock[], transaction: string): readonly Grant[] {
-  const isOther = (claim: Claim) => claim.transaction !== transaction;
   const granted: Grant[] = [];
   for (const lock of locks) {
     const before = lock.holders.length + lock.queue.length;
-    lock.holders = lock.holders.filter(isOther);
-    lock.queue = lock.queue.filter(isOther);
+    lock.holders = lock.holders.filter((claim) => claim.transaction !== transaction);
+    lock.queue = lock.queue.filter((claim) => claim.transaction !== transaction);
     if (lock.holders.length + lock.queue.length < before) granted.push(...grant(lock));
   }
   forgetFree(locks);

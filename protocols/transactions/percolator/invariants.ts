@@ -28,7 +28,7 @@ export const percolatorInvariants: readonly Invariant[] = [
 /** What is wrong with a row; `known` has what was seen of each transaction, by its start. */
 type Check = (row: Row, known: Map<number, string>) => string | null;
 
-/** Reads disks. O(keys + versions of the rows that changed) after an event that changed rows. */
+/** Reads disks. O(versions of the rows that changed) after an event that changed rows. */
 class RowMonitor implements Monitor {
   private readonly check: Check;
   private readonly seen: Map<number, Table<Row>>;
@@ -46,8 +46,7 @@ class RowMonitor implements Monitor {
     const before = this.seen.get(node);
     if (rows === undefined || rows.version === before?.version) return null;
     this.seen.set(node, rows.fork());
-    for (const [key, row] of rows.entries()) {
-      if (before?.get(key) === row) continue;
+    for (const [key, row] of rows.entriesNotIn(before)) {
       const problem = this.check(row, this.known);
       if (problem === null) continue;
       const name = nodeIdOf(world, node);

@@ -32,7 +32,7 @@ function durableOf(world: WorldView, node: number): Partial<SagaState> | null {
   return world.nodes[node]?.durable ?? null;
 }
 
-/** O(steps) after an event that changed the ledger on a disk, else O(1). */
+/** O(changes) after an event that changed the ledger on a disk, else O(1). */
 class LedgerMonitor implements Monitor {
   private readonly check: Check;
   private readonly seen: Map<number, Table<LedgerEntry>>;
@@ -47,8 +47,7 @@ class LedgerMonitor implements Monitor {
     const before = this.seen.get(node);
     if (ledger === undefined || ledger.version === before?.version) return null;
     this.seen.set(node, ledger.fork());
-    for (const [name, entry] of ledger.entries()) {
-      if (before?.get(name) === entry) continue;
+    for (const [name, entry] of ledger.entriesNotIn(before)) {
       const at = name.lastIndexOf('/');
       const problem = this.check(world, name.slice(0, at), Number(name.slice(at + 1)), entry);
       if (problem === null) continue;
@@ -111,8 +110,8 @@ class RepeatMonitor implements Monitor {
     const before = this.seen.get(node);
     if (values === undefined || values.version === before?.version) return null;
     this.seen.set(node, values.fork());
-    for (const [key, list] of values.entries()) {
-      if (!Array.isArray(list) || before?.get(key) === list) continue;
+    for (const [key, list] of values.entriesNotIn(before)) {
+      if (!Array.isArray(list)) continue;
       if (new Set(list as readonly Plain[]).size === list.length) continue;
       const who = nodeIdOf(world, node);
       const message = `${who} holds ${key}=${JSON.stringify(list)}: an element is there twice`;

@@ -103,6 +103,18 @@ export class Network {
     return this.rules;
   }
 
+  /** Whether nothing acts on a message but loss by chance and one uniform latency. */
+  get isPlain(): boolean {
+    const { shape, fifo, duplicatePpm, regions } = this.config;
+    return (
+      this.rules.length === 0 &&
+      shape === 'uniform' &&
+      !fifo &&
+      duplicatePpm === 0 &&
+      regions === null
+    );
+  }
+
   has(name: string): boolean {
     return this.rules.some((rule) => rule.name === name);
   }

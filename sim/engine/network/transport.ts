@@ -21,7 +21,7 @@ export class Transport {
 
   /** `from` and `to` are actors. */
   transmit(kind: EventKind, from: number, to: number, payload: Payload): void {
-    const { world, packet, delays } = this;
+    const { world } = this;
     if (world.config.careful) deepFreeze(payload);
     world.counters.sent++;
     if (kind === EventKind.message && (payload as AnyMessage).stream !== undefined) {
@@ -29,14 +29,10 @@ export class Transport {
       world.observer?.onSend?.({ from, to, payload, dropped: null });
       return;
     }
-    packet.aim(from, to, payload);
-    const dropped = world.network.route(packet, world.actors, delays);
+    const dropped = world.network.isPlain
+      ? this.pass(kind, from, to, payload)
+      : this.route(kind, from, to, payload);
     if (dropped !== null) world.counters.dropped++;
-    for (let i = 0; i < delays.length; i++) {
-      const at = world.now + (delays[i] as number);
-      const event = world.schedule.add(kind, at, to, from, payload, '', '', world.eventIndex);
-      if (world.adversary !== null) world.adversary.sent(world, event);
-    }
     world.observer?.onSend?.({ from, to, payload, dropped });
   }
 
@@ -46,6 +42,33 @@ export class Transport {
     const { heldParts } = world;
     world.heldParts = [];
     for (const part of heldParts) this.carry(part);
+  }
+
+  /** Returns who dropped the message, or null. */
+  private route(kind: EventKind, from: number, to: number, payload: Payload): string | null {
+    const { world, packet, delays } = this;
+    packet.aim(from, to, payload);
+    const dropped = world.network.route(packet, world.actors, delays);
+    for (const delay of delays) this.deliver(kind, from, to, payload, delay);
+    return dropped;
+  }
+
+  /** What `route` comes to in a plain network, with the same draws. */
+  private pass(kind: EventKind, from: number, to: number, payload: Payload): string | null {
+    const { draws, network, now } = this.world;
+    const { lossPpm, latencyUs, spread } = network.config;
+    const stream = draws.streams.link(from, to);
+    if (lossPpm > 0 && draws.draw(stream, now, 1_000_000) < lossPpm) return 'loss';
+    const half = Math.floor((latencyUs * spread) / 1000);
+    this.deliver(kind, from, to, payload, latencyUs - half + draws.draw(stream, now, 2 * half + 1));
+    return null;
+  }
+
+  private deliver(kind: EventKind, from: number, to: number, payload: Payload, afterUs: number) {
+    const { world } = this;
+    const at = world.now + afterUs;
+    const event = world.schedule.add(kind, at, to, from, payload, '', '', world.eventIndex);
+    if (world.adversary !== null) world.adversary.sent(world, event);
   }
 
   private carry(part: HeldPart): void {

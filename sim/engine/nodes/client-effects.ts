@@ -96,7 +96,7 @@ export class ClientActions implements ClientEffects {
       config.protocol.onOperation(client.state, client.open, this);
     } else if (event.kind === EventKind.response) {
       const { sequence, response } = event.payload as Answer;
-      const from = world.nodeIds[event.from] as NodeId;
+      const from = world.nodes[event.from]?.id as NodeId;
       config.protocol.onResponse(client.state, from, sequence, response, this);
     } else {
       config.protocol.onTimer(client.state, event.name, this);

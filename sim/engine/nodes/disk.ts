@@ -76,6 +76,12 @@ export class Disk {
     return this.faults.full ? 'full' : null;
   }
 
+  /** Mostly there is one write at a time, and a push on an empty list makes room for 17. */
+  write(write: Write): void {
+    if (this.writes.length === 0) this.writes = [write];
+    else this.writes.push(write);
+  }
+
   /** Holds something back until every barrier write so far is durable. */
   hold(outgoing: Outgoing): void {
     let last = this.writes.length - 1;

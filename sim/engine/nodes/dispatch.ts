@@ -7,8 +7,6 @@ import type { AnyMessage, AnyProtocol, NodeId, Request } from '../protocol.ts';
 import { refuse, streamOf, takeEarlier } from '../network/streams.ts';
 import type { World } from '../world-interface.ts';
 
-const NONE: readonly AnyMessage[] = [];
-
 /** Calls the handler with the effects of its actor; it may throw. */
 export function dispatch(
   world: World,
@@ -29,7 +27,7 @@ export function dispatch(
   }
   const node = world.own(actor);
   const stream = streamOf(event);
-  const earlier = stream === null ? NONE : takeEarlier(world, event);
+  const earlier = stream === null ? null : takeEarlier(world, event);
   if (node.status !== 'up' || node.state === null) {
     // What arrives at a node that is down is lost, but for streams.
     if (stream !== null) refuse(world, event, stream);
@@ -40,8 +38,10 @@ export function dispatch(
   const actions = nodeActions.of(node);
   let returned: unknown;
   if (kind === EventKind.message) {
-    const from = world.nodeIds[event.from] as NodeId;
-    for (const message of earlier) receive(node.state, from, message, protocol, actions);
+    const from = world.nodes[event.from]?.id as NodeId;
+    if (earlier !== null) {
+      for (const message of earlier) receive(node.state, from, message, protocol, actions);
+    }
     returned = receive(node.state, from, event.payload as AnyMessage, protocol, actions);
   } else if (kind === EventKind.timer) {
     const handler = protocol.onTimer[event.name];

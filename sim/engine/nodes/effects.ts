@@ -1,6 +1,7 @@
 /** The effects of nodes' handlers: one object per world, aimed at an actor before each call. */
 import { assert } from '../assert.ts';
 import { clone, pick } from '../clone.ts';
+import { copierOf, type Copier } from './copier.ts';
 import type { Disk } from './disk.ts';
 import { EventKind, LONGEST_US, type Answer } from '../event.ts';
 import { kill } from './lifecycle.ts';
@@ -21,7 +22,6 @@ import { signAs } from './signatures.ts';
 import type { World } from '../world-interface.ts';
 
 export class NodeActions implements Effects<AnyMessage, string> {
-  self: NodeId = '';
   private readonly world: World;
   private node!: NodeRuntime; // `of` aims before every call.
   /** Writes that were durable at once and whose protocol is still to be told. */
@@ -30,9 +30,14 @@ export class NodeActions implements Effects<AnyMessage, string> {
   private exits = false;
   /** What the writes of the start() under way hold: filled when there is a state. */
   private first: object = {};
+  private copier: Copier | null = null;
 
   constructor(world: World) {
     this.world = world;
+  }
+
+  get self(): NodeId {
+    return this.node.id;
   }
 
   get nodes(): readonly NodeId[] {
@@ -43,7 +48,6 @@ export class NodeActions implements Effects<AnyMessage, string> {
   of(node: NodeRuntime): this {
     this.node = node;
     this.exits = false;
-    this.self = node.id;
     return this;
   }
 
@@ -120,8 +124,7 @@ export class NodeActions implements Effects<AnyMessage, string> {
       const found = `${atLeastMs} to ${atMostMs} ms`;
       throw new Error(`timer ${timer}: expected at most 2 hours, the least first; found ${found}`);
     }
-    const stream = world.draws.streams.actor(node.index);
-    const local = least + world.draws.draw(stream, world.now, range + 1);
+    const local = range === 0 ? least : least + this.choose(range + 1);
     const deadline = world.now + node.clock.duration(local);
     const { schedule, eventIndex } = world;
     schedule.arm(EventKind.timer, node.timers, node.index, timer, key, deadline, eventIndex);
@@ -136,13 +139,14 @@ export class NodeActions implements Effects<AnyMessage, string> {
     const disk = node.disk;
     const token = disk.nextToken++;
     const { state } = node;
-    const fields = state === null ? this.first : pick(state, world.protocol.durable);
+    this.copier ??= copierOf(world.protocol.durable);
+    const fields = state === null ? this.first : this.copier(state, disk.durable);
     if (syncTime(world, disk) === 0 && disk.writes.length === 0) {
       disk.settle(fields);
       if (world.protocol.onPersisted !== undefined) this.written.push(token);
       return token;
     }
-    disk.writes.push({ token, fields, barrier: options?.barrier ?? true, outbox: null });
+    disk.write({ token, fields, barrier: options?.barrier ?? true, outbox: null });
     startSync(world, node);
     return token;
   }

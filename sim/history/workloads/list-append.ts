@@ -2,7 +2,7 @@
  * Transactions that read lists and append unique values to them: a read reveals the order of all
  * writes of its key, from which every anomaly can be inferred (Kingsbury and Alvaro, "Elle", 2020).
  */
-import type { Command } from '../../engine/index.ts';
+import type { Command, Plain } from '../../engine/index.ts';
 import { chance, keyName, uniqueNumber, type Operations } from './operations.ts';
 
 export type ListAppendConfig = {
@@ -31,10 +31,14 @@ export function listAppendOperations(config: ListAppendConfig, clients: number):
     next(client, sequence, choose): Command {
       const firstKey = Math.floor((sequence - 1) / renewAfter) * keys;
       const firstValue = (uniqueNumber(clients, client, sequence) - 1) * maxSteps + 1;
-      const ops = Array.from({ length: choose(maxSteps) + 1 }, (_, step) => {
+      const ops: Plain[] = [];
+      const stepCount = choose(maxSteps) + 1;
+      for (let step = 0; step < stepCount; step++) {
         const key = keyName(firstKey + choose(keys));
-        return chance(readPercent, choose) ? ['r', key, null] : ['append', key, firstValue + step];
-      });
+        ops.push(
+          chance(readPercent, choose) ? ['r', key, null] : ['append', key, firstValue + step],
+        );
+      }
       return { type: 'txn', ops };
     },
     fork: () => operations,

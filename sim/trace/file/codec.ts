@@ -38,7 +38,8 @@ function hasOddPart(value: object): boolean {
   return false;
 }
 
-function isOdd(value: unknown): boolean {
+/** Whether this is a text that the library would change. */
+export function isOdd(value: unknown): boolean {
   if (typeof value !== 'string' || value.length <= PIECE) return false;
   return value.charCodeAt(0) === 0xfeff || /\p{Surrogate}/u.test(value);
 }

@@ -36,17 +36,32 @@ export function checksum(bytes: Uint8Array, from: number, to: number): number {
   );
 }
 
+/** Eight bytes a step ("slicing by 8"), then the rest one by one. */
 function update(before: number, bytes: Uint8Array, from: number, to: number): number {
-  let crc = before;
-  for (let i = from; i < to; i++) {
-    crc = (table[(crc ^ (bytes[i] as number)) & 0xff] as number) ^ (crc >>> 8);
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  let crc = before | 0;
+  let i = from;
+  for (; i + 8 <= to; i += 8) {
+    crc = ofWord(crc ^ view.getInt32(i, true), 4) ^ ofWord(view.getInt32(i + 4, true), 0);
   }
+  for (; i < to; i++) crc = ofByte(crc ^ view.getUint8(i), 0) ^ (crc >>> 8);
   return crc;
 }
 
+function ofWord(word: number, zeros: number): number {
+  const low = ofByte(word, zeros + 3) ^ ofByte(word >>> 8, zeros + 2);
+  return low ^ ofByte(word >>> 16, zeros + 1) ^ ofByte(word >>> 24, zeros);
+}
+
+/** The remainder of a byte that so many zero bytes follow. */
+function ofByte(byte: number, zeros: number): number {
+  return table[(zeros << 8) | (byte & 0xff)] as number;
+}
+
 /** The CRC-32 of zlib and PNG: reflected, polynomial 0xedb88320. */
-const table = Uint32Array.from({ length: 256 }, (_, byte) => {
-  let crc = byte;
+const table = new Int32Array(8 * 256);
+for (let i = 0; i < table.length; i++) {
+  let crc = i < 256 ? i : (table[i - 256] as number);
   for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ 0xedb8_8320 : crc >>> 1;
-  return crc;
-});
+  table[i] = crc;
+}

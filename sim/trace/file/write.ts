@@ -1,17 +1,19 @@
 /** Writes a trace frame by frame, so that a long run needs no memory for what is behind it. */
-import { traceEncoder } from './codec.ts';
 import { frame, FrameType, magic } from './container.ts';
 import { snapshotEvery } from '../format.ts';
 import type { Snapshot, Trace, TraceEvent, TraceFooter } from '../format.ts';
 import type { TraceHeader, TraceStart } from '../format.ts';
+import { packEvent } from './pack-event.ts';
+import { Packer } from './packer.ts';
 
 /** Takes the parts of a file in order: appends them to a list, a file, a socket. */
 export type Sink = (part: Uint8Array) => void;
 
 export class TraceWriter {
   private readonly sink: Sink;
-  private readonly encoder = traceEncoder();
-  private pending: TraceEvent[] = [];
+  private readonly packer = new Packer();
+  /** How many events wait for their frame. */
+  private pending = 0;
 
   constructor(sink: Sink, header: TraceHeader, start: TraceStart, beginning: Snapshot) {
     this.sink = sink;
@@ -23,7 +25,18 @@ export class TraceWriter {
 
   /** Takes the next event; true when a snapshot has to follow it. */
   event(event: TraceEvent): boolean {
-    this.pending.push(event);
+    this.packer.push(event);
+    return this.count(event);
+  }
+
+  /** The same, faster, for an event that is known to fit the format. */
+  soundEvent(event: TraceEvent): boolean {
+    this.packer.push(event, packEvent);
+    return this.count(event);
+  }
+
+  private count(event: TraceEvent): boolean {
+    this.pending++;
     return (event.index + 1) % snapshotEvery === 0;
   }
 
@@ -40,13 +53,13 @@ export class TraceWriter {
 
   /** Writes the events that wait for their frame to become full. */
   flush(): void {
-    if (this.pending.length === 0) return;
-    this.write(FrameType.events, this.pending);
-    this.pending = [];
+    if (this.pending === 0) return;
+    this.sink(frame(FrameType.events, this.packer.takeList(this.pending)));
+    this.pending = 0;
   }
 
-  private write(type: FrameType, value: unknown): void {
-    this.sink(frame(type, this.encoder.encodeSharedRef(value)));
+  private write(type: FrameType, value: object): void {
+    this.sink(frame(type, this.packer.pack(value)));
   }
 }
 
