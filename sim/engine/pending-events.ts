@@ -93,6 +93,16 @@ export class PendingEvents {
     }
   }
 
+  /**
+   * Frees the slots of events that were removed out of turn. A long untimed run needs it: its queue
+   * never comes to them, and `each` and `fork` would take longer with every event.
+   */
+  sweep(): void {
+    const swept = new EventQueue();
+    while (this.peek() !== null) swept.push(this.queue.nextTime, this.queue.pop());
+    this.queue = swept;
+  }
+
   /** Removes an event whose slot is in no queue entry (it was set aside). */
   removeAside(event: PendingEvent): void {
     this.size--;

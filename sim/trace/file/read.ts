@@ -43,7 +43,8 @@ interface Frame {
   readonly payload: Uint8Array;
 }
 
-function readFrame(bytes: Uint8Array, start: number): Frame | string {
+/** The frame at this byte, or why it is cut off or damaged. */
+export function readFrame(bytes: Uint8Array, start: number): Frame | string {
   const left = bytes.length - start;
   const end = `truncated at byte ${bytes.length}`;
   if (left === 0) return `${end}: the run's end is missing`;
