@@ -16,7 +16,7 @@ export {
   searchOf,
   shrinkRequestOf,
 } from './hunt.ts';
-export type { Catch, FaultFreePhase } from './hunt.ts';
+export type { Catch } from './hunt.ts';
 export { keep, type Kept } from './keep.ts';
 export { historyMatchers } from './matchers.ts';
 export { begin } from './notes.ts';

@@ -18,6 +18,8 @@ export interface SessionOptions {
   readonly settle: (world: World) => Violation | null;
   /** Events that all candidates together may perform. */
   readonly budget: number;
+  /** The most events that were pending at a time in the run that was given. */
+  readonly mostPending: number;
   readonly interrupted: () => boolean;
   /** Called after each candidate that was accepted. */
   readonly accepted: (session: Session) => void;
@@ -41,6 +43,15 @@ interface Snapshot {
 /** How many snapshots lie along a run, and how far they lie apart at least. */
 const SNAPSHOTS = 48;
 const STRIDE = 3;
+
+/** Events between two sweeps of what is pending. */
+const SWEEP = 128;
+
+/**
+ * Each move looks through all that is pending. A candidate that leaves so many more events waiting
+ * than the run that was given has lost its way, and following it would take quadratic time.
+ */
+const BACKLOG = 4000;
 
 /** Threads look at most so many candidates ahead. */
 const WINDOW = 64;
@@ -197,7 +208,9 @@ export class Session {
       const event: PendingEvent | null = findMove(world, move, byLabel);
       if (event === null) return true;
       performed.push(isExactly(world, event, move) ? move : moveOf(world, event));
-      return world.perform(event) === null;
+      if (world.perform(event) !== null) return false;
+      if (performed.length % SWEEP === 0) world.schedule.sweep();
+      return world.schedule.size <= this.options.mostPending + BACKLOG;
     });
     this.replays++;
     this.events += world.counters.events - before;
@@ -213,6 +226,7 @@ export class Session {
     for (let i = at; i < moves.length; i++) {
       if (i >= at + stride && i % stride === 0) this.snapshots.push({ at: i, world: world.fork() });
       noted.push(performNoted(world, moves[i] as Move));
+      if (noted.length % SWEEP === 0) world.schedule.sweep();
     }
     this.events += moves.length - at;
     this.moves = noted;

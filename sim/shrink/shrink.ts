@@ -77,15 +77,13 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
   const accepted = ({ moves, replays }: Session) => {
     onProgress?.({ pass, before: steps.length, now: moves.length, replays });
   };
-  const options = { makeWorld, violation, settle, budget, interrupted, accepted };
+  const given = follow(request);
+  if (given === null) return null;
+  const { mostPending } = given;
+  const options = { makeWorld, violation, settle, budget, mostPending, interrupted, accepted };
   const session = new Session(options, variant, request.verdicts);
-  const moves = firstMoves(request);
-  if (moves === null) return null;
-  // What is drawn depends on the time. A fault may be told what it drew; else it keeps its time.
-  const begins = [moves.map(atOnce), moves.map((move) => resolved(atOnce(move))), moves].some(
-    (tried) => session.begin(tried, variant),
-  );
-  if (!begins) return null;
+  // Taken out of `given`: the moves of a long run are not held for the whole shrink.
+  if (!begin(session, given.moves.splice(0))) return null;
   const removed = new Map<string, number>();
   let needs: readonly Need[] | null = null;
   /** Whether it took something away. */
@@ -120,12 +118,37 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
   };
 }
 
+/** Whether the run, or a part of it, leads to the violation. */
+function begin(session: Session, moves: readonly Move[]): boolean {
+  // What is drawn depends on the time. A fault may be told what it drew; else it keeps its time.
+  const forms = [atOnce, (move: Move) => resolved(atOnce(move)), (move: Move) => move];
+  for (const part of excerptsOf(moves)) {
+    if (forms.some((form) => session.begin(part.map(form), session.variant))) return true;
+  }
+  return false;
+}
+
+/**
+ * Ever larger parts of a long run, at last all of it. Its start, its end and the faults between
+ * them often suffice, and then no candidate needs to be as long as the run.
+ */
+function* excerptsOf(moves: readonly Move[]): Generator<readonly Move[]> {
+  for (let kept = 500; 10 * kept < moves.length; kept *= 2) {
+    const isKept = (i: number) => i < kept || i >= moves.length - kept;
+    yield moves.filter(({ kind }, i) => isKept(i) || kind === EventKind.fault);
+  }
+  yield moves;
+}
+
 /** The run as it goes in the world that is given: what can happen of it, each event in full. */
-function firstMoves({ makeWorld, variant, steps }: ShrinkRequest): readonly Move[] | null {
+function follow({ makeWorld, variant, steps }: ShrinkRequest) {
+  let mostPending = 0;
   const moves: Move[] = [];
   const beforeEvent = (event: PendingEvent) => {
-    const at = event.kind === EventKind.fault ? event.at : 0;
-    if (world !== null) moves.push({ ...moveOf(world, event), at });
+    if (world === null) return;
+    const move = moveOf(world, event);
+    moves.push(event.kind === EventKind.fault ? { ...move, at: event.at } : move);
+    mostPending = Math.max(mostPending, world.schedule.size);
   };
   const onFault = (done: FaultAction) => {
     const last = moves.at(-1);
@@ -134,5 +157,5 @@ function firstMoves({ makeWorld, variant, steps }: ShrinkRequest): readonly Move
   const world = makeWorld(variant, { beforeEvent, onFault, afterEvent() {} });
   if (world === null) return null;
   followSteps(world, steps);
-  return moves;
+  return { moves, mostPending };
 }

@@ -15,22 +15,24 @@ export function eachFault(moves: readonly Move[]): readonly Unit[] {
  */
 export function faultPairs(moves: readonly Move[]): readonly Unit[] {
   const units: Unit[] = [];
-  moves.forEach((move, i) => {
-    const enders = endersOf(actionOf(move)?.kind);
-    const j = moves.findIndex(
-      (other, at) => at > i && enders.includes(actionOf(other)?.kind ?? ''),
-    );
-    if (j > i) units.push([i, j]);
-  });
-  return units;
+  /** By kind: where the next fault of it stands. */
+  const next = new Map<string, number>();
+  for (let i = moves.length - 1; i >= 0; i--) {
+    const kind = actionOf(moves[i] as Move)?.kind;
+    if (kind === undefined) continue;
+    const end = Math.min(...endersOf(kind).map((ender) => next.get(ender) ?? Infinity));
+    if (end < Infinity) units.push([i, end]);
+    next.set(kind, i);
+  }
+  return units.reverse();
 }
 
 function actionOf({ kind, payload }: Move): FaultAction | null {
   return kind === EventKind.fault ? (payload as FaultAction) : null;
 }
 
-function endersOf(kind: string | undefined): readonly string[] {
-  const endedBy = kind === undefined ? null : rowOf(kind)?.endedBy;
+function endersOf(kind: string): readonly string[] {
+  const endedBy = rowOf(kind)?.endedBy;
   if (endedBy === null) return [];
   return endedBy === undefined ? ['heal', 'end'] : [endedBy, 'heal', 'end'];
 }

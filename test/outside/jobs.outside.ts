@@ -1,0 +1,71 @@
+/** The built command line gives the same with one thread and with three, whatever code it runs. */
+import { execSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { beforeAll, expect, test, vi } from 'vitest';
+import { temporaryFolder } from '../cli/harness.ts';
+
+vi.setConfig({ testTimeout: 600_000, hookTimeout: 600_000 });
+beforeAll(() => void execSync('npm run --silent build'));
+
+const built = resolve('dist/sim/cli/main.js');
+const folder = temporaryFolder();
+const out = ['--out', join(folder, 'kept.msgpack')];
+
+function schism(...args: string[]) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [built, ...args, '--json']);
+  expect(String(stderr)).not.toContain('a worker died');
+  const untimed = (key: string, value: unknown) => (key === 'cpuMs' ? undefined : value);
+  return { status, result: JSON.parse(String(stdout), untimed) as Record<string, unknown> };
+}
+
+function scenario(name: string, fields: object): string {
+  const file = join(folder, `${name}.yaml`);
+  writeFileSync(file, JSON.stringify({ name, cluster_config: { nodes: 4 }, seed: 1, ...fields }));
+  return file;
+}
+
+const own = scenario('own', { protocol: relative(folder, 'test/examples/lock.ts') });
+
+/** More than 20,000 events, of which the last go wrong. */
+const late = scenario('late', {
+  protocol: 'raft',
+  mutants: ['quorum-half'],
+  workload: { clients: 3 },
+  duration: '25s',
+  faults: [{ at: '20s', partition: ['n1 n2', 'n3 n4'].map((side) => side.split(' ')) }],
+});
+
+test.each([
+  ['seeds, from the quick start', ['run', late, '--runs=6'], 1],
+  ['seeds of programs', ['run', 'scenarios/programs/lock.yaml', '--runs=6', '--seed=1'], 0],
+  ["a search of a user's module", ['search', own, '--runs=2100', ...out], 0],
+  ['mutants', ['mutants', '--protocol=raft', '--only=quorum-half,dup-vote-count', '--seeds=2'], 0],
+])('three threads give what one gives: %s', (_what, args, status) => {
+  const alone = schism(...args, '--jobs=1');
+  expect(alone).toMatchObject({ status });
+  expect(schism(...args, '--jobs=3')).toEqual(alone);
+});
+
+test('a long trace shrinks to the same few events with one thread and with three', () => {
+  const trace = join(folder, 'late.msgpack');
+  schism('run', late, '--no-html', '--out', trace);
+  const [alone, shared] = ['1', '3'].map((jobs) => ({
+    ...schism('shrink', trace, '--jobs', jobs, ...out).result,
+    bytes: readFileSync(join(folder, 'kept.msgpack')),
+  })) as Record<string, unknown>[];
+  expect(alone?.['before']).toBeGreaterThan(20_000);
+  expect(alone?.['after']).toBeLessThan(40);
+  expect(shared).toEqual(alone);
+});
+
+test('Ctrl-C ends a search on three threads with a report', async () => {
+  const child = spawn(process.execPath, [built, 'search', own, '--until-fail', '--jobs=3', ...out]);
+  await once(child.stdout, 'data');
+  let text = '';
+  child.stdout.on('data', (part: Buffer) => (text += String(part)));
+  setTimeout(() => child.kill('SIGINT'), 3000);
+  expect(await once(child, 'close')).toEqual([130, null]);
+  expect(text).toContain('interrupted');
+});
