@@ -1,7 +1,5 @@
 /** The flags of a campaign, checked. */
-import { createRequire } from 'node:module';
 import { availableParallelism } from 'node:os';
-import { pathToFileURL } from 'node:url';
 import type { Manifest, PoolOptions } from '../../campaign/index.ts';
 import { attempts, chooseSeed, UsageError, type Session } from '../terminal/index.ts';
 import { milliseconds, wholeNumber } from '../input/index.ts';
@@ -35,7 +33,7 @@ export function settingsOf(flags: CampaignFlags, problems: string[]): Settings {
   const isSource = import.meta.url.endsWith('.ts');
   const entry = new URL(isSource ? './worker.ts' : './worker.js', import.meta.url);
   const nodeOptions = isSource
-    ? ['--import', pathToFileURL(createRequire(entry).resolve('tsx')).href]
+    ? ['--import', new URL('../../../scripts/sources/register.mjs', entry).href]
     : [];
   if (memory !== undefined) {
     const heap = attempt(() => wholeNumber('--memory', memory, MEMORY_MB.most, MEMORY_MB.least));
