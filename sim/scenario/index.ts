@@ -14,7 +14,7 @@ export { takeAsMeant } from './check/as-meant.ts';
 export { brokenRules, validationRules, type ClusterSize } from './check/cluster-rules.ts';
 export { shapeProblems, type Located, type Path } from './check/issues.ts';
 export { formatProblems, sortProblems, type Problem } from './check/problems.ts';
-export { readSource } from './check/source.ts';
+export { LONGEST_TEXT, readSource } from './check/source.ts';
 export { liarsIn, mayLie } from './liars.ts';
 export { loadScenario, moduleNamedIn, type Loaded, type LoadOptions } from './load.ts';
 export { factsOf, prepare } from './prepare/prepare.ts';

@@ -39,7 +39,7 @@ export function loadScenario(text: string, { file, catalogue }: LoadOptions): Lo
     return { ok: false, problems: [problem] };
   }
   const first = scenarioSchema.safeParse(data);
-  if (first.success && meaningProblems(data, catalogue).length === 0) {
+  if (first.success && isMeaningful(data, first.data, catalogue)) {
     return { ok: true, scenario: first.data };
   }
   mendSpelling(data as Record<string, unknown>, catalogue);
@@ -66,6 +66,17 @@ function mendSpelling(data: Record<string, unknown>, { protocols }: Catalogue): 
   data['protocol'] = name;
   const entry = protocols.get(name);
   if (entry !== undefined && options !== undefined) takeAsMeant(entry.optionsSchema, options);
+}
+
+function isMeaningful(data: object, scenario: Scenario, catalogue: Catalogue): boolean {
+  const { faults, schedule, initial = {}, lesson } = scenario;
+  const parts = {
+    faults,
+    schedule,
+    initial: new Map(Object.entries(initial)),
+    beats: lesson?.beats ?? [],
+  };
+  return checkMeaning(data as Record<string, unknown>, scenario, parts, catalogue).length === 0;
 }
 
 /** Checks what can be checked: each section, entry and step whose own shape is right. */

@@ -5,7 +5,8 @@ import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../package/index.ts';
 import type { PageSource, PageTrace } from './model/source.ts';
 import { packTrace } from './pack-trace.ts';
-import { isWholeAndSound, lastEvents } from './window.ts';
+import { lastEvents } from './window.ts';
+import { openStore } from './model/store.ts';
 
 /** Where the build puts the page (scripts/build-viewer.mjs). */
 function bundlePath(): string {
@@ -24,11 +25,12 @@ export function pageOf(source: PageSource): string {
   return page.replace(EMPTY, (_all, open: string, close: string) => `${open}${json}${close}`);
 }
 
-/** A trace as it is put into a page: packed if it is whole, then gzip, then base64. */
-export function embedded(path: string, bytes: Uint8Array): PageTrace {
-  const isChecked = isWholeAndSound(bytes);
-  const held = isChecked ? packTrace(lastEvents(bytes)) : bytes;
+/** A trace as it is put into a page: what can be used of it, packed, then gzip, then base64. */
+export function embedded(path: string, bytes: Uint8Array, opened = openStore(bytes)): PageTrace {
+  const { store, problem } = opened;
+  const held = store === null ? bytes : packTrace(lastEvents(store.bytes));
   // Loaded only now: most starts do without it.
   const { gzipSync } = process.getBuiltinModule('node:zlib');
-  return { name: basename(path), data: gzipSync(held, { level: 9 }).toString('base64'), isChecked };
+  const data = gzipSync(held, { level: 9 }).toString('base64');
+  return { name: basename(path), data, isChecked: store !== null, ...(problem && { problem }) };
 }

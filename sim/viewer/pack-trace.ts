@@ -16,7 +16,7 @@ import { packBlock, unpackBlock, type PackedBlock } from './model/packed/pack.ts
 const APART = 40;
 
 /**
- * A whole and sound trace in a fifth to a tenth of its bytes. One whose events would not come back
+ * A sound trace in a fifth to a tenth of its bytes. One whose events would not come back
  * byte for byte, such as one with its fields in another order than ours, stays as it is.
  */
 export function packTrace(bytes: Uint8Array): Uint8Array {
@@ -46,9 +46,5 @@ function packedFrame(payload: Uint8Array): Uint8Array | null {
   const block = packBlock(traceDecoder().decode(payload) as TraceEvent[]);
   const bytes = encoder.encode(block);
   const back = unpackBlock(traceDecoder().decode(bytes) as PackedBlock);
-  return isSame(encoder.encode(back), payload) ? frame(packedEvents, bytes) : null;
-}
-
-function isSame(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, i) => byte === b[i]);
+  return Buffer.compare(encoder.encode(back), payload) === 0 ? frame(packedEvents, bytes) : null;
 }

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readOpen } from '../../sim/cli/terminal/files.ts';
 import { cli, temporaryFolder } from './harness.ts';
+import { magic } from '../../sim/trace/index.ts';
 
 const folder = temporaryFolder();
 const path = (name: string): string => join(folder, name);
@@ -50,3 +51,15 @@ test.skipIf(!hasPipes)(
     closeSync(pipe);
   },
 );
+
+test.each([
+  ['validate', 'is too large: expected at most 12 MB', 'name: a'],
+  ['validate', 'is a trace, not a scenario', magic],
+  ['replay', 'is too large: expected at most 2000 MB', magic],
+  ['shrink', 'not a trace (at byte 0)', 'name: a'],
+])('%s says of a file of 3 GB: %s', async (command, why, start) => {
+  writeFileSync(path('sparse'), start);
+  truncateSync(path('sparse'), 3e9);
+  const { code, out, err } = await cli([command, path('sparse')]);
+  expect([code, out + err]).toEqual([2, expect.stringContaining(why)]);
+});

@@ -3,7 +3,7 @@
  */
 import { expect, test } from 'vitest';
 import { catalogue } from '../../sim/registry/catalogue.ts';
-import { loadScenario } from '../../sim/scenario/index.ts';
+import { loadScenario, readSource } from '../../sim/scenario/index.ts';
 
 const deep = 200_000;
 
@@ -24,4 +24,20 @@ test('many brackets beside one another are no nesting', () => {
   const loaded = loadScenario(text, { file: 'wide.yaml', catalogue });
   const messages = loaded.ok ? [] : loaded.problems.map(({ message }) => message);
   expect(messages.join()).not.toContain('inside of one another');
+});
+
+test.each(['a:', '-', '- - a:'])('"%s", indented 600 times, is refused by the limit', (line) => {
+  const lines = Array.from({ length: 600 }, (_, i) => `${' '.repeat(6 * i)}${line}\n\n# x\n`);
+  expect(readSource(lines.join(''), 'deep.yaml').problems).toMatchObject([
+    { message: 'expected at most 500 levels inside of one another' },
+  ]);
+});
+
+test('a text that is read again has data of its own, and places in its own file', () => {
+  const text = 'a: 1\nb: [2]\n';
+  (readSource(text, 'one.yaml').data as { b: number[] }).b.push(3);
+  const again = readSource(text, 'other.yaml');
+  expect(again.data).toEqual({ a: 1, b: [2] });
+  const place = again.locate({ path: ['b', 0], at: 'value', message: '' });
+  expect(place).toMatchObject({ file: 'other.yaml', line: 2, column: 5 });
 });

@@ -1,5 +1,6 @@
 /** What a page holds of a trace: the same events, the same states, in a fraction of the bytes. */
 import { readdirSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { readTrace, stateAt, writeTrace, type Trace } from '../../sim/trace/index.ts';
 import { States } from '../../sim/viewer/model/states.ts';
@@ -7,6 +8,7 @@ import { openStore, type Store } from '../../sim/viewer/model/store.ts';
 import { packTrace } from '../../sim/viewer/pack-trace.ts';
 import { lastEvents } from '../../sim/viewer/window.ts';
 import { storedTrace, recorded } from './examples.ts';
+import { embedded } from '../../sim/viewer/index.ts';
 
 const long = await recorded(
   `name: a long run
@@ -95,4 +97,19 @@ test('a trace with its fields in another order stays as it is', () => {
 test('packed blocks are for pages: a file that has them is refused with a sentence', () => {
   const { problem } = openStore(packTrace(long));
   expect(problem).toContain('no frame of type 16');
+});
+
+const middle = long.length >> 1;
+
+test.each([
+  ['cut off', long.subarray(0, middle)],
+  ['changed', long.with(middle, ~(long[middle] as number))],
+])('a long trace that is %s is packed as far as the reader of traces gets', (_how, bytes) => {
+  const read = readTrace(bytes);
+  const { data = '', isChecked, problem } = embedded('long.msgpack', bytes);
+  const held = gunzipSync(Buffer.from(data, 'base64'));
+  const store = openStore(held, isChecked).store as Store;
+  expect([problem, store.count]).toEqual([read.problem, read.trace?.events.length]);
+  expect(store.event(store.count - 1)).toEqual(trace.events[store.count - 1]);
+  expect(held.length).toBeLessThan(middle / 3);
 });

@@ -3,4 +3,4 @@ export { Mistakes } from './mistakes.ts';
 export { jobsOf, milliseconds, wholeNumber } from './numbers.ts';
 export { reopen, sourceOf, type SubjectSource } from './reopen.ts';
 export { mistakesIn, openEach, scenarioText, type Attempt, type Usable } from './scenario-files.ts';
-export { readTraceFile } from './trace-file.ts';
+export { readTraceBytes, readTraceFile, unusableTrace } from './trace-file.ts';

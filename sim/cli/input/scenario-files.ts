@@ -1,8 +1,8 @@
 /** Opens the scenario files that a command is given, and gathers what is wrong with them. */
 import { catalogue } from '../../registry/index.ts';
 import { openScenario, type Subject } from '../../run/index.ts';
-import type { Problem } from '../../scenario/index.ts';
-import { decodeText, readBytes, UsageError, type Session } from '../terminal/index.ts';
+import { LONGEST_TEXT, type Problem } from '../../scenario/index.ts';
+import { decodeText, peek, readBytes, UsageError, type Session } from '../terminal/index.ts';
 import { Mistakes } from './mistakes.ts';
 
 /** A scenario, or what is wrong with it, or why it cannot even be read. */
@@ -37,13 +37,16 @@ export function mistakesIn(attempts: readonly Attempt[]): Mistakes {
 
 /** The text of a scenario file. */
 export function scenarioText(file: string, { io, call }: Session): string {
-  const bytes = readBytes(file, io, '.yaml');
+  // No character takes more than three bytes.
+  const read = () => readBytes(file, io, '.yaml', 3 * LONGEST_TEXT);
+  const start = peek(file);
+  const bytes = start ?? read();
   if (bytes[0] === 0x89 && bytes[1] === 0x53) {
     throw new UsageError(
       `${file} is a trace, not a scenario; to run it again: ${call} replay ${file}`,
     );
   }
-  return decodeText(bytes);
+  return decodeText(start === null ? bytes : read());
 }
 
 export interface Usable {

@@ -1,6 +1,6 @@
 /** Reads a trace file, or what of it can be used. */
-import { readTrace, type Trace } from '../../trace/index.ts';
-import { readBytes, UsageError, type Session } from '../terminal/index.ts';
+import { foreignFile, readTrace, type Trace } from '../../trace/index.ts';
+import { peek, readBytes, UsageError, type Session } from '../terminal/index.ts';
 
 export interface TraceFile {
   readonly trace: Trace;
@@ -9,13 +9,22 @@ export interface TraceFile {
 }
 
 /** Throws when nothing of the file can be used. */
-export function readTraceFile(path: string, { io, call }: Session): TraceFile {
-  const bytes = readBytes(path, io, '.msgpack');
-  const { trace, problem } = readTrace(bytes);
-  if (trace === null) {
-    const hint = /\.ya?ml$/i.test(path) ? `; to run a scenario: ${call} ${path}` : '';
-    throw new UsageError(`${path}: ${problem ?? 'it is empty'}${hint}`);
-  }
-  if (problem !== null) io.note(`${path}: ${problem}\n`);
+export function readTraceFile(path: string, session: Session): TraceFile {
+  const { trace, problem } = readTrace(readTraceBytes(path, session));
+  if (trace === null) throw unusableTrace(path, problem, session);
+  if (problem !== null) session.io.note(`${path}: ${problem}\n`);
   return { trace, isWhole: problem === null };
+}
+
+/** A file that is no trace is refused by its first bytes. */
+export function readTraceBytes(path: string, session: Session): Uint8Array {
+  const start = peek(path);
+  const problem = start && foreignFile(start);
+  if (problem !== null) throw unusableTrace(path, problem, session);
+  return readBytes(path, session.io, '.msgpack');
+}
+
+export function unusableTrace(path: string, problem: string | null, { call }: Session): UsageError {
+  const hint = /\.ya?ml$/i.test(path) ? `; to run a scenario: ${call} ${path}` : '';
+  return new UsageError(`${path}: ${problem ?? 'it is empty'}${hint}`);
 }

@@ -1,20 +1,26 @@
 /** Reads files, and says in a sentence what is wrong with one that is read or written. */
-import { lstatSync, mkdirSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
+import { closeSync, lstatSync, mkdirSync, openSync } from 'node:fs';
+import { readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { closest, distance } from 'fastest-levenshtein';
 import { UsageError } from './exit.ts';
 import type { Io } from './io.ts';
 
+/** Node reads no file of 2 GiB or more. */
+const MOST_BYTES = 2_000_000_000;
+
 /**
  * The bytes of a file that has to exist; `-` is the standard input. `ext` serves suggestions.
  * A file of more than `atMost` bytes is refused before it is read whole.
  */
-export function readBytes(path: string, io: Io, ext: string, atMost = Infinity): Uint8Array {
+export function readBytes(path: string, io: Io, ext: string, atMost = MOST_BYTES): Uint8Array {
   const isInput = path === '-';
   const name = isInput ? 'the standard input' : path;
   let bytes: Uint8Array | null = null;
   try {
     if (isInput) bytes = io.readInput(atMost);
+    // A pipe or a device has no size, and perhaps no end.
+    else if (!isFile(path)) bytes = readStart(path, atMost);
     else if (statSync(path).size <= atMost) bytes = readFileSync(path);
   } catch (error) {
     throw new UsageError(readingProblem(name, ext, codeOf(error)));
@@ -33,6 +39,26 @@ export function decodeText(bytes: Uint8Array, { fatal = false } = {}): string {
   const isBig = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0);
   const encoding = isLittle ? 'utf-16le' : isBig ? 'utf-16be' : 'utf-8';
   return new TextDecoder(encoding, { fatal }).decode(bytes).replaceAll(/\r\n?/g, '\n');
+}
+
+/** The first bytes of a plain file; null for anything that cannot be read twice, or at all. */
+export function peek(path: string): Uint8Array | null {
+  try {
+    return path !== '-' && isFile(path) ? readStart(path, 0) : null;
+  } catch {
+    // `readBytes` says why.
+    return null;
+  }
+}
+
+/** A file, whole or a little more than `atMost` bytes of it. */
+function readStart(path: string, atMost: number): Uint8Array {
+  const file = openSync(path, 'r');
+  try {
+    return readOpen(file, atMost);
+  } finally {
+    closeSync(file);
+  }
 }
 
 /** What is left to read of an open file or pipe; beyond `atMost` bytes the rest stays there. */

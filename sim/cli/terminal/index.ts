@@ -9,6 +9,7 @@ export {
   isFile,
   isFolder,
   makeFolder,
+  peek,
   readBytes,
   writingProblem,
 } from './files.ts';

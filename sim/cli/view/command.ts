@@ -6,6 +6,7 @@ import type { Session } from '../terminal/index.ts';
 import { catalogueOf, retold, taleLines } from '../report/index.ts';
 import type { ViewFlags } from './flags.ts';
 import { requirePage } from './built-page.ts';
+import { readTraceBytes, unusableTrace } from '../input/index.ts';
 
 /** Returns the exit code, when the page is written or the server has been stopped. */
 export async function viewCommand(
@@ -29,26 +30,34 @@ export async function viewCommand(
     );
   }
   requirePage();
+  const files = paths.map((path) => open(path, session));
   const own = await ownModuleIn(
-    paths.map((path) => check(path, session)),
+    files.map(({ store }) => store.header.scenario.text),
     session,
   );
   const source = { replay: replayCommand(paths, session), ...own };
-  const story = await storyOf(paths, flags, session);
+  const story = await storyOf(paths, flags, session, files[0]?.store.bytes);
   if (flags.html === undefined) {
     const { serve } = await import('./server.ts');
     return serve(paths, { ...source, story }, flags, session);
   }
-  const traces = paths.map((path) => embedded(path, readBytes(path, session.io, '.msgpack')));
+  const traces = files.map((file) => embedded(file.path, file.store.bytes, file));
   writeWhole(flags.html, pageOf({ traces, ...source, story: story() }), paths);
   session.io.print(`${flags.html}\n`);
   return ExitCode.ok;
 }
 
 /** Tells one trace as it is when asked. Code that it names runs only with `--story`. */
-async function storyOf(paths: readonly string[], flags: ViewFlags, { io }: Session) {
+async function storyOf(
+  paths: readonly string[],
+  flags: ViewFlags,
+  { io }: Session,
+  read?: Uint8Array,
+) {
   const [path = ''] = paths;
-  const bytes = () => readBytes(path, io, '.msgpack');
+  // Only under a server does the file change.
+  const kept = flags.html === undefined ? undefined : read;
+  const bytes = () => kept ?? readBytes(path, io, '.msgpack');
   const catalogue = flags.story === true ? await catalogueOf(bytes()) : undefined;
   return () => {
     const tale = paths.length === 1 && isFile(path) ? retold(bytes(), catalogue) : null;
@@ -73,15 +82,12 @@ function refuseContradictions(paths: readonly string[], flags: ViewFlags): void 
   if (problems.length > 0) throw new UsageError(problems.join('\n'));
 }
 
-/** The text of the trace's scenario; a damaged trace is told, and shown as far as it goes. */
-function check(path: string, { io, call }: Session): string {
-  const { store, problem } = openStore(readBytes(path, io, '.msgpack'));
-  if (store === null) {
-    const hint = /\.ya?ml$/i.test(path) ? `; to run a scenario: ${call} ${path}` : '';
-    throw new UsageError(`${path}: ${problem ?? 'it is empty'}${hint}`);
-  }
-  if (problem !== null) io.note(`${path}: ${problem}\n`);
-  return store.header.scenario.text;
+/** A damaged trace is reported, and shown as far as it goes. */
+function open(path: string, session: Session) {
+  const { store, problem } = openStore(readTraceBytes(path, session));
+  if (store === null) throw unusableTrace(path, problem, session);
+  if (problem !== null) session.io.note(`${path}: ${problem}\n`);
+  return { path, store, problem };
 }
 
 /** The user's own protocol for the page, if a scenario names one, from the present folder. */

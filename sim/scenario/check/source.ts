@@ -9,14 +9,17 @@ import {
   visit,
   type Document,
   type Node,
+  type Pair,
+  type YAMLMap,
 } from 'yaml';
 import type { Located } from './issues.ts';
 import type { Problem } from './problems.ts';
 import { printable } from '../../values/index.ts';
 import { typographyIn } from './typography.ts';
+import { firstAbyss, firstJunk, PARSABLE } from './unparsable.ts';
 
 /** A text of a scenario is not longer than this many characters. */
-const LONGEST = 4_000_000;
+export const LONGEST_TEXT = 4_000_000;
 
 export interface Source {
   /** The data, as plain values; undefined when the text has no usable one. */
@@ -27,8 +30,22 @@ export interface Source {
   locate(located: Located): Problem;
 }
 
-/** Reads a text; whatever it is, nothing is thrown. */
+/** Opening a scenario asks for its data several times. The syntax tree is too large to keep. */
+let last: { readonly text: string; readonly data: unknown } | undefined;
+
+/** Reads a text; whatever it is, nothing is thrown. The caller may change the data. */
 export function readSource(text: string, file: string): Source {
+  let source: Source | undefined;
+  const parsed = () => (source ??= parse(text, file));
+  if (last?.text !== text) {
+    if (parsed().problems.length > 0) return parsed();
+    last = { text, data: parsed().data };
+  }
+  const data = normalise(last.data, { left: MOST_VALUES }, 0);
+  return { data, problems: [], locate: (located) => parsed().locate(located) };
+}
+
+function parse(text: string, file: string): Source {
   const lines = text.split(/\r\n|\r|\n/);
   const problem = (line: number, column: number, length: number, message: string): Problem => ({
     file,
@@ -42,8 +59,8 @@ export function readSource(text: string, file: string): Source {
     const problems = [problem(line, column, 1, message)];
     return { data: undefined, problems, locate: ({ message: m }) => problem(1, 1, 1, m) };
   };
-  if (text.length > LONGEST)
-    return only(`the text has ${text.length} characters; expected at most ${LONGEST}`);
+  if (text.length > LONGEST_TEXT)
+    return only(`the text has ${text.length} characters; expected at most ${LONGEST_TEXT}`);
   const junk = firstJunk(lines);
   if (junk !== null)
     return only(
@@ -58,7 +75,9 @@ export function readSource(text: string, file: string): Source {
   const counter = new LineCounter();
   let document: Document.Parsed;
   try {
-    document = parseDocument(text, { lineCounter: counter, prettyErrors: false, merge: false });
+    // The parser would compare each key with all before it.
+    const options = { prettyErrors: false, merge: false, uniqueKeys: false };
+    document = parseDocument(text, { lineCounter: counter, ...options });
   } catch (error) {
     return only(
       `cannot be read as YAML: ${error instanceof Error ? error.message : String(error)}`,
@@ -80,26 +99,36 @@ function syntaxProblems(document: Document.Parsed, text: string, at: At): Proble
   const problems = typographyIn(document, text).map(([from, message]) => at(from, from, message));
   const told = new Set(problems.map(({ line }) => line));
   for (const { code, message, pos } of [...document.errors, ...document.warnings]) {
-    const problem = at(
-      pos[0],
-      pos[0],
-      syntaxMessage(code, message, text.slice(pos[0], pos[0] + 100)),
-    );
+    const problem = at(pos[0], pos[0], syntaxMessage(code, message));
     // One slip makes a parser stumble over the rest of the line.
     if (told.has(problem.line)) continue;
     told.add(problem.line);
     problems.push(problem);
     if (code === 'MULTIPLE_DOCS') break;
   }
+  visit(document, {
+    Map(_key, { items }) {
+      const seen = new Set<unknown>();
+      for (const { key } of items) {
+        if (!isScalar(key)) continue;
+        if (seen.has(key.value)) {
+          const [from] = rangeOf(key) ?? [0];
+          const word = firstKey(text.slice(from, from + 100));
+          const message = `the key "${word}" is already there: a key may stand only once`;
+          const problem = at(from, from, message);
+          if (!told.has(problem.line)) problems.push(problem);
+        }
+        seen.add(key.value);
+      }
+    },
+  });
   return problems;
 }
 
-function syntaxMessage(code: string, message: string, found: string): string {
+function syntaxMessage(code: string, message: string): string {
   switch (code) {
     case 'TAB_AS_INDENT':
       return 'expected spaces for indentation, found a tab';
-    case 'DUPLICATE_KEY':
-      return `the key "${firstKey(found)}" is already there: a key may stand only once`;
     case 'MULTIPLE_DOCS':
       return 'expected one document in a file, found a second one behind ---';
     case 'UNEXPECTED_TOKEN':
@@ -158,7 +187,7 @@ function toData(document: Document.Parsed, at: At, problems: Problem[]): unknown
 const GROUP = /^(?:leader|followers|minority|majority|any|region:.+)$/;
 
 /** More than the longest text can have without aliases. */
-const MOST_VALUES = LONGEST / 2;
+const MOST_VALUES = LONGEST_TEXT / 2;
 
 /**
  * Turns `{leader: null}`, which YAML reads in an unquoted {leader}, back into '{leader}'. `room`:
@@ -184,9 +213,7 @@ function locate(document: Document.Parsed, { path, at: which, message }: Located
   for (const [depth, key] of path.entries()) {
     while (isAlias(node)) node = node.resolve(document);
     if (isMap(node)) {
-      const pair = node.items.find(
-        (item) => isScalar(item.key) && String(item.key.value) === String(key),
-      );
+      const pair = pairsOf(node).get(String(key));
       if (pair === undefined) break;
       const isLast = depth === path.length - 1;
       node = pair.value;
@@ -206,41 +233,18 @@ function locate(document: Document.Parsed, { path, at: which, message }: Located
   return at(from, to, message);
 }
 
-/** So many levels the parser can take without running out of stack. */
-const PARSABLE = 500;
+/** A mapping may have a problem at each of very many keys. */
+const indexes = new WeakMap<YAMLMap, ReadonlyMap<string, Pair>>();
 
-/**
- * Line and column from which the text is nested deeper than that, in brackets or in items that
- * begin on one line (`- - - x`). Brackets in quotes count, too: no text has so many that stay open.
- */
-function firstAbyss(lines: readonly string[]): [number, number] | null {
-  let brackets = 0;
-  for (const [i, line] of lines.entries()) {
-    let items = 0;
-    let isStart = true;
-    for (let at = 0; at < line.length; at++) {
-      const character = line.charAt(at);
-      if (character === '[' || character === '{') brackets++;
-      else if (character === ']' || character === '}') brackets = Math.max(0, brackets - 1);
-      else if (isStart && '-?:'.includes(character)) items++;
-      isStart &&= ' \t-?:'.includes(character);
-      if (brackets > PARSABLE || items > PARSABLE) return [i + 1, at + 1];
-    }
-  }
-  return null;
+function pairsOf(map: YAMLMap): ReadonlyMap<string, Pair> {
+  const named = (pair: Pair) =>
+    isScalar(pair.key) ? [[String(pair.key.value), pair] as const] : [];
+  const pairs = indexes.get(map) ?? new Map(map.items.flatMap(named));
+  indexes.set(map, pairs);
+  return pairs;
 }
 
 function rangeOf(node: unknown): readonly [number, number] | null {
   const range = (node as Node | null)?.range;
   return range === null || range === undefined ? null : [range[0], range[1]];
-}
-
-/** Line and column of the first character that no YAML text has. */
-function firstJunk(lines: readonly string[]): [number, number] | null {
-  for (const [i, line] of lines.entries()) {
-    // oxlint-disable-next-line no-control-regex -- control characters are what is looked for
-    const column = line.search(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f\ufffd]/);
-    if (column >= 0) return [i + 1, column + 1];
-  }
-  return null;
 }

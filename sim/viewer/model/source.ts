@@ -8,6 +8,8 @@ export interface PageTrace {
   readonly data?: string;
   /** Its checksums were right when it was put into the page. */
   readonly isChecked?: boolean;
+  /** What was wrong with the file behind the part that the page holds. */
+  readonly problem?: string;
   /** Where the server has it. */
   readonly url?: string;
 }

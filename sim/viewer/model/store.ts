@@ -3,15 +3,20 @@
  * that are decoded when somebody looks at them. A million events fit; their objects would not.
  */
 import type { Panel } from '../../engine/index.ts';
-import { FrameType, readTrace, stateAfter, traceDecoder, writeTrace } from '../../trace/index.ts';
-import type {
-  ClusterState,
-  Snapshot,
-  TracedViolation,
-  TraceEvent,
-  TraceFooter,
-  TraceHeader,
-  TraceStart,
+import {
+  FrameType,
+  readFrame,
+  readTrace,
+  stateAfter,
+  traceDecoder,
+  writeTrace,
+  type ClusterState,
+  type Snapshot,
+  type TracedViolation,
+  type TraceEvent,
+  type TraceFooter,
+  type TraceHeader,
+  type TraceStart,
 } from '../../trace/index.ts';
 import { emptyColumns, fillColumns, Stems, type Columns } from './packed/columns.ts';
 import { isSound, packedEvents, walkFrames, type Frame } from './frames.ts';
@@ -56,7 +61,7 @@ export class Store {
   private readonly decoded = new Map<number, readonly TraceEvent[]>();
   private readonly decoder = traceDecoder();
 
-  /** The bytes must be those of a whole trace or window (`openStore` sees to it). */
+  /** The bytes must be those of a sound trace or a part of one (`openStore` sees to it). */
   constructor(bytes: Uint8Array, frames: readonly Frame[]) {
     this.bytes = bytes;
     const [header, start] = frames as [Frame, Frame];
@@ -168,6 +173,9 @@ export class Store {
 /** Events in a block: `snapshotEvery` of the format. */
 const BLOCK = 500;
 
+/** Frames from which on a damaged file is trusted as far as its checksums fit, like a whole one. */
+const LONG = 40;
+
 export interface OpenedStore {
   readonly store: Store | null;
   /** A sentence; null when all is well. */
@@ -180,9 +188,18 @@ export interface OpenedStore {
  */
 export function openStore(bytes: Uint8Array, isChecked = false): OpenedStore {
   const { frames, isWhole } = walkFrames(bytes);
-  const isGood = isWhole && (isChecked || frames.every((frame) => isSound(bytes, frame)));
-  if (isGood && hasOrder(frames, isChecked))
-    return { store: new Store(bytes, frames), problem: null };
+  const broken = isChecked ? -1 : frames.findIndex((frame) => !isSound(bytes, frame));
+  const sound = broken < 0 ? frames : frames.slice(0, broken);
+  if (hasOrder(sound, isChecked)) {
+    if (isChecked || (isWhole && broken < 0))
+      return { store: new Store(bytes, sound), problem: null };
+    const { type, end } = sound.at(-1) as Frame;
+    const damage = sound.length < LONG || type === FrameType.footer ? null : readFrame(bytes, end);
+    if (typeof damage === 'string') {
+      const store = new Store(bytes.subarray(0, end), sound);
+      return { store, problem: `${damage}; ${store.count} events can be used` };
+    }
+  }
   const { trace, problem } = readTrace(bytes);
   if (trace === null) return { store: null, problem };
   const usable = writeTrace({ ...trace, footer: trace.footer });

@@ -3,7 +3,7 @@ import { batch, computed, effect, signal, untracked, type Signal } from '@preact
 import { align, follow, type Alignment } from '../model/align.ts';
 import type { PlayedLesson } from '../model/lesson.ts';
 import { formatHash, parseHash } from '../model/permalink.ts';
-import type { PageSource } from '../model/source.ts';
+import type { PageSource, PageTrace } from '../model/source.ts';
 import { openStore } from '../model/store.ts';
 import { filterText, Side, slice } from './side.ts';
 import { isCalm } from './theme.ts';
@@ -49,10 +49,10 @@ export const divergence = computed(() => {
 });
 
 /** Opens bytes as a trace; shows why when it cannot. */
-export function openSide(name: string, bytes: Uint8Array, isChecked = false): Side | null {
-  const { store, problem: sentence } = openStore(bytes, isChecked);
+export function openSide(name: string, bytes: Uint8Array, known?: PageTrace): Side | null {
+  const { store, problem: sentence } = openStore(bytes, known?.isChecked);
   if (store !== null) {
-    const opened = new Side(name, store, sentence);
+    const opened = new Side(name, store, known?.problem ?? sentence);
     scanOn(opened);
     return opened;
   }

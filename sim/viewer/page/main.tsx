@@ -44,7 +44,7 @@ function run(script: string): void {
 async function load(given: PageSource): Promise<void> {
   const opened: Side[] = [];
   for (const trace of given.traces) {
-    const one = openSide(trace.name, await bytesOf(trace), trace.isChecked);
+    const one = openSide(trace.name, await bytesOf(trace), trace);
     if (one !== null) opened.push(one);
   }
   const [before] = sides.value;

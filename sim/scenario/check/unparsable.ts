@@ -1,0 +1,40 @@
+/** What is looked for in a text before the YAML parser gets it. */
+
+/** So many levels the parser can take without running out of stack. */
+export const PARSABLE = 500;
+
+/**
+ * Line and column from which the text is nested deeper than that, in brackets, by indentation or in
+ * items that begin on one line (`- - - x`). Quoted text counts too: none goes so deep.
+ */
+export function firstAbyss(lines: readonly string[]): [number, number] | null {
+  let brackets = 0;
+  /** The columns at which the open blocks begin. */
+  const blocks: number[] = [];
+  for (const [i, line] of lines.entries()) {
+    const indent = line.search(/\S/);
+    if (indent < 0 || line[indent] === '#') continue;
+    while ((blocks.at(-1) ?? -1) >= indent) blocks.pop();
+    blocks.push(indent);
+    let isStart = true;
+    for (let at = indent; at < line.length; at++) {
+      const character = line.charAt(at);
+      if (character === '[' || character === '{') brackets++;
+      else if (character === ']' || character === '}') brackets = Math.max(0, brackets - 1);
+      else if (isStart && at > indent && '-?:'.includes(character)) blocks.push(at);
+      isStart &&= ' \t-?:'.includes(character);
+      if (brackets > PARSABLE || blocks.length > PARSABLE) return [i + 1, at + 1];
+    }
+  }
+  return null;
+}
+
+/** Line and column of the first character that no YAML text has. */
+export function firstJunk(lines: readonly string[]): [number, number] | null {
+  for (const [i, line] of lines.entries()) {
+    // oxlint-disable-next-line no-control-regex -- control characters are what is looked for
+    const column = line.search(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f\ufffd]/);
+    if (column >= 0) return [i + 1, column + 1];
+  }
+  return null;
+}
