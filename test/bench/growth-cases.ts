@@ -1,0 +1,125 @@
+/** The commands whose growth is measured, and their inputs at any size. */
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { listAppendHistory, objectHistory, registerHistory, spoil } from './histories.ts';
+import { BUILT, costOf } from './process.ts';
+
+export interface Case {
+  readonly what: string;
+  /** One that costs next to nothing, and the one that is compared with ten times as much. */
+  readonly sizes: readonly [least: number, usual: number];
+  /** Writes the input and returns the arguments. */
+  readonly command: (size: number) => readonly string[];
+  readonly code?: number;
+  /** From the output, where the work is not the size. */
+  readonly workOf?: (out: string) => number;
+}
+
+/** Writes values as lines of JSON, which is YAML too, and returns the path. */
+type Write = (name: string, values: readonly object[]) => string;
+
+const CLIENTS = 5;
+
+/** Of the scenario in `traces`. */
+const EVENTS_PER_MS = 1.13;
+
+export function casesIn(folder: string): Case[] {
+  const write: Write = (name, values) => {
+    writeFileSync(join(folder, name), values.map((one) => `${JSON.stringify(one)}\n`).join(''));
+    return join(folder, name);
+  };
+  const runs = [
+    ...runsOf('raft', 'Raft', write),
+    ...runsOf('conflict-resolution', 'gossip', write),
+  ];
+  return [...checks(write), validation(write), ...runs, ...traces(folder, write)];
+}
+
+function checks(write: Write): Case[] {
+  const check = (what: string, make: (size: number) => readonly object[], code = 0): Case => ({
+    what: `check ${what}`,
+    sizes: [100, 10_000],
+    command: (size) => ['check', write('history.jsonl', make(size)), '--json'],
+    code,
+  });
+  return [
+    check('register', (size) => registerHistory(1, CLIENTS, size, 5)),
+    check('register, a stale read', (size) => spoil(registerHistory(1, CLIENTS, size, 0)), 1),
+    check('list-append', (size) => listAppendHistory(1, CLIENTS, size)),
+    check('set', setHistory),
+    ...['queue', 'counter', 'bank'].map((kind) =>
+      check(kind, (size) => objectHistory(kind, 1, CLIENTS, size)),
+    ),
+  ];
+}
+
+/** Adds that overlap, and one read: with many reads the file itself would be quadratic. */
+function setHistory(length: number): object[] {
+  const values = Array.from({ length }, (_, i) => i);
+  const at = (i: number) => ({ client: `c${i % CLIENTS}`, invokedAt: i, completedAt: i + 4 });
+  const adds = values.map((value) => ({
+    ...at(value),
+    input: { type: 'add', value },
+    output: null,
+  }));
+  const read = { ...at(length + CLIENTS), input: { type: 'read' }, output: values };
+  return [...adds, read].map((operation) => ({ ...operation, outcome: 'ok' }));
+}
+
+function scenarioOf(protocol: string, { nodes = 5, clients = 3, seconds = 5 }): object {
+  const sizes = { cluster_config: { nodes }, workload: { clients }, duration: `${seconds}s` };
+  return { name: 'growth', protocol, seed: 1, max_events: 10_000_000, ...sizes };
+}
+
+function validation(write: Write): Case {
+  const command = (length: number) => {
+    const faults = Array.from({ length }, (_, i) => {
+      return { at: `${i}ms`, [i % 2 === 0 ? 'crash' : 'restart']: 'n1' };
+    });
+    return [
+      'validate',
+      write('faults.yaml', [{ ...scenarioOf('raft', { seconds: 100 }), faults }]),
+    ];
+  };
+  return { what: 'validate faults', sizes: [10, 10_000], command };
+}
+
+function runsOf(protocol: string, name: string, write: Write): Case[] {
+  const sizes = { seconds: [1, 50], nodes: [3, 50], clients: [1, 30] } as const;
+  return Object.entries(sizes).map(([field, pair]) => ({
+    what: `run ${name}, ${pair[1]} to ${10 * pair[1]} ${field}`,
+    sizes: pair,
+    command(size) {
+      const file = write('run.yaml', [scenarioOf(protocol, { [field]: size })]);
+      return ['run', file, '--no-trace', '--json'];
+    },
+    workOf: (out) => (JSON.parse(out) as { events: number }).events,
+  }));
+}
+
+/** Of a run that goes wrong at its very end. */
+function traces(folder: string, write: Write): Case[] {
+  const pathOf = (events: number) => join(folder, `${events}.msgpack`);
+  const record = (events: number) => {
+    const partition = ['n1 n2', 'n3 n4'].map((side) => side.split(' '));
+    const faults = [{ at: `${Math.round(events / EVENTS_PER_MS)}ms`, partition }];
+    const late = { ...scenarioOf('raft', { nodes: 4, seconds: 1000 }), faults };
+    const file = write('late.yaml', [{ ...late, mutants: ['quorum-half'] }]);
+    return ['run', file, '--quiet', '--no-html', '--out', pathOf(events)];
+  };
+  const sizes = [1000, 100_000] as const;
+  const reading = (what: string, ...flags: string[]): Case => ({
+    what: `${what} events`,
+    sizes,
+    command(events) {
+      if (!existsSync(pathOf(events))) costOf([BUILT, ...record(events)], [1]);
+      return [what, pathOf(events), ...flags];
+    },
+  });
+  return [
+    { what: 'record events', sizes, command: record, code: 1 },
+    reading('replay'),
+    reading('view', '--html', join(folder, 'page.html')),
+    reading('shrink', '--jobs', '1', '--out', `${folder}/`),
+  ];
+}

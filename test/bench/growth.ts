@@ -1,0 +1,48 @@
+/**
+ * How the cost of whole commands grows with ten times the work. The exponent e of cost = work^e is
+ * 1 for linear growth and 2 for quadratic. GROWTH=<pattern> measures only the matching rows.
+ */
+import { execSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { casesIn, type Case } from './growth-cases.ts';
+import { BUILT, costOf } from './process.ts';
+import type { Row } from './table.ts';
+
+/** That of n log n from 10,000 to 100,000. */
+const BOUND = 1.1;
+
+/** Less than this above a command's start is noise, and counts as this much. */
+const NOISE = { cpuMs: 200, peakMb: 30 };
+
+export function growthBench(): object {
+  execSync('npm run --silent build');
+  const folder = mkdtempSync(join(tmpdir(), 'schism-growth-'));
+  const wanted = new RegExp(process.env['GROWTH'] ?? '');
+  try {
+    const cases = casesIn(folder).filter(({ what }) => wanted.test(what));
+    return { goals: cases.flatMap(rowsOf) };
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+function rowsOf({ what, sizes: [least, usual], command, code = 0, workOf }: Case): Row[] {
+  const measure = (size: number) => {
+    const cost = costOf(['--max-old-space-size=2048', BUILT, ...command(size)], [code]);
+    return { ...cost, work: workOf?.(cost.out) ?? size };
+  };
+  const [start, small, large] = [measure(least), measure(usual), measure(10 * usual)];
+  const row = (field: keyof typeof NOISE, name: string, unit: string): Row => {
+    const net = (cost: typeof start) => Math.max(NOISE[field], cost[field] - start[field]);
+    const work = (large.work - start.work) / (small.work - start.work);
+    const measured = Number((Math.log(net(large) / net(small)) / Math.log(work)).toFixed(2));
+    const baseline = [small, large]
+      .map((cost) => `${cost.work.toLocaleString('en')}: ${Math.round(cost[field])} ${unit}`)
+      .join(', ');
+    console.error(`  ${what}, ${name}: ${measured} (${baseline})`);
+    return { what: `${what}: exponent of ${name}`, measured, goal: { atMost: BOUND }, baseline };
+  };
+  return [row('cpuMs', 'time', 'ms'), row('peakMb', 'memory', 'MB')];
+}
