@@ -16,8 +16,9 @@ export function noticeProtocols() {
     execSync('npm run --silent generate', { cwd: protocols, stdio: ['ignore', 2, 2] });
 }
 
-export function writeProtocolLists() {
-  for (const { path, text } of lists()) writeFileSync(path, text);
+/** @param {string} [mark] lists that end with one are not current */
+export function writeProtocolLists(mark = '') {
+  for (const { path, text } of lists()) writeFileSync(path, text + mark);
 }
 
 function lists() {

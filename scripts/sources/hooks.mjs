@@ -32,7 +32,7 @@ export async function load(url, context, next) {
     source = await compile(path, stamp);
     keep(kept, source);
   }
-  // Who imports a user's module needs tsx, which finds the exports of one that it made CommonJS.
+  // tsx may turn a user's module into CommonJS; only an `import()` that it rewrote unwraps that.
   if (/\bimport\(\w/.test(source)) return next(url, context);
   return { format: 'module', source, shortCircuit: true };
 }

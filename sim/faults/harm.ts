@@ -2,9 +2,9 @@
 import type { NodeRuntime, World } from '../engine/index.ts';
 import { isLying } from './byzantine.ts';
 import { decidersOf } from './electorate.ts';
-import { groups } from './links.ts';
-import { LinkRule } from './messages.ts';
-import { cutsInForce } from './partition.ts';
+import { groups } from './reach.ts';
+import { LinkRule } from './effects/links.ts';
+import { cutsInForce } from './effects/partitions.ts';
 
 /**
  * True unless some group with a quorum of the voters is free of faults: its nodes are up, with

@@ -5,6 +5,7 @@ export type { OwnLieContext, OwnLies } from './byzantine/liars.ts';
 export { leavesOf, valueAt } from './byzantine/structure.ts';
 export { combine } from './combine.ts';
 export { awaitCondition, holds, type Wait } from './condition.ts';
+export { cutsInForce } from './effects/partitions.ts';
 export { decidersOf } from './electorate.ts';
 export { behaviourNames } from './fault.ts';
 export type {
@@ -33,9 +34,7 @@ export {
   writeFault,
 } from './kinds/table.ts';
 export type { WritableKind } from './kinds/table.ts';
-export { groups } from './links.ts';
 export { shuffled } from './nodes.ts';
-export { cutsInForce } from './partition.ts';
 export {
   drawPlan,
   ordinaryFaults,
@@ -46,5 +45,6 @@ export {
   randomPartitions,
 } from './plan.ts';
 export type { PlanConfig, PlannedFault } from './plan.ts';
+export { groups } from './reach.ts';
 export { Timeline } from './timeline.ts';
 export { list, ms, verb } from './words.ts';

@@ -1,4 +1,4 @@
-/** The public face of scenarios: load, check, prepare. */
+/** Scenarios: load, check, prepare, write. */
 export type {
   Catalogue,
   ClusterFacts,

@@ -85,7 +85,7 @@ after_schedule: stop`);
   expect(ask('clocks', schedule('')).answer).toBe('yes');
 });
 
-test('yes is said on the context of invariants that were put to the test', () => {
+test('yes is said on the ground of invariants that were put to the test', () => {
   const late = scenarioOf(`name: nobody compares what the replicas have
 protocol: quorum-register
 cluster_config: { nodes: 3 }
@@ -99,7 +99,7 @@ invariants: [quorum-register/liveness]`);
   expect(ask('quorum', late).answer).toBe('unknown');
 });
 
-test('a schedule that cannot be performed is no context for any answer', () => {
+test('a schedule that cannot be performed is no ground for any answer', () => {
   const impossible = scenarioOf(`name: an answer is delivered before the question
 protocol: multi-paxos
 cluster_config: { nodes: 3 }

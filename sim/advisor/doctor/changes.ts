@@ -14,7 +14,7 @@ export interface Change {
 }
 
 /** A scenario with its protocol, and what was seen in a run of it. */
-export interface Subject {
+export interface Watched {
   readonly scenario: Scenario;
   readonly entry: ProtocolEntry;
   readonly watch: Watch;
@@ -23,7 +23,7 @@ export interface Subject {
 type Options = Readonly<Record<string, unknown>>;
 
 /** Without one of its deliberate errors; without all, for two may do the same harm. */
-export function withoutMutants({ scenario, entry }: Subject): Change[] {
+export function withoutMutants({ scenario, entry }: Watched): Change[] {
   const { mutants } = scenario;
   const change = (ids: readonly string[], culprit: string, does: string): Change => ({
     text: `leave out ${culprit}${does}`,
@@ -39,7 +39,7 @@ export function withoutMutants({ scenario, entry }: Subject): Change[] {
   return mutants.length > 1 ? [...each, all] : each;
 }
 
-export function withKeys({ scenario }: Subject): Change[] {
+export function withKeys({ scenario }: Watched): Change[] {
   const { retry } = scenario;
   if (retry.idempotency.required) return [];
   const idempotency = { ...retry.idempotency, required: true };
@@ -54,7 +54,7 @@ export function withKeys({ scenario }: Subject): Change[] {
 }
 
 /** As many nodes as it takes to survive those that lie or are down at a time. */
-export function withMoreNodes({ scenario, watch }: Subject): Change[] {
+export function withMoreNodes({ scenario, watch }: Watched): Change[] {
   const { cluster_config: cluster } = scenario;
   const { failureTolerance, byzantine } = factsOf(scenario);
   const factor = byzantine ? 3 : 2;
@@ -71,7 +71,7 @@ export function withMoreNodes({ scenario, watch }: Subject): Change[] {
 }
 
 /** As many of those who decide as it takes, where there are nodes enough. */
-export function withMoreMembers({ scenario, entry }: Subject): Change[] {
+export function withMoreMembers({ scenario, entry }: Watched): Change[] {
   const { option, members, what } = groupOf(entry, scenario);
   const { failureTolerance, byzantine, nodes } = factsOf(scenario);
   const needed = (byzantine ? 3 : 2) * failureTolerance + 1;
@@ -84,7 +84,7 @@ export function withMoreMembers({ scenario, entry }: Subject): Change[] {
 }
 
 /** Quorums that meet, when those that are in effect need not. */
-export function withQuorums({ scenario, entry }: Subject): Change[] {
+export function withQuorums({ scenario, entry }: Watched): Change[] {
   const options = meetingQuorums(entry, scenario);
   if (options === null) return [];
   const sizes = Object.entries(options)
@@ -102,7 +102,7 @@ export function withQuorums({ scenario, entry }: Subject): Change[] {
 }
 
 /** One option as its protocol would have it. */
-export function withDefaults({ scenario, entry }: Subject): Change[] {
+export function withDefaults({ scenario, entry }: Watched): Change[] {
   return Object.keys(scenario.options).flatMap((name) => {
     const { [name]: written, ...options } = scenario.options;
     const fallback = optionsOf(entry, { ...scenario, options })[name];
@@ -116,7 +116,7 @@ export function withDefaults({ scenario, entry }: Subject): Change[] {
 
 /** Some options as the protocol would have them. */
 export function withoutOptions(
-  subject: Pick<Subject, 'scenario' | 'entry'>,
+  subject: Pick<Watched, 'scenario' | 'entry'>,
   names: readonly string[],
 ): Change[] {
   const options = Object.entries(subject.scenario.options);
@@ -129,7 +129,7 @@ export function withoutOptions(
 
 /** Other words and switches, for the options that are written or for those that are not. */
 export function withOtherWords(
-  { scenario, entry }: Subject,
+  { scenario, entry }: Watched,
   which: 'written' | 'left out',
 ): Change[] {
   const shape = z.toJSONSchema(entry.optionsSchema, { io: 'input', unrepresentable: 'any' });
@@ -165,7 +165,7 @@ function valuesOf(
 
 /** A change that makes a difference, and that the protocol accepts. */
 function optionChange(
-  { scenario, entry }: Pick<Subject, 'scenario' | 'entry'>,
+  { scenario, entry }: Pick<Watched, 'scenario' | 'entry'>,
   options: Options,
   text: string,
   culprit: string,

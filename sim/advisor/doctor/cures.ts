@@ -9,7 +9,7 @@ import {
   withOtherWords,
   withQuorums,
   type Change,
-  type Subject,
+  type Watched,
 } from './changes.ts';
 import type { Remedy } from './finding.ts';
 import { withOtherProtocols } from './other-protocols.ts';
@@ -30,7 +30,7 @@ const MOST_EVENTS = 300_000;
  */
 export function curesOf(patient: Patient, ill: Examined): readonly Cure[] {
   const { scenario, watch, violated } = ill;
-  const subject: Subject = { scenario, entry: patient.entry, watch };
+  const subject: Watched = { scenario, entry: patient.entry, watch };
   const trial = new Trial(patient, ill);
   const single = [
     () => withoutMutants(subject),
@@ -73,7 +73,7 @@ export function wellRun(patient: Patient, scenario: Scenario, ill: Examined): Ex
 }
 
 /** When no single option makes the difference: as few of them as do together. */
-function fewestOptions(subject: Subject, trial: Trial): Cure | null {
+function fewestOptions(subject: Watched, trial: Trial): Cure | null {
   const options = Object.keys(subject.scenario.options);
   let [best] = options.length < 2 ? [] : trial.of(withoutOptions(subject, options));
   let names = options;

@@ -1,4 +1,4 @@
-/** Families of faults, and a scenario without those of one family. */
+/** The faults of one family in a scenario, and the scenario without them. */
 import { faultOf, hostNames, parseStep, type Scenario } from '../../scenario/index.ts';
 import { familyOf, kindsWith, type Family } from '../../faults/index.ts';
 

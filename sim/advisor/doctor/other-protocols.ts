@@ -1,12 +1,12 @@
 /** Other protocols for the same cluster, clients and faults, when one cannot keep a promise. */
 import type { ProtocolEntry, Scenario } from '../../scenario/index.ts';
-import type { Change, Subject } from './changes.ts';
+import type { Change, Watched } from './changes.ts';
 import type { Patient } from './patient.ts';
 
 /** Those that promise what was violated, or that are made for nodes that lie. */
 export function withOtherProtocols(
   { catalogue }: Patient,
-  { scenario, entry, watch }: Subject,
+  { scenario, entry, watch }: Watched,
   violated: string,
 ): Change[] {
   const lacks = watch.liars.size > 0 ? 'believes liars' : 'does not promise it';

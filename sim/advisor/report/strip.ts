@@ -45,7 +45,7 @@ export function strip(measured: Measured, times: Times | null): string {
   ].join('');
 }
 
-/** The colours of the classes, on light and on dark context. */
+/** The colours of the classes, on light and on dark ground. */
 export const stripStyle =
   '.served{fill:#2a7f62}.fault{fill:#e8b4a8}.axis{stroke:#777}' +
   '.tick{font:10px system-ui,sans-serif;fill:#666}' +

@@ -5,7 +5,7 @@
 import { list, needs, rowOf } from '../../faults/index.ts';
 import type { Attempt } from '../searching/index.ts';
 
-/** Cuts, losses and pauses are no needs: a shrunk run may as well leave a message undelivered. */
+/** Cuts, losses and pauses do not count: a shrunk run may as well leave a message undelivered. */
 export function shapeOf({ shrunk }: Attempt): string {
   if (shrunk === null) return 'could not be shrunk';
   const met = shrunk.steps.map(({ fault }) => fault && rowOf(fault['kind'] as string)?.need);

@@ -3,7 +3,7 @@ import { contentHash, describeMessage, EventKind, eventIdentity } from '../../en
 import { eventLabel, eventStem, findPending } from '../../engine/index.ts';
 import type { AnyMessage, Payload, PendingEvent, World } from '../../engine/index.ts';
 import type { LieFault } from '../fault.ts';
-import { findMessage } from '../one-message.ts';
+import { findMessage } from '../effects/one-message.ts';
 import type { Performed } from '../performed.ts';
 import { liarsOf } from './adversary.ts';
 import { delay, type Liars } from './liars.ts';

@@ -1,7 +1,7 @@
 /** The kinds of faults of clocks. */
 import { z } from 'zod';
 import { formatDuration, nodeRefs, signedDuration } from '../../values/index.ts';
-import { endClockStep, performClockDrift, performClockStep } from '../clock-skew.ts';
+import { endClockStep, performClockDrift, performClockStep } from '../effects/clocks.ts';
 import { list, ms, percent, verb } from '../words.ts';
 import { anyNode, form, lasting, type Rows } from './row.ts';
 

@@ -1,7 +1,7 @@
 /** The faults of disks: one kind, with its problems. */
 import { z } from 'zod';
 import { duration, formatDuration, nodeRefs } from '../../values/index.ts';
-import { endDiskProblems, performDisk } from '../disk-faults.ts';
+import { endDiskProblems, performDisk } from '../effects/disks.ts';
 import { list, ms } from '../words.ts';
 import { anyNode, form, lasting, type Rows } from './row.ts';
 

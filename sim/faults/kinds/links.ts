@@ -9,7 +9,7 @@ import {
   probability,
 } from '../../values/index.ts';
 import type { MessageFault } from '../fault.ts';
-import { endLinkFaults, performLinkFault } from '../messages.ts';
+import { endLinkFaults, performLinkFault } from '../effects/links.ts';
 import { linksFair, list, ms, percent } from '../words.ts';
 import { form, lasting, type Rows, type WrittenStep } from './row.ts';
 

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { LONGEST_US } from '../../engine/index.ts';
 import { nodeRefs } from '../../values/index.ts';
-import { performBreak } from '../connections.ts';
+import { performBreak } from '../effects/connections.ts';
 import {
   performCrash,
   performKill,
@@ -12,7 +12,7 @@ import {
   performStop,
   performUpgrade,
   performWipe,
-} from '../crash.ts';
+} from '../effects/nodes.ts';
 import { list } from '../words.ts';
 import { anyNode, asVerb, form, lasting, nodesForm, ofNodes, type Rows } from './row.ts';
 

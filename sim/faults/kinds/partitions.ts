@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { World } from '../../engine/index.ts';
 import { duration, formatDuration, nodeRef, nodeRefs } from '../../values/index.ts';
 import type { PartitionFault } from '../fault.ts';
-import { endPartitions, performPartition } from '../partition.ts';
+import { endPartitions, performPartition } from '../effects/partitions.ts';
 import type { Concrete } from '../shapes.ts';
 import { list, ms, networkHeals, verb } from '../words.ts';
 import { asVerb, form, type Rows } from './row.ts';

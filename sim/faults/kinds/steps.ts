@@ -4,9 +4,9 @@ import { describeCommand, type FaultAction } from '../../engine/index.ts';
 import { commandValue, nodeRef } from '../../values/index.ts';
 import { honestAgain } from '../byzantine/words.ts';
 import type { RequestFault } from '../fault.ts';
-import { performHeal } from '../heal.ts';
-import { performLose, performRepeat } from '../one-message.ts';
-import { performRequest } from '../request.ts';
+import { performHeal } from '../effects/heal.ts';
+import { performLose, performRepeat } from '../effects/one-message.ts';
+import { performRequest } from '../effects/request.ts';
 import { linksFair, list, networkHeals, verb } from '../words.ts';
 import { form, type Rows, type WrittenStep } from './row.ts';
 

@@ -1,8 +1,8 @@
 /** The words of a schedule: one step as text becomes one step as data, or a sentence why not. */
-import { verbKinds, type Condition, type Fault } from '../../faults/index.ts';
+import { faultKinds, verbKinds, type Condition, type Fault } from '../../faults/index.ts';
 import { conditionHelp, parseCondition } from './condition.ts';
 import { durationAdvice, parseDuration } from '../../values/index.ts';
-import { actorProblem, nodeProblem, type Names } from './nodes.ts';
+import { actorProblem, linkEndProblem, nodeProblem, type Names } from './nodes.ts';
 import { hint } from '../suggest.ts';
 
 /** One step of a script. `event` is a name as `findPending` understands it. */
@@ -84,7 +84,8 @@ function parseNodeFault(
   names: Names,
 ): ScriptStep | string {
   if (words.length === 0) return `expected a node behind "${kind}"`;
-  const problem = firstProblem(words, names);
+  const isCut = faultKinds[kind].form.names === 'links';
+  const problem = firstProblem(words, names, isCut ? linkEndProblem : nodeProblem);
   return problem ?? { type: 'fault', fault: { kind, nodes: words } };
 }
 
@@ -97,7 +98,7 @@ function parsePartition(words: readonly string[], names: Names): ScriptStep | st
   if (sides.length < 2 || sides.some((side) => side.length === 0)) {
     return 'expected sides with | between them, as in "partition n1 n2 | n3 n4 n5"';
   }
-  const problem = firstProblem(sides.flat(), names);
+  const problem = firstProblem(sides.flat(), names, linkEndProblem);
   return problem ?? { type: 'fault', fault: { kind: 'partition', sides } };
 }
 
@@ -148,9 +149,9 @@ function parseRun(words: readonly string[], names: Names): ScriptStep | string {
   return { type: 'run', forUs };
 }
 
-function firstProblem(nodes: readonly string[], names: Names): string | null {
+function firstProblem(nodes: readonly string[], names: Names, problemOf = nodeProblem): string | null {
   for (const node of nodes) {
-    const problem = nodeProblem(node, names);
+    const problem = problemOf(node, names);
     if (problem !== null) return problem;
   }
   return null;

@@ -1,8 +1,8 @@
 /** Clocks that jump, run fast or run slow. Timers that are armed already keep their time. */
-import type { World } from '../engine/index.ts';
-import type { NodeFault } from './fault.ts';
-import { namesOf, resolveNodes } from './nodes.ts';
-import type { Performed } from './performed.ts';
+import type { World } from '../../engine/index.ts';
+import type { NodeFault } from '../fault.ts';
+import { namesOf, resolveNodes } from '../nodes.ts';
+import type { Performed } from '../performed.ts';
 
 type Kind<K extends NodeFault['kind']> = Extract<NodeFault, { kind: K }>;
 

@@ -1,8 +1,8 @@
 /** Crash, kill, stop, upgrade, restart, wipe, pause, resume. */
-import { crash, kill, pause, resume, type NodeRuntime, type World } from '../engine/index.ts';
-import type { NodeFault } from './fault.ts';
-import { namesOf, resolveNodes } from './nodes.ts';
-import type { Performed } from './performed.ts';
+import { crash, kill, pause, resume, type NodeRuntime, type World } from '../../engine/index.ts';
+import type { NodeFault } from '../fault.ts';
+import { namesOf, resolveNodes } from '../nodes.ts';
+import type { Performed } from '../performed.ts';
 
 type Kind<K extends NodeFault['kind']> = Extract<NodeFault, { kind: K }>;
 

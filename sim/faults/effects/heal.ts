@@ -1,14 +1,14 @@
 /** Ends all faults of a family at once. */
-import type { World } from '../engine/index.ts';
-import { endByzantine } from './byzantine.ts';
-import { setClocks } from './clock-skew.ts';
-import { reviveNodes } from './crash.ts';
-import { endDiskProblems } from './disk-faults.ts';
-import type { HealFault } from './fault.ts';
-import { endLinkFaults } from './messages.ts';
-import { endPartitions } from './partition.ts';
-import type { Performed } from './performed.ts';
-import type { Family } from './kinds/row.ts';
+import type { World } from '../../engine/index.ts';
+import { endByzantine } from '../byzantine.ts';
+import { setClocks } from './clocks.ts';
+import { reviveNodes } from './nodes.ts';
+import { endDiskProblems } from './disks.ts';
+import type { HealFault } from '../fault.ts';
+import { endLinkFaults } from './links.ts';
+import { endPartitions } from './partitions.ts';
+import type { Performed } from '../performed.ts';
+import type { Family } from '../kinds/row.ts';
 
 /** In this order: nodes start on healthy disks with true clocks, in a whole network. */
 const healers: readonly (readonly [Family, (world: World) => string[]])[] = [

@@ -1,8 +1,8 @@
 /** What happens to one message on its way: it is lost, or a copy of it arrives as well. */
-import { contentHash, eventStem, mayHappen, retransmit } from '../engine/index.ts';
-import type { PendingEvent, World } from '../engine/index.ts';
-import type { OneMessageFault } from './fault.ts';
-import type { Performed } from './performed.ts';
+import { contentHash, eventStem, mayHappen, retransmit } from '../../engine/index.ts';
+import type { PendingEvent, World } from '../../engine/index.ts';
+import type { OneMessageFault } from '../fault.ts';
+import type { Performed } from '../performed.ts';
 
 type Kind<K extends OneMessageFault['kind']> = Extract<OneMessageFault, { readonly kind: K }>;
 

@@ -1,9 +1,9 @@
 /** Link faults: loss, duplicates, delay, reordering, old packets. Each is one rule. */
-import { drop, latencyOf, pass } from '../engine/index.ts';
-import type { Packet, Rule, Verdict, World } from '../engine/index.ts';
-import type { MessageFault } from './fault.ts';
-import { namesOf, resolve } from './nodes.ts';
-import type { Performed } from './performed.ts';
+import { drop, latencyOf, pass } from '../../engine/index.ts';
+import type { Packet, Rule, Verdict, World } from '../../engine/index.ts';
+import type { MessageFault } from '../fault.ts';
+import { namesOf, resolve } from '../nodes.ts';
+import type { Performed } from '../performed.ts';
 
 /** Traces hold the names of rules, so this word is part of their format. */
 const PREFIX = 'weather: ';
@@ -76,7 +76,7 @@ export class LinkRule implements Rule {
   }
 }
 
-/** Begins a link fault; the same twice is one. */
+/** Begins a link fault, unless the same is in force. */
 export function performLinkFault(world: World, fault: MessageFault): Performed {
   const { between } = fault;
   const done: MessageFault =

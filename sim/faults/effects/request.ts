@@ -1,8 +1,8 @@
 /** A client's request out of a script. */
-import { EventKind, signAs, type Request, type World } from '../engine/index.ts';
-import type { RequestFault } from './fault.ts';
-import { resolveNodes } from './nodes.ts';
-import type { Performed } from './performed.ts';
+import { EventKind, signAs, type Request, type World } from '../../engine/index.ts';
+import type { RequestFault } from '../fault.ts';
+import { resolveNodes } from '../nodes.ts';
+import type { Performed } from '../performed.ts';
 
 /** Who asks; there is no such client, so answers go nowhere and no history is kept. */
 const CLIENT = 'script';

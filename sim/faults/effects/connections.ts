@@ -1,8 +1,14 @@
 /** Connections that break while both ends live, as when a firewall or a balancer forgets them. */
-import { EventKind, removeParts, resetOf, type OpenStream, type World } from '../engine/index.ts';
-import type { ConnectionFault } from './fault.ts';
-import { namesOf, resolveNodes } from './nodes.ts';
-import type { Performed } from './performed.ts';
+import {
+  EventKind,
+  removeParts,
+  resetOf,
+  type OpenStream,
+  type World,
+} from '../../engine/index.ts';
+import type { ConnectionFault } from '../fault.ts';
+import { namesOf, resolveNodes } from '../nodes.ts';
+import type { Performed } from '../performed.ts';
 
 /**
  * What is on its way in them is lost, and either end that knows of one gets a reset. Each learns of

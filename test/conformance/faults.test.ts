@@ -1,8 +1,10 @@
 /** Every kind of fault behaves as a fault: it heals, it forks, it repeats. */
 import { expect, test } from 'vitest';
-import type { Fault, FaultKind } from '../../sim/faults/index.ts';
+import { rowOf, writeFault, type Fault, type FaultKind } from '../../sim/faults/index.ts';
 import { faultKinds } from '../../sim/faults/kinds/table.ts';
-import { faultConformance } from '../conformance/fault.ts';
+import { faultOf, parseStep } from '../../sim/scenario/index.ts';
+import { timelineEntry } from '../../sim/scenario/schema/faults.ts';
+import { faultConformance } from './fault.ts';
 
 const halves = [
   ['n1', 'n2'],
@@ -62,3 +64,15 @@ test('every kind of fault has an example here', () => {
   const kinds = Object.keys(faultKinds) as FaultKind[];
   expect(kinds.filter((kind) => !covered.has(kind))).toEqual([]);
 });
+
+test.each(Object.entries(examples).filter(([, { kind }]) => rowOf(kind)?.form !== null))(
+  '%s: what is written as a step is read as the same fault',
+  (_name, fault) => {
+    const step = writeFault(fault);
+    const read =
+      typeof step === 'string'
+        ? parseStep(step, { nodes: 5, clients: 1, regions: ['eu', 'us'] })
+        : { fault: faultOf(timelineEntry.parse(step)) };
+    expect(read).toMatchObject({ fault });
+  },
+);

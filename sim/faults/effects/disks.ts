@@ -1,9 +1,9 @@
 /** Disks that lie, tear, forget, rot, slow down, fill up or fail. */
-import { crash, startSync, type World } from '../engine/index.ts';
-import { spare } from './crash.ts';
-import type { DiskFault } from './fault.ts';
-import { drawFault, namesOf, resolveNodes } from './nodes.ts';
-import type { Performed } from './performed.ts';
+import { crash, startSync, type World } from '../../engine/index.ts';
+import { spare } from './nodes.ts';
+import type { DiskFault } from '../fault.ts';
+import { drawFault, namesOf, resolveNodes } from '../nodes.ts';
+import type { Performed } from '../performed.ts';
 
 export function performDisk(world: World, fault: DiskFault): Performed {
   const { problem } = fault;

@@ -1,11 +1,11 @@
 /** Partitions: each is one rule of the network, asked before any message leaves. */
-import { drop, mix, pass, type AnyMessage } from '../engine/index.ts';
-import type { Packet, Rule, Verdict, World } from '../engine/index.ts';
-import { isolatedNodes } from './links.ts';
-import type { PartitionFault } from './fault.ts';
-import { namesOf } from './nodes.ts';
-import type { Performed } from './performed.ts';
-import { concrete, seversOf, type Concrete, type Severs } from './shapes.ts';
+import { drop, mix, pass, type AnyMessage } from '../../engine/index.ts';
+import type { Packet, Rule, Verdict, World } from '../../engine/index.ts';
+import { isolatedNodes } from '../reach.ts';
+import type { PartitionFault } from '../fault.ts';
+import { namesOf } from '../nodes.ts';
+import type { Performed } from '../performed.ts';
+import { concrete, seversOf, type Concrete, type Severs } from '../shapes.ts';
 
 const PREFIX = 'cut: ';
 
