@@ -6,8 +6,11 @@ export function drawPeer<Message, Timer extends string>(
   nodes: readonly NodeId[],
   effects: Effects<Message, Timer>,
 ): NodeId | undefined {
-  const others = nodes.filter((node) => node !== effects.self);
-  return others[others.length === 0 ? 0 : effects.choose(others.length)];
+  const own = nodes.indexOf(effects.self);
+  const others = own < 0 ? nodes.length : nodes.length - 1;
+  if (others === 0) return undefined;
+  const drawn = effects.choose(others);
+  return nodes[own >= 0 && drawn >= own ? drawn + 1 : drawn];
 }
 
 /**

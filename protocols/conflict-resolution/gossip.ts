@@ -59,7 +59,7 @@ function tell(state: ConflictState, peer: NodeId, effects: ConflictEffects): voi
     effects.send(peer, { type: 'Deltas', items, clock, upTo: lastChange });
     return;
   }
-  const entries = [...state.items.entries()].toSorted(([a], [b]) => (a < b ? -1 : 1));
+  const entries = state.items.entries().sort(([a], [b]) => (a < b ? -1 : 1));
   if (entries.length === 0) return;
   const items = entries.map(([key, item]) => ({ key, ...item }));
   effects.send(peer, { type: 'Whole', items, clock, upTo: lastChange });
@@ -69,15 +69,18 @@ function tell(state: ConflictState, peer: NodeId, effects: ConflictEffects): voi
 function merge(
   rules: ConflictRules,
   state: ConflictState,
-  { key, ...arriving }: KeyedItem,
+  { key, state: theirs, updates: known }: KeyedItem,
   effects: ConflictEffects,
 ): boolean {
   const { type } = state.options;
+  const arriving = { state: theirs, updates: known };
   const own = itemOf(rules, state, key);
   const merged = rules.merges(rules.types[type], own.state, arriving.state);
   const updates = join(own.updates, arriving.updates);
-  const isSame = canonicalText(merged) === canonicalText(own.state);
-  if (isSame && updates === own.updates) return false;
+  const isOld =
+    updates === own.updates &&
+    (merged === own.state || canonicalText(merged) === canonicalText(own.state));
+  if (isOld) return false;
   if (areConcurrent(own.updates, arriving.updates)) {
     state.conflicts++;
     const strategy = type === 'lww-register' ? 'LWW' : type;

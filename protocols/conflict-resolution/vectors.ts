@@ -17,6 +17,7 @@ export function join(one: Vector, other: Vector): Vector {
 
 /** Whether everything in the other is in this one. */
 export function includes(one: Vector, other: Vector): boolean {
+  if (one === other) return true;
   return Object.keys(other).every((writer) => (one[writer] ?? 0) >= (other[writer] ?? 0));
 }
 

@@ -120,13 +120,15 @@ function slice(
   roots: readonly number[],
   back: (event: TraceEvent) => readonly (number | undefined)[],
 ): number[] {
-  const reached = new Set<number>();
-  const open = [...roots];
-  for (let index = open.pop(); index !== undefined; index = open.pop()) {
-    const event = events[index];
-    if (event === undefined || reached.has(index)) continue;
-    reached.add(index);
-    for (const before of back(event)) if (before !== undefined) open.push(before);
+  const open = new Set(roots);
+  const reached: number[] = [];
+  // Causes come earlier, so one pass will do; the events of a long trace are read page by page.
+  for (let index = events.length - 1; index >= 0 && open.size > 0; index--) {
+    if (!open.delete(index)) continue;
+    reached.push(index);
+    for (const before of back(events[index] as TraceEvent)) {
+      if (before !== undefined) open.add(before);
+    }
   }
-  return [...reached].sort((a, b) => a - b);
+  return reached.reverse();
 }

@@ -49,10 +49,10 @@ export function same(a: unknown, b: unknown): boolean {
     for (let i = 0; i < a.length; i++) if (!same(a[i], b[i])) return false;
     return true;
   }
-  for (const field of Object.keys(a)) {
+  for (const field in a) {
     if (!same((a as Fields)[field], (b as Fields)[field])) return false;
   }
-  for (const field of Object.keys(b)) {
+  for (const field in b) {
     if ((b as Fields)[field] !== undefined && (a as Fields)[field] === undefined) return false;
   }
   return true;

@@ -1,32 +1,39 @@
-/** Applies patches to plain trees: a reader needs no more of immer than this. */
-import type { Patch } from './format.ts';
+/** Applies the patches of an event, and notices one that does not fit. */
+import type { Patch, TracedNode, TraceEvent } from './format.ts';
+import { own } from './own.ts';
 
 type Fields = Record<string | number, unknown>;
 
 /**
- * The tree after the patches; `tree` itself and all it shares with the result stay untouched.
- * Undefined when a patch does not fit the tree, as only a damaged trace can have it.
+ * Changes the nodes in place; with `copies`, only their list, and all else is copied first and
+ * noted there. False when a patch does not fit, as only a damaged trace can have it.
  */
-export function applyPatches(tree: object, patches: readonly Patch[]): object | undefined {
-  if (patches.length === 0) return tree;
-  const root = { tree };
-  // Containers made by this call: these may be changed in place.
-  const fresh = new Set<unknown>([root]);
-  for (const { op, path, value } of patches) {
-    let at: Fields = root;
-    let step: string | number = 'tree';
-    for (const next of path) {
-      const child = Object.hasOwn(at, step) ? at[step] : undefined;
-      if (typeof child !== 'object' || child === null || next === '__proto__') return undefined;
-      const copy = fresh.has(child) ? child : shallow(child);
-      fresh.add(copy);
-      at[step] = copy;
-      at = copy as Fields;
-      step = next;
+export function applyChanges(
+  nodes: TracedNode[],
+  { changes = [] }: TraceEvent,
+  copies?: Set<object>,
+): boolean {
+  return changes.every(
+    ({ node, patches }) =>
+      node < nodes.length && patches.every((patch) => apply(nodes, node, patch, copies)),
+  );
+}
+
+function apply(nodes: object, node: number, { op, path, value }: Patch, copies?: Set<object>) {
+  let at = nodes as Fields;
+  let step: string | number = node;
+  for (const next of path) {
+    let child = Object.hasOwn(at, step) ? at[step] : undefined;
+    if (typeof child !== 'object' || child === null || next === '__proto__') return false;
+    if (copies?.has(child) === false) {
+      child = at[step] = Array.isArray(child) ? child.slice() : { ...child };
+      copies.add(child as object);
     }
-    if (!write(at, step, op, value)) return undefined;
+    at = child as Fields;
+    step = next;
   }
-  return root.tree;
+  // Later patches must not change the value in the trace.
+  return write(at, step, op, copies !== undefined || value === undefined ? value : own(value));
 }
 
 function write(at: Fields, step: string | number, op: Patch['op'], value: unknown): boolean {
@@ -49,8 +56,4 @@ function shorten(list: unknown[], length: unknown): boolean {
   if (typeof length !== 'number' || !(length >= 0 && length <= list.length)) return false;
   list.length = Math.floor(length);
   return true;
-}
-
-function shallow(value: object): object {
-  return Array.isArray(value) ? [...(value as unknown[])] : { ...value };
 }

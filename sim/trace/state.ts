@@ -1,7 +1,11 @@
 /** The states of all nodes at any event of a trace: the nearest snapshot, then patches. */
+import { Immer } from 'immer';
 import { assert } from '../engine/index.ts';
 import type { Snapshot, Trace, TracedNode, TraceEvent } from './format.ts';
-import { applyPatches } from './patch.ts';
+import { applyChanges } from './patch.ts';
+
+// Not frozen: the results share parts with the caller's trace.
+const immer = new Immer({ autoFreeze: false });
 
 /** All nodes in order; what an event does not change is shared with the states before it. */
 export type ClusterState = readonly TracedNode[];
@@ -17,24 +21,18 @@ export function stateAt({ snapshots, events }: Trace, index: number): ClusterSta
     else high = middle - 1;
   }
   const snapshot = snapshots[low] as Snapshot;
-  let state: ClusterState = snapshot.nodes;
-  for (let i = snapshot.index + 1; i <= index; i++) {
-    const next = stateAfter(state, events[i] as TraceEvent);
-    assert(next !== null, 'the reader of a trace lets no patch pass that does not fit');
-    state = next;
-  }
-  return state;
+  return immer.produce(snapshot.nodes, (draft) => {
+    const fits = events
+      .slice(snapshot.index + 1, index + 1)
+      .every((event) => applyChanges(draft, event));
+    assert(fits, 'the reader of a trace lets no patch pass that does not fit');
+  });
 }
 
 /** The states after an event, given those before it; null when a patch does not fit. */
-export function stateAfter(state: ClusterState, { changes }: TraceEvent): ClusterState | null {
-  if (changes === undefined) return state;
+export function stateAfter(state: ClusterState, event: TraceEvent): ClusterState | null {
+  if (event.changes === undefined) return state;
+  // The viewer asks this of every event: drafts would take six times as long as plain copies.
   const next = [...state];
-  for (const change of changes) {
-    const node = next[change.node];
-    const changed = node && applyPatches(node, change.patches);
-    if (changed === undefined) return null;
-    next[change.node] = changed as TracedNode;
-  }
-  return next;
+  return applyChanges(next, event, new Set()) ? next : null;
 }

@@ -46,3 +46,25 @@ test('a change gives a new version, and a value that is stored is frozen', () =>
   expect(table.version).not.toBe(version);
   expect(Object.isFrozen(table.get('a'))).toBe(true);
 });
+
+test('a large table keeps the order of a Map, and knows what differs from a fork', () => {
+  const steps = fc.array(fc.tuple(fc.nat(600), fc.nat(4)), { maxLength: 400, size: 'max' });
+  const property = fc.property(fc.array(steps, { maxLength: 5 }), (rounds) => {
+    const table = new Table<number>();
+    const map = new Map<string, number>();
+    for (const round of rounds) {
+      const [fork, old] = [table.fork(), new Map(map)];
+      for (const [key, value] of round) {
+        for (const one of [table, map]) {
+          if (value === 0) one.delete(`k${key}`);
+          else one.set(`k${key}`, value);
+        }
+      }
+      expect(table.entries()).toEqual([...map]);
+      expect(table.entriesNotIn(fork)).toEqual([...map].filter(([k, v]) => old.get(k) !== v));
+      expect(fork.entriesNotIn(table)).toEqual([...old].filter(([k, v]) => map.get(k) !== v));
+      expect(table.hash(1)).toBe(tableOf([...map]).hash(1));
+    }
+  });
+  fc.assert(property, { seed: SEED, numRuns: 20 });
+});

@@ -2,6 +2,9 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { traceDecoder, traceEncoder } from '../../sim/trace/file/codec.ts';
+import { packEvent } from '../../sim/trace/file/pack-event.ts';
+import { Packer } from '../../sim/trace/file/packer.ts';
+import { eventSchema, type TraceEvent } from '../../sim/trace/format.ts';
 import { scan } from '../../sim/trace/file/scan.ts';
 
 const back = (value: unknown) => {
@@ -49,4 +52,49 @@ test('an extension inside of extensions is refused by its depth, and other types
   expect(scan(inner)).toBe('values are nested more than 100 deep');
   expect(scan(Uint8Array.of(0xd4, 0xff, 0))).toMatch(/begins nothing that a trace may hold/);
   expect(scan(Uint8Array.of(0xc7, 9, 1, 0))).toBe('the value ends too early');
+});
+
+function expectLibraryBytes(bytes: Uint8Array, value: unknown): void {
+  expect(Buffer.compare(bytes, traceEncoder().encode(value))).toBe(0);
+}
+
+test('the packer writes any value as the library does (seed 3)', () => {
+  const edges = [5, 7, 8, 16, 32, 53].flatMap((bits) => [-1, 0, 1].map((by) => 2 ** bits + by));
+  const sizes = [15, 16, 31, 32, 255, 256, 65_535, 65_536];
+  const packer = new Packer();
+  const check = (value: unknown) => expectLibraryBytes(packer.pack([value]), [value]);
+  check([edges, edges.map((edge) => -edge), -0, NaN, Infinity]);
+  for (const length of sizes) {
+    const list = Array.from({ length }, (_, i) => i);
+    check(['x'.repeat(length), list, Object.fromEntries(list.entries())]);
+  }
+  const values = [anyText, fc.double(), fc.integer(), fc.constantFrom(null, undefined, true)];
+  fc.assert(fc.property(fc.anything({ key: anyText, values }), check), { seed: 3, numRuns: 300 });
+});
+
+test('long lists that share a stretch of entries are each written as they are (seed 4)', () => {
+  const log = Array.from({ length: 120 }, (_, i) => ({ term: i * 9 }));
+  const part = fc
+    .tuple(fc.nat(50), fc.nat(40), fc.nat(90))
+    .map(([from, more, other]) =>
+      log.slice(from, from + 30 + more).toSpliced(other, 1, { term: -1 }),
+    );
+  const packer = new Packer();
+  const check = (logs: object) => expectLibraryBytes(packer.pack(logs), logs);
+  fc.assert(fc.property(fc.array(part), check), { seed: 4 });
+});
+
+test('an event is written with every field of the format, whatever its texts (seed 5)', () => {
+  const check = (text: string, value: string) => {
+    const patches = [{ op: 'add', path: [value], value, before: 1 }];
+    const event = {
+      ...Object.fromEntries(Object.keys(eventSchema.shape).map((field) => [field, text])),
+      sends: [{ from: 0, to: 1, type: value, content: 2, dropped: 'loss' }],
+      changes: [{ node: 0, patches }],
+    };
+    const packer = new Packer();
+    packer.push(event as TraceEvent, packEvent);
+    expect(traceDecoder().decode(packer.takeList(1))).toEqual([event]);
+  };
+  fc.assert(fc.property(anyText, anyText, check), { seed: 5 });
 });

@@ -240,3 +240,15 @@ test('the scanner passes what the encoder writes, and nothing with a byte more o
   expect(scan(encode(nested(100), { maxDepth: 200 }))).toBeNull();
   expect(scan(encode(nested(101), { maxDepth: 200 }))).toContain('100 deep');
 });
+
+test('a trace that is read page by page is the same trace, whole or cut off', () => {
+  const { bytes } = recordPinger({ seed: '1', nodes: 2 }, 4700);
+  for (const file of [bytes, long.subarray(0, -300)]) {
+    const [paged, kept] = [true, false].map((isPaged) => readTrace(file, { isPaged }));
+    expect(JSON.stringify(paged)).toBe(JSON.stringify(kept));
+    const { events } = paged?.trace ?? whole;
+    expect(events.slice(0, 3)).toEqual(kept?.trace?.events.slice(0, 3));
+    expect(Object.keys(events).length).toBe(events.length);
+    expect(events[events.length]).toBeUndefined();
+  }
+});

@@ -10,7 +10,7 @@ export const knowledgeGrows: Invariant = {
   create: () => new KnowledgeGrows(new Map()),
 };
 
-/** O(keys) after an event that changed a replica, else O(1). */
+/** O(changed keys) after an event that changed a replica, else O(1). */
 class KnowledgeGrows implements Monitor {
   private readonly seen: Map<number, Before>;
 
@@ -21,9 +21,9 @@ class KnowledgeGrows implements Monitor {
   afterEvent(world: WorldView, node: number): Finding | null {
     const change = changeOf(world, node, this.seen);
     if (change === null) return null;
-    for (const [key, item] of change.before.entries()) {
+    for (const [key, item] of change.before.entriesNotIn(change.state.items)) {
       const now = change.state.items.get(key);
-      if (now === item || includes(now?.updates, item.updates)) continue;
+      if (includes(now?.updates, item.updates)) continue;
       const name = nodeIdOf(world, node);
       const [had, has] = [item.updates, now?.updates ?? {}].map((one) => JSON.stringify(one));
       return {

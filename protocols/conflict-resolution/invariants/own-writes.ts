@@ -40,7 +40,7 @@ interface Seen {
   readonly contexts: Readonly<Record<string, Plain>>;
 }
 
-/** O(keys + clients) after an event in which a replica made an update, else O(1). */
+/** O(contexts of clients at the replica + changed keys) after an event. */
 class OwnWrites implements Monitor {
   private readonly check: Check;
   private readonly type: ConflictOptions['type'];
@@ -66,8 +66,8 @@ class OwnWrites implements Monitor {
     };
     this.seen.set(node, now);
     if (!isSame || last.writes.version === writes.version) return null;
-    const client = [...writes.entries()].find(([name, one]) => last.writes.get(name) !== one)?.[0];
-    for (const [key, item] of items.entries()) {
+    const client = writes.entriesNotIn(last.writes)[0]?.[0];
+    for (const [key, item] of items.entriesNotIn(last.items)) {
       const before = last.items.get(key);
       const isOwn = (item.updates[self] ?? 0) > (before?.updates[self] ?? 0);
       if (client === undefined || !isOwn) continue;

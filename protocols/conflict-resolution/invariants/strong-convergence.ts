@@ -1,4 +1,6 @@
 /** Strong convergence: Shapiro et al., SSS 2011, Definition 2.2. */
+import { finish, mix, mixString } from '../../../sim/engine/index.ts';
+import type { Item } from '../messages.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import { changeOf, isSameState, isSameVector, stateOf, type Before } from './replicas.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
@@ -7,22 +9,36 @@ export const strongConvergence: Invariant = {
   id: 'conflict-resolution/strong-convergence',
   title: 'replicas that have the same updates of a key have the same state of it',
   source: 'Shapiro et al., SSS 2011, Definition 2.2 (strong eventual consistency)',
-  create: () => new StrongConvergence(new Map()),
+  create: () => new StrongConvergence(new Map(), new Map()),
 };
 
-/** O(changed keys × nodes) after an event that changed a replica, else O(1). */
+/** The replicas that were last seen with the same updates of one key. */
+interface Group {
+  readonly size: number;
+  /** The state that all of them have; null when they may differ. */
+  readonly item: Item | null;
+}
+
+/** Compares a changed item with its group, and with all replicas only if that raises doubt. */
 class StrongConvergence implements Monitor {
   private readonly seen: Map<number, Before>;
+  private readonly groups: Map<number, Group>;
 
-  constructor(seen: Map<number, Before>) {
+  constructor(seen: Map<number, Before>, groups: Map<number, Group>) {
     this.seen = seen;
+    this.groups = groups;
   }
 
   afterEvent(world: WorldView, node: number): Finding | null {
+    const last = this.seen.get(node)?.items;
     const change = changeOf(world, node, this.seen);
     if (change === null) return null;
-    for (const [key, item] of change.state.items.entries()) {
-      if (change.before.get(key) === item) continue;
+    const { items } = change.state;
+    // In a new life all items are new.
+    const kept = change.before === last ? items : undefined;
+    for (const [key, item] of last?.entriesNotIn(kept) ?? []) this.leave(groupOf(key, item));
+    for (const [key, item] of items.entriesNotIn(change.before)) {
+      if (this.enter(groupOf(key, item), item)) continue;
       for (let other = 0; other < world.nodes.length; other++) {
         const theirs = other === node ? undefined : stateOf(world, other)?.items.get(key);
         if (theirs === undefined || !isSameVector(theirs.updates, item.updates)) continue;
@@ -33,7 +49,21 @@ class StrongConvergence implements Monitor {
   }
 
   fork(): StrongConvergence {
-    return new StrongConvergence(new Map(this.seen));
+    return new StrongConvergence(new Map(this.seen), new Map(this.groups));
+  }
+
+  /** Returns whether the item agrees with all in its group. */
+  private enter(id: number, item: Item): boolean {
+    const group = this.groups.get(id) ?? { size: 0, item };
+    const agrees = group.item !== null && isSameState(group.item, item);
+    this.groups.set(id, { size: group.size + 1, item: agrees ? item : null });
+    return agrees;
+  }
+
+  private leave(id: number): void {
+    const { size, item } = this.groups.get(id) ?? { size: 1, item: null };
+    if (size === 1) this.groups.delete(id);
+    else this.groups.set(id, { size: size - 1, item });
   }
 
   private differ(world: WorldView, key: string, node: number, other: number): Finding {
@@ -45,4 +75,14 @@ class StrongConvergence implements Monitor {
     const names = `${nodeIdOf(world, other)} and ${nodeIdOf(world, node)}`;
     return { message: `${names} have the same updates of ${key}, and differ`, facts };
   }
+}
+
+/** Groups whose hashes collide count as one, which only raises doubt more often. */
+function groupOf(key: string, { updates }: Item): number {
+  let sum = mixString(0, key);
+  for (const writer of Object.keys(updates)) {
+    const count = updates[writer] ?? 0;
+    if (count > 0) sum = (sum + finish(mix(mixString(0, writer), count))) | 0;
+  }
+  return sum;
 }

@@ -25,8 +25,10 @@ export const percolatorInvariants: readonly Invariant[] = [
   },
 ];
 
+type Part = Pick<Row, 'versions' | 'rolledBack'>;
+
 /** What is wrong with a row; `known` has what was seen of each transaction, by its start. */
-type Check = (row: Row, known: Map<number, string>) => string | null;
+type Check = (row: Part, known: Map<number, string>) => string | null;
 
 /** Reads disks. O(versions of the rows that changed) after an event that changed rows. */
 class RowMonitor implements Monitor {
@@ -47,7 +49,7 @@ class RowMonitor implements Monitor {
     if (rows === undefined || rows.version === before?.version) return null;
     this.seen.set(node, rows.fork());
     for (const [key, row] of rows.entriesNotIn(before)) {
-      const problem = this.check(row, this.known);
+      const problem = this.check(newPartOf(row, before?.get(key)), this.known);
       if (problem === null) continue;
       const name = nodeIdOf(world, node);
       const message = `${key} at ${name}: ${problem}`;
@@ -61,7 +63,22 @@ class RowMonitor implements Monitor {
   }
 }
 
-function fates({ versions, rolledBack }: Row, known: Map<number, string>): string | null {
+/** A row keeps all its versions. Of those that were checked before only the last still matters. */
+function newPartOf({ versions, rolledBack }: Row, old: Row | undefined): Part {
+  return {
+    versions: endOf(versions, old?.versions),
+    rolledBack: endOf(rolledBack, old?.rolledBack),
+  };
+}
+
+/** The list from the last item on up to which it is the old one. */
+function endOf<T>(list: readonly T[], old: readonly T[] = []): readonly T[] {
+  if (list === old) return [];
+  const first = list.findIndex((item, i) => item !== old[i]);
+  return first < 0 ? [] : list.slice(Math.max(0, first - 1));
+}
+
+function fates({ versions, rolledBack }: Part, known: Map<number, string>): string | null {
   const all = [
     ...versions.map(({ start, commit }) => [start, `committed at ${commit}`] as const),
     ...rolledBack.map((start) => [start, 'rolled back'] as const),
@@ -74,7 +91,7 @@ function fates({ versions, rolledBack }: Row, known: Map<number, string>): strin
   return null;
 }
 
-function times({ versions }: Row): string | null {
+function times({ versions }: Part): string | null {
   for (const [i, { start, commit }] of versions.entries()) {
     if (commit <= start) return `the transaction of ${start} commits at ${commit}`;
     const before = versions[i - 1]?.commit ?? 0;
@@ -83,7 +100,7 @@ function times({ versions }: Row): string | null {
   return null;
 }
 
-function updates({ versions }: Row): string | null {
+function updates({ versions }: Part): string | null {
   for (const [i, { start, commit }] of versions.entries()) {
     const before = versions[i - 1]?.commit ?? 0;
     if (start < before) {

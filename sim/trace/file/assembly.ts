@@ -2,27 +2,40 @@
 import { FrameType } from './container.ts';
 import { eventSchema, snapshotEvery, textHash } from '../format.ts';
 import type { Snapshot, Trace, TraceEvent, TraceFooter } from '../format.ts';
-import type { TraceHeader, TraceStart } from '../format.ts';
+import type { TracedNode, TraceHeader, TraceStart } from '../format.ts';
 import { issueText } from './issue.ts';
-import { same } from '../own.ts';
+import { own, same } from '../own.ts';
 import { rollEvent, Rolling, rollSends } from '../rolling.ts';
-import { stateAfter, type ClusterState } from '../state.ts';
+import { applyChanges } from '../patch.ts';
+import { FrameList } from './paged.ts';
 
 export class Assembly {
   private head: TraceHeader | null = null;
   private begin: TraceStart | null = null;
   private foot: TraceFooter | null = null;
-  private readonly snapshots: Snapshot[] = [];
-  private readonly list: TraceEvent[] = [];
+  private readonly snapshots: FrameList<Snapshot>;
+  private readonly list: FrameList<TraceEvent>;
   private readonly rolling = new Rolling();
-  /** The states after the last event. */
-  private state: ClusterState = [];
+  /** The states after the last event; they share nothing with the trace, and change in place. */
+  private state: TracedNode[] = [];
+
+  /** `isPaged`: events and snapshots are not kept, but decoded again when they are asked for. */
+  constructor(isPaged: boolean) {
+    this.snapshots = new FrameList(1, isPaged);
+    this.list = new FrameList(snapshotEvery, isPaged);
+  }
 
   /** What has come so far; null until there is a beginning. */
   get trace(): Trace | null {
     const { head, begin, snapshots } = this;
     if (head === null || begin === null || snapshots.length === 0) return null;
-    return { header: head, start: begin, snapshots, events: this.list, footer: this.foot };
+    return {
+      header: head,
+      start: begin,
+      snapshots: snapshots.all,
+      events: this.list.all,
+      footer: this.foot,
+    };
   }
 
   get complete(): boolean {
@@ -62,7 +75,7 @@ export class Assembly {
     return null;
   }
 
-  snapshot(snapshot: Snapshot): string | null {
+  snapshot(snapshot: Snapshot, payload: Uint8Array): string | null {
     const { index, nodes } = snapshot;
     if (index !== this.list.length - 1) return `a snapshot of event ${index} has no place here`;
     if (nodes.length !== this.head?.nodes.length) return 'a snapshot has to show every node';
@@ -70,13 +83,13 @@ export class Assembly {
     if (differing >= 0) {
       return `the snapshot after event ${index} contradicts the events before it`;
     }
-    this.state = nodes;
-    this.snapshots.push(snapshot);
+    if (index < 0) this.state = own(nodes) as TracedNode[];
+    this.snapshots.push(snapshot, payload);
     return null;
   }
 
   /** Takes events up to the first that does not fit. */
-  events(value: unknown): string | null {
+  events(value: unknown, payload: Uint8Array): string | null {
     if (!Array.isArray(value) || value.length === 0) return 'events: expected a list of events';
     for (const item of value as unknown[]) {
       const parsed = eventSchema.safeParse(item);
@@ -85,6 +98,7 @@ export class Assembly {
       // Not zod's copy, which has its fields in another order.
       const problem = this.event(item as TraceEvent);
       if (problem !== null) return `event ${expected}: ${problem}`;
+      this.list.push(item as TraceEvent, payload);
     }
     return null;
   }
@@ -103,20 +117,17 @@ export class Assembly {
 
   private event(event: TraceEvent): string | null {
     const { index, at, actor, from = 0, cause = -1, previous = -1, sends = [] } = event;
-    const last = this.list.at(-1);
+    const { last } = this.list;
     if (this.list.length > 0 && this.list.length % snapshotEvery === 0) {
-      if (this.snapshots.at(-1)?.index !== this.list.length - 1) return 'its frame is too long';
+      if (this.snapshots.last?.index !== this.list.length - 1) return 'its frame is too long';
     }
     if (index !== this.list.length) return `its index is ${index}`;
     if (at < (last?.at ?? 0)) return 'it lies before the event before it';
     if (cause >= index || previous >= index) return 'it cannot be caused by a later event';
     const actors = (this.head?.nodes.length ?? 0) + (this.head?.clients.length ?? 0);
-    const named = [actor, from, ...sends.flatMap((send) => [send.from, send.to])];
-    if (named.some((number) => number >= actors)) return 'it names an actor that does not exist';
-    const state = stateAfter(this.state, event);
-    if (state === null) return 'its patches do not fit the state before it';
-    this.state = state;
-    this.list.push(event);
+    const highest = sends.reduce((most, send) => Math.max(most, send.from, send.to), from);
+    if (Math.max(actor, highest) >= actors) return 'it names an actor that does not exist';
+    if (!applyChanges(this.state, event)) return 'its patches do not fit the state before it';
     rollEvent(this.rolling, event);
     return null;
   }

@@ -16,11 +16,20 @@ export interface ReadResult {
   readonly problem: string | null;
 }
 
-/** The whole trace, or its usable beginning and what is wrong with the rest. Never throws. */
-export function readTrace(bytes: Uint8Array): ReadResult {
+/** As objects a trace takes five times the bytes of its file. */
+const PAGED_FROM_BYTES = 32_000_000;
+
+/**
+ * The whole trace, or its usable beginning and what is wrong with the rest. Never throws. With
+ * `isPaged` events and snapshots are decoded when asked for, so `bytes` must stay as they are.
+ */
+export function readTrace(
+  bytes: Uint8Array,
+  { isPaged = bytes.length >= PAGED_FROM_BYTES } = {},
+): ReadResult {
   const foreign = foreignFile(bytes);
   if (foreign !== null) return { trace: null, problem: foreign };
-  const assembly = new Assembly();
+  const assembly = new Assembly(isPaged);
   let at = magic.length;
   let problem: string | null = null;
   while (problem === null && !assembly.complete) {
@@ -92,9 +101,9 @@ function acceptPayload(assembly: Assembly, type: number, payload: Uint8Array): s
     case FrameType.start:
       return check(startSchema, value, name, (begin) => assembly.start(begin));
     case FrameType.snapshot:
-      return check(snapshotSchema, value, name, (snapshot) => assembly.snapshot(snapshot));
+      return check(snapshotSchema, value, name, (snapshot) => assembly.snapshot(snapshot, payload));
     case FrameType.events:
-      return assembly.events(value);
+      return assembly.events(value, payload);
     default:
       return check(footerSchema, value, name, (footer) => assembly.footer(footer));
   }

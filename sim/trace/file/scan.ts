@@ -15,14 +15,15 @@ export const ODD = 1;
  */
 export function scan(bytes: Uint8Array, above = 0): string | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  /** How many values each open list or map still waits for. */
+  /** How many values the innermost list or map still waits for, and each one around it. */
+  let left = 1;
   const open: number[] = [];
   let owed = 1;
   let at = 0;
   while (owed > 0) {
     if (at >= bytes.length) return 'the value ends too early';
     const tag = bytes[at] as number;
-    const { head, body, items } = extent(view, at, tag);
+    const { head, body, items } = short[tag] ?? extent(view, at, tag);
     if (head === 0) return `byte 0x${tag.toString(16)} begins nothing that a trace may hold`;
     at += head + body;
     if (at > bytes.length) return 'the value ends too early';
@@ -33,9 +34,12 @@ export function scan(bytes: Uint8Array, above = 0): string | null {
     owed += items - 1;
     // Every value takes a byte at least.
     if (owed > bytes.length - at) return 'a list or map claims more values than there are bytes';
-    while (open.at(-1) === 0) open.pop();
-    if (open.length > 0) open.push((open.pop() as number) - 1);
-    if (items > 0) open.push(items);
+    while (left === 0) left = open.pop() as number;
+    left--;
+    if (items > 0) {
+      open.push(left);
+      left = items;
+    }
     if (above + open.length > maxDepth) return `values are nested more than ${maxDepth} deep`;
   }
   return at === bytes.length ? null : 'there are bytes behind the value';
@@ -56,11 +60,16 @@ interface Extent {
 
 const forbidden: Extent = { head: 0, body: 0, items: 0 };
 
-function extent(view: DataView, at: number, tag: number): Extent {
-  if (tag <= 0x7f || tag >= 0xe0) return { head: 1, body: 0, items: 0 };
+/** Most tags say all themselves. */
+const short = Array.from({ length: 0xc0 }, (_, tag): Extent => {
+  if (tag <= 0x7f) return { head: 1, body: 0, items: 0 };
   if (tag <= 0x8f) return { head: 1, body: 0, items: 2 * (tag & 0x0f) };
   if (tag <= 0x9f) return { head: 1, body: 0, items: tag & 0x0f };
-  if (tag <= 0xbf) return { head: 1, body: tag & 0x1f, items: 0 };
+  return { head: 1, body: tag & 0x1f, items: 0 };
+});
+
+function extent(view: DataView, at: number, tag: number): Extent {
+  if (tag >= 0xe0) return { head: 1, body: 0, items: 0 };
   if (tag === 0xc0 || tag === 0xc2 || tag === 0xc3) return { head: 1, body: 0, items: 0 };
   if (tag === 0xca) return { head: 1, body: 4, items: 0 };
   if (tag === 0xcb) return { head: 1, body: 8, items: 0 };

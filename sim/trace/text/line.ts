@@ -2,7 +2,7 @@
 import { describeCommand, type Command, type FaultAction } from '../../engine/index.ts';
 import { labelOf, nameOf, type Change, type TraceEvent, type TraceHeader } from '../format.ts';
 import { programWords } from './program-line.ts';
-import { milliseconds, pathText, valueText } from './words.ts';
+import { milliseconds, pathText, ruleText, valueText } from './words.ts';
 
 /** `   61  118.000ms  n1<-n3 Vote term=2`, then what it brought about, after two blanks each. */
 export function eventLine(header: TraceHeader, event: TraceEvent): string {
@@ -27,7 +27,8 @@ export function consequences(header: TraceHeader, event: TraceEvent): string[] {
     words.push(`#${sequence} ${describeCommand(command as Command)}`);
   }
   for (const { to, type, dropped } of event.sends ?? []) {
-    if (dropped !== undefined) words.push(`(${type} to ${nameOf(header, to)} lost: ${dropped})`);
+    if (dropped === undefined) continue;
+    words.push(`(${type} to ${nameOf(header, to)} lost: ${ruleText(dropped)})`);
   }
   const isProgram = header.protocol === 'programs';
   if (isProgram) words.push(...programWords(event));

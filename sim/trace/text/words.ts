@@ -7,11 +7,16 @@ export function milliseconds(us: number): string {
   return `${Math.floor(us / 1000)}.${String(us % 1000).padStart(3, '0')}ms`;
 }
 
+/** The rule that dropped a message, for people. Traces and their hashes keep the stored name. */
+export function ruleText(dropped: string): string {
+  return dropped.replace(/^weather: /, 'link fault: ');
+}
+
 /** `n2->n1 Vote#1a2b3c4d (dropped by partition)` */
 export function sendText(header: TraceHeader, send: TracedSend): string {
   const { from, to, type, content, dropped } = send;
   const link = `${nameOf(header, from)}->${nameOf(header, to)}`;
-  const end = dropped === undefined ? '' : ` (dropped by ${dropped})`;
+  const end = dropped === undefined ? '' : ` (dropped by ${ruleText(dropped)})`;
   return `${link} ${type}#${hex32(content)}${end}`;
 }
 

@@ -1,5 +1,5 @@
 /** The event at the cursor: what it is, what it changed, where it came from, what it led to. */
-import { milliseconds, type TraceEvent } from '../../../trace/index.ts';
+import { milliseconds, ruleText, type TraceEvent } from '../../../trace/index.ts';
 import { sentBy } from '../../model/arrows.ts';
 import { Changes } from './changes.tsx';
 import { wordsOf } from '../event-words.ts';
@@ -126,5 +126,7 @@ function Beside({ side, event }: { side: Side; event: TraceEvent }) {
 
 /** The rule that lost a message. */
 function ruleOf({ sends = [] }: TraceEvent, to: number): string {
-  return sends.find((send) => send.to === to && send.dropped !== undefined)?.dropped ?? '';
+  return ruleText(
+    sends.find((send) => send.to === to && send.dropped !== undefined)?.dropped ?? '',
+  );
 }
