@@ -50,12 +50,18 @@ export function same(a: unknown, b: unknown): boolean {
     return true;
   }
   for (const field in a) {
-    if (!same((a as Fields)[field], (b as Fields)[field])) return false;
+    if (!same((a as Fields)[field], fieldOf(b, field))) return false;
   }
   for (const field in b) {
-    if ((b as Fields)[field] !== undefined && (a as Fields)[field] === undefined) return false;
+    if ((b as Fields)[field] !== undefined && fieldOf(a, field) === undefined) return false;
   }
   return true;
+}
+
+/** Not what every object inherits under names such as `constructor`. */
+function fieldOf(value: object, field: string): unknown {
+  const content = (value as Fields)[field];
+  return typeof content === 'function' || content === Object.prototype ? undefined : content;
 }
 
 function isPlain(value: object): boolean {

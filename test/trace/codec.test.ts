@@ -5,6 +5,7 @@ import { traceDecoder, traceEncoder } from '../../sim/trace/file/codec.ts';
 import { packEvent } from '../../sim/trace/file/pack-event.ts';
 import { Packer } from '../../sim/trace/file/packer.ts';
 import { eventSchema, type TraceEvent } from '../../sim/trace/format.ts';
+import { own } from '../../sim/trace/own.ts';
 import { scan } from '../../sim/trace/file/scan.ts';
 
 const back = (value: unknown) => {
@@ -55,7 +56,7 @@ test('an extension inside of extensions is refused by its depth, and other types
 });
 
 function expectLibraryBytes(bytes: Uint8Array, value: unknown): void {
-  expect(Buffer.compare(bytes, traceEncoder().encode(value))).toBe(0);
+  expect(Buffer.compare(bytes, traceEncoder().encode(own(value)))).toBe(0);
 }
 
 test('the packer writes any value as the library does (seed 3)', () => {
