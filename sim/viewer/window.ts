@@ -3,7 +3,7 @@ import { frameHead, FrameType, joinParts, magic } from '../trace/index.ts';
 import { walkFrames } from './model/frames.ts';
 
 /** So many events are put into a page; of longer runs the last ones. */
-export const EMBEDDED = 300_000;
+const EMBEDDED = 300_000;
 
 /**
  * The last `most` events of a trace (in whole blocks of 500), with the snapshot before them; the

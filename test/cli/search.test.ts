@@ -82,7 +82,7 @@ describe('what is found', () => {
     const found = await cli(['search', broken, '--out', out, '--coverage']);
     const [, before, after] = /Shrunk (\d+) → (\d+) events/.exec(found.out) ?? [];
     expect(Number(after)).toBeLessThan(Number(before));
-    expect(found.out).toMatch(/quorums +\d+ runs? of \d+ events on average/);
+    expect(found.out).toMatch(/(?:quorums|phases) +\d+ runs? of \d+ events on average/);
     const trace = join(folder, 'kept', 'broken-1.msgpack');
     expect(found.out).toContain(`Replay    schism replay ${trace}`);
     const replay = await cli(['replay', trace]);

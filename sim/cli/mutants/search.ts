@@ -46,7 +46,7 @@ export interface MutantRow {
   readonly bestKnown: number | null;
 }
 
-export interface NamedSearch extends Omit<Searched, 'found'> {
+interface NamedSearch extends Omit<Searched, 'found'> {
   /** The invariant of the record that saw it; null: none did. */
   readonly invariant: string | null;
 }
