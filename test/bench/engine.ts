@@ -1,26 +1,15 @@
 /**
- * How fast the engine is: the bare loop, Raft with and without invariants, recorded, 1000 nodes.
+ * How fast the engine is: the bare loop, four protocols, Raft recorded, 1000 nodes.
  */
 import { raftInvariants } from '../../protocols/raft/invariants/index.ts';
 import { scaledOptions } from '../../protocols/raft/options.ts';
-import {
-  EventKind,
-  kindNames,
-  run,
-  timed,
-  type Invariant,
-  type World,
-} from '../../sim/engine/index.ts';
+import { EventKind, kindNames, run, timed, type Invariant, World } from '../../sim/engine/index.ts';
 import { PendingEvents } from '../../sim/engine/pending-events.ts';
 import { Recorder } from '../../sim/trace/index.ts';
+import { defaultListAppend } from '../../sim/history/workloads/list-append.ts';
+import { entryWorld, type EntryWorld } from '../helpers/worlds/entry.ts';
 import { raftWorld } from '../helpers/worlds/raft.ts';
-
-/** Events per CPU second, and what they were. */
-interface Rate {
-  readonly eventsPerCpuSecond: number;
-  readonly events: number;
-  readonly cpuSeconds: number;
-}
+import { figure, type Row } from './table.ts';
 
 const PENDING = 50;
 const ROUNDS = 5;
@@ -32,12 +21,12 @@ function cpuSeconds(work: () => void): number {
   return (user + system) / 1e6;
 }
 
-/** The best of some rounds: the others were disturbed by the machine. */
-function best(events: number, work: () => void): Rate {
+/** Events per CPU second in the best of some rounds: the others were disturbed by the machine. */
+function best(events: number, work: () => void): number {
   work();
   let seconds = Infinity;
   for (let round = 0; round < ROUNDS; round++) seconds = Math.min(seconds, cpuSeconds(work));
-  return { eventsPerCpuSecond: Math.round(events / seconds), events, cpuSeconds: seconds };
+  return Math.round(events / seconds);
 }
 
 /** The same queue and event records with nothing to do: an event only makes the next one. */
@@ -84,12 +73,24 @@ function mixOf(world: World): Record<string, number> {
 }
 
 /** A cluster that has found its leader and goes on where the round before left off. */
-function raftRate(events: number, invariants: readonly Invariant[]): [Rate, World] {
+function raftRate(events: number, invariants: readonly Invariant[]): [number, World] {
   const world = cluster(invariants);
   return [best(events, () => continueFor(world, events)), world];
 }
 
-function recordedRate(events: number): Rate {
+/** Another protocol under the same conditions, in ten runs of 10,000 events. */
+function protocolRate(wanted: EntryWorld): number {
+  return best(100_000, () => {
+    for (let seed = 1; seed <= 10; seed++) {
+      const usual = { seed: `${seed}`, clients: 2, network: { lossPpm: 10_000 }, history: [] };
+      const { config } = entryWorld({ ...usual, ...wanted });
+      const clients = config.clients && { ...config.clients, history: null };
+      continueFor(new World({ ...config, clients, careful: false }, timed), 10_000);
+    }
+  });
+}
+
+function recordedRate(events: number): number {
   return best(events, () => {
     let bytes = 0;
     const about = { engine: 'bench', file: 'bench.yaml', text: '', mutants: [] };
@@ -143,22 +144,51 @@ export function engineBench(events = 1_000_000): Record<string, unknown> {
   const [raft5, world] = raftRate(events, raftInvariants);
   const [without] = raftRate(events, []);
   const recorded = recordedRate(Math.floor(events / 20));
-  return {
-    bare: bare.eventsPerCpuSecond,
-    raft5: raft5.eventsPerCpuSecond,
-    raft5_without_invariants: without.eventsPerCpuSecond,
-    raft5_recorded: recorded.eventsPerCpuSecond,
-    ratios: {
-      raft5_to_bare: ratio(raft5, bare),
-      raft5_to_without_invariants: ratio(raft5, without),
-      recorded_to_raft5: ratio(recorded, raft5),
+  const paxos = protocolRate({ protocol: 'multi-paxos', nodes: 5 });
+  const pbft = protocolRate({ protocol: 'pbft', nodes: 4 });
+  const workload = { operations: defaultListAppend };
+  const commit = protocolRate({ protocol: 'two-phase-commit', nodes: 4, workload });
+  const beside = (name: string, rate: number, atLeast: number, limit: string): Row => ({
+    what: `${name}: events/s over the bare loop's`,
+    measured: rate / bare,
+    goal: { atLeast },
+    baseline: `${figure(rate)}/s; bare loop ${figure(bare)}/s`,
+    limit,
+  });
+  const goals: Row[] = [
+    { ...beside('Raft', raft5, 0.2, limits.raft), peer: 'Chronos 47,000/s; etcd/raft 520,000/s' },
+    // Twice the ratios of commit f0fc4e3.
+    beside('Multi-Paxos', paxos, 0.08, limits.paxos),
+    beside('PBFT', pbft, 0.037, limits.pbft),
+    beside('two-phase commit', commit, 0.049, limits.commit),
+    {
+      what: 'Raft, recorded: events/s',
+      measured: recorded,
+      goal: { atLeast: 200_000 },
+      baseline: `unrecorded ${figure(raft5)}/s`,
+      limit: limits.recorded,
     },
+  ];
+  return {
+    bare,
+    raft5,
+    raft5_without_invariants: without,
+    raft5_recorded: recorded,
+    multi_paxos5: paxos,
+    pbft4: pbft,
+    two_phase_commit4: commit,
     raft5_mix: mixOf(world),
     heapMiB_over_10_million_events: memory(events * 10),
     raft1000: thousandNodes(),
+    goals,
   };
 }
 
-function ratio(a: Rate, b: Rate): number {
-  return Math.round((1000 * a.eventsPerCpuSecond) / b.eventsPerCpuSecond) / 1000;
-}
+/** Shares of a profile of each workload alone; docs/speed.md has them whole. */
+const limits = {
+  raft: 'flat profile, no function above 6 %: handlers 44 %, invariants 21 %, sending 12 %',
+  paxos: 'flat profile: handlers 45 %, invariants 24 %, sending 7 %, garbage 6 %',
+  pbft: 'handlers 64 %, of which signatures 15 points; invariants 15 %',
+  commit: 'flat profile: handlers 62 %, invariants 11 %',
+  recorded: 'the format takes 770 bytes an event: writing 38 %, comparing states 23 %, hashes 10 %',
+};

@@ -1,5 +1,6 @@
 /** `npm run bench [-- name …] [--json]`: measures; the figures are of this machine, now. */
 import { parseArgs } from 'node:util';
+import { tableOf, type Row } from './table.ts';
 
 interface Bench {
   readonly what: string;
@@ -8,7 +9,7 @@ interface Bench {
 
 const benches: Readonly<Record<string, Bench>> = {
   engine: {
-    what: 'events per CPU second of the engine',
+    what: 'events per CPU second of four protocols beside the bare loop, and of recording',
     run: async () => (await import('./engine.ts')).engineBench(),
   },
   search: {
@@ -83,6 +84,15 @@ for (const name of positionals.length > 0 ? positionals : Object.keys(benches)) 
   console.error(`${name}: ${bench.what}`);
   results[name] = await bench.run();
 }
-const [only] = Object.values(results);
-const result = Object.keys(results).length === 1 ? only : results;
-console.log(JSON.stringify(result, null, values.json === true ? undefined : 2));
+if (values.json === true) {
+  const [only, other] = Object.values(results);
+  console.log(JSON.stringify(other === undefined ? only : results));
+} else {
+  const rows: Row[] = [];
+  for (const [name, result] of Object.entries(results)) {
+    const { goals = [], ...details }: { goals?: Row[] } = result;
+    rows.push(...goals);
+    if (Object.keys(details).length > 0) console.log(`${name} ${JSON.stringify(details, null, 2)}`);
+  }
+  if (rows.length > 0) console.log(`\n${tableOf(rows)}`);
+}

@@ -13,3 +13,30 @@ export interface Row {
   /** What limits the figure, and the profile that shows it. Printed when the goal is missed. */
   readonly limit?: string;
 }
+
+/** The rows as a Markdown table, then what limits each figure that misses its goal. */
+export function tableOf(rows: readonly Row[]): string {
+  const head = ['what', 'measured', 'goal', 'met', 'baseline, same run', 'peer, not of this run'];
+  const cells = rows.map((row) => {
+    const { what, measured, goal, baseline, peer = '' } = row;
+    const wanted = 'atLeast' in goal ? `≥ ${figure(goal.atLeast)}` : `≤ ${figure(goal.atMost)}`;
+    return [what, figure(measured), wanted, isMet(row) ? 'yes' : 'NO', baseline, peer];
+  });
+  const widths = head.map((_, i) => Math.max(...[head, ...cells].map((of) => of[i]?.length ?? 0)));
+  const lines = [head, widths.map((width) => '-'.repeat(width)), ...cells].map(
+    (line) => `| ${line.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join(' | ')} |`,
+  );
+  const limits = rows
+    .filter((row) => !isMet(row))
+    .map(({ what, limit = 'no limit is known; take a profile' }) => `- ${what}: ${limit}`);
+  return [...lines, ...(limits.length === 0 ? [] : ['', 'Missed:', ...limits])].join('\n');
+}
+
+/** Three significant digits. */
+export function figure(value: number): string {
+  return value.toLocaleString('en', { maximumSignificantDigits: 3 });
+}
+
+function isMet({ measured, goal }: Row): boolean {
+  return 'atLeast' in goal ? measured >= goal.atLeast : measured <= goal.atMost;
+}
