@@ -19,9 +19,7 @@ export function onStatusTimer(state: PbftState, effects: PbftEffects): void {
   announceStatus(state, effects);
   fetchBatches(state, effects);
   const viewChange = ownViewChange(state);
-  for (const { vote } of state.checkpoints) {
-    if (vote.sequence > state.stable.sequence) broadcast(vote, effects);
-  }
+  repeatCheckpoints(state, effects);
   for (const node of effects.nodes) {
     if (node === effects.self) continue;
     if (viewChange !== undefined) effects.send(node, viewChange);
@@ -53,6 +51,12 @@ export function onStatus(
   if (status.stable < stable.sequence) {
     for (const checkpoint of stable.proof) effects.send(from, checkpoint);
   }
+  // A window that is used up waits for checkpoints, and who misses nothing has no timer for them.
+  const high = Math.min(status.stable, stable.sequence) + state.options.windowSize;
+  if (status.executed >= high && !isMissingSomething(state)) {
+    repeatCheckpoints(state, effects);
+    if (stable.sequence < status.stable) announceStatus(state, effects);
+  }
   const isBehind = status.view < view || (status.view === view && !status.isActive);
   if (isActive) {
     if (isBehind && newView !== null) effects.send(from, newView);
@@ -63,6 +67,12 @@ export function onStatus(
   }
   const viewChange = ownViewChange(state);
   if (viewChange !== undefined && status.view <= view) effects.send(from, viewChange);
+}
+
+function repeatCheckpoints(state: PbftState, effects: PbftEffects): void {
+  for (const { vote } of state.checkpoints) {
+    if (vote.sequence > state.stable.sequence) broadcast(vote, effects);
+  }
 }
 
 /** Its own part in the slots behind `executed`; a pre-prepare may be passed on by anyone. */

@@ -80,13 +80,15 @@ function addViewChange(state: PbftState, message: ViewChange): void {
 
 /**
  * With 2f + 1 VIEW-CHANGE messages the new primary begins its view; the others give it a certain
- * time from then on (§4.5.2), for without them it cannot begin.
+ * time from then on (§4.5.2), for without them it cannot begin. One for a later view counts for the
+ * timer: its sender never repeats the earlier one, and those who lack that would wait for ever.
  */
 function awaitNewView(rules: PbftRules, state: PbftState, effects: PbftEffects): void {
   if (state.isActive) return;
+  const quorum = quorumOf(rules, state);
+  if (state.viewChanges.filter(({ view }) => view >= state.view).length < quorum) return;
   const collected = state.viewChanges.filter(({ view }) => view === state.view);
-  if (collected.length < quorumOf(rules, state)) return;
-  if (isPrimary(state)) beginView(rules, state, collected, effects);
+  if (isPrimary(state) && collected.length >= quorum) beginView(rules, state, collected, effects);
   else if (!state.isTimerRunning) startTimer(rules, state, effects);
 }
 

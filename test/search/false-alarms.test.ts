@@ -10,6 +10,7 @@ interface FalseAlarm {
   readonly protocol: string;
   readonly nodes: number;
   readonly clients?: number;
+  readonly options?: string;
   readonly syncMs: number;
   readonly seed?: string;
   readonly steps: string;
@@ -182,6 +183,80 @@ const falseAlarms: readonly FalseAlarm[] = [
       - crash n2
       - deliver n1<-n2 AppendEntriesReply term=1 ok`,
   },
+  {
+    what: 'one backup gives the primary up for a request that nobody else has heard of',
+    protocol: 'pbft',
+    nodes: 4,
+    syncMs: 0,
+    steps: `
+      - request n2 put x 1
+      - drop n1<-n2 Request`,
+    goesOn: true,
+  },
+  {
+    what: 'the VIEW-CHANGE of a replica is lost that has gone on to the next view',
+    protocol: 'pbft',
+    nodes: 4,
+    syncMs: 0,
+    steps: `
+      - crash n2
+      - request n3 put x 1
+      - request n4 put y 2
+      - fire n3 view-change
+      - fire n4 view-change
+      - deliver n1<-n3 ViewChange
+      - deliver n1<-n4 ViewChange
+      - drop n3<-n1 ViewChange
+      - drop n4<-n1 ViewChange
+      - fire n1 view-change`,
+    goesOn: true,
+  },
+  {
+    what: 'the CHECKPOINT messages of idle backups are lost when the window is used up',
+    protocol: 'pbft',
+    nodes: 4,
+    options: 'checkpoint_interval: 1, window: 1',
+    syncMs: 0,
+    steps: `
+      - crash n4
+      - request n1 put x 1
+      - deliver n2<-n1 PrePrepare
+      - deliver n3<-n1 PrePrepare
+      - deliver n1<-n2 Prepare
+      - deliver n1<-n3 Prepare
+      - deliver n2<-n3 Prepare
+      - deliver n3<-n2 Prepare
+      - deliver n1<-n2 Commit
+      - deliver n1<-n3 Commit
+      - deliver n2<-n1 Commit
+      - deliver n2<-n3 Commit
+      - deliver n3<-n1 Commit
+      - deliver n3<-n2 Commit
+      - drop n1<-n2 Checkpoint
+      - drop n1<-n3 Checkpoint
+      - drop n2<-n3 Checkpoint
+      - drop n3<-n2 Checkpoint
+      - request n1 put x 2`,
+    goesOn: true,
+  },
+  {
+    what: 'a write is confirmed in a ring of one that a slow disk never holds',
+    protocol: 'consistent-hashing',
+    nodes: 2,
+    options: 'copies: 2',
+    syncMs: 1,
+    steps: `
+      - request n2 leave-ring
+      - deliver n2 disk
+      - request n2 join-ring
+      - deliver n2 disk
+      - request n1 put k2 1
+      - deliver n1<-n2 Handover
+      - request n1 put k1 1
+      - deliver n1<-n2 Handover
+      - deliver n1 disk
+      - deliver n1 disk`,
+  },
 ];
 
 test.each(falseAlarms)('no alarm: $what', (one) => {
@@ -189,6 +264,7 @@ test.each(falseAlarms)('no alarm: $what', (one) => {
   const text = `
 name: ${what}
 protocol: ${protocol}
+options: { ${one.options ?? ''} }
 cluster_config: { nodes: ${nodes} }
 ${clients > 0 ? `workload: { clients: ${clients} }` : ''}
 disk: { sync_ms: ${syncMs} }

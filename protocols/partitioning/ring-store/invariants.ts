@@ -46,6 +46,8 @@ class AcknowledgedIsStored implements Monitor {
    */
   private readonly fewest: Map<Version, number>;
   private readonly rings: Map<number, Membership>;
+  /** By node: its smallest ring since the one on its disk, which may skip some. */
+  private readonly sizes: Map<number, number>;
   private readonly writes: Map<number, StoreState['writes']>;
   private readonly items: Map<number, Table<Version>>;
 
@@ -53,6 +55,7 @@ class AcknowledgedIsStored implements Monitor {
     this.known = new Map(from?.known);
     this.fewest = new Map(from?.fewest);
     this.rings = new Map(from?.rings);
+    this.sizes = new Map(from?.sizes);
     this.writes = new Map(from?.writes);
     this.items = new Map(from?.items);
   }
@@ -60,6 +63,8 @@ class AcknowledgedIsStored implements Monitor {
   afterEvent(world: WorldView, node: number): Finding | null {
     this.lookAtRing(world, node);
     const keys = [...this.confirmed(world, node), ...this.changed(world, node)];
+    const { ring } = (world.nodes[node]?.durable ?? {}) as Partial<StoreState>;
+    if (ring !== undefined && ring === this.rings.get(node)) this.sizes.set(node, sizeOf(ring));
     for (const key of keys) {
       const finding = this.check(world, node, key);
       if (finding !== null) return finding;
@@ -71,11 +76,12 @@ class AcknowledgedIsStored implements Monitor {
     return new AcknowledgedIsStored(this);
   }
 
-  private lookAtRing({ nodes }: WorldView, node: number): void {
-    const { ring } = (nodes[node]?.durable ?? {}) as Partial<StoreState>;
+  private lookAtRing(world: WorldView, node: number): void {
+    const ring = stateOf(world, node)?.ring;
     if (ring === undefined || ring === this.rings.get(node)) return;
     this.rings.set(node, ring);
     const size = sizeOf(ring);
+    this.sizes.set(node, Math.min(size, this.sizes.get(node) ?? size));
     for (const [version, before] of this.fewest) {
       if (size < before) this.fewest.set(version, size);
     }
@@ -103,7 +109,7 @@ class AcknowledgedIsStored implements Monitor {
   }
 
   private smallest(): number {
-    return Math.min(...[...this.rings.values()].map(sizeOf));
+    return Math.min(...this.sizes.values());
   }
 
   /** A client's earlier write counts only if it is the last one that was confirmed. */

@@ -4,10 +4,12 @@ import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../../sim/
 import type { PbftOptions } from '../options.ts';
 import type { PbftState } from '../state.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
-import { pbftState, quorumOf } from './replicas.ts';
+import { faultsOf, pbftState, quorumOf } from './replicas.ts';
 
 /** f + 1 faulty primaries in a row, each with twice the time of the one before, take less. */
 const defaultTimeouts = 40;
+/** A shorter timeout counts as this one: lost messages are repeated no sooner for it. */
+const LEAST_TIMEOUT_MS = 25;
 
 /**
  * The property with another bound, in (initial) view-change timeouts; to these come four times the
@@ -38,6 +40,8 @@ class LivenessMonitor implements Monitor {
   /** By replica: whether something waited there when it was last seen. */
   private waiting: boolean[] = [];
   private waitingCount = 0;
+  /** By replica: when it was last seen to take part in a view, in microseconds. */
+  private activeAt: number[] = [];
 
   constructor(timeouts: number) {
     this.timeouts = timeouts;
@@ -53,6 +57,7 @@ class LivenessMonitor implements Monitor {
     }
     const state = pbftState(world, node);
     this.note(node, state !== null && state.waiting.length > 0);
+    if (state?.isActive === true) this.activeAt[node] = world.now;
     const executed = state?.lastExecuted ?? 0;
     if (executed > this.executed) {
       this.executed = executed;
@@ -78,6 +83,7 @@ class LivenessMonitor implements Monitor {
     copy.executed = this.executed;
     copy.waiting = this.waiting.slice();
     copy.waitingCount = this.waitingCount;
+    copy.activeAt = this.activeAt.slice();
     return copy;
   }
 
@@ -91,12 +97,23 @@ class LivenessMonitor implements Monitor {
     this.waitingCount += isWaiting ? 1 : -1;
   }
 
+  /**
+   * With reads outside the order a client needs the replies of a quorum, so a replica that lags
+   * must be helped, if it stays in the view for a timeout after the last fault.
+   */
+  private wasLeftBehind(world: WorldView, { self, lastExecuted, options }: PbftState): boolean {
+    const stayedUs = (this.activeAt[world.nodeIds.indexOf(self)] ?? 0) - world.lastFaultAt;
+    const lags = lastExecuted < this.executed;
+    return options.readOnly === true && lags && stayedUs >= options.viewChangeMs * 1000;
+  }
+
   private begin(world: WorldView, since: number): void {
     const { viewChangeMs } = world.options as PbftOptions;
     const failures = statesOf(world).map((state) => state.failures);
     const longest = viewChangeMs << Math.min(12, Math.max(0, ...failures));
     this.since = since;
-    this.deadline = since + (this.timeouts * viewChangeMs + 4 * longest) * 1000;
+    const timeoutMs = Math.max(viewChangeMs, LEAST_TIMEOUT_MS);
+    this.deadline = since + (this.timeouts * timeoutMs + 4 * longest) * 1000;
   }
 
   private judge(world: WorldView): Finding | null {
@@ -106,12 +123,26 @@ class LivenessMonitor implements Monitor {
     // A replica that has crashed since waits for nothing; without a quorum nothing is promised.
     const states = statesOf(world);
     if (states.length < quorumOf(world)) return null;
-    if (!states.some(({ waiting }) => waiting.length > 0)) return null;
+    const staying = states.filter((state) => !hasLeftAlone(state, states, faultsOf(world)));
+    // §4.4: a primary has no timer. If too few stay in its view, only a backup can end that view.
+    const isOwed = (state: PbftState) =>
+      staying.includes(state)
+        ? staying.length >= quorumOf(world) || !world.protocol.observe(state).leads
+        : this.wasLeftBehind(world, state);
+    if (!states.some((state) => state.waiting.length > 0 && isOwed(state))) return null;
     return {
       message: `requests wait, and nothing was executed within ${withinMs} ms`,
       facts: world.correctNodes.map(({ index }) => describe(world, index)),
     };
   }
+}
+
+/**
+ * §4.5.2: up to f replicas cannot force a change of view. They stand aside until the others have
+ * reason for one, and what only they wait for is not promised.
+ */
+function hasLeftAlone(state: PbftState, states: readonly PbftState[], faults: number): boolean {
+  return !state.isActive && states.filter(({ view }) => view >= state.view).length <= faults;
 }
 
 /** The correct replicas that are up. */
