@@ -69,7 +69,11 @@ export const pbftEntry: ProtocolEntry = {
   options,
   optionProblems,
   // Checkpoints soon, one request a batch: more can go wrong in fewer events.
-  searchOptions: () => ({ checkpoint_interval: 2, max_batch: 1 }),
+  searchOptions: (needs) => ({
+    checkpoint_interval: 2,
+    max_batch: 1,
+    ...(needs.includes('delay') ? { view_change_ms: 5 } : {}),
+  }),
   client: (chosen, mutants) => {
     const { readOnly = false, authenticators = false } = chosen as PbftOptions;
     if (!readOnly && !authenticators) return undefined;

@@ -1,5 +1,12 @@
 /** A subject under search: its worlds, and how a violating run of it is shrunk. */
-import { nodeName, run, type FaultAction, type Violation, type World } from '../engine/index.ts';
+import {
+  isEventual,
+  nodeName,
+  run,
+  type FaultAction,
+  type Violation,
+  type World,
+} from '../engine/index.ts';
 import { editScenario, mayLie, writeEntry } from '../scenario/index.ts';
 import { formatDuration } from '../values/index.ts';
 import {
@@ -36,8 +43,7 @@ export function searchOf(subject: Subject, options: HuntOptions): Search {
     runsPrograms: world.protocol.onKill !== undefined,
     writesTakeTime: world.disk.syncUs > 0,
     // Bounded liveness is checked, and no fault of a timeline comes when all is healed.
-    promisesProgress:
-      !hasTimeline(subject) && world.invariants.some(({ id }) => id.endsWith('/liveness')),
+    promisesProgress: !hasTimeline(subject) && world.invariants.some(isEventual),
   };
   const suited = {
     ...(about.leansOnClocks ? patience(subject) : {}),

@@ -22,7 +22,7 @@ const hasty = (workload: object) => ({
 export function mutantScenario(
   mutant: MutantEntry,
   entry: ProtocolEntry,
-  nodes = nodesFor(mutant),
+  nodes = nodesFor(mutant, entry),
 ): ScenarioInput {
   const { id, description, needs, violates, script } = mutant;
   const needsClients =
@@ -30,7 +30,7 @@ export function mutantScenario(
   const isWeakness = entry.unpromised?.some(({ id }) => violates.includes(id)) === true;
   const workload = {
     clients: Math.max(CLIENTS, script?.clients ?? 0),
-    operations: entry.operations ?? operationsFor(violates),
+    operations: entry.operations ?? operationsNeeded(needs) ?? operationsFor(violates),
     // What replicas owe each other in the end is owed when clients have ended.
     ...(isWeakness ? { limit: LAST } : {}),
   };
@@ -53,6 +53,12 @@ export function mutantScenario(
 /** The first primary, for nobody could do more harm; unless it takes a `backup`: the next one. */
 function liarFor(needs: readonly string[]): string {
   return needs.includes('backup') ? 'n2' : 'n1';
+}
+
+/** Clients of a register neither add nor delete. */
+function operationsNeeded(needs: readonly string[]) {
+  if (needs.includes('counter')) return 'counter' as const;
+  return needs.includes('deletes') ? ({ kind: 'map', keys: 2, deletes: 0.2 } as const) : undefined;
 }
 
 /** What is counted has to be countable. */
@@ -92,8 +98,10 @@ export function scriptScenario({
 }
 
 /** Three nodes, or five when the error needs more than three to show; one where others hide it. */
-function nodesFor({ minNodes, needs }: MutantEntry): number {
+function nodesFor({ minNodes, needs }: MutantEntry, { lies }: ProtocolEntry): number {
   if (needs.includes('alone')) return 1;
+  // A protocol for liars is made for 3f + 1 nodes: one more makes its quorums overlap by more.
+  if (lies !== undefined) return minNodes;
   return minNodes <= 3 ? 3 : Math.max(5, minNodes);
 }
 

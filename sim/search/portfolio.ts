@@ -14,6 +14,7 @@ import { CrashPoints } from './strategies/crash-points.ts';
 import { Follow } from './strategies/follow.ts';
 import { livenessArm } from './strategies/liveness.ts';
 import { Pct } from './strategies/pct.ts';
+import { phases, phasesLiveness } from './phases/index.ts';
 import { Pos } from './strategies/pos.ts';
 import { Quorums } from './strategies/quorums.ts';
 import { RandomWalk, swarmWalk } from './strategies/random-walk.ts';
@@ -130,7 +131,8 @@ export interface AboutWorld {
  * where they have leases, demands progress where that is promised, and later crashes nodes at their
  * writes in every other block. Where silence is taken for a crash there is nothing but crashes.
  * A quarter of the runs of programs are timed: only those have clocks that jump, disks that fail
- * and an end. Any other portfolio stays as it is.
+ * and an end. Phases need types of messages and roles, which programs do not show. Any other
+ * portfolio stays as it is.
  */
 export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio {
   const { mayLie, leansOnClocks, writesTakeTime, promisesProgress, assumesSynchrony } = about;
@@ -138,9 +140,12 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
   if (portfolio !== defaultPortfolio) return portfolio;
   if (assumesSynchrony) return { ...only(crashes), name: portfolio.name };
   // A core in which somebody lies owes nothing.
-  const usual = runsPrograms ? [...portfolio.arms, { arm: swarm, weight: 100 }] : portfolio.arms;
+  const usual = [
+    ...portfolio.arms,
+    runsPrograms ? { arm: swarm, weight: 100 } : { arm: phases, weight: 400 },
+  ];
   const always = promisesProgress && !mayLie ? demandingProgress(usual) : usual;
-  const ordinary = leansOnClocks ? [...always, { arm: staleLeader, weight: 300 }] : always;
+  const ordinary = leansOnClocks ? [...always, { arm: staleLeader, weight: 1500 }] : always;
   return {
     name: portfolio.name,
     arms: mayLie ? amongLiars(ordinary) : ordinary,
@@ -151,30 +156,31 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
 }
 
 /**
- * Some random walks go on with the demand. What they see before it they would have seen anyway, and
- * all other runs are as they were. It takes as many events as one or two walks.
+ * Some random walks and phases go on with the demand, and all other runs are as they were. It takes
+ * as many events as one or two walks.
  */
 function demandingProgress(ordinary: Portfolio['arms']): Portfolio['arms'] {
-  return ordinary.flatMap(({ arm, weight }) =>
-    arm === randomWalk
-      ? [
-          { arm, weight: weight - DEMANDS },
-          { arm: liveness, weight: DEMANDS },
-        ]
-      : { arm, weight },
-  );
+  return ordinary.flatMap(({ arm, weight }) => {
+    const demand = DEMANDS.get(arm);
+    return demand === undefined
+      ? { arm, weight }
+      : [{ arm, weight: weight - demand.weight }, demand];
+  });
 }
 
-/** Of a hundred random walks. */
-const DEMANDS = 20;
+const DEMANDS = new Map([
+  [randomWalk, { arm: liveness, weight: 20 }],
+  [phases, { arm: phasesLiveness, weight: 50 }],
+]);
 
-/** Who colludes has to lie in many messages of one story: that takes a plan, and time. */
+/** A liar has to keep up one story over many messages: that takes a plan, or time. */
 function amongLiars(ordinary: Portfolio['arms']): Portfolio['arms'] {
-  return [...moreInTime(ordinary), { arm: byzantineRounds, weight: 100 }];
-}
-
-function moreInTime(ordinary: Portfolio['arms']): Portfolio['arms'] {
-  return ordinary.map(({ arm, weight }) => ({ arm, weight: arm === swarm ? 10 : weight }));
+  const more = [
+    { arm: phases, weight: 600 },
+    { arm: byzantineRounds, weight: 350 },
+    { arm: swarm, weight: 3 },
+  ];
+  return [...ordinary, ...more];
 }
 
 export const arms: readonly Arm[] = [
@@ -185,6 +191,8 @@ export const arms: readonly Arm[] = [
   crashPoints,
   ...defaultPortfolio.blocks.map(({ arm }) => arm),
   liveness,
+  phases,
+  phasesLiveness,
 ];
 
 /** All runs of one arm. */

@@ -72,6 +72,7 @@ export const faultless: Scope = Object.freeze({
 /** Offers the faults that a scope still allows, and withholds what it does not. */
 export class ScopedBounds implements Bounds {
   private readonly scope: Scope;
+  private readonly spreadsRequests: boolean;
   private readonly budgets = new Int32Array(choiceClasses);
   private inherited: Int32Array | null = null;
   /** Whether a plain `put` is among the requests: not where clients write, nor without leaders. */
@@ -93,7 +94,9 @@ export class ScopedBounds implements Bounds {
   /** How many believe to lead. */
   leaders = 0;
 
-  constructor(scope: Scope) {
+  /** `spreadsRequests`: over all nodes, and over keys, so that a write hides no lost one. */
+  constructor(scope: Scope, spreadsRequests = false) {
+    this.spreadsRequests = spreadsRequests;
     this.scope = scope;
   }
 
@@ -263,7 +266,8 @@ export class ScopedBounds implements Bounds {
     const { requests, operations } = this.scope;
     const kind = (index % this.kinds) + (this.hasPut ? 0 : 1);
     const value = operations - (this.budgets[ChoiceClass.client] as number);
-    return requests[kind - 1] ?? { type: 'put', key: 'x', value };
+    const key = 'xyzw'.charAt(this.spreadsRequests ? value % 4 : 0);
+    return requests[kind - 1] ?? { type: 'put', key, value };
   }
 
   private lookAtAll(world: World): void {
@@ -284,7 +288,7 @@ export class ScopedBounds implements Bounds {
     this.processes.lookAt(world, node);
     const state = world.nodes[node]?.state ?? null;
     const seen = state === null ? null : world.protocol.observe(state);
-    const leads = seen !== null && (seen.leads || this.isLeaderless);
+    const leads = seen !== null && (seen.leads || this.isLeaderless || this.spreadsRequests);
     const epoch = seen?.epoch ?? 0;
     if (epoch !== this.epochs[node]) {
       this.entered[node]?.push({ epoch, since: world.eventIndex });

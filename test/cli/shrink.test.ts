@@ -76,7 +76,7 @@ describe('schism mutants', () => {
   test('prints its measurements as JSON in the form that was agreed', async () => {
     const only = 'no-prev-check,vote-cleared-checkquorum';
     const args = ['mutants', '--only', only, '--budget', '200ms', '--seeds', '2', '--json'];
-    const { code, out } = await cli(args);
+    const { code, out } = await cli([...args, '--strategy', 'quorums']);
     expect(code).toBe(0);
     const number = expect.any(Number) as number;
     expect(JSON.parse(out)).toEqual({
@@ -116,7 +116,7 @@ describe('schism mutants', () => {
 
   test('tells people the lengths, the best known one as well', async () => {
     const args = ['mutants', '--only', 'startup-split-brain', '--budget', '5s', '--seeds', '1'];
-    const { code, out } = await cli(args);
+    const { code, out } = await cli([...args, '--strategy', 'random-walk']);
     expect(code).toBe(0);
     expect(out).toMatch(/✓ startup-split-brain {2}5 nodes {2}raft\/election-safety/);
     expect(out).toMatch(/length \d+ → \d+, best known \d+/);
@@ -137,7 +137,16 @@ describe('schism mutants', () => {
   });
 
   test('ends with 3 when an error is not caught within its budget', async () => {
-    const args = ['--only', 'proxy-crosswire', '--budget', '1ms', '--seeds', '1'];
+    const args = [
+      '--only',
+      'proxy-crosswire',
+      '--budget',
+      '1ms',
+      '--seeds',
+      '1',
+      '--strategy',
+      'follow',
+    ];
     const { code, out } = await cli(['mutants', ...args]);
     expect(code).toBe(3);
     expect(out).toContain('✗ proxy-crosswire  3 nodes  not caught in ');

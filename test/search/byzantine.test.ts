@@ -118,7 +118,9 @@ test.each(['portfolio', 'byzantine-rounds'])('%s finds what one liar does to Raf
 
 test('of a run full of lies the shrinker keeps those that are needed, made small', () => {
   const hunted = subject(liar);
-  const { found } = explore(searchOf(hunted, { seed: '3' }), { runs: 1024 });
+  const { found } = explore(searchOf(hunted, { seed: '3', portfolio: only(byzantineRounds) }), {
+    runs: 1024,
+  });
   if (found === null) throw new Error('nothing found');
   const shrunk = shrink(shrinkRequestOf(catchOf(hunted, found)));
   const lies = (shrunk?.steps ?? []).filter(({ fault }) => fault?.kind === 'lie');

@@ -169,7 +169,7 @@ describe('liveness', () => {
     expect(exploreBatch(search, 4096, 4864).found).toBeNull();
   });
 
-  test('is demanded after a few of the random walks, and no other run changes for it', () => {
+  test('is demanded after a few of the walks and phases, and no other run changes for it', () => {
     const about = {
       mayLie: false,
       leansOnClocks: false,
@@ -181,12 +181,12 @@ describe('liveness', () => {
     let demands = 0;
     for (let number = 0; number < 2 * BLOCK; number++) {
       const { name } = armOf(promising, 'seed', number);
-      if (name === 'liveness') demands++;
-      const before = name === 'liveness' ? 'random-walk' : name;
+      if (name.endsWith('liveness')) demands++;
+      const before = { liveness: 'random-walk', 'phases-liveness': 'phases' }[name] ?? name;
       expect(armOf(silent, 'seed', number).name).toBe(before);
     }
-    expect(demands).toBeGreaterThan(60);
-    expect(demands).toBeLessThan(160);
+    expect(demands).toBeGreaterThan(155);
+    expect(demands).toBeLessThan(255);
   });
 
   test('takes no more time than it needs to be seen, however much clients ask', () => {

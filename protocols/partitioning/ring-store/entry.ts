@@ -41,6 +41,8 @@ export const consistentHashingEntry: ProtocolEntry = {
   consistency: 'eventual',
   invariants: ringInvariants,
   operations: 'map',
+  // With a copy at every node no key ever moves.
+  searchOptions: () => ({ copies: 1, write_quorum: 1, read_quorum: 1 }),
   searchRequests: () => [{ type: 'join-ring' }, { type: 'leave-ring' }],
   mutants: ringMutants.map((mutant) => mutantEntry('consistent-hashing', mutant)),
 };

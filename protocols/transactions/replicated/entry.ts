@@ -57,6 +57,8 @@ export const replicatedCommitEntry: ProtocolEntry = {
   consistency: 'linearizable',
   invariants: [oneFate, votesLast],
   operations: 'list-append',
+  // Whoever meets a lock begins its recovery at once.
+  searchOptions: () => ({ patience: 0 }),
   mutants: replicatedMutants.map((mutant) => mutantEntry('commit-over-raft', mutant)),
 };
 

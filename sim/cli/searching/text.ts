@@ -21,9 +21,11 @@ export function boundsText(plan: Pick<SearchPlan, 'search' | 'subject'>): string
   const { horizon, crashes, drops, duplicates, partitions, lies, operations, maxEpoch } =
     plan.search.scope;
   const told = mayLie(plan.subject.scenario.network_assumptions) ? `, ${lies} lies` : '';
+  const hasPhases = plan.search.portfolio.arms.some(({ arm }) => arm.name.startsWith('phases'));
   return (
     `${horizon} events a run; ${crashes} crashes, ${drops} lost and ${duplicates} repeated ` +
     `messages, ${partitions} cuts${told}` +
-    (hasPrograms(plan.subject) ? '' : `, ${operations} operations, epochs up to ${maxEpoch}`)
+    (hasPrograms(plan.subject) ? '' : `, ${operations} operations, epochs up to ${maxEpoch}`) +
+    (hasPhases ? '; phases go further' : '')
   );
 }

@@ -5,6 +5,7 @@ import type { BehaviourName, LieFault, Alteration } from '../fault.ts';
 import { LieContext } from './context.ts';
 import { invented, inventions } from './invent.ts';
 import type { Liars, OtherStory, Standing } from './liars.ts';
+import { echo, impersonate, misdate } from './plausible.ts';
 import { leavesOf, typeOf, valueAt, withValue } from './structure.ts';
 
 export interface Behaviour {
@@ -68,8 +69,23 @@ export function propose(
   return tell === null ? null : lie(world, event, name, tell);
 }
 
+type Lie = readonly [how: BehaviourName, make: (context: LieContext) => Alteration | null];
+
+const lieOf = (name: BehaviourName): Lie => [name, (context) => invented(name, context)];
+const times = (length: number, one: Lie) => Array.from({ length }, () => one);
+
+/** What a search chooses from. Lies that a correct node may believe stand several times. */
+const searched: readonly Lie[] = [
+  ...spoken.map(lieOf),
+  ...times(4, lieOf('own')),
+  ...times(4, lieOf('invent')),
+  ...times(5, ['double-vote', echo]),
+  ...times(2, ['forge', impersonate]),
+  ...times(4, ['stale-certificate', misdate]),
+];
+
 /** So many different lies a search may choose from about one message. */
-export const liesAbout = 2 * spoken.length;
+export const liesAbout = searched.length;
 
 /**
  * Lie number `variant` (below `liesAbout`) about a message on its way. It is a function of the
@@ -81,14 +97,13 @@ export function lieAbout(
   event: PendingEvent,
   variant: number,
 ): LieFault {
-  const name = spoken[variant % spoken.length] as BehaviourName;
   let ordinal = 0;
-  const salt = mix(contentHash(event.payload as object), variant);
+  const salt = mix(mix(contentHash(event.payload as object), event.cause), variant);
   const draw = (bound: number) => valueOf(mix(salt, ordinal++), bound);
   const context = new LieContext(world, liars, event, draw);
-  for (const one of [name, 'corrupt'] as const) {
-    const tell = invented(one, context);
-    if (tell !== null) return lie(world, event, one, tell);
+  for (const [how, make] of [searched[variant] as Lie, lieOf('corrupt')]) {
+    const tell = make(context);
+    if (tell !== null) return lie(world, event, how, tell);
   }
   return lie(world, event, 'silent', { silence: true });
 }

@@ -4,7 +4,7 @@
  */
 import { EventKind, isForkable, signAs, type Plain, type World } from '../../engine/index.ts';
 import type { LieContext } from './context.ts';
-import type { Memory } from './memory.ts';
+import type { Memory, Seen } from './memory.ts';
 import { resigned } from './signatures.ts';
 import { isPosition, isSignature, typeOf } from './structure.ts';
 
@@ -14,7 +14,7 @@ import { isPosition, isSignature, typeOf } from './structure.ts';
  * about the next place, where nobody has said anything yet.
  */
 export function inOwnName(context: LieContext): Plain | null {
-  const { world, liars, event, payload, self } = context;
+  const { world, liars, event, payload } = context;
   if (event.kind !== EventKind.message) return null;
   const { memory } = liars;
   const foreign = memory.types.filter((type) => type !== typeOf(payload));
@@ -24,15 +24,20 @@ export function inOwnName(context: LieContext): Plain | null {
   const type = context.pick(unsent.length > 0 ? unsent : foreign);
   if (type === null) return null;
   const model = context.pick(memory.ofType(type).filter(({ from }) => from !== event.from));
-  const teller = model === null ? undefined : world.nodeIds[model.from];
-  if (model === null || teller === undefined) return null;
-  const said = renamed(model.payload as Plain, { world, memory, teller, self });
+  if (model === null || model.from >= world.nodes.length) return null;
+  const said = retold(context, model);
   const places = placesIn(payload as object, said as object);
   const next = context.pick(Object.entries(places));
   const moved = [{}, places, next === null ? {} : { ...places, [next[0]]: next[1] + 1 }];
   const owned = liars.secretsOf(event.from).map((node) => world.nodeIds[node] as string);
   const told = { ...(said as object), ...context.pick(moved) };
   return resigned(world, { memory, owned }, said, told) as Plain;
+}
+
+/** What another node has said, as the liar's own word. */
+export function retold({ world, liars, self }: LieContext, { from, payload }: Seen): Plain {
+  const teller = world.nodeIds[from] as string;
+  return renamed(payload as Plain, { world, memory: liars.memory, teller, self });
 }
 
 interface Renaming {

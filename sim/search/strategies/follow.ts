@@ -1,7 +1,6 @@
 /**
  * Causal follow: with a probability drawn for the run, the newest message is delivered, so that a
- * conversation goes on to its end while the rest of the network stands still. Ours; it beat every
- * published strategy on the replication bugs of our trial (see the README).
+ * conversation goes on to its end while the rest of the network stands still.
  */
 import { ChoiceClass, valueOf, type Enabled, type Strategy } from '../../engine/index.ts';
 import { Chance } from '../chance.ts';

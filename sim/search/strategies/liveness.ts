@@ -3,11 +3,12 @@
  * the order of virtual time, it has to make progress before long. The second phase of TigerBeetle's
  * VOPR; a bounded stand-in for "eventually", so what it finds is a suspicion with a number.
  */
-import { run as runWorld, timed } from '../../engine/index.ts';
-import type { FaultAction, Observation, Violation, World } from '../../engine/index.ts';
+import { isEventual, run as runWorld, timed } from '../../engine/index.ts';
+import type { FaultAction, NodeView, Observation, Violation, World } from '../../engine/index.ts';
 import { decidersOf } from '../../faults/index.ts';
-import { UnderSearch, type Arm } from '../arm.ts';
+import { UnderSearch, type Arm, type Played, type SearchContext, type Watch } from '../arm.ts';
 import { Chance } from '../chance.ts';
+import { driftBoundOf } from '../clocks.ts';
 import { RandomWalk } from './random-walk.ts';
 
 export interface LivenessOptions {
@@ -15,6 +16,8 @@ export interface LivenessOptions {
   readonly boundUs: number;
   /** A fresh request is put into a leader's hands so often within the bound. */
   readonly requests: number;
+  /** The index of a node whose clock runs fast all the while. */
+  readonly fastNode?: number;
 }
 
 export const defaultLiveness: LivenessOptions = Object.freeze({
@@ -27,6 +30,15 @@ const MOST_EVENTS = 100_000;
 /** After so many events a look whether it is known already. */
 const STRIDE = 32;
 
+/**
+ * Replicas that only have to settle are judged when the run stops, so their demand takes all of its
+ * time. One in so many has the whole bound, and the others this part of it.
+ */
+const SHORT_DEMANDS = 5;
+
+/** An election must not depend on the luck that the right node times out first. */
+const FAST_PPM = 500_000;
+
 /** The id of what `demandProgress` finds where the world has no liveness invariant of its own. */
 export const PROGRESS = 'liveness/core-makes-progress';
 
@@ -38,22 +50,38 @@ export function livenessArm(options: LivenessOptions = defaultLiveness): Arm {
     begin: (context) => ({
       run(number, watch) {
         const seed = context.seedOf(number);
-        const worldSeed = context.worldSeedOf(number);
         const prefix = context.copy(number, new RandomWalk(seed));
         watch?.(prefix);
         const { events } = context.play(prefix);
-        if (prefix.violation !== null) {
-          return { events, violation: prefix.violation, world: prefix, worldSeed };
-        }
-        const world = prefix.fork(timed);
-        watch?.(world);
-        const core = drawCore(world, new Chance(~seed));
-        const violation = demandProgress(world, core, options);
-        const { events: all } = world.counters;
-        return { events: all, violation, world, worldSeed, peaceFrom: events };
+        return withDemand(context, number, prefix, events, watch, options);
       },
     }),
   };
+}
+
+/** The run with this number, which has had so many events in `prefix`, goes on with the demand. */
+export function withDemand(
+  context: SearchContext,
+  number: number,
+  prefix: World,
+  events: number,
+  watch?: Watch,
+  options = defaultLiveness,
+): Played {
+  const worldSeed = context.worldSeedOf(number);
+  if (prefix.violation !== null) {
+    return { events, violation: prefix.violation, world: prefix, worldSeed };
+  }
+  const world = prefix.fork(timed);
+  watch?.(world);
+  const chance = new Chance(~context.seedOf(number));
+  const core = drawCore(world, chance);
+  const isShort = !decidesByQuorum(world) && chance.below(SHORT_DEMANDS) > 0;
+  const boundUs = isShort ? options.boundUs / SHORT_DEMANDS : options.boundUs;
+  const isUneven = hasLog(world) && driftBoundOf(world) === null && chance.below(3) === 0;
+  const fastNode = isUneven ? (core[chance.below(core.length)] as number) : -1;
+  const violation = demandProgress(world, core, { ...options, boundUs, fastNode });
+  return { events: world.counters.events, violation, world, worldSeed, peaceFrom: events };
 }
 
 /**
@@ -65,10 +93,14 @@ export function livenessArm(options: LivenessOptions = defaultLiveness): Arm {
 export function demandProgress(
   world: World,
   core: readonly number[],
-  { boundUs, requests }: LivenessOptions = defaultLiveness,
+  { boundUs, requests, fastNode = -1 }: LivenessOptions = defaultLiveness,
 ): Violation | null {
   if (world.director instanceof UnderSearch) world.director.isOver = true;
   heal(world, core);
+  const fast = world.nodeIds[fastNode];
+  if (fast !== undefined && world.violation === null) {
+    perform(world, { kind: 'clock-drift', nodes: [fast], ppm: FAST_PPM });
+  }
   // Without a log only the world's own monitors know what progress is.
   const isKnown = () => haveJudged(world);
   pass(world, world.now + boundUs, isKnown);
@@ -86,6 +118,8 @@ export function demandProgress(
     pass(world, since + Math.round((boundUs * i) / requests), isMade);
     if (world.violation === null && isMade()) return world.finish();
   }
+  // A change of members that was on its way may have left the core without a quorum.
+  if (!decidersOf(world)(core)) return world.violation ?? world.finish();
   return world.violation ?? stuck(world, core, before, boundUs);
 }
 
@@ -98,18 +132,18 @@ function pass(world: World, untilUs: number, isSo: () => boolean): void {
 
 /** Whether all invariants about progress have seen it; where there are none, nobody ever has. */
 function haveJudged({ config, unjudged }: World): boolean {
-  const promised = config.invariants.filter(({ id }) => id.endsWith('/liveness'));
+  const promised = config.invariants.filter(isEventual);
   return promised.length > 0 && !promised.some(({ id }) => unjudged.includes(id));
 }
 
 /**
  * Nodes that can decide by themselves, drawn: whoever is not among them is not needed. Where there
- * is no log to decide about, what replicas owe each other is owed by all.
+ * is no log and no quorum, what replicas owe each other is owed by all.
  */
 export function drawCore(world: World, chance: Chance): number[] {
   const decides = decidersOf(world);
   const all = world.nodes.map(({ index }) => index);
-  if (!hasLog(world)) return all;
+  if (!decidesByQuorum(world)) return all;
   const core: number[] = [];
   while (!decides(core) && all.length > 0) {
     core.push(...all.splice(chance.below(all.length), 1));
@@ -143,11 +177,16 @@ function decidedIn(world: World, core: readonly number[]): number {
   return Math.max(...core.map((node) => observationOf(world, node)?.decided ?? 0));
 }
 
+function decidesByQuorum(world: World): boolean {
+  const hasQuorum = ({ index }: NodeView) => observationOf(world, index)?.quorum !== undefined;
+  return hasLog(world) || world.nodes.some(hasQuorum);
+}
+
 function hasLog(world: World): boolean {
   return world.nodes.some(({ index }) => (observationOf(world, index)?.log ?? null) !== null);
 }
 
-function observationOf(world: World, node: number): Observation | null {
+export function observationOf(world: World, node: number): Observation | null {
   const state = world.nodes[node]?.state ?? null;
   return state === null ? null : world.protocol.observe(state);
 }

@@ -1,0 +1,56 @@
+/** Lies that only a search tells: they fit what was already said, so a node may believe them. */
+import { EventKind, type Answer, type Plain } from '../../engine/index.ts';
+import type { Alteration } from '../fault.ts';
+import type { LieContext } from './context.ts';
+import { retold } from './in-own-name.ts';
+import { isEqual, isPosition, typeOf, valueAt, withValue } from './structure.ts';
+
+const RESULT = 'response.value';
+
+/** A node hears one of its own latest messages in the liar's name; a client, another's result. */
+export function echo(context: LieContext): Alteration | null {
+  const { event, liars } = context;
+  if (event.kind === EventKind.response) return otherResult(context);
+  const { memory } = liars;
+  const latest = memory.types.flatMap(
+    (type) => memory.ofType(type).findLast(({ from }) => from === event.actor) ?? [],
+  );
+  const model = context.pick(latest);
+  return model === null ? null : { instead: retold(context, model), also: true };
+}
+
+/** The same message once more, as if another node had said it. */
+export function impersonate(context: LieContext): Alteration | null {
+  const own = context.leaves.find(({ value }) => value === context.self);
+  const receiver = context.world.nodeIds[context.event.actor];
+  const other = context.pick(context.others.filter((node) => node !== receiver));
+  return own === undefined || other === null ? null : { field: own.path, value: other, also: true };
+}
+
+/** What another node has answered to the same request; else a result that was true before. */
+function otherResult(context: LieContext): Alteration | null {
+  const { payload, liars } = context;
+  const truth = valueAt(payload, RESULT);
+  if (truth === undefined) return null;
+  const others = liars.memory
+    .ofType(typeOf(payload))
+    .map((seen) => seen.payload as Answer)
+    .filter((answer) => !isEqual(valueAt(answer, RESULT), truth));
+  const { sequence } = payload as Answer;
+  const model = others.findLast((answer) => answer.sequence === sequence) ?? context.pick(others);
+  return { field: RESULT, value: (valueAt(model, RESULT) ?? null) as Plain };
+}
+
+/** The evidence in a message is said to be of a later view, or about the next place, throughout. */
+export function misdate(context: LieContext): Alteration | null {
+  const places = context.leaves.filter(
+    ({ path, name, value }) => path.includes('.') && typeof value === 'number' && isPosition(name),
+  );
+  const names = [...new Set(places.map(({ name }) => name))];
+  const steps = new Map(names.map((name) => [name, context.pick([1, 1, 1, 0, -1]) ?? 0]));
+  const told = places.reduce(
+    (said, { path, name, value }) => withValue(said, path, Number(value) + (steps.get(name) ?? 0)),
+    context.payload,
+  );
+  return isEqual(told, context.payload) ? null : { instead: told as Plain };
+}

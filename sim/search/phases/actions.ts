@@ -1,0 +1,123 @@
+/** What sets a quiet cluster in motion again. Each returns a choice, or -1 when it has none. */
+import { ChoiceClass, EventKind, mix, mixString, valueOf } from '../../engine/index.ts';
+import type { Observation, PendingEvent, World } from '../../engine/index.ts';
+import { liesAbout } from '../../faults/index.ts';
+import { observationOf } from '../strategies/liveness.ts';
+import type { Chooser } from './chooser.ts';
+
+/** Each name of a timer and each kind of request is taken so often in a run, in percent. */
+const SHARES = [4, 25, 100, 100];
+/** One burst in so many is of one timer alone, which fires up to so many times. */
+const LONE_BURSTS = 16;
+const LONGEST_BURST = 32;
+
+/** A client begins an operation, or a request is handed to a node: to this one, if one is given. */
+export function operation(chooser: Chooser, world: World, node: number, isVacant: boolean): number {
+  const { choices, settings, salt } = chooser;
+  const toAnyone = chooser.percent(isVacant ? 50 : settings.misdirected);
+  const one = valueOf(salt, world.nodes.length);
+  const focus = chooser.percent(settings.focus) && isPeer(observationOf(world, one)) ? one : -1;
+  // The requests for one node stand side by side, kind by kind.
+  let [last, kind] = [-1, 0];
+  return chooser.pick(ChoiceClass.client, (i) => {
+    const event = choices.at(i);
+    if (event !== null) return event.kind === EventKind.invoke ? 100 : 0;
+    const actor = choices.actor(i);
+    kind = actor === last ? kind + 1 : 0;
+    last = actor;
+    if (focus >= 0) return actor === focus ? 100 : 0;
+    const isAsked = node < 0 ? toAnyone || takesRequests(world, actor) : actor === node;
+    return isAsked ? shareOf(mix(salt, kind)) : 0;
+  });
+}
+
+export function isIdle(chooser: Chooser, client: number): boolean {
+  const { choices } = chooser;
+  const invokes = (i: number) => choices.at(i)?.kind === EventKind.invoke;
+  return chooser.pick(ChoiceClass.client, (i) => invokes(i) && choices.actor(i) === client) >= 0;
+}
+
+export function clientTimer(chooser: Chooser): number {
+  const isTimer = (i: number) => chooser.choices.at(i)?.kind === EventKind.clientTimer;
+  const choice = chooser.pick(ChoiceClass.client, isTimer);
+  if (choice < 0) return -1;
+  // A timeout sends nothing: the timer of the retry does.
+  const { choices, planned } = chooser;
+  const [client, deliveries] = [choices.actor(choice), choices.startOf(ChoiceClass.client)];
+  planned.push(() =>
+    choices.startOf(ChoiceClass.client) > deliveries
+      ? -1
+      : chooser.pick(ChoiceClass.client, (i) => isTimer(i) && choices.actor(i) === client),
+  );
+  return choice;
+}
+
+/** The last timer of a node that is not isolated: what gives a leader up waits longest. */
+export function suspicion(chooser: Chooser, isolated: readonly number[]): number {
+  const { choices } = chooser;
+  let last = chooser.pick(ChoiceClass.timer, (i) => !isolated.includes(choices.actor(i)));
+  if (last < 0) return -1;
+  for (let i = choices.startOf(ChoiceClass.timer); i < choices.startOf(ChoiceClass.restart); i++) {
+    const [one, other] = [choices.at(i), choices.at(last)] as [PendingEvent, PendingEvent];
+    if (one.actor === other.actor && one.at > other.at) last = i;
+  }
+  return last;
+}
+
+/** A timer of a name that no node has had before. */
+export function novelTimer(chooser: Chooser): number {
+  const isNovel = (i: number) => chooser.isNovel((chooser.choices.at(i) as PendingEvent).name);
+  return chooser.settings.novelty === 0 ? -1 : chooser.pick(ChoiceClass.timer, isNovel);
+}
+
+/** Any timer, but seldom a follower's. A change of view takes the same timeout at several. */
+export function timer(chooser: Chooser, world: World): number {
+  const { choices, settings, salt, planned } = chooser;
+  const timerAt = (i: number) => choices.at(i) as PendingEvent;
+  const choice = chooser.pick(ChoiceClass.timer);
+  if (choice < 0) return -1;
+  const { name, actor } = timerAt(choice);
+  if (!chooser.percent(shareOf(mixString(salt, name)))) return -1;
+  if (!takesRequests(world, actor) && !chooser.percent(settings.unrest)) return -1;
+  if (!chooser.percent(settings.burst)) return choice;
+  const nodes =
+    chooser.below(LONE_BURSTS) === 0
+      ? Array<number>(chooser.below(LONGEST_BURST)).fill(actor)
+      : [...world.nodes.keys()].filter((node) => node !== actor && chooser.below(3) > 0);
+  for (const node of nodes) {
+    const isIt = (i: number) => timerAt(i).actor === node && timerAt(i).name === name;
+    planned.push(() => chooser.pick(ChoiceClass.timer, isIt));
+  }
+  return choice;
+}
+
+/** Plans a timer at each peer. */
+export function settle(chooser: Chooser, world: World): void {
+  for (const { index } of world.nodes) {
+    const fire = () => chooser.pick(ChoiceClass.timer, (i) => chooser.choices.actor(i) === index);
+    if (isPeer(observationOf(world, index))) chooser.planned.push(fire);
+  }
+}
+
+/** Twins and amnesia stand behind the lies about messages. */
+export function twin(chooser: Chooser): number {
+  const { choices } = chooser;
+  const start = choices.startOf(ChoiceClass.lie);
+  if (start === choices.count) return -1;
+  const first = start + choices.fromLiars().length * liesAbout;
+  return first < choices.count ? first + chooser.below(choices.count - first) : -1;
+}
+
+function takesRequests(world: World, node: number): boolean {
+  const seen = observationOf(world, node);
+  return seen?.leads === true || isPeer(seen);
+}
+
+/** A node of a protocol without leaders. */
+function isPeer(seen: Observation | null): boolean {
+  return seen?.log === null && seen.leader === null && seen.quorum === undefined && !seen.leads;
+}
+
+function shareOf(key: number): number {
+  return SHARES[valueOf(key, SHARES.length)] as number;
+}

@@ -1,0 +1,175 @@
+/** The messages and writes of a run of phases: which arrives next, and when a held one does. */
+import { ChoiceClass, EventKind, type PendingEvent, type World } from '../../engine/index.ts';
+import { liesAbout } from '../../faults/index.ts';
+import type { Chooser } from './chooser.ts';
+import { lieFor, typeOf, type Filter } from './filter.ts';
+
+/** Half of all releases are of one of the latest so many messages. */
+const LATEST = 4;
+const LONGEST_BACKLOG = 8;
+
+export class Deliveries {
+  private readonly chooser: Chooser;
+  private readonly world: World;
+  /** What the filter has yet to see. All else that is on its way is held. */
+  private readonly fresh: PendingEvent[] = [];
+  private readonly slowWrites: PendingEvent[] = [];
+  /** A type of message that first arrives after this event is not of the normal case. */
+  private readonly usualUntil: number;
+  /** The id of the newest delivery so far. */
+  private newest = -1;
+
+  constructor(chooser: Chooser, world: World) {
+    this.chooser = chooser;
+    this.world = world;
+    this.usualUntil = world.eventIndex + 2 * world.nodes.length ** 2;
+  }
+
+  /** Takes note of what the last event has sent and written. */
+  collect(): void {
+    const { chooser } = this;
+    for (const event of this.arrivals()) {
+      const isSlow = event.kind === EventKind.disk && chooser.percent(chooser.settings.slowWrites);
+      (isSlow ? this.slowWrites : this.fresh).push(event);
+    }
+  }
+
+  isWriting(node: number): boolean {
+    return this.slowWrites.some(({ actor }) => actor === node);
+  }
+
+  /** -1: the network is quiet. */
+  next(filter: Filter): number {
+    const { chooser, fresh, slowWrites } = this;
+    const { order } = chooser.settings;
+    while (fresh.length + slowWrites.length > 0) {
+      const queue = fresh.length > 0 ? fresh : slowWrites;
+      const end = order === 'oldest' ? 0 : queue.length - 1;
+      const place = order === 'any' ? chooser.below(queue.length) : end;
+      const event = queue.splice(place, 1)[0] as PendingEvent;
+      const choice = filter.holds(event) ? -1 : this.indexOf(event);
+      if (choice < 0) continue;
+      const isRare = chooser.isNovel(typeOf(event)) && this.world.eventIndex > this.usualUntil;
+      const lie = this.lieAbout(event, isRare);
+      if (lie === null && isRare && chooser.percent(50)) continue;
+      return (
+        lie ??
+        this.crossing(event) ??
+        this.olderLike(event) ??
+        this.backlogBefore(event) ??
+        this.duplicateOf(event) ??
+        choice
+      );
+    }
+    return -1;
+  }
+
+  /** One of these messages, held or not; -1: there is none. */
+  release(isMeant: (event: PendingEvent) => boolean): number {
+    const { chooser } = this;
+    const found = this.latest(chooser.percent(50) ? LATEST : Infinity, isMeant);
+    return this.indexOf(found[chooser.below(found.length)]);
+  }
+
+  /** Any message; at times the latest others of its receiver and type come behind it. */
+  releaseSome(): number {
+    const { chooser } = this;
+    const choice = this.release(() => true);
+    if (choice < 0 || !chooser.percent(30)) return choice;
+    const first = chooser.choices.delivery(choice);
+    const isLike = (event: PendingEvent) =>
+      event.actor === first.actor && typeOf(event) === typeOf(first);
+    const others = this.latest(2 * LONGEST_BACKLOG, isLike).reverse();
+    chooser.planned.push(...others.map((next) => () => this.indexOf(next)));
+    return choice;
+  }
+
+  /** The lie arrives at once, and behind it the truth if that is told too. */
+  private lieAbout(event: PendingEvent, isRare: boolean): number | null {
+    const { choices, settings, salt, planned } = this.chooser;
+    const start = choices.startOf(ChoiceClass.lie);
+    if (start === choices.count || !this.world.isByzantine(event.from)) return null;
+    const lie = isRare ? this.chooser.below(liesAbout) : lieFor(settings, salt, event);
+    const place = lie < 0 ? -1 : choices.fromLiars().indexOf(event);
+    if (place < 0) return null;
+    planned.push(
+      () => this.indexOf(this.arrivals()[0]),
+      () => this.indexOf(event),
+    );
+    return start + place * liesAbout + lie;
+  }
+
+  /** An old answer is most easily believed at the moment when an answer is expected. */
+  private olderLike(event: PendingEvent): number | null {
+    const { chooser } = this;
+    if (!chooser.percent(chooser.settings.swap)) return null;
+    const choice = this.release((old) => isAhead(old, event) && typeOf(old) === typeOf(event));
+    if (choice < 0) return null;
+    if (chooser.percent(50)) this.fresh.push(event);
+    return choice;
+  }
+
+  /** Or as soon as the question is out, before that has had any effect. */
+  private crossing(event: PendingEvent): number | null {
+    const { chooser } = this;
+    if (!chooser.percent(chooser.settings.crossing)) return null;
+    const choice = this.release(({ from, actor }) => from === event.actor && actor === event.from);
+    if (choice < 0) return null;
+    chooser.planned.push(() => this.indexOf(event));
+    return choice;
+  }
+
+  /** What the sender has given up for lost arrives after all, in order, just before the remedy. */
+  private backlogBefore(event: PendingEvent): number | null {
+    const { chooser } = this;
+    if (!chooser.percent(chooser.settings.backlog)) return null;
+    const isMeant = (old: PendingEvent) => isAhead(old, event) && old.from === event.from;
+    const backlog = this.latest(LONGEST_BACKLOG, isMeant).reverse();
+    if (backlog.every((old) => typeOf(old) === typeOf(event))) return null;
+    const [first, ...rest] = backlog.slice(0, 1 + chooser.below(backlog.length));
+    chooser.planned.push(...[...rest, event].map((next) => () => this.indexOf(next)));
+    return this.indexOf(first);
+  }
+
+  /** The copy is fresh, and the original is held. */
+  private duplicateOf(event: PendingEvent): number | null {
+    const { chooser } = this;
+    const { choices, settings } = chooser;
+    if (!chooser.percent(settings.duplicate)) return null;
+    const start = choices.startOf(ChoiceClass.duplicate);
+    const isIt = (i: number) => choices.repeatable(i - start) === event;
+    const choice = chooser.pick(ChoiceClass.duplicate, isIt);
+    return choice < 0 ? null : choice;
+  }
+
+  /** What is new since the last call, the oldest first. */
+  private arrivals(): PendingEvent[] {
+    const { choices } = this.chooser;
+    const found: PendingEvent[] = [];
+    let at = choices.startOf(ChoiceClass.client);
+    while (--at >= 0 && choices.delivery(at).id > this.newest) found.push(choices.delivery(at));
+    this.newest = found[0]?.id ?? this.newest;
+    return found.reverse();
+  }
+
+  /** The newest first. */
+  private latest(most: number, isMeant: (event: PendingEvent) => boolean): PendingEvent[] {
+    const { choices } = this.chooser;
+    const found: PendingEvent[] = [];
+    for (let i = choices.startOf(ChoiceClass.client) - 1; i >= 0 && found.length < most; i--) {
+      if (isMeant(choices.delivery(i))) found.push(choices.delivery(i));
+    }
+    return found;
+  }
+
+  private indexOf(event: PendingEvent | undefined): number {
+    const { choices } = this.chooser;
+    let at = choices.startOf(ChoiceClass.client) - 1;
+    while (at >= 0 && choices.delivery(at) !== event) at--;
+    return at;
+  }
+}
+
+function isAhead(old: PendingEvent, event: PendingEvent): boolean {
+  return old.actor === event.actor && old.id < event.id;
+}

@@ -1,0 +1,56 @@
+/** Which messages a phase holds back, and in which ones liars lie: by type, sender and receiver. */
+import { EventKind, finish, kindNames, mix, mixString, valueOf } from '../../engine/index.ts';
+import type { AnyMessage, PendingEvent } from '../../engine/index.ts';
+import { liesAbout } from '../../faults/index.ts';
+import type { Settings } from './settings.ts';
+
+export class Filter {
+  readonly isolated: readonly number[];
+  /** For the time being only isolation counts. */
+  isLenient = false;
+  private readonly settings: Settings;
+  private readonly nodes: number;
+  private readonly salt: number;
+
+  constructor(settings: Settings, salt: number, nodes: number, isolated: readonly number[]) {
+    this.settings = settings;
+    this.salt = salt;
+    this.nodes = nodes;
+    this.isolated = isolated;
+  }
+
+  holds(event: PendingEvent): boolean {
+    const { settings, isolated, salt, nodes } = this;
+    const { kind, from, actor, id } = event;
+    const isAcross = isolated.includes(from) !== isolated.includes(actor);
+    if (kind === EventKind.message && isAcross) return true;
+    if (this.isLenient || kind === EventKind.disk) return false;
+    if (valueOf(mix(~salt, id), 100) < settings.stray) return true;
+    if (kind === EventKind.request) return false;
+    const rule = ruleFor(salt, event);
+    if (valueOf(rule, 100) >= settings.byType) return false;
+    const isBySender = from >= 0 && from < nodes && valueOf(mix(rule, -1), 4) === 0;
+    return valueOf(mix(rule, isBySender ? from : actor), 5) < 3;
+  }
+}
+
+/**
+ * The number of the lie about a liar's message, or -1. One salt means one kind of lie for a type of
+ * message, told to all receivers or always to the same half.
+ */
+export function lieFor({ lying }: Settings, salt: number, event: PendingEvent): number {
+  const rule = ruleFor(salt, event);
+  if (valueOf(rule, 100) >= lying) return -1;
+  const isForAll = valueOf(mix(rule, -1), 2) === 0;
+  const hears = isForAll || valueOf(mix(salt, event.actor), 2) === 0;
+  return hears ? valueOf(mix(rule, -2), liesAbout) : -1;
+}
+
+/** Requests, answers and writes to disks are a type each. */
+export function typeOf({ kind, payload }: PendingEvent): string {
+  return kind === EventKind.message ? (payload as AnyMessage).type : (kindNames[kind] as string);
+}
+
+function ruleFor(salt: number, event: PendingEvent): number {
+  return finish(mixString(salt, typeOf(event)));
+}

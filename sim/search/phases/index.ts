@@ -1,0 +1,83 @@
+/** The arms that play phases: long runs for safety, and short ones that end in a demand. */
+import { Choices, EventKind, eventIdentity, run, streamOf } from '../../engine/index.ts';
+import type { World } from '../../engine/index.ts';
+import { forever, type Arm, type SearchContext, type Watch } from '../arm.ts';
+import { Chance } from '../chance.ts';
+import { driftClocks } from '../clocks.ts';
+import { withDemand } from '../strategies/liveness.ts';
+import { ScopedBounds, type Scope } from '../scope.ts';
+import { Chooser } from './chooser.ts';
+import { Phases } from './phases.ts';
+
+export const phases: Arm = {
+  name: 'phases',
+  source: 'filters by type of message, and faults at changes of state (Schism)',
+  begin(context) {
+    const play = playerOf(context);
+    return {
+      run(number, watch) {
+        const { world, events } = play(number, context.scope.horizon, watch);
+        const violation = world.violation ?? world.finish();
+        return { events, violation, world, worldSeed: context.worldSeedOf(number) };
+      },
+    };
+  },
+};
+
+export const phasesLiveness: Arm = {
+  name: 'phases-liveness',
+  source: 'phases, then the demand for progress (Schism)',
+  begin(context) {
+    const play = playerOf(context);
+    const { horizon, drops } = context.scope;
+    return {
+      run(number, watch) {
+        const length = 1 + new Chance(context.seedOf(number) + 1).below(horizon);
+        const { world, events } = play(number, length, watch);
+        const lost = drops > 0 ? loseMessages(world) : 0;
+        return withDemand(context, number, world, events + lost, watch);
+      },
+    };
+  },
+};
+
+/** A cluster that makes progress uses up operations, and a liar keeps to one story throughout. */
+function widened(scope: Scope): Scope {
+  const { operations, crashes, lies } = scope;
+  return {
+    ...scope,
+    operations: 8 * operations,
+    crashes: 2 * crashes,
+    lies: 8 * lies,
+  };
+}
+
+function playerOf(context: SearchContext) {
+  const choices = new Choices(new ScopedBounds(widened(context.scope), true));
+  return (number: number, horizon: number, watch?: Watch) => {
+    const seed = context.seedOf(number);
+    const chooser = new Chooser(seed, choices);
+    const { world } = new Phases(chooser, context.quorum, (by) => context.copy(number, by));
+    const before = world.counters.events;
+    watch?.(world);
+    driftClocks(world, new Chance(~seed));
+    const maxEvents = Math.ceil((horizon * chooser.settings.length) / 100);
+    run(world, { untilUs: forever, maxEvents }, choices);
+    return { world, events: world.counters.events - before };
+  };
+}
+
+/** What was held back would arrive now, and mend what the protocol has to mend by itself. */
+function loseMessages(world: World): number {
+  const messages: string[] = [];
+  world.schedule.each((event) => {
+    const mayBeLost = event.kind === EventKind.message && streamOf(event) === null;
+    if (mayBeLost) messages.push(eventIdentity(world, event));
+  });
+  const before = world.counters.events;
+  for (const message of messages) {
+    if (world.violation !== null) break;
+    world.perform(world.scheduleFault(world.now, { kind: 'lose', message }));
+  }
+  return world.counters.events - before;
+}

@@ -1,0 +1,26 @@
+/** Who leads a cluster and how far it is, so a run spends few events on what cannot succeed. */
+import type { World } from '../../engine/index.ts';
+import { observationOf } from '../strategies/liveness.ts';
+
+export interface Leadership {
+  /** Who leads the latest epoch that has a leader; -1: nobody. */
+  readonly leader: number;
+  /** The nodes that are not isolated need a leader and have none. */
+  readonly isVacant: boolean;
+  /** Changes with a new leader or a new decision. */
+  readonly progress: number;
+}
+
+export function leadershipOf(world: World, isolated: readonly number[]): Leadership {
+  let [leader, epoch, decided] = [-1, -1, 0];
+  let [isNeeded, isThere] = [false, false];
+  for (const { index } of world.nodes) {
+    const seen = observationOf(world, index);
+    if (seen === null) continue;
+    decided = Math.max(decided, seen.decided);
+    isNeeded ||= seen.log !== null || seen.quorum !== undefined;
+    isThere ||= seen.leads && !isolated.includes(index);
+    if (seen.leads && seen.epoch > epoch) [leader, epoch] = [index, seen.epoch];
+  }
+  return { leader, isVacant: isNeeded && !isThere, progress: epoch + decided };
+}

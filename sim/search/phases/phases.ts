@@ -1,0 +1,210 @@
+/**
+ * Phases: the network delivers everything but what the filter of the phase holds back, and when it
+ * is quiet one action follows. So few events are wasted, and a run reaches checkpoints, transfers
+ * of state and third epochs. What was held back arrives phases later or never. Phases also end, and
+ * nodes crash, at the moment at which a node's role, epoch, decisions or voters change.
+ */
+import { ChoiceClass, EventKind, mix, mixString, valueOf } from '../../engine/index.ts';
+import type { PendingEvent, Strategy, World } from '../../engine/index.ts';
+import { shuffled } from '../../faults/index.ts';
+import { observationOf } from '../strategies/liveness.ts';
+import {
+  clientTimer,
+  isIdle,
+  novelTimer,
+  operation,
+  settle,
+  suspicion,
+  timer,
+  twin,
+} from './actions.ts';
+import type { Chooser, Move } from './chooser.ts';
+import { Deliveries } from './deliveries.ts';
+import { Filter } from './filter.ts';
+import { leadershipOf } from './leadership.ts';
+
+/** The weights of actions that are the same in all runs. */
+const RESTART = 20;
+const TIMELINE = 5;
+/** A node that changes while an earlier write is not on its disk crashes so often, in percent. */
+const UNSYNCED_CRASH = 30;
+/** After so many actions that were not possible, any choice will do. */
+const TRIES = 24;
+/** Timeouts that double would soon lie further from a held message than the event queue allows. */
+const LONGEST_US = 1_200_000_000;
+
+export class Phases implements Strategy {
+  readonly name = 'phases';
+  readonly order = 'untimed';
+  readonly draw = valueOf;
+  readonly world: World;
+  private readonly chooser: Chooser;
+  private readonly deliveries: Deliveries;
+  private readonly actions: readonly Move[];
+  private readonly weights: readonly number[];
+  /** The others can decide without so many nodes. */
+  private readonly spare: number;
+  private readonly untilUs: number;
+  /** By node: see `markOf`. */
+  private readonly marks: number[];
+  private filter: Filter;
+  private last: PendingEvent | null = null;
+  private isVacant = false;
+  private settles = false;
+  private progress = 0;
+  /** Actions of this phase since the last progress. */
+  private futile = 0;
+
+  /** The run has to take its choices from the chooser's. */
+  constructor(chooser: Chooser, quorum: number, makeWorld: (strategy: Strategy) => World) {
+    const world = makeWorld(this);
+    const { settings } = chooser;
+    this.world = world;
+    this.chooser = chooser;
+    this.deliveries = new Deliveries(chooser, world);
+    this.spare = Math.max(1, world.nodes.length - quorum);
+    this.untilUs = world.now + LONGEST_US;
+    this.marks = world.nodes.map(({ index }) => this.markOf(index));
+    this.filter = this.drawFilter();
+    const actions: readonly (readonly [weight: number, Move])[] = [
+      [settings.operation, () => this.operations()],
+      [settings.clientTimer, () => clientTimer(chooser)],
+      [settings.timer, () => timer(chooser, world)],
+      [settings.release, () => this.deliveries.releaseSome()],
+      [settings.crash, () => chooser.pick(ChoiceClass.crash)],
+      [settings.twin, () => twin(chooser)],
+      [RESTART, () => chooser.pick(ChoiceClass.restart)],
+      [TIMELINE, () => chooser.pick(ChoiceClass.timeline)],
+    ];
+    this.weights = actions.map(([weight]) => weight);
+    this.actions = actions.map(([, move]) => move);
+  }
+
+  begin(): void {}
+
+  choose(): number {
+    const { chooser, deliveries } = this;
+    const { choices, settings } = chooser;
+    if (this.world.now > this.untilUs) return -1;
+    const changed = this.changed();
+    if (changed >= 0) this.strike(changed);
+    let choice = chooser.nextPlanned();
+    deliveries.collect();
+    if (choice < 0 && !chooser.percent(settings.haste)) choice = deliveries.next(this.filter);
+    if (choice < 0 && this.settles) choice = this.settle();
+    if (choice < 0) choice = this.whenQuiet();
+    for (let i = 0; choice < 0 && i < TRIES; i++) choice = this.action();
+    if (choice < 0) choice = chooser.below(choices.count);
+    this.last = choices.at(choice);
+    return choice;
+  }
+
+  /** May begin another phase. Mostly elects a leader where one is missing; -1: any action. */
+  private whenQuiet(): number {
+    const { chooser, world } = this;
+    const { turn, patience, election } = chooser.settings;
+    const { leader, progress } = leadershipOf(world, this.filter.isolated);
+    this.futile = progress === this.progress ? this.futile + 1 : 0;
+    this.progress = progress;
+    if (this.futile > patience || (!this.isVacant && chooser.percent(turn))) {
+      this.filter = this.drawFilter(chooser.percent(30) ? leader : -1);
+    }
+    const { isolated } = this.filter;
+    this.isVacant = leadershipOf(world, isolated).isVacant;
+    this.filter.isLenient = this.isVacant && this.futile > 1;
+    const elects = this.isVacant && chooser.percent(leader < 0 ? 85 : election);
+    return elects ? suspicion(chooser, isolated) : novelTimer(chooser);
+  }
+
+  private settle(): number {
+    const { chooser, deliveries } = this;
+    this.settles = false;
+    if (chooser.percent(chooser.settings.release))
+      chooser.planned.push(() => deliveries.releaseSome());
+    settle(chooser, this.world);
+    return chooser.nextPlanned();
+  }
+
+  private action(): number {
+    return (this.actions[this.chooser.byWeight(this.weights)] as Move)();
+  }
+
+  /** One, or several that are in flight together. */
+  private operations(node = -1): number {
+    const { chooser, world } = this;
+    const choice = operation(chooser, world, node, this.isVacant);
+    if (choice < 0) return -1;
+    const { choices, settings, planned } = chooser;
+    if (chooser.percent(settings.pipeline)) planned.unshift(() => this.operations(node));
+    this.settles = chooser.percent(settings.settle);
+    // A request that is handed over arrives before anything else happens.
+    if (choices.at(choice) === null) planned.unshift(() => choices.startOf(ChoiceClass.client) - 1);
+    return choice;
+  }
+
+  /** The node that the last event has changed, or whose answer has ended an operation; or -1. */
+  private changed(): number {
+    const { marks, last, chooser, world } = this;
+    if (last === null) return -1;
+    const { kind, actor, from } = last;
+    if (chooser.settings.watches === 'answers' && world.clients.length > 0) {
+      return kind === EventKind.response && isIdle(chooser, actor) ? from : -1;
+    }
+    const before = marks[actor];
+    if (before === undefined) return -1;
+    marks[actor] = this.markOf(actor);
+    return marks[actor] === before || marks[actor] === 0 ? -1 : actor;
+  }
+
+  /** A hash of what this run watches in a node; 0: nothing at present. */
+  private markOf(node: number): number {
+    const { watches } = this.chooser.settings;
+    const seen = observationOf(this.world, node);
+    if (seen === null || (watches !== 'all' && !seen.leads)) return 0;
+    const { role, epoch, decided, electorates = [] } = seen;
+    const mark = mix(mixString(epoch, role), watches === 'new leaders' ? 0 : decided);
+    return electorates.reduce((hash, voters) => mix(hash, voters.length), mark);
+  }
+
+  /** What follows when a node has changed. */
+  private strike(node: number): void {
+    const { chooser, deliveries } = this;
+    const { choices, settings, planned } = chooser;
+    this.filter.isLenient = false;
+    // Leaders change more seldom than all nodes together.
+    const follows = (share: number) =>
+      chooser.percent(share * (settings.watches === 'all' ? 1 : 3));
+    const isBusy = planned.length > 0;
+    if (follows(settings.turnAtChange))
+      this.filter = this.drawFilter(chooser.percent(65) ? node : -1);
+    if (isBusy) return;
+    if (follows(settings.operationAtChange)) planned.push(() => this.operations(node));
+    const crashes = follows(deliveries.isWriting(node) ? UNSYNCED_CRASH : settings.crashAtChange);
+    for (const fault of crashes ? [ChoiceClass.crash, ChoiceClass.restart] : []) {
+      planned.push(() => chooser.pick(fault, (i) => choices.actor(i) === node));
+    }
+    const release = () => deliveries.release(({ actor }) => actor === node);
+    if (crashes ? chooser.percent(50) : follows(settings.releaseAtChange)) {
+      planned.push(release, release, release);
+    }
+    if (crashes && chooser.percent(60)) {
+      // A rival stands for election before it has heard what the node has forgotten.
+      planned.push(() => suspicion(chooser, []), release);
+    }
+    if (follows(settings.actionAtChange)) planned.push(() => this.action());
+  }
+
+  /** The victim is among the isolated nodes, if there are any. */
+  private drawFilter(victim = -1): Filter {
+    const { chooser, spare } = this;
+    const nodes = this.world.nodes.length;
+    this.futile = 0;
+    if (chooser.percent(chooser.settings.twinAtTurn)) chooser.planned.push(() => twin(chooser));
+    const isolates = chooser.percent(chooser.settings.isolation);
+    const isolated = isolates
+      ? shuffled(nodes, (bound) => chooser.below(bound)).slice(0, spare)
+      : [];
+    if (isolates && victim >= 0 && !isolated.includes(victim)) isolated[0] = victim;
+    return new Filter(chooser.settings, chooser.bits(), nodes, isolated);
+  }
+}

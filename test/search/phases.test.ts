@@ -1,0 +1,59 @@
+/** Phases reach what lies many rounds deep, and what they find can be followed again. */
+import { expect, test } from 'vitest';
+import { searchOf } from '../../sim/property/index.ts';
+import type { MutantEntry } from '../../sim/scenario/index.ts';
+import { explore, faultless, only, SearchContext, StepNotes } from '../../sim/search/index.ts';
+import { demandProgress, worldOf, type Found } from '../../sim/search/index.ts';
+import { phases, phasesLiveness } from '../../sim/search/phases/index.ts';
+import { followSteps } from '../../sim/trace/index.ts';
+import { cleanProtocol } from '../helpers/clean-protocols.ts';
+import { errors, subjectWith } from '../helpers/mutant-trial.ts';
+import { runText } from '../helpers/scenario-run.ts';
+
+function searchFor(id: string, arm = phases) {
+  const mutant = errors.find((one) => one.id === id) as MutantEntry;
+  return searchOf(subjectWith(mutant), { seed: '1', portfolio: only(arm) });
+}
+
+test.each([
+  ['pbft-nv-before-state-transfer', 'pbft/checkpoint-agreement'],
+  ['pbft-signer-vs-relay', 'pbft/committed-is-prepared'],
+])('phases find %s, in steps that violate %s again', (id, invariant) => {
+  const search = searchFor(id);
+  const found = explore(search, { runs: 1000 }).found as Found;
+  const world = worldOf(search, found);
+  followSteps(world, found.steps);
+  expect(world.violation?.invariant).toBe(invariant);
+});
+
+test.each([
+  ['paxos-nack-missing', 'multi-paxos/liveness'],
+  ['pbft-backup-timer-not-started', 'pbft/liveness'],
+])('a demand after phases finds that %s violates %s', (id, invariant) => {
+  const { found } = explore(searchFor(id, phasesLiveness), { runs: 500 });
+  expect(found?.violation.invariant).toBe(invariant);
+});
+
+test('phases have no fault of which the scope allows none', () => {
+  const { makeWorld, seed } = searchOf(cleanProtocol('raft'), { seed: '1' });
+  const runs = phases.begin(new SearchContext(makeWorld, faultless, seed));
+  const notes = new StepNotes();
+  for (let number = 0; number < 20; number++) runs.run(number, (world) => notes.watch(world));
+  expect(notes.steps.length).toBeGreaterThan(1000);
+  expect(notes.steps.filter(({ fault }) => fault !== undefined)).toEqual([]);
+});
+
+test('a core owes no progress when a change of members has left it without a quorum', () => {
+  const text = `
+name: the leader removes itself
+protocol: raft
+cluster_config: { nodes: 3 }
+disk: { sync_ms: 0 }
+schedule:
+  - fire n1 election
+  - run 100ms
+  - request n1 change-membership remove=n1
+after_schedule: stop
+`;
+  expect(demandProgress(runText(text, '1'), [0, 2])).toBeNull();
+});
