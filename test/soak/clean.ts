@@ -1,108 +1,73 @@
-/** No false alarm, at length: the default search of every protocol, and with its options. */
-import { searchOf } from '../../sim/property/hunt.ts';
-import { explore } from '../../sim/search/index.ts';
-import { cleanProtocol, protocols, type Words } from '../helpers/clean-protocols.ts';
-
-const faults: Words = {
-  random_faults: { kinds: ['crashes', 'partitions', 'pauses', 'messages'], every: '1s' },
-};
-const liars: Words = { network_assumptions: { byzantine: true } };
-const busy = { clients: 3 };
-/** For types that grow with every update, and slow down with it. */
-const few = { clients: 2, updates: 20 };
-
 /**
- * Options under which a protocol still promises what it is held to. So there is no acknowledgement
- * by the primary alone here, no stale read, no clock of one's own: they lose writes, as documented.
+ * No false alarm, at length. A part is one world of one protocol under a seed of its own: first
+ * runs of the default search, then long runs in the order of time under random faults.
  */
-const variations: Readonly<Record<string, readonly Words[]>> = {
-  raft: [
-    { options: { pre_vote: true, check_quorum: true } },
-    { options: { reads: 'read-index' } },
-    { options: { reads: 'lease' } },
-    { options: { reads: 'follower', snapshot_threshold: 2, snapshot_chunk: 60 } },
-    { options: { async_storage: true, apply_ms: 5 } },
-    { options: { max_inflight: 1, max_inflight_bytes: 60, max_uncommitted_bytes: 100 } },
-    { options: { priorities: { n1: 2, n2: 1 }, batch_ms: 5, max_entries: 1 } },
-    { nodes: 5, options: { members: ['n1', 'n2', 'n3'], snapshot_threshold: 2 } },
-  ],
-  'multi-paxos': [
-    { nodes: 5, options: { prepare_quorum: 4, accept_quorum: 2 } },
-    { options: { reads: 'lease' } },
-    { options: { snapshot_threshold: 2, window: 1 } },
-    { nodes: 5, options: { proposers: ['n1', 'n2'], acceptors: ['n1', 'n2', 'n3'] } },
-  ],
-  pbft: [
-    { options: { tentative: true, read_only: true } },
-    { options: { authenticators: true, checkpoint_interval: 2, max_batch: 1 } },
-    { options: { tentative: true, checkpoint_interval: 1, window: 2 } },
-    liars,
-    { ...liars, options: { tentative: true, read_only: true, checkpoint_interval: 2 } },
-  ],
-  replication: [
-    { options: { acknowledgement: 'synchronous' } },
-    { options: { wait_for: 2 } },
-    { options: { apply_ms: 20, max_entries: 1 } },
-  ],
-  'chain-replication': [{ options: { max_entries: 1 } }],
-  'quorum-register': [
-    { nodes: 5, options: { read_quorum: 2, write_quorum: 4 } },
-    { options: { anti_entropy_ms: 50 } },
-  ],
-  'conflict-resolution': [
-    { options: { clock: 'logical' } },
-    { options: { clock: 'hybrid' } },
-    ...['mv-register', 'version-vectors', 'g-counter', 'pn-counter', 'or-set', 'sequence'].map(
-      (type) => ({ workload: few, options: { type, gossip: 'delta', deltas_kept: 2 } }),
-    ),
-  ],
-  'two-phase-commit': ['timeout', 'detection', 'wait-die', 'wound-wait', 'ordering'].map(
-    (deadlocks) => ({ options: { deadlocks, termination: 'cooperative', patience: 1 } }),
-  ),
-  'three-phase-commit': [{ nodes: 4, options: { patience: 2 } }],
-  'commit-over-raft': [
-    { options: { patience: 0 } },
-    { nodes: 5, options: { groups: { g1: ['n1', 'n2', 'n3'], g2: ['n3', 'n4', 'n5'] } } },
-  ],
-  percolator: [
-    { options: { isolation: 'serializable' } },
-    { nodes: 5, options: { oracle: 'n2', lock_ttl_ms: 20 } },
-  ],
-  saga: [{ options: { capacity: 1 } }],
-  'range-partitioning': [
-    { options: { balance: true, balance_ms: 50, split_operations: 1, split_keys: 1 } },
-    { nodes: 5, options: { boundaries: ['k4', 'k7'], directory: ['n1'] } },
-  ],
-  'consistent-hashing': [{ nodes: 5, options: { members: ['n1', 'n2'], copies: 2 } }],
-  broadcast: ['none', 'fifo', 'causal', 'total'].flatMap((order) =>
-    ['direct', 'flood', 'tree'].map((spread) => ({ nodes: 4, options: { order, spread } })),
-  ),
-  'consistent-cut': [{ nodes: 4, options: { pay_ms: 5, snapshot_ms: 20 } }],
-  overload: [{ nodes: 1, options: { service_ms: 10, patience_ms: 100 } }],
+import { searchOf } from '../../sim/property/index.ts';
+import type { Subject } from '../../sim/run/index.ts';
+import { armOf, BLOCK, SearchContext, swarm, type Arm, type Runs } from '../../sim/search/index.ts';
+import { protocols } from '../helpers/clean-protocols.ts';
+import { cleanWorlds } from './clean-worlds.ts';
+import type { Part, Soak } from './soak.ts';
+
+/** For each protocol; none has more worlds. */
+const PARTS = 64;
+/** The shares of each protocol that the default search plays. */
+const SEARCHED = 5;
+/** Parts begin at each of so many blocks in turn, for some arms play only in later ones. */
+const BLOCKS = 13;
+
+/** Shares of the events; others have 15. The four small protocols are several times as fast. */
+const shares: Readonly<Record<string, number>> = {
+  raft: 30,
+  'multi-paxos': 25,
+  broadcast: 5,
+  'consistent-cut': 130,
+  'two-generals': 150,
+  overload: 240,
+  'unique-ids': 240,
 };
 
-/** What is tried of every protocol. */
-const common = (protocol: string): readonly Words[] => [
-  {},
-  ...(protocol === 'two-generals' ? [] : [{ nodes: 5, workload: busy }]),
-  ...(protocol === 'three-phase-commit' ? [] : [faults]),
-];
+const shareOf = (protocol: string) => shares[protocol] ?? 15;
+const allShares = protocols.reduce((sum, protocol) => sum + shareOf(protocol), 0);
+const worlds = new Map<string, readonly Subject[]>();
 
-/** `runs` of each, with two seeds; throws when all is tried and something was found. */
-export function soakClean(runs: number, report: (done: number) => void): void {
-  const all = protocols.flatMap((protocol) =>
-    [...common(protocol), ...(variations[protocol] ?? [])].map((words) => ({ protocol, words })),
-  );
-  const alarms: string[] = [];
-  for (const [i, { protocol, words }] of all.entries()) {
-    for (const seed of ['1', '2']) {
-      const { found } = explore(searchOf(cleanProtocol(protocol, words), { seed }), { runs });
-      if (found === null) continue;
-      const { run, violation } = found;
-      const what = `${protocol} ${JSON.stringify(words)}, seed ${seed}, run ${run}`;
-      alarms.push(`${what}: ${violation.invariant}: ${violation.message}`);
-    }
-    report(((i + 1) / all.length) * runs);
+export const clean: Soak = {
+  what: 'events of every clean protocol, with its options varied',
+  amount: 1_000_000_000,
+  parts: () => protocols.length * PARTS,
+  run(index, amount) {
+    const protocol = protocols[Math.floor(index / PARTS)] as string;
+    const all = worlds.get(protocol) ?? cleanWorlds(protocol);
+    worlds.set(protocol, all);
+    if (all.length > PARTS) throw new Error(`${protocol} has more worlds than parts`);
+    const share = amount / allShares / PARTS;
+    return play(
+      all[(index % PARTS) % all.length] as Subject,
+      index,
+      share * shareOf(protocol),
+      share * SEARCHED,
+    );
+  },
+};
+
+/** At least so many events, or until the first alarm. */
+function play(subject: Subject, index: number, events: number, searched: number): Part {
+  const { makeWorld, scope, portfolio, seed } = searchOf(subject, { seed: String(index) });
+  const context = new SearchContext(makeWorld, scope, seed);
+  // A protocol that takes silence for a crash does not survive random faults.
+  const hasSwarm = portfolio.arms.some(({ arm }) => arm === swarm);
+  const playing = new Map<Arm, Runs>();
+  let done = 0;
+  for (let number = (index % BLOCKS) * BLOCK; done < events; number++) {
+    if (number % BLOCK === 0) playing.clear();
+    const arm = done < searched || !hasSwarm ? armOf(portfolio, seed, number) : swarm;
+    const runs = playing.get(arm) ?? arm.begin(context);
+    playing.set(arm, runs);
+    const { violation, events: played } = runs.run(number);
+    done += played;
+    if (violation === null) continue;
+    const where = `seed ${seed}, run ${number} (${arm.name}) of\n${subject.text}`;
+    return { done, alarms: [`${violation.invariant}: ${violation.message}; ${where}`] };
   }
-  if (alarms.length > 0) throw new Error(`clean protocols are accused\n${alarms.join('\n')}`);
+  return { done };
 }

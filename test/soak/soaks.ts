@@ -2,10 +2,11 @@
 import type { Task } from '../../sim/threads/index.ts';
 import { rehearsedAdvice } from './advice.ts';
 import { checkers } from './checkers.ts';
-import { soakClean } from './clean.ts';
+import { clean } from './clean.ts';
 import { doctor } from './doctor.ts';
 import { histories } from './histories.ts';
 import { multiPaxos } from './multi-paxos.ts';
+import { everyMutant } from './mutants.ts';
 import { pbft } from './pbft.ts';
 import { raft } from './raft.ts';
 import { search } from './search.ts';
@@ -15,15 +16,8 @@ import { stories } from './stories.ts';
 export const soaks: Readonly<Record<string, Soak>> = {
   advice: rehearsedAdvice,
   checkers,
-  clean: {
-    what: 'runs of the default search for each protocol with each of many options',
-    amount: 12_000,
-    parts: () => 1,
-    run(_index, amount) {
-      soakClean(amount, () => {});
-      return { done: amount };
-    },
-  },
+  clean,
+  mutants: everyMutant,
   raft,
   'multi-paxos': multiPaxos,
   pbft,
