@@ -1,0 +1,72 @@
+/** From the bytes of a file to a module that can be a core, or to the reasons why it cannot. */
+import { HEADER, instrument, MOST_BYTES, outlineOf, Refusal } from './binary/index.ts';
+import type { Outline } from './binary/index.ts';
+import { Host, type Imports } from './host.ts';
+import { exportSignatures, requiredExports, schismImports, VERSION } from './interface.ts';
+import { WASI, wasiImports } from './wasi.ts';
+
+export interface Compiled {
+  readonly module: WebAssembly.Module;
+  readonly outline: Outline;
+}
+
+/** Throws a `Refusal`. */
+export function compile(bytes: Uint8Array<ArrayBuffer>): Compiled {
+  const differs = HEADER.findIndex((byte, i) => bytes[i] !== byte);
+  if (differs >= 4 && bytes.length >= HEADER.length) {
+    throw new Refusal('it is no module of WebAssembly 1, but perhaps a component: build for wasip1');
+  }
+  if (differs >= 0) throw new Refusal('it is no WebAssembly file');
+  try {
+    const outline = outlineOf(bytes);
+    // First, for it has better words than "invalid" for instructions that this Node lacks.
+    const instrumented = instrument(outline);
+    if (!WebAssembly.validate(bytes)) throw new RangeError('it is not valid');
+    const problems = problemsOf(outline);
+    if (problems.length > 0) throw new Refusal(problems.join('; '));
+    return { module: new WebAssembly.Module(instrumented), outline };
+  } catch (error) {
+    if (!(error instanceof RangeError || error instanceof WebAssembly.CompileError)) throw error;
+    throw new Refusal(`it is damaged (${error.message}): build it again`);
+  }
+}
+
+/** Looks up what a core may import. */
+export function importsOf(host: Host): (module: string, name: string) => Imports[string] | null {
+  const modules = new Map([
+    ['schism', schismImports(host)],
+    [WASI, wasiImports(host)],
+  ]);
+  return (module, name) => {
+    const known = modules.get(module) ?? {};
+    return (Object.hasOwn(known, name) && known[name]) || null;
+  };
+}
+
+function problemsOf({ imports, exports, functions, memoryBytes }: Outline): string[] {
+  const problems: string[] = [];
+  const compare = (name: string, index: number, wanted: string) => {
+    const found = functions[index]?.signature;
+    if (found === wanted) return;
+    problems.push(`${name} is (${found}), but (${wanted}) in version ${VERSION} of the interface`);
+  };
+  const missing = requiredExports.filter((name) => !exports.has(name));
+  if (missing.length > 0) {
+    problems.push(`it does not export ${missing.join(', ')} (see sim/compiled/c/schism.h)`);
+  }
+  for (const [name, signature] of Object.entries(exportSignatures)) {
+    const index = exports.get(name);
+    if (index !== undefined) compare(name, index, signature);
+  }
+  const find = importsOf(new Host());
+  for (const [index, { module, name }] of imports.entries()) {
+    const known = find(module, name);
+    // Standard libraries import more of WASI than they call: that fails only when it is called.
+    if (known !== null) compare(name, index, known[0]);
+    else if (module !== WASI) problems.push(`it imports ${module}.${name}, which does not exist`);
+  }
+  if (memoryBytes > MOST_BYTES) {
+    problems.push(`its memory is larger than the limit of ${MOST_BYTES >> 20} MB`);
+  }
+  return problems;
+}

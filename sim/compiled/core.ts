@@ -1,0 +1,82 @@
+/** A core that is loaded: what it declares, its instances, and questions that change no state. */
+import { ModuleError } from '../engine/index.ts';
+import { Refusal } from './binary/index.ts';
+import { showBytes, toLine, toText, type Bytes } from './bytes.ts';
+import { compile, type Compiled } from './compile.ts';
+import { parseDeclaration, type Declaration } from './declaration.ts';
+import { Instance } from './instance.ts';
+import { VERSION, type Export } from './interface.ts';
+import type { Image } from './memory.ts';
+import type { CoreMessage } from './state.ts';
+
+/** Some hundredths of a second: an endless loop is met again at each step of shrinking. */
+export const DEFAULT_STEPS = 20_000_000;
+/** Nodes beyond these share instances. */
+const INSTANCES = 16;
+
+export class Core {
+  readonly name: string;
+  readonly declaration: Declaration;
+  private readonly compiled: Compiled;
+  private readonly instances: Instance[] = [];
+  /** No process lives in it. */
+  private readonly spare: Instance;
+  private readonly initialized: Image;
+
+  /** Throws a `Refusal`. */
+  constructor(name: string, bytes: Uint8Array<ArrayBuffer>) {
+    this.name = name;
+    this.compiled = compile(bytes);
+    const spare = (this.spare = firstInstance(this.compiled));
+    for (const step of ['_initialize', 'schism_version', 'schism_declare'] as const) {
+      spare.host.begin(null, null, '', DEFAULT_STEPS);
+      const failure = spare.call(step);
+      if (failure !== null) throw new Refusal(`${step} failed: ${failure}`);
+      if (step !== 'schism_version' || spare.result === VERSION) continue;
+      throw new Refusal(
+        `it is built for version ${spare.result} of the interface, and this is version ` +
+          `${VERSION}: build it with the header or crate of this Schism`,
+      );
+    }
+    this.declaration = parseDeclaration(toText(spare.host.output));
+    this.initialized = spare.memory.save();
+  }
+
+  has(name: Export): boolean {
+    return this.compiled.outline.exports.has(name);
+  }
+
+  instanceFor(node: number): Instance {
+    return (this.instances[node % INSTANCES] ??= new Instance(this.compiled));
+  }
+
+  describe({ type, bytes }: CoreMessage): string {
+    const kind = this.declaration.messages.indexOf(type);
+    return toLine(this.ask('schism_describe', this.initialized, bytes, kind)) || showBytes(bytes);
+  }
+
+  /** What the core says a state means; empty when it does not say. */
+  digest(image: Image): Bytes {
+    return this.ask('schism_digest', image, '', 0);
+  }
+
+  private ask(name: Export, image: Image, input: Bytes, kind: number): Bytes {
+    if (!this.has(name)) return '';
+    const { spare } = this;
+    spare.memory.restore(image);
+    spare.host.begin(null, null, input, DEFAULT_STEPS);
+    const failure = spare.call(name, kind, input.length);
+    if (failure !== null) throw new ModuleError(this.name, name, failure);
+    return spare.host.output;
+  }
+}
+
+function firstInstance(compiled: Compiled): Instance {
+  try {
+    return new Instance(compiled);
+  } catch (error) {
+    // Segments that do not fit, or a table without an end, are valid until here.
+    if (!(error instanceof WebAssembly.RuntimeError || error instanceof RangeError)) throw error;
+    throw new Refusal(`it cannot be started: ${error.message}`);
+  }
+}

@@ -1,0 +1,57 @@
+/** A compiled core as an entry of the catalogue. */
+import { z } from 'zod';
+import { erase } from '../engine/index.ts';
+import type { ProtocolEntry } from '../scenario/index.ts';
+import { MOST_BYTES, Refusal } from './binary/index.ts';
+import { fromText, toLine } from './bytes.ts';
+import { Core, DEFAULT_STEPS } from './core.ts';
+import { coreInvariants } from './invariants.ts';
+import { coreProtocol } from './protocol.ts';
+
+const limits = { max_steps: DEFAULT_STEPS, max_growth_mb: 16 };
+const field = z.union([z.string(), z.number(), z.boolean()]);
+const requests = z.array(z.object({ type: z.string() }).catchall(field));
+/** The options that every core has. */
+const common = {
+  search_requests: requests,
+  max_steps: z.int().min(1000).max(1_000_000_000),
+  max_growth_mb: z
+    .number()
+    .min(0)
+    .max(MOST_BYTES >> 20),
+};
+
+/** Whether what a scenario names as its protocol is a compiled core. */
+export function isCore(name: string): boolean {
+  return name.endsWith('.wasm');
+}
+
+/** The entry, or a sentence that says why these bytes cannot be one. */
+export function coreEntry(name: string, bytes: Uint8Array<ArrayBuffer>): ProtocolEntry | string {
+  try {
+    return entryOf(new Core(name, bytes));
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    return `the core ${name} cannot be loaded: ${toLine(fromText(error.message), Infinity)}`;
+  }
+}
+
+function entryOf(core: Core): ProtocolEntry {
+  const { options, consistency, fifo } = core.declaration;
+  const protocol = erase(coreProtocol(core));
+  const own = Object.entries(options).map(
+    ([name, value]) => [name, typeof value === 'number' ? z.number() : z.boolean()] as const,
+  );
+  return {
+    name: core.name,
+    description: protocol.paper,
+    create: () => protocol,
+    optionsSchema: z.strictObject({ ...Object.fromEntries(own), ...common }).partial(),
+    options: (written) => ({ ...limits, ...options, ...written }),
+    searchRequests: (written) => requests.parse(written['search_requests'] ?? []),
+    consistency,
+    fifo,
+    invariants: coreInvariants,
+    mutants: [],
+  };
+}

@@ -1,0 +1,35 @@
+/** A core from its file. */
+import { readFileSync, statSync } from 'node:fs';
+import type { ProtocolEntry } from '../scenario/index.ts';
+import { coreEntry } from './entry.ts';
+
+const MOST_MB = 128;
+
+/** By name: a property opens its scenario for each case, and compiling is dear. */
+const loaded = new Map<string, { bytes: Buffer; entry: ProtocolEntry | string }>();
+
+/** The entry for the core that a scenario calls `name`, or a sentence why there is none. */
+export function loadCore(name: string, path: string): ProtocolEntry | string {
+  const bytes = read(path);
+  if (typeof bytes === 'string') return `the core ${name} cannot be loaded: ${bytes}`;
+  const known = loaded.get(name);
+  if (known?.bytes.equals(bytes) === true) return known.entry;
+  const entry = coreEntry(name, new Uint8Array(bytes));
+  loaded.set(name, { bytes, entry });
+  return entry;
+}
+
+function read(path: string): Buffer | string {
+  try {
+    const stats = statSync(path);
+    if (!stats.isFile()) return 'it is no file';
+    if (stats.size > MOST_MB << 20) return `it is larger than the limit of ${MOST_MB} MB`;
+    return readFileSync(path);
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code !== 'ENOENT') return message;
+    return /out.cores.(?:cowsql-raft|raft-rs)\.wasm$/.test(path)
+      ? 'it is not built yet: run `npm run cores` in a checkout of Schism'
+      : 'there is no such file: compile it first';
+  }
+}

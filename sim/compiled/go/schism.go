@@ -1,0 +1,93 @@
+// Package schism is version 1 of the interface between Schism and a core in Go.
+//
+// Nodes and clients count from 1, and 0 is nobody. Messages, timers and roles count from 0, in the
+// order of their declaration. The packages time and math/rand give the node's clock and chance.
+package schism
+
+import "unsafe"
+
+// Core has the handlers of a node. Only the first three fields are required.
+type Core struct {
+	// JSON, such as {"messages": ["Ask", "Vote"], "timers": ["election"]}.
+	Declaration string
+	// The process starts: at first, and after each crash. Records has what survived.
+	Start   func(self, nodes uint32)
+	Receive func(from, kind uint32, message []byte)
+	Timeout func(timer uint32)
+	// The write with this number is durable. Called for each write, in order.
+	Persisted func(write uint32)
+	// A command as JSON. A retry has the same client and sequence.
+	Request func(client, sequence uint32, command []byte)
+	// A few words about a message, for the story.
+	Describe func(kind uint32, message []byte) string
+	// All that decides what the node will do: states with equal digests count as one.
+	Digest func() []byte
+}
+
+// Export makes these handlers the core of the module. Call it in an init function.
+func Export(handlers Core) { core = handlers }
+
+// Flags of Write.
+const (
+	Replace    = 1 // The record takes the place of all earlier ones, atomically.
+	Background = 2 // Later messages and answers do not wait until it is durable.
+)
+
+// Send hands a message to the network.
+func Send(to, kind uint32, message []byte) { send(to, kind, string(message)) }
+
+// Write appends a record to the disk, and returns the number of this write: 1, 2, … in each life.
+func Write(record []byte, flags uint32) uint32 { return write(string(record), flags) }
+
+// Records returns what the disk held at the start, the oldest record first.
+func Records() (records [][]byte) {
+	for index := uint32(0); ; index++ {
+		size := read(index, nil, 0)
+		if size < 0 {
+			return records
+		}
+		records = append(records, make([]byte, size))
+		read(index, unsafe.SliceData(records[index]), size)
+	}
+}
+
+// Decide says that no node may ever decide another value at this position, which counts from 1.
+func Decide(position uint32, value []byte) { decide(position, string(value)) }
+
+// SetTimer starts a timer anew. It fires once, after a duration that the simulator draws.
+//
+//go:wasmimport schism set_timer
+func SetTimer(timer uint32, leastMs, mostMs float64)
+
+//go:wasmimport schism cancel_timer
+func CancelTimer(timer uint32)
+
+// Option returns a declared option as the scenario sets it; true is 1.
+//
+//go:wasmimport schism option
+func Option(name string) float64
+
+//go:wasmimport schism answer
+func Answer(client, sequence uint32, json string)
+
+// Redirect says that this attempt has not been taken up and never will, and whom to ask.
+//
+//go:wasmimport schism redirect
+func Redirect(client, sequence, leader uint32)
+
+// Observe says who the node is. One that names itself as leader claims the epoch: no other may.
+//
+//go:wasmimport schism observe
+func Observe(role, epoch, leader uint32)
+
+//go:wasmimport schism send_message
+func send(to, kind uint32, message string)
+
+//go:wasmimport schism write_record
+func write(record string, flags uint32) uint32
+
+//go:wasmimport schism read_record
+func read(index uint32, to *byte, room int32) int32
+
+//go:wasmimport schism decide
+func decide(position uint32, value string)

@@ -1,0 +1,108 @@
+/** What is asked of every core, by what it observes and decides. */
+import { finish, mix, mixString } from '../engine/index.ts';
+import type { Fact, Finding, Invariant, Monitor, WorldView } from '../engine/index.ts';
+import { showBytes } from './bytes.ts';
+import type { CoreState } from './process.ts';
+
+/** What a node was the first to say of an epoch or a position. */
+interface Claim {
+  readonly value: string;
+  readonly node: string;
+  readonly event: number;
+}
+
+type Judge = (state: CoreState, node: string, monitor: Claims) => Finding | null;
+
+/** So many of the latest claims are remembered at least: a long run needs bounded memory. */
+const REMEMBERED = 10_000;
+
+class Claims implements Monitor {
+  private readonly judge: Judge;
+  private claims: Map<number, Claim>;
+  private event = -1;
+
+  constructor(judge: Judge, claims = new Map<number, Claim>()) {
+    this.judge = judge;
+    this.claims = claims;
+  }
+
+  afterEvent(world: WorldView, index: number): Finding | null {
+    const node = world.nodes[index];
+    if (node === undefined || node.state === null) return null;
+    this.event = world.eventIndex;
+    return this.judge(node.state as CoreState, node.id, this);
+  }
+
+  /** Notes a claim; returns the earlier one and this one when they contradict each other. */
+  conflict(key: number, value: string, node: string): readonly [Claim, Claim] | null {
+    const first = this.claims.get(key);
+    if (first?.value === value) return null;
+    const claim = { value, node, event: this.event };
+    if (first !== undefined) return [first, claim];
+    this.claims.set(key, claim);
+    if (this.claims.size > 2 * REMEMBERED) this.claims = new Map([...this.claims].slice(REMEMBERED));
+    return null;
+  }
+
+  fork(): Monitor {
+    return new Claims(this.judge, new Map(this.claims));
+  }
+
+  hash(): number {
+    let sum = 0;
+    for (const [key, { value }] of this.claims) {
+      sum = (sum + finish(mixString(mix(1, key), value))) | 0;
+    }
+    return sum;
+  }
+}
+
+function factsOf(claims: readonly Claim[], say: (value: string) => string): Fact[] {
+  return claims.map(({ value, node, event }) => ({ text: `${node} ${say(value)}`, node, event }));
+}
+
+const doesNotTrap: Judge = ({ failure }, node) => {
+  if (failure === null) return null;
+  // Shrinking keeps to the same words, while the numbers in them may change.
+  const witness = failure.replaceAll(/\d+/g, '#');
+  return { message: `${node} failed: ${failure}`, facts: [], witness };
+};
+
+const oneLeader: Judge = ({ leads, epoch }, node, claims) => {
+  const both = leads ? claims.conflict(epoch, node, node) : null;
+  if (both === null) return null;
+  const facts = factsOf(both, () => `became leader of epoch ${epoch}`);
+  return { message: `${both[0].node} and ${node} both lead epoch ${epoch}`, facts };
+};
+
+const agreement: Judge = ({ process }, node, claims) => {
+  for (let one = process.context.decisions; one !== null; one = one.before) {
+    const both = claims.conflict(one.position, one.value, node);
+    if (both === null) continue;
+    const facts = factsOf(both, (value) => `decided ${showBytes(value) || 'an empty value'}`);
+    return { message: `two values are decided at position ${one.position}`, facts };
+  }
+  return null;
+};
+
+const boundedMemory: Judge = ({ process: { bytes, startBytes, context } }, node) => {
+  const limit = context.options.max_growth_mb;
+  if (bytes - startBytes <= limit * (1 << 20)) return null;
+  const message =
+    `the memory of ${node} has grown from ${startBytes >> 10} to ${bytes >> 10} KB: mend the ` +
+    `leak, or raise the option max_growth_mb (${limit})`;
+  return { message, facts: [] };
+};
+
+function invariant(id: string, title: string, source: string, judge: Judge): Invariant {
+  return { id: `core/${id}`, title, source, correctOnly: true, create: () => new Claims(judge) };
+}
+
+const RAFT = 'Raft (extended), Figure 3';
+
+export const coreInvariants: readonly Invariant[] = [
+  invariant('does-not-trap', 'every handler returns, and no assertion fails', 'Schism', doesNotTrap),
+  invariant('one-leader-an-epoch', 'at most one node leads an epoch', RAFT, oneLeader),
+  invariant('agreement', 'at most one value is decided at a position', RAFT, agreement),
+  invariant('bounded-memory', 'memory grows by max_growth_mb at most', 'Schism', boundedMemory),
+];

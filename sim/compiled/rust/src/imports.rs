@@ -1,0 +1,90 @@
+//! What a core may ask of the simulator.
+
+pub(crate) mod raw {
+    #[link(wasm_import_module = "schism")]
+    extern "C" {
+        pub fn input(to: *mut u8, room: usize) -> usize;
+        pub fn output(bytes: *const u8, size: usize);
+        pub fn option(name: *const u8, size: usize) -> f64;
+        pub fn now() -> f64;
+        pub fn draw() -> u32;
+        #[cfg(feature = "tokio")]
+        pub fn slept() -> f64;
+        pub fn send_message(to: u32, kind: u32, bytes: *const u8, size: usize);
+        pub fn set_timer(timer: u32, least_ms: f64, most_ms: f64);
+        pub fn cancel_timer(timer: u32);
+        pub fn write_record(bytes: *const u8, size: usize, flags: u32) -> u32;
+        pub fn read_record(index: u32, to: *mut u8, room: usize) -> i32;
+        pub fn answer(client: u32, sequence: u32, json: *const u8, size: usize);
+        pub fn redirect(client: u32, sequence: u32, leader: u32);
+        pub fn observe(role: u32, epoch: u32, leader: u32);
+        pub fn decide(position: u32, bytes: *const u8, size: usize);
+        pub fn fail(text: *const u8, size: usize) -> !;
+    }
+}
+
+/// A flag of [`write`]: the record takes the place of all earlier ones, atomically.
+pub const REPLACE: u32 = 1;
+/// A flag of [`write`]: later messages and answers do not wait until the record is durable.
+pub const BACKGROUND: u32 = 2;
+
+pub fn send(to: u32, kind: u32, message: &[u8]) {
+    unsafe { raw::send_message(to, kind, message.as_ptr(), message.len()) }
+}
+
+/// Starts a timer anew. It fires once, after a duration that the simulator draws.
+pub fn set_timer(timer: u32, least_ms: f64, most_ms: f64) {
+    unsafe { raw::set_timer(timer, least_ms, most_ms) }
+}
+
+pub fn cancel_timer(timer: u32) {
+    unsafe { raw::cancel_timer(timer) }
+}
+
+/// The node's monotonic clock, in milliseconds.
+pub fn now() -> f64 {
+    unsafe { raw::now() }
+}
+
+pub fn random() -> u32 {
+    unsafe { raw::draw() }
+}
+
+/// A declared option as the scenario sets it; true is 1.
+pub fn option(name: &str) -> f64 {
+    unsafe { raw::option(name.as_ptr(), name.len()) }
+}
+
+/// Appends a record to the disk, and returns the number of this write: 1, 2, … in each life.
+pub fn write(record: &[u8], flags: u32) -> u32 {
+    unsafe { raw::write_record(record.as_ptr(), record.len(), flags) }
+}
+
+/// What the disk held at the start, the oldest record first.
+pub fn records() -> impl Iterator<Item = Vec<u8>> {
+    (0..).map_while(|index| {
+        let size = unsafe { raw::read_record(index, std::ptr::null_mut(), 0) };
+        let mut record = vec![0; usize::try_from(size).ok()?];
+        unsafe { raw::read_record(index, record.as_mut_ptr(), record.len()) };
+        Some(record)
+    })
+}
+
+pub fn answer(client: u32, sequence: u32, json: &str) {
+    unsafe { raw::answer(client, sequence, json.as_ptr(), json.len()) }
+}
+
+/// This attempt has not been taken up and never will: the client should ask `leader`.
+pub fn redirect(client: u32, sequence: u32, leader: u32) {
+    unsafe { raw::redirect(client, sequence, leader) }
+}
+
+/// A node that names itself as leader claims the epoch: no other may.
+pub fn observe(role: u32, epoch: u32, leader: u32) {
+    unsafe { raw::observe(role, epoch, leader) }
+}
+
+/// No node may ever decide another value at this position, which counts from 1.
+pub fn decide(position: u32, value: &[u8]) {
+    unsafe { raw::decide(position, value.as_ptr(), value.len()) }
+}
