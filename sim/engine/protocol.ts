@@ -220,7 +220,7 @@ export interface Protocol<State, Message extends { type: string }, Timer extends
     state: State,
     syncing: Partial<State> | null,
     choose: (bound: number) => number,
-  ): Partial<State>;
+  ): Partial<State> | undefined;
   /** How many versions of its program there are, for updates while it runs. Left out: one. */
   readonly versions?: number;
   /**
@@ -254,6 +254,8 @@ export interface Protocol<State, Message extends { type: string }, Timer extends
    * and that no link is cut. A search keeps to that; its only faults are crashes.
    */
   readonly assumesSynchrony?: true;
+  /** `fifo` holds in any order of events: no message comes twice, and one overtaken is lost. */
+  readonly strictFifo?: true;
   /**
    * With `driftBoundPpm`: timers that end a lease. In any order of events each fires before what is
    * due later at its node; all other timers may be late by any time.

@@ -13,6 +13,8 @@ import type { Observer, WorldView } from './view.ts';
 
 export interface World extends WorldView {
   readonly config: WorldConfig;
+  /** See network/link-order.ts. */
+  readonly keepsOrder: boolean;
   readonly protocol: AnyProtocol;
   readonly options: unknown;
   readonly nodeIds: readonly NodeId[];

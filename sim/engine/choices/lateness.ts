@@ -4,14 +4,18 @@
  * bound. So these fire in time, by the clock of their node.
  */
 import type { PendingEvent } from '../event.ts';
+import { sentBefore } from '../network/link-order.ts';
 import type { TimerRecord } from '../nodes/node.ts';
 import type { World } from '../world-interface.ts';
 
 /**
  * The timer of the same node that has to fire before this event may happen there, if any. Only the
- * node's own order counts: beside others it may be as slow as it likes.
+ * node's own order counts: beside others it may be as slow as it likes. On a link that keeps its
+ * order, the oldest message comes first.
  */
 export function overdueBefore(world: World, event: PendingEvent): PendingEvent | null {
+  const oldest = world.keepsOrder ? sentBefore(world.schedule, event)[0] : undefined;
+  if (oldest !== undefined) return overdueBefore(world, oldest) ?? oldest;
   const { leaseTimers } = world.protocol;
   const node = world.nodes[event.actor];
   if (leaseTimers === undefined || node === undefined) return null;

@@ -49,6 +49,7 @@ export class Transport {
     const { world, packet, delays } = this;
     packet.aim(from, to, payload);
     const dropped = world.network.route(packet, world.actors, delays);
+    if (world.keepsOrder && kind === EventKind.message && delays.length > 1) delays.length = 1;
     for (const delay of delays) this.deliver(kind, from, to, payload, delay);
     return dropped;
   }
@@ -95,6 +96,7 @@ export class Transport {
 /** Puts a copy of a message on its way once more: a duplicate, an old packet. */
 export function retransmit(world: World, event: PendingEvent, afterUs: number): void {
   const { kind, actor, from, payload } = event;
+  if (world.keepsOrder && kind === EventKind.message) return;
   world.schedule.add(kind, world.now + afterUs, actor, from, payload, '', '', world.eventIndex);
 }
 
