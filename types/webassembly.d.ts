@@ -1,8 +1,17 @@
 /** The synchronous part of WebAssembly, which the types of Node's own modules leave out. */
 
 declare namespace WebAssembly {
-  type ImportValue = ((...args: number[]) => number | undefined) | Memory | Table;
+  type ImportValue = ((...args: number[]) => number | void) | Memory | Table;
   type Imports = Record<string, Record<string, ImportValue>>;
+
+  function validate(bytes: Uint8Array): boolean;
+
+  class CompileError extends Error {}
+  class RuntimeError extends Error {}
+
+  interface Global {
+    value: number | bigint;
+  }
 
   class Module {
     constructor(bytes: Uint8Array);

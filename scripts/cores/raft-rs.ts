@@ -72,10 +72,10 @@ export function buildRaftRs(checkout: string, work: string, out: string): void {
   }
   // Panics name their files: the same on every machine.
   const paths = [root, checkout].map((folder) => `--remap-path-prefix=${folder}/=`);
-  const flags = { CARGO_ENCODED_RUSTFLAGS: [...paths, '--cap-lints=allow'].join('\x1f') };
+  const flags = { CARGO_ENCODED_RUSTFLAGS: paths.join('\x1f') };
   const env = { ...process.env, ...debianRust.env, ...flags, OUT_DIR: work };
   const run = (command: string, ...args: string[]) =>
-    execFileSync(command, args, { cwd: work, env, stdio: 'inherit' });
+    execFileSync(command, args, { cwd: work, env, stdio: 'pipe' });
   const { target } = debianRust;
   run('protoc', '--rust_out=protos', '-Iprotos', `-I${checkout}/proto/proto`, 'eraftpb.proto');
   run('cargo', 'build', '--quiet', '--release', '--target', target, '--target-dir', 'target');

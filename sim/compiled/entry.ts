@@ -9,7 +9,7 @@ import { coreInvariants } from './invariants.ts';
 import { coreProtocol } from './protocol.ts';
 
 const limits = { max_steps: DEFAULT_STEPS, max_growth_mb: 16 };
-const field = z.union([z.string(), z.number(), z.boolean()]);
+const field = z.union([z.string(), z.number()]);
 const requests = z.array(z.object({ type: z.string() }).catchall(field));
 /** The options that every core has. */
 const common = {

@@ -4,6 +4,7 @@ import { dirname, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Tsx from 'tsx/esm/api';
 import { z } from 'zod';
+import { isCore, loadCore } from '../compiled/index.ts';
 import type { AnyProtocol, Invariant } from '../engine/index.ts';
 import { guardedEntry, guardedInvariants, guardedProtocol } from './guard.ts';
 import { editScenario, isWritten, moduleNamedIn, programsIn, PROGRAMS } from '../scenario/index.ts';
@@ -134,6 +135,7 @@ async function loadEntry(
   path: string,
   known: Catalogue,
 ): Promise<ProtocolEntry | string> {
+  if (isCore(name)) return loadCore(name, path);
   let module: Module;
   try {
     module = await importModule(path);

@@ -135,6 +135,8 @@ export interface ProtocolEntry {
     | 'strong-snapshot-isolation'
     | 'read-uncommitted'
     | 'nothing';
+  /** Its transport keeps the order within a link: `fifo` holds unless a scenario says otherwise. */
+  readonly fifo?: boolean;
   /** Everything that is checked unless a scenario says otherwise. */
   readonly invariants: readonly Invariant[];
   /** Ids of those that these options, as written, do not promise: checked only when asked for. */

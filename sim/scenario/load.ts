@@ -66,6 +66,10 @@ function mendSpelling(data: Record<string, unknown>, { protocols }: Catalogue): 
   data['protocol'] = name;
   const entry = protocols.get(name);
   if (entry !== undefined && options !== undefined) takeAsMeant(entry.optionsSchema, options);
+  if (entry?.fifo !== true) return;
+  const { network_assumptions: network = {} } = data;
+  const isMapping = typeof network === 'object' && network !== null && !Array.isArray(network);
+  if (isMapping) data['network_assumptions'] = { fifo: true, ...network };
 }
 
 function isMeaningful(data: object, scenario: Scenario, catalogue: Catalogue): boolean {
