@@ -3,7 +3,7 @@
  * are, under manifests of our own: its own ask for crates that Debian does not have.
  */
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { debianRust, root } from './toolchains.ts';
 
@@ -23,7 +23,8 @@ slog = "2"
 [patch.crates-io]
 getrandom = { path = "getrandom" }
 [profile.release]
-lto = true`;
+lto = true
+codegen-units = 1`;
 
 const codec = `[features]
 default = ["protobuf-codec"]
@@ -68,11 +69,13 @@ export function buildRaftRs(checkout: string, work: string, out: string): void {
   };
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(work, name)), { recursive: true });
-    writeFileSync(join(work, name), text);
+    // Cargo compiles again whatever was touched.
+    const path = join(work, name);
+    if (!existsSync(path) || readFileSync(path, 'utf8') !== text) writeFileSync(path, text);
   }
   // Panics name their files: the same on every machine.
   const paths = [root, checkout].map((folder) => `--remap-path-prefix=${folder}/=`);
-  const flags = { CARGO_ENCODED_RUSTFLAGS: paths.join('\x1f') };
+  const flags = { CARGO_ENCODED_RUSTFLAGS: [...paths, '-Ctarget-feature=+bulk-memory'].join('\x1f') };
   const env = { ...process.env, ...debianRust.env, ...flags, OUT_DIR: work };
   const run = (command: string, ...args: string[]) =>
     execFileSync(command, args, { cwd: work, env, stdio: 'pipe' });

@@ -1,6 +1,6 @@
 /** The compilers for cores, as Debian has them. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { chmodSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export const root = join(import.meta.dirname, '../..');
@@ -37,6 +37,7 @@ export const ownCores = ['scenarios/compiled/backup', 'test/compiled/probe'];
 export function buildOwn(core: string, out: string): void {
   const bare = ['--target=wasm32', '-nostdlib', '-mbulk-memory', '-msimd128', '-Wl,--no-entry'];
   clang([...bare, '-Wall', '-Werror', `${core}.c`], out);
+  chmodSync(out, 0o644);
 }
 
 /** Debian's Rust, also where rustup's comes first, with Debian's crates in place of a registry. */

@@ -77,6 +77,7 @@ function noting(files: Set<string>): Plugin {
 
 /** Neither the place of a checkout counts, nor the line ends that it has given its files. */
 function fingerprint(files: readonly string[]): string {
-  const digests = files.map((file) => digest(readFileSync(file, 'utf8').replaceAll('\r\n', '\n')));
+  // Byte by byte: a compiled core is no UTF-8.
+  const digests = files.map((file) => digest(readFileSync(file, 'latin1').replaceAll('\r\n', '\n')));
   return digest(digests.toSorted().join());
 }

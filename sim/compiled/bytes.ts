@@ -7,8 +7,8 @@ const isAscii = (text: string) => !/[\x80-\uffff]/.test(text);
 /** Reads ranges of a buffer; by Node's own means where they exist, which are much faster. */
 export function bytesReader(buffer: ArrayBufferLike): (from: number, to: number) => Bytes {
   if (typeof Buffer === 'function') {
-    const view = Buffer.from(buffer);
-    return (from, to) => view.toString('latin1', from, to);
+    const view: Buffer & { latin1Slice?(from: number, to: number): Bytes } = Buffer.from(buffer);
+    if (view.latin1Slice !== undefined) return view.latin1Slice.bind(view);
   }
   const view = new Uint8Array(buffer);
   return (from, to) => Array.from(view.subarray(from, to), (b) => String.fromCharCode(b)).join('');

@@ -27,9 +27,9 @@ export function isCore(name: string): boolean {
 }
 
 /** The entry, or a sentence that says why these bytes cannot be one. */
-export function coreEntry(name: string, bytes: Uint8Array<ArrayBuffer>): ProtocolEntry | string {
+export function coreEntry(name: string, bytes: ArrayBuffer): ProtocolEntry | string {
   try {
-    return entryOf(new Core(name, bytes));
+    return entryOf(new Core(name, new Uint8Array(bytes)));
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     return `the core ${name} cannot be loaded: ${toLine(fromText(error.message), Infinity)}`;

@@ -9,12 +9,12 @@ const MOST_MB = 128;
 const loaded = new Map<string, { bytes: Buffer; entry: ProtocolEntry | string }>();
 
 /** The entry for the core that a scenario calls `name`, or a sentence why there is none. */
-export function loadCore(name: string, path: string): ProtocolEntry | string {
+export function loadCore(name: string, path = name): ProtocolEntry | string {
   const bytes = read(path);
   if (typeof bytes === 'string') return `the core ${name} cannot be loaded: ${bytes}`;
   const known = loaded.get(name);
   if (known?.bytes.equals(bytes) === true) return known.entry;
-  const entry = coreEntry(name, new Uint8Array(bytes));
+  const entry = coreEntry(name, new Uint8Array(bytes).buffer);
   loaded.set(name, { bytes, entry });
   return entry;
 }

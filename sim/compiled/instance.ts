@@ -1,4 +1,4 @@
-/** An instance of a core. Making one is dear, so the processes of all worlds take turns in a few. */
+/** An instance of a core. Making one is dear, so the processes of all worlds share a few. */
 import { AssertionError } from '../engine/index.ts';
 import { globalExport, MEMORY_EXPORT } from './binary/index.ts';
 import { importsOf, type Compiled } from './compile.ts';

@@ -81,7 +81,7 @@ function setTimer(host: Host, timer: number, leastMs: number, mostMs: number): v
   const { context } = host;
   // A deadline that has passed is due now.
   host.effects.setTimer(nameOf(host, 'timers', timer), Math.max(0, leastMs), Math.max(0, mostMs));
-  context.dueMs = context.dueMs.with(timer, host.monotonicMs() + leastMs);
+  context.dueMs[timer] = host.monotonicMs() + leastMs;
 }
 
 function write(host: Host, record: Bytes, flags: number): number {

@@ -64,6 +64,7 @@ export class Memory {
     this.check(at, size);
     const { bytes, marks } = this;
     for (let i = 0; i < size; i++) bytes[at + i] = content.charCodeAt(i);
+    if (size === 0) return;
     for (let page = Math.floor(at / PAGE); page * PAGE < at + size; page++) bytes[marks + page] = 1;
   }
 

@@ -57,7 +57,7 @@ export class Process implements Forkable {
   }
 
   fork(): Process {
-    const copy = new Process(this.core, { ...this.context });
+    const copy = new Process(this.core, { ...this.context, dueMs: this.context.dueMs.slice() });
     copy.version = this.version;
     copy.startBytes = this.startBytes;
     copy.bytes = this.bytes;

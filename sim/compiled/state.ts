@@ -20,7 +20,7 @@ export interface Decision {
   readonly before: Decision | null;
 }
 
-/** What belongs to a process and lies outside its memory. A shallow copy is a fork. */
+/** What belongs to a process and lies outside its memory. */
 export interface Context {
   readonly declaration: Declaration;
   readonly options: CoreOptions;
@@ -32,8 +32,8 @@ export interface Context {
   random: number | null;
   writes: number;
   persisted: number;
-  /** When each timer is due, by the monotonic clock. Replaced, never changed. */
-  dueMs: readonly number[];
+  /** When each timer is due, by the monotonic clock. */
+  readonly dueMs: number[];
   /**
    * When the last timer that fired was due. The clock shows no less: exhaustive search stops the
    * engine's, and a library that looks at the time would take no timeout for one.

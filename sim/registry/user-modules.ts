@@ -4,7 +4,7 @@ import { dirname, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Tsx from 'tsx/esm/api';
 import { z } from 'zod';
-import { isCore, loadCore } from '../compiled/index.ts';
+import { coreEntry, isCore, loadCore } from '../compiled/index.ts';
 import type { AnyProtocol, Invariant } from '../engine/index.ts';
 import { guardedEntry, guardedInvariants, guardedProtocol } from './guard.ts';
 import { editScenario, isWritten, moduleNamedIn, programsIn, PROGRAMS } from '../scenario/index.ts';
@@ -156,7 +156,9 @@ function lineOf(error: unknown): string {
 
 /** What a module exports as an entry of the catalogue; a sentence when it exports none. */
 export function entryOf(name: string, module: Module, known: Catalogue): ProtocolEntry | string {
-  const { entry, protocol } = module;
+  const { entry, protocol, wasm } = module;
+  // A page has no files: it brings the bytes of a core along.
+  if (isCore(name)) return wasm instanceof ArrayBuffer ? coreEntry(name, wasm) : loadCore(name);
   if (isObject(entry) && 'create' in entry && 'options' in entry) {
     const missing = lacking(entry, entryParts);
     if (missing !== null) return `the "entry" of the module ${name} has no ${missing}`;

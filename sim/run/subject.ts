@@ -1,4 +1,5 @@
 /** A scenario that has passed all checks, ready to be prepared again and again. */
+import { isCore } from '../compiled/index.ts';
 import { catalogue, entryOf, withEntry } from '../registry/index.ts';
 import { formatProblems, loadScenario, prepare, writeYaml } from '../scenario/index.ts';
 import type { Catalogue, Prepared, Problem, Scenario, ScenarioInput } from '../scenario/index.ts';
@@ -27,13 +28,13 @@ export type ProtocolModule = Readonly<Record<string, unknown>>;
 /**
  * A scenario for tests, from an object or from YAML text. For a protocol of your own, `protocol` is
  * the path of its module (seen from where the tests run, so that a replay finds it), and `module`
- * what it exports: `import * as lock from './lock.ts'`. Throws an Error with all problems.
+ * what it exports: `import * as lock from './lock.ts'`; a compiled core needs only its path.
+ * Throws an Error with all problems.
  */
 export function subject(source: SubjectInput | string, module?: ProtocolModule): Subject {
   const text = typeof source === 'string' ? source : writeYaml(named(source));
   const file = typeof source === 'string' ? 'scenario.yaml' : `${fileName(source.protocol)}.yaml`;
-  const known = module === undefined ? catalogue : withModule(source, module);
-  return subjectOf(text, file, known);
+  return subjectOf(text, file, withModule(source, module));
 }
 
 /** The same for a text that comes with a catalogue of its own. */
@@ -61,9 +62,10 @@ function named({ name, ...rest }: SubjectInput): ScenarioInput {
   return { name: name ?? `a scenario of ${rest.protocol}`, ...rest };
 }
 
-function withModule(source: SubjectInput | string, module: ProtocolModule): Catalogue {
+function withModule(source: SubjectInput | string, module?: ProtocolModule): Catalogue {
   const name = typeof source === 'string' ? protocolIn(source) : source.protocol;
-  const entry = entryOf(name, module, catalogue);
+  if (module === undefined && !isCore(name)) return catalogue;
+  const entry = entryOf(name, module ?? {}, catalogue);
   if (typeof entry === 'string') throw new Error(entry);
   return withEntry(catalogue, entry);
 }

@@ -135,7 +135,7 @@ export interface ProtocolEntry {
     | 'strong-snapshot-isolation'
     | 'read-uncommitted'
     | 'nothing';
-  /** Its transport keeps the order within a link: `fifo` holds unless a scenario says otherwise. */
+  /** Its transport keeps the order within a link: `fifo` is true unless a scenario sets it. */
   readonly fifo?: boolean;
   /** Everything that is checked unless a scenario says otherwise. */
   readonly invariants: readonly Invariant[];

@@ -38,6 +38,7 @@ export function loadScenario(text: string, { file, catalogue }: LoadOptions): Lo
     const problem = source.locate({ path: [], at: 'value', message });
     return { ok: false, problems: [problem] };
   }
+  assumeTransport(data as Record<string, unknown>, catalogue);
   const first = scenarioSchema.safeParse(data);
   if (first.success && isMeaningful(data, first.data, catalogue)) {
     return { ok: true, scenario: first.data };
@@ -58,6 +59,14 @@ export function moduleNamedIn(text: string): string | null {
   return typeof protocol === 'string' && /^\.{1,2}\//.test(protocol) ? protocol : null;
 }
 
+/** Where a protocol's transport keeps order, links do unless the scenario says otherwise. */
+function assumeTransport(data: Record<string, unknown>, { protocols }: Catalogue): void {
+  const { protocol, network_assumptions: network = {} } = data;
+  if (typeof protocol !== 'string' || protocols.get(protocol)?.fifo !== true) return;
+  const isMapping = typeof network === 'object' && network !== null && !Array.isArray(network);
+  if (isMapping) data['network_assumptions'] = { fifo: true, ...network };
+}
+
 function mendSpelling(data: Record<string, unknown>, { protocols }: Catalogue): void {
   takeAsMeant(scenarioSchema, data);
   const { protocol, options } = data;
@@ -66,10 +75,6 @@ function mendSpelling(data: Record<string, unknown>, { protocols }: Catalogue): 
   data['protocol'] = name;
   const entry = protocols.get(name);
   if (entry !== undefined && options !== undefined) takeAsMeant(entry.optionsSchema, options);
-  if (entry?.fifo !== true) return;
-  const { network_assumptions: network = {} } = data;
-  const isMapping = typeof network === 'object' && network !== null && !Array.isArray(network);
-  if (isMapping) data['network_assumptions'] = { fifo: true, ...network };
 }
 
 function isMeaningful(data: object, scenario: Scenario, catalogue: Catalogue): boolean {

@@ -2,6 +2,7 @@
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { isCore } from '../compiled/index.ts';
 
 /** What of esbuild is used: Schism does not depend on it, projects in TypeScript mostly have it. */
 interface Bundler {
@@ -25,15 +26,18 @@ export async function ownScript(name: string): Promise<OwnScript> {
   if (bundler === null) {
     return without(`esbuild is not installed beside ${name}`);
   }
+  const imported = isCore(name)
+    ? `import bytes from ${JSON.stringify(path)};\nconst exported = { wasm: bytes.buffer };\n`
+    : `import * as exported from ${JSON.stringify(path)};\n`;
   try {
     const { outputFiles } = await bundler.build({
       stdin: {
         contents:
-          `import * as exported from ${JSON.stringify(path)};\n` +
-          `globalThis.schismOwn = { name: ${JSON.stringify(name)}, exported };`,
+          `${imported}globalThis.schismOwn = { name: ${JSON.stringify(name)}, exported };`,
         resolveDir: resolve('.'),
       },
       bundle: true,
+      loader: { '.wasm': 'binary' },
       write: false,
       minify: true,
       charset: 'ascii',

@@ -10,7 +10,8 @@ import type { Recorder } from '../../sim/history/recorder.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const files = scenarioFiles(`${root}scenarios`);
+/** Cores of others have to be compiled first: test/outside/compiled plays those. */
+const files = scenarioFiles(`${root}scenarios`).filter(({ text }) => !text.includes('out/cores/'));
 
 /** Programs of a scenario are bundled: `known` has them then. */
 function prepared(id: string, known = catalogue): Prepared {

@@ -48,6 +48,7 @@ export const layers: readonly Layer[] = [
     may: ['sim/programs/observe.ts'],
     packages: ['@electric-sql/pglite', 'aedes', 'zod'],
   },
+  { folder: 'sim/compiled', may: ['type sim/scenario', 'sim/engine'], packages: ['zod'] },
   {
     folder: 'sim/trace',
     may: ['type sim/scenario', 'sim/history', 'sim/engine'],
@@ -55,10 +56,10 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/registry',
-    may: [...sim('scenario faults history engine programs'), 'protocols', 'invariants'],
+    may: [...sim('scenario faults history engine programs compiled'), 'protocols', 'invariants'],
     packages: ['fastest-levenshtein', 'tsx', 'zod'],
   },
-  { folder: 'sim/run', may: sim('registry programs trace scenario engine') },
+  { folder: 'sim/run', may: sim('registry programs compiled trace scenario engine') },
   { folder: 'sim/story', may: sim('registry programs trace scenario faults history engine') },
   { folder: 'sim/search', may: sim('trace faults engine') },
   { folder: 'sim/model-checker', may: sim('engine') },
@@ -84,7 +85,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/viewer',
-    may: [...sim('run registry scenario faults trace engine package'), 'protocols'],
+    may: [...sim('run registry compiled scenario faults trace engine package'), 'protocols'],
     packages: ['preact', '@preact/signals', '@msgpack/msgpack'],
   },
   { folder: 'sim/cli/terminal', may: sim('package'), packages: ['fastest-levenshtein'] },

@@ -23,6 +23,13 @@ duration: 2s
 invariants: [lock/mutual-exclusion]
 `;
 
+const compiled = `name: a primary in C
+protocol: ./scenarios/compiled/backup.wasm
+cluster_config: { nodes: 3 }
+workload: { clients: 1 }
+duration: 300ms
+`;
+
 /** The lost message is the first Grant; the rest of the run goes on with the same seed. */
 async function forkOfLock(): Promise<ForkRequest> {
   const { trace } = readTrace(await recorded(scenario, '1'));
@@ -58,23 +65,26 @@ test('a module that is not there is said, and the page does without', async () =
 });
 
 if (chromiumPath === null) console.log(missing);
-test.skipIf(chromiumPath === null)(
-  'a page that `schism view` writes in the folder of the module forks the run of a user',
-  async () => {
+test.skipIf(chromiumPath === null).each([
+  { what: 'module', text: scenario, type: 'Grant' },
+  { what: 'compiled core', text: compiled, type: 'Update' },
+])(
+  'a page that `schism view` writes in the folder of a $what forks its run',
+  async ({ text, type }) => {
     const folder = mkdtempSync(join(tmpdir(), 'schism-own-'));
     const browser = await launch();
     try {
       const [trace, html] = [join(folder, 'lock.msgpack'), join(folder, 'lock.html')];
-      writeFileSync(trace, await recorded(scenario, '1'));
+      writeFileSync(trace, await recorded(text, '1'));
       expect((await cli(['view', '--html', html, trace])).code).toBe(0);
       const { page, complaints } = await openPage(browser, pathToFileURL(html).href);
-      await page.fill('#filter', 'type:Grant');
+      await page.fill('#filter', `type:${type}`);
       await page.focus('[role=grid]');
       await page.keyboard.press('Home');
       await page.click('text=What if it had been lost?');
       await page.click('#run-fork');
       await page.waitForSelector('#forked');
-      expect(await page.textContent('#forked')).toMatch(/After step \d+: drop n\d<-n1 Grant/);
+      expect(await page.textContent('#forked')).toMatch(new RegExp(`After step \\d+: drop n\\d<-n1 ${type}`));
       expect(await page.locator('[role=grid]').count()).toBe(2);
       expect(complaints).toEqual([]);
     } finally {

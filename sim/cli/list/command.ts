@@ -7,8 +7,9 @@ import { openScenario } from '../../run/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import { listed, type Listed, type ListFlags } from './flags.ts';
 import { packageRoot } from '../../package/index.ts';
-import { programsIn } from '../../scenario/index.ts';
 import { tracesIn } from './traces.ts';
+import { isCore } from '../../compiled/index.ts';
+import { moduleNamedIn, programsIn, readSource } from '../../scenario/index.ts';
 
 /** One thing; more than `name` and `text` is for machines. */
 interface Item {
@@ -85,6 +86,11 @@ async function nameIn(text: string, file: string): Promise<string | undefined> {
   // To open programs is to run them, and needs their packages.
   const programs = programsIn(text);
   if (programs !== null) return programs.name;
+  // A core need not be built to be listed.
+  if (isCore(moduleNamedIn(text) ?? '')) {
+    const { name } = readSource(text, file).data as { name?: unknown };
+    return typeof name === 'string' ? name : undefined;
+  }
   const opened = await openScenario(text, file, catalogue);
   return opened.ok ? opened.open.scenario.name : undefined;
 }

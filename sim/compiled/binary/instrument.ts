@@ -59,21 +59,21 @@ const memorySize = shiftRight(markCount, RATIO);
 const spend = (steps: Ops) => store(int(STEPS), minus(load(int(STEPS)), steps));
 const step = inOrder(spend(int(1)), when(isBelow(load(int(STEPS)), int(0)), UNREACHABLE));
 
+const firstMark = markOf(get(0));
+const lastMark = markOf(minus(plus(get(0), get(1)), int(1)));
 /** (address, size): marks a range, at the price of a step for each 256 bytes. */
 const markRange = inOrder(
   [0], // No locals.
   when(isZero(get(1)), leave()),
-  fill(
-    markOf(get(0)),
-    int(1),
-    plus(minus(markOf(minus(plus(get(0), get(1)), int(1))), markOf(get(0))), int(1)),
-  ),
+  storeByte(firstMark, int(1)),
+  storeByte(lastMark, int(1)),
+  when(isAboveUnsigned(get(1), int(PAGE)), fill(firstMark, int(1), minus(lastMark, firstMark))),
   spend(shiftRight(get(1), int(8))),
   [0x0b],
 );
 
-/** (pages) → the size before, or -1: moves the marks down to make room for new ones. */
 const added = shiftLeft(get(0), RATIO);
+/** (pages) → the size before, or -1: moves the marks down to make room for new ones. */
 const grow = inOrder(
   [0],
   when(isAboveUnsigned(get(0), minus(int(MOST_BYTES >> 16), memorySize)), leave(int(-1))),

@@ -35,7 +35,8 @@ impl schism::Core for Node {
             "ReadIndexResp", "RequestPreVote", "RequestPreVoteResponse"],
         "timers": ["election", "heartbeat"],
         "roles": ["follower", "candidate", "leader", "pre-candidate"],
-        "options": {"members": 0, "snapshot_threshold": 1000, "pre_vote": false}
+        "options": {"members": 0, "snapshot_threshold": 1000, "pre_vote": false,
+            "step_down": true, "await_snapshot": true}
     }"#;
 
     fn start(id: u32, nodes: u32) -> Node {
@@ -66,7 +67,10 @@ impl schism::Core for Node {
         node
     }
 
-    fn receive(&mut self, _from: u32, _kind: u32, message: &[u8]) {
+    fn receive(&mut self, _from: u32, kind: u32, message: &[u8]) {
+        if kind == MessageType::MsgTimeoutNow as u32 && self.awaits_snapshot() {
+            return;
+        }
         // The only error is an answer of somebody who is no member.
         let _ = self.raw.step(Message::parse_from_bytes(message).unwrap());
         self.settle();
@@ -74,12 +78,15 @@ impl schism::Core for Node {
 
     /// All ticks of an election timeout come at once: one event for a search, not five.
     fn timeout(&mut self, timer: u32) {
+        arm(timer);
+        if self.awaits_snapshot() {
+            return;
+        }
         let raft = &self.raw.raft;
         let left = raft.randomized_election_timeout().saturating_sub(raft.election_elapsed);
         for _ in 0..if timer == HEARTBEAT { 1 } else { left.max(1) } {
             self.raw.tick();
         }
-        arm(timer);
         self.settle();
     }
 
@@ -89,7 +96,8 @@ impl schism::Core for Node {
     }
 
     fn request(&mut self, client: u32, sequence: u32, json: &str) {
-        let node_in = |name| schism::field(json, name)?.trim_matches(['"', 'n'].as_slice()).parse().ok();
+        let node_in =
+            |name| schism::field(json, name)?.trim_matches(['"', 'n'].as_slice()).parse().ok();
         let is_taken = match schism::field(json, "type") {
             _ if !self.leads => false,
             Some("\"change-membership\"") => self.change(node_in("add"), node_in("remove")),
@@ -119,6 +127,12 @@ impl schism::Core for Node {
 }
 
 impl Node {
+    /// The library panics if it campaigns while the leader's snapshot is not yet durable.
+    fn awaits_snapshot(&self) -> bool {
+        let is_pending = self.raw.raft.raft_log.applied < self.raw.store().base();
+        is_pending && schism::option("await_snapshot") != 0.0
+    }
+
     fn change(&mut self, add: Option<u64>, remove: Option<u64>) -> bool {
         let mut change = ConfChange { node_id: add.or(remove).unwrap_or(0), ..Default::default() };
         if add.is_none() {
@@ -195,6 +209,12 @@ impl Node {
             // The removal of the last voter is refused, by all nodes alike.
             let _ = self.raw.apply_conf_change(&ConfChange::parse_from_bytes(&entry.data).unwrap());
             self.changed_at = entry.index;
+            // The library leaves it to its user to stop a leader that has removed itself.
+            let raft = &mut self.raw.raft;
+            let is_removed = raft.state == StateRole::Leader && !raft.promotable();
+            if is_removed && schism::option("step_down") != 0.0 {
+                raft.become_follower(raft.term, 0);
+            }
         } else if !entry.data.is_empty() {
             self.register.execute(&entry.data, self.leads);
         }

@@ -1,0 +1,58 @@
+/** Compiled Rafts beside the native one, in the same world: events, and forks. */
+import { existsSync } from 'node:fs';
+import { run, timed, World } from '../../sim/engine/index.ts';
+import { subject } from '../../sim/run/index.ts';
+
+const EVENTS = 300_000;
+const FORKS = 2000;
+const ROUNDS = 5;
+
+/** Five nodes, 1 % loss, two clients in a closed loop, all invariants; no history. */
+function cluster(protocol: string): World {
+  const { world } = subject({
+    protocol,
+    cluster_config: { nodes: 5 },
+    network_assumptions: { loss: 0.01 },
+    workload: { clients: 2 },
+  }).prepare('bench');
+  const invariants = world.invariants.filter(({ id }) => !id.startsWith('history/'));
+  const clients = world.clients && { ...world.clients, history: null };
+  return new World({ ...world, invariants, clients, careful: false }, timed);
+}
+
+function play(world: World, maxEvents: number): World {
+  const { violation } = run(world, { untilUs: Number.MAX_SAFE_INTEGER, maxEvents });
+  if (violation !== null) throw new Error(violation.message);
+  return world;
+}
+
+function perCpuSecond(count: number, work: () => void): number {
+  const before = process.cpuUsage();
+  work();
+  const { user, system } = process.cpuUsage(before);
+  return Math.round((1e6 * count) / (user + system));
+}
+
+function measure(protocol: string) {
+  const best = (count: number, work: () => void) =>
+    Math.max(...Array.from({ length: ROUNDS }, () => perCpuSecond(count, work)));
+  const world = cluster(protocol);
+  const eventsPerCpuSecond = best(EVENTS, () => play(world, EVENTS));
+  const young = play(cluster(protocol), 300);
+  const forksOfEightEventsPerCpuSecond = best(FORKS, () => {
+    for (let i = 0; i < FORKS; i++) play(young.fork(), 8);
+  });
+  return { eventsPerCpuSecond, forksOfEightEventsPerCpuSecond };
+}
+
+export function compiledBench(): object {
+  const native = measure('raft');
+  const cores = ['cowsql-raft', 'raft-rs'].map((name) => {
+    const file = `./out/cores/${name}.wasm`;
+    if (!existsSync(file)) return [name, 'not built: npm run cores'] as const;
+    const rates = measure(file);
+    const ofNative = Number((rates.eventsPerCpuSecond / native.eventsPerCpuSecond).toFixed(2));
+    return [name, { ...rates, ofNative }] as const;
+  });
+  return { native, ...Object.fromEntries(cores) };
+}

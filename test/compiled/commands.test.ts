@@ -1,0 +1,79 @@
+/** A compiled core under the commands and in a property, with no compiler at hand. */
+import { copyFileSync, mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { schedules, subject } from 'schism/property';
+import { cli, temporaryFolder } from '../cli/harness.ts';
+import { backup, probe, scenarioFile } from './cores.ts';
+
+const folder = temporaryFolder();
+const out = ['-o', `${folder}/`];
+const workload = { clients: 2 };
+
+test('a search finds the lost write, and what it writes replays, shrinks and exports', async () => {
+  const found = await cli(['search', 'scenarios/compiled/backup.yaml', ...out]);
+  expect(found.out).toMatch(/(history\/linearizable|core\/agreement) violated/);
+  expect(Number(/Shrunk \d+ → (\d+) events/.exec(found.out)?.[1])).toBeLessThan(20);
+  expect(found.code).toBe(1);
+  const trace = join(folder, 'backup-1.msgpack');
+  expect((await cli(['replay', trace])).out).toContain('✓ the same run');
+  expect((await cli(['shrink', trace, ...out])).out).toContain('each of them is needed');
+  const exported = await cli(['trace', 'export', '--format', 'vitest', trace]);
+  expect(exported.out).toMatch(/new GeneratedScenario\(scenario, '[^']*'\);/);
+});
+
+test('a property fails for the core with the error, and holds for the mended one', () => {
+  const fails = (mended: boolean) => {
+    const runs = schedules(subject({ ...backup, workload, options: { mended } }));
+    const safe = fc.property(runs, (run) => run.holds());
+    return fc.check(safe, { seed: 1, numRuns: mended ? 100 : 3000, endOnFailure: true }).failed;
+  };
+  expect([fails(false), fails(true)]).toEqual([true, false]);
+});
+
+test('exhaustive search finds two values of one version, and none when it is mended', async () => {
+  const explore = (mended: boolean) => {
+    const input = { ...backup, cluster_config: { nodes: 2 }, options: { mended } };
+    const bounds = ['--bounds', 'requests=2,crashes=1,repeat=0'];
+    const file = scenarioFile(folder, input);
+    return cli(['search', file, '--strategy', 'exhaustive', ...bounds, ...out]);
+  };
+  const found = await explore(false);
+  expect(found.out).toContain('two values are decided at position 1');
+  expect(found.out).toMatch(/n2<-n1 Update value=\d/);
+  expect((await explore(true)).out).toMatch(/no violation[^]*completely/);
+});
+
+test('links of a core that declares fifo keep their order unless the scenario frees them', async () => {
+  const search = (more: object) => {
+    const writes = { clients: 2, operations: { kind: 'register', reads: 0 } } as const;
+    const file = scenarioFile(folder, { ...probe, workload: writes, ...more });
+    return cli(['search', file, '--runs', '150', ...out]);
+  };
+  expect((await search({})).out).toContain('no violation');
+  const free = await search({ network_assumptions: { fifo: false } });
+  expect(free.out).toContain('failed: out of order, in schism_receive');
+});
+
+test('a library that is not built yet is a mistake that names the command', async () => {
+  const file = join(folder, 'scenarios/compiled/raft.yaml');
+  mkdirSync(join(file, '..'), { recursive: true });
+  copyFileSync('scenarios/compiled/raft.yaml', file);
+  const err = expect.stringContaining('not built yet: run `npm run cores`');
+  expect(await cli(['search', file])).toEqual({ code: 2, out: '', err });
+});
+
+test('an endless loop is a violation whose trace replays', async () => {
+  const schedule = ['request n1 spin'];
+  const file = scenarioFile(folder, { ...probe, schedule, options: { max_steps: 10_000 } });
+  const ended = await cli([file, ...out]);
+  expect(ended).toMatchObject({ code: 1, out: expect.stringContaining('it does not return') });
+  expect((await cli(['replay', join(folder, 'core-1.msgpack')])).out).toContain('✓ the same run');
+});
+
+test('a describe that acts is a mistake of the core, not a violation', async () => {
+  const file = scenarioFile(folder, { ...probe, schedule: ['request n1 poison'] });
+  const err = expect.stringContaining('schism_describe failed: only handlers may act on the node');
+  expect(await cli([file, ...out])).toMatchObject({ code: 2, err });
+});
