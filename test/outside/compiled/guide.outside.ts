@@ -1,0 +1,77 @@
+/** "Test your core" is followed in each language, with the packed package in an empty folder. */
+import { spawnSync } from 'node:child_process';
+import { beforeAll, expect, test } from 'vitest';
+import { debianRust, missingFor } from '../../../scripts/cores/toolchains.ts';
+import { checkout, packed, Project } from '../install/project.ts';
+
+const [beginning = '', ...sections] = checkout.read('docs/test-your-core.md').split(/^## /m);
+const sectionOn = (title: string) => sections.find((one) => one.startsWith(`${title}\n`)) ?? '';
+
+const goVersion = /go1\.(\d+)/.exec(String(spawnSync('go', ['version']).stdout))?.[1];
+const rust = missingFor('rust');
+const missing = {
+  Rust: rust,
+  'Rust with tokio': rust,
+  C: missingFor('c'),
+  Go: Number(goVersion) >= 24 ? null : 'install Go 1.24 or later',
+};
+
+const project = new Project();
+beforeAll(async () => {
+  await project.run(`npm install --save-dev "${await packed()}"`);
+  project.write('.cargo/config.toml', debianRust.config);
+});
+
+/** Writes the files of a part of the page, each named in its first line; returns its commands. */
+function writeFiles(part: string): string {
+  let commands = '';
+  for (const [, language, text = ''] of part.matchAll(/^```(\w+)\n([^]*?)^```/gm)) {
+    if (language === 'sh') commands += text;
+    else project.write(text.split(/\s/)[1] ?? '', text);
+  }
+  return commands.trim().replaceAll('wasm32-wasip1', debianRust.target);
+}
+
+function build(commands: string): Promise<string> {
+  const env = commands.startsWith('cargo') ? debianRust.env : { GOTOOLCHAIN: 'local' };
+  return project.run(`set -e\n${commands}`, 0, env);
+}
+
+async function expectReplay(report: string): Promise<void> {
+  const [replay = ''] = /npx --no schism replay \S+/.exec(report) ?? [];
+  expect(await project.run(replay)).toContain('✓ the same run');
+}
+
+for (const [title, remedy] of Object.entries(missing)) {
+  if (remedy !== null) console.log(`NOTICE: cores in ${title} are not tested: ${remedy}`);
+  test.skipIf(remedy !== null)(`the core in ${title} has two leaders until mended`, async () => {
+    const search = writeFiles(beginning);
+    await build(writeFiles(sectionOn(title)));
+    const found = await project.run(search, 1);
+    expect(found).toContain('core/one-leader-an-epoch violated');
+    await expectReplay(found);
+    await build(writeFiles(sectionOn(title).replace('// mend: ', '')));
+    expect(await project.run(`${search} --runs 500 --jobs 2`)).toContain('no violation');
+  });
+}
+
+/** What a run says of a core of this folder, built in the place of the page's. */
+async function runInstead(title: string, file: string, own: string): Promise<string> {
+  const commands = writeFiles(sectionOn(title));
+  project.write(file, checkout.read(`test/outside/compiled/${own}`));
+  writeFiles(beginning.replace('seed: 1', 'seed: 1\nworkload: { clients: 3 }'));
+  await build(commands);
+  const report = await project.run('npx --no schism vote.yaml', 1);
+  await expectReplay(report);
+  return report;
+}
+
+test.skipIf(rust !== null)('tasks of tokio wake in time, and a panic has its words', async () => {
+  const report = await runInstead('Rust with tokio', 'src/lib.rs', 'tasks.rs');
+  expect(report).toMatch(/failed: panicked at .*all done/);
+});
+
+test.skipIf(missing.Go !== null)('goroutines, garbage and a panic of Go replay', async () => {
+  const report = await runInstead('Go', 'vote.go', 'register.go');
+  expect(report).toContain('n1 failed: panic: all done');
+});
