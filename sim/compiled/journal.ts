@@ -1,5 +1,5 @@
 /** A core's disk: records in the order of their writing. A copy costs nothing. */
-import { finish, hex32, mixString, type Forkable, type Plain } from '../engine/index.ts';
+import { finish, mixString, type Forkable, type Plain } from '../engine/index.ts';
 import type { Bytes } from './bytes.ts';
 
 interface Link {
@@ -69,6 +69,7 @@ export class Journal implements Forkable {
   }
 
   toPlain(): Plain {
-    return { records: this.last?.count ?? 0, hash: hex32(this.hash(0)) + hex32(this.hash(1)) };
+    const count = this.last?.count ?? 0;
+    return count === 1 ? '1 record' : `${count} records`;
   }
 }

@@ -2,7 +2,7 @@
  * One life of a node as a value that can be forked. It stays in its instance from event to event,
  * and is saved only when it is forked or hashed, or another one needs the instance.
  */
-import { finish, hashPlain, hex32, mix, mixString } from '../engine/index.ts';
+import { finish, hashPlain, mix, mixString } from '../engine/index.ts';
 import type { Forkable, Plain } from '../engine/index.ts';
 import type { Core } from './core.ts';
 import type { Instance } from './instance.ts';
@@ -70,9 +70,8 @@ export class Process implements Forkable {
     return (this.hashes ??= this.hashAll())[lane] as number;
   }
 
-  /** With the hash, for exhaustive search tells states apart by their plain form. */
   toPlain(): Plain {
-    return { hash: hex32(this.hash(0)) + hex32(this.hash(1)) };
+    return `${this.bytes >> 10} KB of memory`;
   }
 
   private hashAll(): number[] {

@@ -61,7 +61,12 @@ export class RenamedHash {
 
   private content(value: object, names: Names, lane: Lane): number {
     const seed = SEEDS[lane];
-    if (isForkable(value)) return this.of(mix(seed, 7), value.toPlain(), names, lane);
+    if (isForkable(value)) {
+      const plain = value.toPlain();
+      // A text only describes what is too large to show, such as the memory of a compiled core.
+      const content = typeof plain === 'string' ? value.hash(lane) : 7;
+      return this.of(mix(seed, content), plain, names, lane);
+    }
     if (Array.isArray(value)) {
       let h = mix(mix(seed, 8), value.length);
       for (let i = 0; i < value.length; i++) h = this.of(h, value[i], names, lane);

@@ -147,15 +147,14 @@ export class NodeStatesTable {
       sent.push(parts.message(kind, actor, from, payload).id);
     });
     sent.sort((a, b) => a - b);
-    const runtimes = world.nodes;
-    const nodes = runtimes.map((runtime, i) => {
+    const nodes = world.nodes.map((runtime, i) => {
       const part = before[i];
       return part !== undefined && runtime.owner !== world.token ? part : parts.node(runtime);
     });
-    return { states: this.intern(runtimes, nodes), sent };
+    return { states: this.intern(nodes), sent };
   }
 
-  private intern(runtimes: readonly NodeRuntime[], nodes: readonly NodePart[]): NodeStates {
+  private intern(nodes: readonly NodePart[]): NodeStates {
     const { watchers, violation } = this.world;
     const remembered = watchers.map(({ monitor }) => monitor.hash?.() ?? 0);
     const ids = nodes.map(({ id }) => id);
@@ -164,6 +163,8 @@ export class NodeStatesTable {
     if (states === undefined) {
       const transitions = new Map<number, Transition>();
       const id = this.all.length;
+      // Those of the parts: equal nodes are kept once, in however many combinations they are.
+      const runtimes = nodes.map(({ runtime }) => runtime);
       const epoch = Math.max(...runtimes.map((runtime) => this.epochOf(runtime)));
       states = {
         id,
