@@ -18,5 +18,5 @@ export function buildCowsqlRaft(checkout: string, work: string, out: string): vo
   // Assertions name their files: the same on every machine.
   const paths = [root, checkout].map((folder) => `-ffile-prefix-map=${folder}/=`);
   const flags = ['--target=wasm32-wasi', '-mexec-model=reactor', `-I${join(work, 'include')}`];
-  clang([...flags, ...paths, node, ...files], out);
+  clang([...flags, '-flto', '-msimd128', ...paths, node, ...files], out);
 }

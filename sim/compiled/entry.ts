@@ -49,6 +49,7 @@ function entryOf(core: Core): ProtocolEntry {
     optionsSchema: z.strictObject({ ...Object.fromEntries(own), ...common }).partial(),
     options: (written) => ({ ...limits, ...options, ...written }),
     searchRequests: (written) => requests.parse(written['search_requests'] ?? []),
+    exhaustion: () => ({ symmetric: false, timers: {}, states: 100_000 }),
     consistency,
     fifo,
     invariants: coreInvariants,

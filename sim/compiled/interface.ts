@@ -53,7 +53,7 @@ export function schismImports(host: Host): Imports {
       'i32 i32 i32 i32 ->',
       (client, sequence, at, size) => {
         const value = valueOf(host.read(at, size));
-        host.effects.respond({ client: clientName(client - 1), sequence }, { type: 'ok', value });
+        host.effects.respond({ client: clientOf(client), sequence }, { type: 'ok', value });
       },
     ],
     redirect: ['i32 i32 i32 ->', (client, sequence, to) => redirect(host, client, sequence, to)],
@@ -92,7 +92,7 @@ function write(host: Host, record: Bytes, flags: number): number {
 
 function redirect(host: Host, client: number, sequence: number, to: number): void {
   host.effects.respond(
-    { client: clientName(client - 1), sequence },
+    { client: clientOf(client), sequence },
     { type: 'error', code: 'LEADER_NOT_FOUND', ...(to === 0 ? {} : { hint: nodeOf(host, to) }) },
   );
 }
@@ -112,11 +112,18 @@ function decide({ state, context }: Host, position: number, value: Bytes): void 
 }
 
 function valueOf(json: Bytes): Plain {
+  if (json === 'null') return null;
   try {
     return deepFreeze(JSON.parse(toText(json)) as Plain);
   } catch {
     throw new Error(`its answer is no JSON: ${showBytes(json)}`);
   }
+}
+
+const clients: string[] = [];
+
+function clientOf(number: number): string {
+  return (clients[number] ??= clientName(number - 1));
 }
 
 function nodeOf({ effects: { nodes } }: Host, number: number): NodeId {

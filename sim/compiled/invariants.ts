@@ -14,7 +14,7 @@ interface Claim {
 type Judge = (state: CoreState, node: string, monitor: Claims) => Finding | null;
 
 /** So many of the latest claims are remembered at least: a long run needs bounded memory. */
-const REMEMBERED = 10_000;
+const REMEMBERED = 2000;
 
 class Claims implements Monitor {
   private readonly judge: Judge;

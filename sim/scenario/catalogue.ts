@@ -81,6 +81,8 @@ export interface Exhaustion {
   readonly symmetric: boolean;
   /** How often timers of a name fire over all nodes, unless the user says otherwise. */
   readonly timers: Readonly<Record<string, number>>;
+  /** At how many states it ends unless the user says otherwise, where states are large. */
+  readonly states?: number;
   /** Messages that can do nothing any more; the claim is checked in everything explored. */
   readonly inert?: (message: AnyMessage, receiver: object) => boolean;
 }

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { run, timed, World } from '../../sim/engine/index.ts';
 import { subject } from '../../sim/run/index.ts';
+import type { Row } from './table.ts';
 
 const EVENTS = 300_000;
 const FORKS = 2000;
@@ -47,12 +48,19 @@ function measure(protocol: string) {
 
 export function compiledBench(): object {
   const native = measure('raft');
+  const goals: Row[] = [];
   const cores = ['cowsql-raft', 'raft-rs'].map((name) => {
     const file = `./out/cores/${name}.wasm`;
     if (!existsSync(file)) return [name, 'not built: npm run cores'] as const;
     const rates = measure(file);
-    const ofNative = Number((rates.eventsPerCpuSecond / native.eventsPerCpuSecond).toFixed(2));
-    return [name, { ...rates, ofNative }] as const;
+    goals.push({
+      what: `${name}, compiled: share of the native Raft's events per CPU second`,
+      measured: rates.eventsPerCpuSecond / native.eventsPerCpuSecond,
+      goal: { atLeast: 2 / 3 },
+      baseline: `native: ${native.eventsPerCpuSecond}`,
+      limit: 'messages and records are encoded, and copied into and out of memory (docs/cores.md)',
+    });
+    return [name, rates] as const;
   });
-  return { native, ...Object.fromEntries(cores) };
+  return { native, ...Object.fromEntries(cores), goals };
 }

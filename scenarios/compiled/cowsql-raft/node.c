@@ -107,7 +107,10 @@ static void settle(void) {
     while (applied.index < raft_commit_index(&raft)) apply(slot_at(applied.index + 1)->entry);
     bool is_due = threshold > 0 && applied.index - snapshot.index >= threshold;
     if (is_due && applied.index <= raft.last_stored) take_snapshot();
-    schism_observe(raft_state(&raft) - RAFT_FOLLOWER, raft_current_term(&raft), leader());
+    static uint32_t role = -1, term, led_by;
+    if (role == raft_state(&raft) && term == raft_current_term(&raft) && led_by == leader()) return;
+    role = raft_state(&raft), term = raft_current_term(&raft), led_by = leader();
+    schism_observe(role - RAFT_FOLLOWER, term, led_by);
 }
 
 void schism_start(uint32_t self, uint32_t nodes) {
