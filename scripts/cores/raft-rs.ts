@@ -3,7 +3,14 @@
  * are, under manifests of our own: its own ask for crates that Debian does not have.
  */
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { debianRust, root } from './toolchains.ts';
 
@@ -75,7 +82,9 @@ export function buildRaftRs(checkout: string, work: string, out: string): void {
   }
   // Panics name their files: the same on every machine.
   const paths = [root, checkout].map((folder) => `--remap-path-prefix=${folder}/=`);
-  const flags = { CARGO_ENCODED_RUSTFLAGS: [...paths, '-Ctarget-feature=+bulk-memory'].join('\x1f') };
+  const flags = {
+    CARGO_ENCODED_RUSTFLAGS: [...paths, '-Ctarget-feature=+bulk-memory'].join('\x1f'),
+  };
   const env = { ...process.env, ...debianRust.env, ...flags, OUT_DIR: work };
   const run = (command: string, ...args: string[]) =>
     execFileSync(command, args, { cwd: work, env, stdio: 'pipe' });

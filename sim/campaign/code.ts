@@ -78,6 +78,8 @@ function noting(files: Set<string>): Plugin {
 /** Neither the place of a checkout counts, nor the line ends that it has given its files. */
 function fingerprint(files: readonly string[]): string {
   // Byte by byte: a compiled core is no UTF-8.
-  const digests = files.map((file) => digest(readFileSync(file, 'latin1').replaceAll('\r\n', '\n')));
+  const digests = files.map((file) =>
+    digest(readFileSync(file, 'latin1').replaceAll('\r\n', '\n')),
+  );
   return digest(digests.toSorted().join());
 }

@@ -14,7 +14,9 @@ export interface Compiled {
 export function compile(bytes: Uint8Array<ArrayBuffer>): Compiled {
   const differs = HEADER.findIndex((byte, i) => bytes[i] !== byte);
   if (differs >= 4 && bytes.length >= HEADER.length) {
-    throw new Refusal('it is no module of WebAssembly 1, but perhaps a component: build for wasip1');
+    throw new Refusal(
+      'it is no module of WebAssembly 1, but perhaps a component: build for wasip1',
+    );
   }
   if (differs >= 0) throw new Refusal('it is no WebAssembly file');
   try {

@@ -38,7 +38,7 @@ const escapes: Readonly<Record<string, string>> = { LT: '<', GT: '>', RF: '&', C
 /** Rust's names, as linkers leave them: `_ZN4raft4step17h…E`, or `raft::step::h…`. */
 function readable(name: string): string {
   const path: string[] = [];
-  for (let at = 3; name.startsWith('_ZN') && /\d/.test(name.charAt(at)); ) {
+  for (let at = 3; name.startsWith('_ZN') && /\d/.test(name.charAt(at));) {
     const size = Number.parseInt(name.slice(at), 10);
     at += String(size).length + size;
     path.push(name.slice(at - size, at));

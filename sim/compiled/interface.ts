@@ -38,10 +38,16 @@ export function schismImports(host: Host): Imports {
     now: ['-> f64', () => host.monotonicMs()],
     draw: ['-> i32', () => host.random()],
     slept: ['-> f64', () => host.sleptMs],
-    send_message: ['i32 i32 i32 i32 ->', (to, kind, at, size) => send(host, to, kind, host.read(at, size))],
+    send_message: [
+      'i32 i32 i32 i32 ->',
+      (to, kind, at, size) => send(host, to, kind, host.read(at, size)),
+    ],
     set_timer: ['i32 f64 f64 ->', (timer, least, most) => setTimer(host, timer, least, most)],
     cancel_timer: ['i32 ->', (timer) => host.effects.cancelTimer(nameOf(host, 'timers', timer))],
-    write_record: ['i32 i32 i32 -> i32', (at, size, flags) => write(host, host.read(at, size), flags)],
+    write_record: [
+      'i32 i32 i32 -> i32',
+      (at, size, flags) => write(host, host.read(at, size), flags),
+    ],
     read_record: [
       'i32 i32 i32 -> i32',
       (index, at, room) => {

@@ -40,7 +40,8 @@ class Claims implements Monitor {
     const claim = { value, node, event: this.event };
     if (first !== undefined) return [first, claim];
     this.claims.set(key, claim);
-    if (this.claims.size > 2 * REMEMBERED) this.claims = new Map([...this.claims].slice(REMEMBERED));
+    if (this.claims.size > 2 * REMEMBERED)
+      this.claims = new Map([...this.claims].slice(REMEMBERED));
     return null;
   }
 
@@ -101,7 +102,12 @@ function invariant(id: string, title: string, source: string, judge: Judge): Inv
 const RAFT = 'Raft (extended), Figure 3';
 
 export const coreInvariants: readonly Invariant[] = [
-  invariant('does-not-trap', 'every handler returns, and no assertion fails', 'Schism', doesNotTrap),
+  invariant(
+    'does-not-trap',
+    'every handler returns, and no assertion fails',
+    'Schism',
+    doesNotTrap,
+  ),
   invariant('one-leader-an-epoch', 'at most one node leads an epoch', RAFT, oneLeader),
   invariant('agreement', 'at most one value is decided at a position', RAFT, agreement),
   invariant('bounded-memory', 'memory grows by max_growth_mb at most', 'Schism', boundedMemory),

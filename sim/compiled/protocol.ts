@@ -77,7 +77,14 @@ function firstState(core: Core, index: number, options: CoreOptions, disk: Journ
   return { role, epoch: 0, leads: false, leader: null, decided: 0, failure: null, disk, process };
 }
 
-function call(state: CoreState, effects: CoreEffects, name: Export, input: Bytes, a: number, b = 0) {
+function call(
+  state: CoreState,
+  effects: CoreEffects,
+  name: Export,
+  input: Bytes,
+  a: number,
+  b = 0,
+) {
   // The scenario does not ask `core/does-not-trap`: the node is down, as after a real abort.
   if (state.failure !== null) return effects.exit?.();
   const { process } = state;

@@ -14,7 +14,7 @@ export type CoreOptions = Readonly<Record<string, number | boolean>> & {
 };
 
 /** What the latest event decided, the last first. */
-export interface Decision {
+interface Decision {
   readonly position: number;
   readonly value: Bytes;
   readonly before: Decision | null;

@@ -32,8 +32,7 @@ export async function ownScript(name: string): Promise<OwnScript> {
   try {
     const { outputFiles } = await bundler.build({
       stdin: {
-        contents:
-          `${imported}globalThis.schismOwn = { name: ${JSON.stringify(name)}, exported };`,
+        contents: `${imported}globalThis.schismOwn = { name: ${JSON.stringify(name)}, exported };`,
         resolveDir: resolve('.'),
       },
       bundle: true,

@@ -45,7 +45,7 @@ test('exhaustive search finds two values of one version, and none when it is men
   expect((await explore(true)).out).toMatch(/no violation[^]*completely/);
 });
 
-test('links of a core that declares fifo keep their order unless the scenario frees them', async () => {
+test('links that a core declares fifo keep order unless the scenario frees them', async () => {
   const search = (more: object) => {
     const writes = { clients: 2, operations: { kind: 'register', reads: 0 } } as const;
     const file = scenarioFile(folder, { ...probe, workload: writes, ...more });

@@ -5,7 +5,10 @@ import { EventKind, timed, World, type Plain } from '../../sim/engine/index.ts';
 import { subject, type SubjectInput } from '../../sim/run/index.ts';
 
 export const probe = { protocol: './test/compiled/probe.wasm', cluster_config: { nodes: 2 } };
-export const backup = { protocol: './scenarios/compiled/backup.wasm', cluster_config: { nodes: 3 } };
+export const backup = {
+  protocol: './scenarios/compiled/backup.wasm',
+  cluster_config: { nodes: 3 },
+};
 
 export function probeWorld(more: Partial<SubjectInput> = {}, seed = '1'): World {
   return new World(subject({ ...probe, ...more }).prepare(seed).world, timed);

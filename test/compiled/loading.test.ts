@@ -18,7 +18,12 @@ const section = (id: number, ...items: Code[]) =>
 /** A module with the required exports: `version` is the code of the first. */
 function tiny(version: number[], memory = [0, 1], names = 'version declare start receive') {
   const i32 = 0x7f;
-  const types = [[0, 1, i32], [0, 0], [2, i32, i32, 0], [3, i32, i32, i32, 0]];
+  const types = [
+    [0, 1, i32],
+    [0, 0],
+    [2, i32, i32, 0],
+    [3, i32, i32, i32, 0],
+  ];
   const exported = (name: string, i: number) => [...sized(Buffer.from(`schism_${name}`)), 0, i];
   return joined([
     HEADER,

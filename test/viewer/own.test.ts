@@ -84,7 +84,9 @@ test.skipIf(chromiumPath === null).each([
       await page.click('text=What if it had been lost?');
       await page.click('#run-fork');
       await page.waitForSelector('#forked');
-      expect(await page.textContent('#forked')).toMatch(new RegExp(`After step \\d+: drop n\\d<-n1 ${type}`));
+      expect(await page.textContent('#forked')).toMatch(
+        new RegExp(`After step \\d+: drop n\\d<-n1 ${type}`),
+      );
       expect(await page.locator('[role=grid]').count()).toBe(2);
       expect(complaints).toEqual([]);
     } finally {

@@ -96,10 +96,11 @@ static void apply(struct entry entry) {
 static void take_snapshot(void) {
     snapshot = applied;
     save(snapshot.index + 1, SCHISM_REPLACE | SCHISM_BACKGROUND);
-    struct raft_event event = {.type = RAFT_SNAPSHOT, .snapshot = {metadata(), (threshold + 1) / 2}};
+    uint32_t trailing = (threshold + 1) / 2;
+    struct raft_event event = {.type = RAFT_SNAPSHOT, .snapshot = {metadata(), trailing}};
     step(event);
     raft_configuration_close(&event.snapshot.metadata.configuration);
-    discard_before(snapshot.index + 1 - event.snapshot.trailing);
+    discard_before(snapshot.index + 1 - trailing);
 }
 
 /* Ends every handler. */

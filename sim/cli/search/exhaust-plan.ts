@@ -109,10 +109,11 @@ interface Bounds {
 function boundsOf(text: string | undefined, subject: Subject): Bounds {
   const { scenario } = subject;
   const entry = subject.catalogue.protocols.get(scenario.protocol);
-  const known = entry?.exhaustion?.(scenario.options).timers ?? {};
+  const exhaustion = entry?.exhaustion?.(scenario.options);
+  const known = exhaustion?.timers ?? {};
   const timerNames = Object.keys(entry?.create(scenario.mutants).onTimer ?? {});
   const timers = Object.fromEntries(timerNames.map((name) => [name, known[name] ?? FIRES]));
-  const numbers = { ...defaults };
+  const numbers = { ...defaults, states: exhaustion?.states ?? defaults.states };
   const problems: string[] = [];
   const attempt = attempts(problems);
   for (const part of text?.split(',') ?? []) {

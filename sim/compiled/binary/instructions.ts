@@ -16,7 +16,7 @@ export type Instruction =
   | { readonly type: number; readonly offset: number };
 
 export const THREADS =
-  'it uses threads (atomics or shared memory), whose order no seed decides: build it for one thread';
+  'it uses threads (atomics, shared memory), whose order no seed decides: build it for one thread';
 
 /** What the stores 0x36 to 0x3e store. */
 const stored = [0, 1, 2, 3, 0, 0, 1, 1, 1];

@@ -28,12 +28,15 @@ function otherCompiler(): string[] {
   return isSame ? [] : ["our own cores are built with Debian's clang 14.0.6"];
 }
 
-test.skipIf(isSkipped(otherCompiler())).each(ownCores)('%s.wasm is what its source says', (core) => {
-  const built = join(folder, 'own.wasm');
-  buildOwn(core, built);
-  const isSame = readFileSync(built).equals(readFileSync(`${core}.wasm`));
-  expect(isSame, 'npm run cores -- own').toBe(true);
-});
+test.skipIf(isSkipped(otherCompiler())).each(ownCores)(
+  '%s.wasm is what its source says',
+  (core) => {
+    const built = join(folder, 'own.wasm');
+    buildOwn(core, built);
+    const isSame = readFileSync(built).equals(readFileSync(`${core}.wasm`));
+    expect(isSame, 'npm run cores -- own').toBe(true);
+  },
+);
 
 test('npm run cores tells all that is wrong with its arguments', async () => {
   const said = await checkout.run(`npm run cores -- paxos raft-rs="${folder}"`, 2);
@@ -99,7 +102,7 @@ describe.skipIf(isSkipped(obstacles('cowsql-raft')))('cowsql/raft', () => {
   const assertion = 'match_index < p->next_index (src/progress.c: progressMaybeDecrement';
   testLibrary('cowsql-raft', { 'late-rejection': assertion, 'old-heartbeat': assertion });
 
-  test('its scenario passes, and a search shrinks its assertion to a story that replays', async () => {
+  test('its scenario passes, and a search finds a short story that replays', async () => {
     expect((await cli(['scenarios/compiled/raft.yaml', '--no-trace'])).code).toBe(0);
     const found = await cli(['search', 'scenarios/compiled/raft.yaml', ...out]);
     expect(found.out).toMatch(/Assertion failed: .*match_index <[^]*AppendEntriesResult term=/);
