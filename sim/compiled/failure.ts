@@ -12,8 +12,9 @@ export function explainFailure(error: Error, host: Host, outline: Outline): stri
   // Where the stack ends differs from machine to machine, so no function is named.
   if (/call stack|recursion/.test(error.message) && error.name !== 'Error') return 'stack overflow';
   const words = wordsOf(error, host);
-  const place = functionOf(error, outline);
-  return place === undefined || words.includes(` ${place}:`) ? words : `${words}, in ${place}`;
+  // An assertion of C names its function itself, also where that was inlined.
+  const place = words.startsWith('Assertion failed:') ? undefined : functionOf(error, outline);
+  return place === undefined ? words : `${words}, in ${place}`;
 }
 
 function wordsOf({ message }: Error, { memory, printed }: Host): string {

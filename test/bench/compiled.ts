@@ -54,7 +54,7 @@ export function compiledBench(): object {
     if (!existsSync(file)) return [name, 'not built: npm run cores'] as const;
     const rates = measure(file);
     goals.push({
-      what: `${name}, compiled: share of the native Raft's events per CPU second`,
+      what: `${name}, compiled: share of native events`,
       measured: rates.eventsPerCpuSecond / native.eventsPerCpuSecond,
       goal: { atLeast: 2 / 3 },
       baseline: `native: ${native.eventsPerCpuSecond}`,
