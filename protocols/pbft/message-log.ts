@@ -71,7 +71,8 @@ export class MessageLog implements Forkable {
   set(slot: Slot): void {
     const place = this.placeOf(slot.sequence);
     const list = this.list.slice();
-    if (list[place]?.sequence === slot.sequence) list[place] = slot;
+    if (place === list.length) list.push(slot);
+    else if (list[place]?.sequence === slot.sequence) list[place] = slot;
     else list.splice(place, 0, slot);
     this.replace(list);
   }
@@ -124,7 +125,7 @@ export class MessageLog implements Forkable {
   private placeOf(sequence: number): number {
     const { list } = this;
     const guess = sequence - (list[0]?.sequence ?? sequence);
-    if (list[guess]?.sequence === sequence) return guess;
+    if (guess >= 0 && list[guess]?.sequence === sequence) return guess;
     let place = list.length;
     while (place > 0 && (list[place - 1] as Slot).sequence >= sequence) place--;
     return place;

@@ -28,7 +28,7 @@ export function propose(rules: PbftRules, state: PbftState, effects: PbftEffects
     const order = signOrder({ view: state.view, sequence, digest }, effects);
     state.lastAssigned = sequence;
     noteAssigned(state, batch);
-    state.slots.set(accepted(state, order, Object.freeze(batch)));
+    state.slots.set(accepted(state, order, batch));
     // A primary that forgot its assignment could make another one after a crash.
     effects.persist();
     const { view, replica, signature } = order;

@@ -121,7 +121,11 @@ export function slotAt(state: PbftState, sequence: number): Slot {
 
 /** Sends one message to every other replica. */
 export function broadcast(message: PbftMessage, effects: PbftEffects): void {
-  for (const node of effects.nodes) if (node !== effects.self) effects.send(node, message);
+  const { nodes, self } = effects;
+  for (let i = 0; i < nodes.length; i++) {
+    const node = nodes[i] as NodeId;
+    if (node !== self) effects.send(node, message);
+  }
 }
 
 /** Notes that a request waits to be executed; an older one of its client gives way. */

@@ -13,11 +13,16 @@ const benches: Readonly<Record<string, Bench>> = {
     run: async () => (await import('./engine.ts')).engineBench(),
   },
   search: {
-    what: 'what strategies cost beside the bare loop, and how workers scale',
-    run: async () => ({
-      ...(await import('./search.ts')).searchBench(),
-      scaling: await (await import('./scaling.ts')).scalingBench(),
-    }),
+    what: 'what strategies cost beside the bare loop',
+    run: async () => (await import('./search.ts')).searchBench(),
+  },
+  jobs: {
+    what: 'how the work grows with the number of workers',
+    run: async () => (await import('./scaling.ts')).scalingBench(),
+  },
+  growth: {
+    what: 'exponents of time and memory at ten times the size',
+    run: async () => (await import('./growth.ts')).growthBench(),
   },
   campaign: {
     what: 'runs per second of a campaign, here and over BullMQ, beside the plain loop',

@@ -17,6 +17,7 @@ const locksMonitor: Monitor = {
     if (state === null) return null;
     const name = nodeIdOf(world, node);
     for (const { key, holders } of state.locks) {
+      if (holders.length < 2) continue;
       const writer = holders.find(({ mode }) => mode === 'exclusive');
       const other = holders.find(({ transaction }) => transaction !== writer?.transaction);
       if (writer !== undefined && other !== undefined) {
