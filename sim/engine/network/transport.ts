@@ -50,6 +50,7 @@ export class Transport {
     packet.aim(from, to, payload);
     const dropped = world.network.route(packet, world.actors, delays);
     if (world.keepsOrder && kind === EventKind.message && delays.length > 1) delays.length = 1;
+    if (delays.length > 1) noteRepeat(world, kind, from, to, payload);
     for (const delay of delays) this.deliver(kind, from, to, payload, delay);
     return dropped;
   }
@@ -97,7 +98,15 @@ export class Transport {
 export function retransmit(world: World, event: PendingEvent, afterUs: number): void {
   const { kind, actor, from, payload } = event;
   if (world.keepsOrder && kind === EventKind.message) return;
+  noteRepeat(world, kind, from, actor, payload);
   world.schedule.add(kind, world.now + afterUs, actor, from, payload, '', '', world.eventIndex);
+}
+
+function noteRepeat(world: World, kind: EventKind, from: number, to: number, payload: Payload) {
+  const index = Math.max(from, to) - world.nodes.length;
+  if (kind === EventKind.message || index < 0) return;
+  const client = world.ownClient(index);
+  client.repeated = Math.max(client.repeated, (payload as { sequence: number }).sequence);
 }
 
 /** The one packet that a world shows to its network's rules, filled anew for each message. */

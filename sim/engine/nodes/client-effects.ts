@@ -60,10 +60,13 @@ export class ClientActions implements ClientEffects {
     return signature;
   }
 
-  complete(completion: Completion): void {
+  complete(believed: Completion): void {
     const { world, client } = this;
     const { index, open } = client;
     assert(open !== null, 'only an open operation can end');
+    // A client counts refusals, and cannot know of the copies that a search makes.
+    const isInDoubt = believed.type === 'fail' && client.repeated === open.sequence;
+    const completion: Completion = isInDoubt ? { type: 'info', error: believed.error } : believed;
     client.open = null;
     const config = world.clientsConfig as ClientsConfig;
     config.history?.completed(index, open.sequence, completion, world.now, world.eventIndex);

@@ -79,6 +79,8 @@ export class ClientRuntime {
   timers: Timers = new Map();
   sequence = 0;
   open: Request | null = null;
+  /** The latest operation of which the network has repeated a request or an answer. */
+  repeated = 0;
   owner: object;
 
   constructor(id: string, index: number, owner: object) {
@@ -93,6 +95,7 @@ export class ClientRuntime {
     copy.timers = forkTimers(this.timers);
     copy.sequence = this.sequence;
     copy.open = this.open;
+    copy.repeated = this.repeated;
     return copy;
   }
 }
