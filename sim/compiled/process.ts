@@ -2,8 +2,7 @@
  * One life of a node as a value that can be forked. It stays in its instance from event to event,
  * and is saved only when it is forked or hashed, or another one needs the instance.
  */
-import { finish, hashPlain, mix, mixString } from '../engine/index.ts';
-import type { Forkable, Plain } from '../engine/index.ts';
+import { finish, hashPlain, mix, mixString, type Forkable, type Plain } from '../engine/index.ts';
 import type { Core } from './core.ts';
 import type { Instance } from './instance.ts';
 import { hashImage, type Image } from './memory.ts';

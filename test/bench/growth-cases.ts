@@ -11,6 +11,8 @@ export interface Case {
   /** Writes the input and returns the arguments. */
   readonly command: (size: number) => readonly string[];
   readonly code?: number;
+  /** Why the time is known to grow faster than it should. */
+  readonly limit?: string;
   /** From the output, where the work is not the size. */
   readonly workOf?: (out: string) => number;
 }
@@ -19,6 +21,9 @@ export interface Case {
 type Write = (name: string, values: readonly object[]) => string;
 
 const CLIENTS = 5;
+
+const EVERY_REPLICA =
+  'version vectors are compared across replicas (vectorOf 22 %, hashObject 11 %, groupOf 8 %)';
 
 /** Of the scenario in `traces`. */
 const EVENTS_PER_MS = 1.13;
@@ -89,6 +94,7 @@ function runsOf(protocol: string, name: string, write: Write): Case[] {
   return Object.entries(sizes).map(([field, pair]) => ({
     what: `run ${name}, ${pair[1]} to ${10 * pair[1]} ${field}`,
     sizes: pair,
+    ...(name === 'gossip' && field === 'nodes' && { limit: EVERY_REPLICA }),
     command(size) {
       const file = write('run.yaml', [scenarioOf(protocol, { [field]: size })]);
       return ['run', file, '--no-trace', '--json'];

@@ -28,7 +28,7 @@ export function growthBench(): object {
   }
 }
 
-function rowsOf({ what, sizes: [least, usual], command, code = 0, workOf }: Case): Row[] {
+function rowsOf({ what, sizes: [least, usual], command, code = 0, workOf, limit }: Case): Row[] {
   const measure = (size: number) => {
     const cost = costOf(['--max-old-space-size=2048', BUILT, ...command(size)], [code]);
     return { ...cost, work: workOf?.(cost.out) ?? size };
@@ -44,5 +44,8 @@ function rowsOf({ what, sizes: [least, usual], command, code = 0, workOf }: Case
     console.error(`  ${what}, ${name}: ${measured} (${baseline})`);
     return { what: `${what}: exponent of ${name}`, measured, goal: { atMost: BOUND }, baseline };
   };
-  return [row('cpuMs', 'time', 'ms'), row('peakMb', 'memory', 'MB')];
+  return [
+    { ...row('cpuMs', 'time', 'ms'), ...(limit && { limit }) },
+    row('peakMb', 'memory', 'MB'),
+  ];
 }

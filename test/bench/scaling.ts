@@ -1,24 +1,39 @@
 /** What a second thread adds: to a search that has warmed up, and to whole commands. */
 import { execSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
-import { explorations, planSearch } from '../../sim/cli/searching/index.ts';
+import { planSearch } from '../../sim/cli/searching/index.ts';
 import { silentSession } from '../../sim/cli/terminal/index.ts';
+import { BLOCK, exploreBatch } from '../../sim/search/index.ts';
+import { inOrder, type Task } from '../../sim/threads/index.ts';
 import { BUILT, costOf } from './process.ts';
 
 const CLEAN = 'scenarios/raft/basic-election.yaml';
-const WARM_MS = 2500;
-const MEASURED_MS = 5000;
+const WARM_MS = 7000;
+const MEASURED_MS = 4000;
+
+/** Runs of a part. Whole blocks are too long to be counted over a few seconds. */
+const PART = 64;
 
 const commands = {
-  search: `search ${CLEAN} --runs 20000 --seed 1`,
-  run: 'run scenarios/split-brain.yaml --runs 400',
-  mutants: 'mutants --protocol raft --only vote-not-persisted,no-prev-check --seeds 10',
+  run: 'run scenarios/split-brain.yaml --runs 300',
+  mutants: 'mutants --protocol raft --only quorum-half,dup-vote-count --seeds 6',
+  shrink: 'shrink traces/pbft/pbft-vc-not-verified.msgpack',
+};
+
+/** @public Every part is the same runs, so that one thread and two are given equal work. */
+export const task: Task<null, number> = {
+  module: 'test/bench/scaling.ts',
+  async open() {
+    const flags = { seed: '1', strategy: 'portfolio', polish: '1' };
+    const { search } = await planSearch(CLEAN, flags, silentSession([]));
+    return () => exploreBatch(search, BLOCK, BLOCK + PART).runs;
+  },
 };
 
 /** Wall-clock figures: they need an idle machine. */
 export async function scalingBench(): Promise<object> {
   execSync('npm run --silent build');
-  const [one, two] = [await ratesOf('1'), await ratesOf('2')];
+  const [one, two] = [await ratesOf(1), await ratesOf(2)];
   const whole = Object.entries(commands).map(([command, words]) => {
     const withJobs = (jobs: string) => costOf([BUILT, ...words.split(' '), '--jobs', jobs]);
     const [alone, both] = [withJobs('1'), withJobs('2')];
@@ -41,30 +56,28 @@ export async function scalingBench(): Promise<object> {
       measured: ratio(two.cpu, one.cpu),
       goal: { atLeast: 0.95 },
       baseline: `one thread: ${Math.round(one.cpu)} runs per CPU second`,
+      limit: 'each thread compiles the engine for itself; the cores share their caches',
     },
   ];
   return { cores: availableParallelism(), whole, goals };
 }
 
 /** Runs in a second of the wall clock, and of processor time. */
-async function ratesOf(jobs: string): Promise<{ wall: number; cpu: number }> {
-  const session = silentSession([]);
-  const flags = { jobs, seed: '1', strategy: 'portfolio', polish: '1' };
-  const plan = await planSearch(CLEAN, flags, session);
-  const blocks = explorations(plan, { first: 0, runs: Infinity }, session.io, () => false);
+async function ratesOf(threads: number): Promise<{ wall: number; cpu: number }> {
+  const parts = inOrder(task, null, { count: Infinity, jobs: { threads, isLazy: false } });
   const playFor = async (ms: number) => {
     let runs = 0;
     const end = performance.now() + ms;
-    do runs += (await blocks.next()).value?.runs ?? 0;
+    do runs += (await parts.next()).value ?? 0;
     while (performance.now() < end);
     return runs;
   };
-  // The second block is the worker's first.
+  // The second part is the worker's first.
   for (const ms of [0, 0, WARM_MS]) await playFor(ms);
   const [since, usage] = [performance.now(), process.cpuUsage()];
   const runs = await playFor(MEASURED_MS);
   const [wallMs, { user, system }] = [performance.now() - since, process.cpuUsage(usage)];
-  await blocks.return();
+  await parts.return();
   return { wall: (1000 * runs) / wallMs, cpu: (1e6 * runs) / (user + system) };
 }
 
