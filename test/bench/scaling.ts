@@ -8,6 +8,7 @@ import { inOrder, type Task } from '../../sim/threads/index.ts';
 import { BUILT, costOf } from './process.ts';
 
 const CLEAN = 'scenarios/raft/basic-election.yaml';
+const LONG_TRACE = 'out/bench-late.msgpack';
 const WARM_MS = 7000;
 const MEASURED_MS = 4000;
 
@@ -15,9 +16,9 @@ const MEASURED_MS = 4000;
 const PART = 64;
 
 const commands = {
-  run: 'run scenarios/split-brain.yaml --runs 300',
-  mutants: 'mutants --protocol raft --only quorum-half,dup-vote-count --seeds 6',
-  shrink: 'shrink traces/pbft/pbft-vc-not-verified.msgpack',
+  run: 'run scenarios/split-brain.yaml --runs 250',
+  mutants: 'mutants --protocol raft --only quorum-half --seeds 40',
+  shrink: `shrink ${LONG_TRACE}`,
 };
 
 /** @public Every part is the same runs, so that one thread and two are given equal work. */
@@ -33,6 +34,7 @@ export const task: Task<null, number> = {
 /** Wall-clock figures: they need an idle machine. */
 export async function scalingBench(): Promise<object> {
   execSync('npm run --silent build');
+  costOf([BUILT, 'run', 'test/examples/late.yaml', '--no-html', '--out', LONG_TRACE], [1]);
   const [one, two] = [await ratesOf(1), await ratesOf(2)];
   const whole = Object.entries(commands).map(([command, words]) => {
     const withJobs = (jobs: string) => costOf([BUILT, ...words.split(' '), '--jobs', jobs]);

@@ -197,6 +197,8 @@ export { defaultOptions, invariants } from '${process.cwd()}/test/examples/lock.
 const note = ${JSON.stringify(join(folder, 'died'))};
 export const protocol = {
   ...lock,
+  // Nodes that do nothing keep a block of runs short.
+  onTimer: Object.fromEntries(Object.keys(lock.onTimer).map((name) => [name, () => {}])),
   start(durable, options, effects) {
     if (!isMainThread && !existsSync(note)) {
       writeFileSync(note, '');
@@ -216,7 +218,7 @@ seed: 5
 `,
   );
   // The second block is the worker's.
-  const args = ['search', mortal, '--runs=1030', '--json', '--out', `${folder}/mortal/`];
+  const args = ['search', mortal, '--runs=1030', '--strategy=pos', '--json', '--out', folder];
   const result = await cli([...args, '--jobs', '2']);
   expect(existsSync(join(folder, 'died'))).toBe(true);
   expect(result.err).toMatch(/a worker died over runs 1024 to 1029 of seed 5: .*code 9/);

@@ -20,28 +20,19 @@ function schism(...args: string[]) {
   return { status, result: JSON.parse(String(stdout), untimed) as Record<string, unknown> };
 }
 
-function scenario(name: string, fields: object): string {
-  const file = join(folder, `${name}.yaml`);
-  writeFileSync(file, JSON.stringify({ name, cluster_config: { nodes: 4 }, seed: 1, ...fields }));
-  return file;
-}
-
-const own = scenario('own', { protocol: relative(folder, 'test/examples/lock.ts') });
-
-/** More than 20,000 events, of which the last go wrong. */
-const late = scenario('late', {
-  protocol: 'raft',
-  mutants: ['quorum-half'],
-  workload: { clients: 3 },
-  duration: '25s',
-  faults: [{ at: '20s', partition: ['n1 n2', 'n3 n4'].map((side) => side.split(' ')) }],
-});
+const own = join(folder, 'own.yaml');
+const protocol = relative(folder, 'test/examples/lock.ts');
+writeFileSync(
+  own,
+  JSON.stringify({ name: 'own', protocol, cluster_config: { nodes: 3 }, seed: 1 }),
+);
+const late = 'test/examples/late.yaml';
 
 test.each([
   ['seeds, from the quick start', ['run', late, '--runs=6'], 1],
   ['seeds of programs', ['run', 'scenarios/programs/lock.yaml', '--runs=6', '--seed=1'], 0],
   ["a search of a user's module", ['search', own, '--runs=2100', ...out], 0],
-  ['mutants', ['mutants', '--protocol=raft', '--only=quorum-half,dup-vote-count', '--seeds=2'], 0],
+  ['mutants', ['mutants', '--protocol=raft', '--only=quorum-half,quorum-third', '--seeds=2'], 0],
 ])('three threads give what one gives: %s', (_what, args, status) => {
   const alone = schism(...args, '--jobs=1');
   expect(alone).toMatchObject({ status });

@@ -23,7 +23,7 @@ interface Input extends Omit<Catch, 'subject'> {
 const Status = { interrupted: 0, length: 1, replays: 2 } as const;
 
 /**
- * Events that candidates may perform in this thread, during which nobody is heard: about a second.
+ * Events that candidates may perform in this thread, during which nobody is heard: some seconds.
  * Longer shrinks go on in workers, which skip the candidates that have failed here.
  */
 const HERE = 400_000;
