@@ -1,8 +1,8 @@
 /** What correct replicas execute: Castro and Liskov, §3 (safety) and §4.2. */
-import type { Finding } from '../../../sim/engine/index.ts';
+import type { Finding, NodeView, WorldView } from '../../../sim/engine/index.ts';
 import { isClients } from './requests.ts';
 import type { Slot } from '../message-log.ts';
-import type { Executed } from '../state.ts';
+import type { Executed, PbftState } from '../state.ts';
 import { nodeIdOf, Positions } from '../../../invariants/index.ts';
 import { contentOf, describe, hashOf, isSameBatch } from './replicas.ts';
 import { pbftInvariant, type Change, type Checker } from './watch.ts';
@@ -12,6 +12,8 @@ interface First {
   readonly entry: Executed;
   readonly node: number;
   readonly event: number;
+  /** The life of the replica, if its certificate was not on its disk yet; else null. */
+  readonly unsyncedIn: number | null;
 }
 
 /** So many numbers below the highest are remembered for replicas that lag behind. */
@@ -26,6 +28,18 @@ export const agreement = pbftInvariant(
   () => new Agreement(new Positions()),
 );
 
+/** A crash has taken the certificate, and with it the COMMIT and the reply that waited for it. */
+function isUndone({ nodes }: WorldView, sequence: number, first: First): boolean {
+  if (first.unsyncedIn === null) return false;
+  const { state, incarnation, durable } = nodes[first.node] as NodeView;
+  const hasCrashed = state === null || incarnation !== first.unsyncedIn;
+  return hasCrashed && !isCertified(durable, sequence, first.entry);
+}
+
+function isCertified(state: Partial<PbftState> | null, sequence: number, { digest }: Executed) {
+  return state?.slots?.get(sequence)?.certificate?.prePrepare.digest === digest;
+}
+
 class Agreement implements Checker {
   private readonly executed: Positions<First>;
 
@@ -35,13 +49,21 @@ class Agreement implements Checker {
 
   onExecuted({ world, node }: Change, sequence: number, entry: Executed): Finding | null {
     const first = this.executed.get(sequence);
-    const second = { entry, node, event: world.eventIndex };
-    if (first === undefined) {
+    const replica = world.nodes[node] as NodeView;
+    const isUnsynced =
+      isCertified(replica.state, sequence, entry) && !isCertified(replica.durable, sequence, entry);
+    const unsyncedIn = isUnsynced ? replica.incarnation : null;
+    const second = { entry, node, event: world.eventIndex, unsyncedIn };
+    if (first === undefined || isUndone(world, sequence, first)) {
       this.executed.set(sequence, second);
       this.executed.forget(sequence - REMEMBERED);
       return null;
     }
-    if (isSameBatch(first.entry.batch, entry.batch)) return null;
+    if (isSameBatch(first.entry.batch, entry.batch)) {
+      if (first.unsyncedIn !== null && !isUnsynced)
+        this.executed.set(sequence, { ...first, unsyncedIn });
+      return null;
+    }
     const who = `${nodeIdOf(world, first.node)} and ${nodeIdOf(world, node)}`;
     return {
       message: `${who} execute different requests at ${sequence}`,

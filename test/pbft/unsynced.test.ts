@@ -1,0 +1,46 @@
+/** What a replica executes before its certificate is on its disk, nobody has heard of. */
+import { expect, test } from 'vitest';
+import type { PbftState } from '../../protocols/pbft/state.ts';
+import { runText } from '../helpers/scenario-run.ts';
+
+/** n4 executes x and loses it; n3 is down, and n1 lies by forgetting. */
+const text = `
+name: an execution is lost in a crash
+protocol: pbft
+cluster_config: { nodes: 4 }
+network_assumptions: { byzantine: [n1] }
+disk: { sync_ms: 1 }
+duration: 3s
+schedule:
+  - request n1 put x 1
+  - deliver n1 disk
+  - drop n2<-n1 PrePrepare
+  - deliver n3<-n1 PrePrepare
+  - deliver n4<-n1 PrePrepare
+  - deliver n3 disk
+  - deliver n4 disk
+  - deliver n3<-n4 Prepare
+  - deliver n1<-n4 Prepare
+  - deliver n1<-n3 Prepare
+  - deliver n3 disk
+  - deliver n1 disk
+  - drop n2<-n3 Prepare
+  - deliver n4<-n3 Prepare
+  - deliver n4<-n1 Commit
+  - deliver n4<-n3 Commit
+  - crash n4
+  - crash n3
+  - { amnesia: [n1] }
+  - request n1 put y 2
+  - deliver n1 disk
+  - deliver n2<-n1 PrePrepare
+  - restart n4
+  - request n4 put z 3
+`;
+
+test('a null request may take the number of one whose only execution a crash has undone', () => {
+  const { violation, nodes } = runText(text, '1');
+  expect(violation).toBeNull();
+  const executed = (nodes[1]?.state as PbftState | undefined)?.log.at(1);
+  expect(executed?.batch).toEqual([]);
+});
