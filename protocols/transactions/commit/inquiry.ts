@@ -164,7 +164,9 @@ function answerAsCoordinator(
   effects: CommitEffects,
 ): void {
   const isUnderWay = transactionOf(state, id) !== undefined;
-  if (rules.presumesAbort(isUnderWay) && decisionOf(state, id) === undefined) {
+  // A shard that has only read has nothing to commit, and the decision is not kept for its sake.
+  const isParticipant = decisionOf(state, id)?.participants.includes(from) === true;
+  if (rules.presumesAbort(isUnderWay) && !isParticipant) {
     effects.send(from, { type: 'Abort', id });
   } else effects.send(from, { type: isUnderWay ? 'Active' : 'Commit', id });
 }
