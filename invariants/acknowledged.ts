@@ -13,7 +13,7 @@ export type LoggedEntry = LogEntry & {
 };
 
 /** A node, as far as it matters who has acknowledged what. */
-export interface Replica {
+interface Replica {
   readonly epoch: number;
   /** It counts every position up to here as acknowledged. */
   readonly acknowledged: number;

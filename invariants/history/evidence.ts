@@ -8,7 +8,7 @@ import type {
 import { type Model, canonical } from './model.ts';
 
 /** Texts that are equal for the same value at the same place. */
-export interface Evidence {
+interface Evidence {
   readonly left: readonly string[];
   readonly saw: readonly string[];
 }

@@ -15,7 +15,7 @@ export interface Post {
 }
 
 /** Total order: this post is the one at this place. */
-export interface Place {
+interface Place {
   readonly type: 'Place';
   readonly place: number;
   readonly post: string;

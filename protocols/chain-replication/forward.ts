@@ -101,7 +101,7 @@ export function recover(state: ChainState): void {
 }
 
 /** Everything that the successor has not been sent. */
-export function sendOn(state: ChainState, effects: ChainEffects): void {
+function sendOn(state: ChainState, effects: ChainEffects): void {
   if (state.next <= state.log.lastIndex) send(state, state.next, effects);
 }
 

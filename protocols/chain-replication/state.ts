@@ -5,7 +5,7 @@ import type { Configuration, Entry } from './messages.ts';
 import type { ChainOptions } from './options.ts';
 
 /** A read that waits for the master's word. */
-export interface Reading extends RequestId {
+interface Reading extends RequestId {
   readonly key: string;
 }
 

@@ -3,7 +3,7 @@ import type { Command, Plain, Response } from '../../sim/engine/index.ts';
 import type { SharedMap } from './shared-map.ts';
 
 /** One step of a transaction: append to a list, write, or read (with null for the answer). */
-export type MicroOperation = readonly ['append' | 'w' | 'r', string, Plain];
+type MicroOperation = readonly ['append' | 'w' | 'r', string, Plain];
 
 /**
  * The commands of the store; an absent key holds null. `get` answers the value; `put`, `append`

@@ -1,5 +1,5 @@
 /** What the entries of several protocols share. */
-import type { Mutant } from './mutant.ts';
+import type { Mutant } from '../../sim/engine/index.ts';
 import type { MutantEntry, OptionProblem, ProtocolEntry } from '../../sim/scenario/index.ts';
 
 export function mutantEntry(protocol: string, mutant: Mutant): MutantEntry {

@@ -8,7 +8,7 @@ export { leaderless } from './leaderless.ts';
 export { logPanel, requestText } from './log-panel.ts';
 export { Log, type LogCursor, type LogEntry } from './log.ts';
 export { withLoopback } from './loopback.ts';
-export { chosen, withErrors, type Mutant, type RuleMutant, type RulesOf } from './mutant.ts';
+export { chosen, withErrors, type RuleMutant, type RulesOf } from './mutant.ts';
 export { nthLargest } from './quorum.ts';
 export { defaultRetry, idempotencyKey, retryDelayMs, type RetryConfig } from './retry.ts';
 export type { LoggedCommand } from './sessions.ts';

@@ -1,18 +1,6 @@
 /** The specification's retry_config: how often, after which delays and codes, under which key. */
 import type { Command, RequestId } from '../../sim/engine/index.ts';
 
-/** Every code an error answer may carry; docs/clients.md says who emits each, and when. */
-export const responseCodes = [
-  'LEADER_NOT_FOUND',
-  'QUORUM_UNREACHABLE',
-  'TIMEOUT',
-  'NETWORK_PARTITION_HEALING',
-  'INVALID_TERM',
-  'DUPLICATE_REQUEST',
-  'PERMANENT_FAILURE',
-] as const;
-export type ResponseCode = (typeof responseCodes)[number];
-
 /** A type alias, not an interface, so that it counts as plain data. */
 export type RetryConfig = {
   /** Sends of one request at most, the first included. */

@@ -16,7 +16,7 @@ export type MachineOptions = {
   readonly dedupWindowMs: number;
 };
 
-export const defaultMachineOptions: MachineOptions = Object.freeze({
+const defaultMachineOptions: MachineOptions = Object.freeze({
   deduplicate: true,
   dedupWindowMs: defaultDedupWindowMs,
 });

@@ -33,7 +33,7 @@ export interface Deltas extends Gossip {
 }
 
 /** The sender's disk has everything up to this change of the receiver. */
-export interface Acknowledge {
+interface Acknowledge {
   readonly type: 'Acknowledge';
   readonly upTo: number;
 }

@@ -41,7 +41,7 @@ export function resend(state: CutState, to: NodeId, effects: CutEffects): void {
   if (outgoing.length > 0) startResending(state, to, effects);
 }
 
-export function linkTo({ links }: CutState, node: NodeId): Link {
+function linkTo({ links }: CutState, node: NodeId): Link {
   return (links[node] ??= { outgoing: [], acknowledged: 0, received: 0 });
 }
 

@@ -6,14 +6,14 @@ export type Body =
   /** §3.1: what was sent before it belongs to the snapshot, what comes behind it does not. */
   | { readonly kind: 'marker'; readonly snapshot: number };
 
-export interface Parcel {
+interface Parcel {
   readonly type: 'Parcel';
   readonly number: number;
   readonly body: Body;
 }
 
 /** Everything up to this number has arrived. */
-export interface Receipt {
+interface Receipt {
   readonly type: 'Receipt';
   readonly upTo: number;
 }

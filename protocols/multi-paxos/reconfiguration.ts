@@ -5,13 +5,6 @@ import type { MultiPaxosEffects } from './messages.ts';
 import type { MultiPaxosRules } from './rules.ts';
 import type { MultiPaxosState } from './state.ts';
 
-/** Names of acceptors, with spaces or commas between them. */
-export type ChangeCommand = {
-  readonly type: 'change-membership';
-  readonly add?: string;
-  readonly remove?: string;
-};
-
 /** What a leader can be asked beside what its state machine knows, and with which words. */
 export const administration: Readonly<Record<string, readonly string[]>> = {
   'change-membership': ['add', 'remove'],

@@ -157,6 +157,6 @@ export type MultiPaxosRules = {
     : (typeof paperRules)[Rule];
 };
 
-export function majorityOf(nodes: number): number {
+function majorityOf(nodes: number): number {
   return (nodes >> 1) + 1;
 }

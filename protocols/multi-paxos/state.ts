@@ -1,4 +1,4 @@
-/** What a node remembers, role by role, and the few steps that all roles share. */
+/** What a node remembers, role by role. */
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { Machine } from '../common/index.ts';
 import type { Ballot } from './ballot.ts';
@@ -7,7 +7,7 @@ import type { MultiPaxosOptions } from './options.ts';
 import type { Slots } from './slots.ts';
 
 /** A proposer that leads, one that is in phase 1, and everyone else. */
-export type Role = 'follower' | 'candidate' | 'leader';
+type Role = 'follower' | 'candidate' | 'leader';
 
 /** A value on its way through phase 2. */
 export interface InFlight {
@@ -21,7 +21,7 @@ export interface InFlight {
 }
 
 /** A write of the own acceptor that counts in the own proposal once it is durable. */
-export type OwnWrite =
+type OwnWrite =
   | { readonly type: 'promise'; readonly token: number; readonly ballot: Ballot }
   | {
       readonly type: 'acceptance';

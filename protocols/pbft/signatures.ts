@@ -27,7 +27,7 @@ import {
 type Verifier = Pick<PbftEffects, 'verify'>;
 
 /** Whether a signature is of the one who is named, over this. */
-export function isSignedBy(
+function isSignedBy(
   signer: NodeId,
   signature: Signature,
   payload: Plain,

@@ -49,7 +49,7 @@ export type Tentative = Assignment & {
 };
 
 /** §5.1: a read that is answered once everything up to `after` is executed. */
-export type PendingRead = { readonly request: SignedRequest; readonly after: number };
+type PendingRead = { readonly request: SignedRequest; readonly after: number };
 
 export interface PbftState {
   // What a promise rests on, so it survives a crash.

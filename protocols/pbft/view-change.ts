@@ -14,12 +14,7 @@ export function onViewChangeTimer(rules: PbftRules, state: PbftState, effects: P
 }
 
 /** §4.4: from now on this replica waits for `view` and leaves the one before alone. */
-export function changeView(
-  rules: PbftRules,
-  state: PbftState,
-  view: number,
-  effects: PbftEffects,
-): void {
+function changeView(rules: PbftRules, state: PbftState, view: number, effects: PbftEffects): void {
   stopTimer(state, effects);
   state.view = view;
   state.isActive = false;

@@ -9,7 +9,7 @@ import {
 import type { AppendEntriesReply, Entry, RaftEffects, RaftMessage } from './messages.ts';
 import { optionsOf, type SparseOptions } from './options.ts';
 
-export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
+type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
 /** What a leader knows of one server. */
 export interface Progress {
@@ -32,13 +32,13 @@ export interface Flow {
   inflight: readonly InFlight[];
 }
 
-export interface InFlight {
+interface InFlight {
   readonly lastIndex: number;
   readonly bytes: number;
 }
 
 /** A snapshot on its way to a follower; it is finished even when a newer one is taken meanwhile. */
-export interface Outgoing {
+interface Outgoing {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
   readonly lastConfig: ConfigurationAt | null;
@@ -57,7 +57,7 @@ export interface Snapshot {
 }
 
 /** A snapshot that is arriving in pieces (Figure 13). */
-export interface Incoming {
+interface Incoming {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
   text: string;
@@ -73,7 +73,7 @@ export interface Storage {
   acknowledgements: readonly Acknowledgement[];
 }
 
-export interface Acknowledgement {
+interface Acknowledgement {
   readonly to: NodeId;
   readonly reply: AppendEntriesReply;
 }

@@ -3,7 +3,7 @@ import type { NodeId, RequestId, Response } from '../../sim/engine/index.ts';
 import type { Table } from '../common/index.ts';
 
 /** A client's last request that was answered for good, with the answer. */
-export type Answered = { readonly sequence: number; readonly response: Response };
+type Answered = { readonly sequence: number; readonly response: Response };
 
 /** By client. */
 export type Answers = Table<Answered>;

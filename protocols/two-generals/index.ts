@@ -7,11 +7,11 @@ import type { Effects, Protocol } from '../../sim/engine/index.ts';
 import { leaderless } from '../common/index.ts';
 
 /** `level` 1 is the proposal; level k + 1 confirms that level k has arrived. */
-export type Messenger = { readonly type: 'Messenger'; readonly level: number };
+type Messenger = { readonly type: 'Messenger'; readonly level: number };
 
-export type GeneralsTimer = 'messenger' | 'dawn';
+type GeneralsTimer = 'messenger' | 'dawn';
 
-export type GeneralsOptions = {
+type GeneralsOptions = {
   /** A general attacks that has heard of so many levels; null: only one that is certain. */
   readonly enough: number | null;
   /** Who hears nothing new sends the latest messenger again after so long. */

@@ -43,7 +43,7 @@ export function advise(context: Context): Advice {
 }
 
 /** The same for a situation in which nothing is open; `reasons`: why it is taken for that. */
-export function adviceFor(situation: Situation, reasons: readonly Reason[] = []): Advice {
+function adviceFor(situation: Situation, reasons: readonly Reason[] = []): Advice {
   const chosen = choose(situation);
   const { protocol } = chosen;
   const acting = takingPart(protocol, situation);

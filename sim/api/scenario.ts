@@ -33,7 +33,6 @@ export {
   type Loaded,
   type LoadOptions,
   type MutantEntry,
-  type MutantScript,
   type Prepared,
   type PrepareOptions,
   type Problem,
@@ -46,5 +45,6 @@ export {
   type ScriptCommand,
   type ScriptStep,
 } from '../scenario/index.ts';
+export type { MutantScript } from '../engine/index.ts';
 export { durationAdvice, formatDuration, parseDuration } from '../values/index.ts';
 export { writeFault, type WrittenStep } from '../faults/index.ts';

@@ -16,6 +16,7 @@ export { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
 export type { AnyMessage, StreamPart } from './message.ts';
 export { createWatchers, forkWatchers, handlersDoNotThrow, isEventual } from './monitor.ts';
 export type { Fact, Finding, Invariant, Monitor, Violation, Watcher } from './monitor.ts';
+export type { Mutant, MutantScript } from './mutant.ts';
 export {
   actorName,
   alongWords,

@@ -52,12 +52,7 @@ export function endingIn({ watchers }: Pick<World, 'watchers'>): readonly string
 }
 
 /** The first violation ends a run: what is found later does not count. */
-export function report(
-  world: World,
-  invariant: string,
-  actor: number,
-  finding: Finding | null,
-): void {
+function report(world: World, invariant: string, actor: number, finding: Finding | null): void {
   if (finding === null || world.violation !== null) return;
   const node = world.nodeIds[actor] ?? null;
   // A finding that names its invariant overrides the watcher's.

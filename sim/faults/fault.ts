@@ -209,7 +209,7 @@ export type HealFault = {
 };
 
 /** Ends one fault, exactly as it was performed. `forUs` makes these. */
-export type EndFault = {
+type EndFault = {
   readonly kind: 'end';
   readonly what:
     PartitionFault['kind'] | MessageFault['kind'] | 'disk' | 'clock-step' | 'byzantine';
@@ -245,7 +245,7 @@ export type Fault =
 export type FaultKind = Fault['kind'];
 
 /** When a timeline entry happens. */
-export type Trigger =
+type Trigger =
   | { readonly type: 'at'; readonly us: number }
   /** `afterUs` after the condition first holds, counted from when the entry before it happened. */
   | { readonly type: 'when'; readonly condition: Condition; readonly afterUs: number };

@@ -1,6 +1,6 @@
 /** Whether the faults in force still excuse a cluster from making progress. */
 import type { NodeRuntime, World } from '../engine/index.ts';
-import { isLying } from './byzantine.ts';
+import { isLying } from './effects/liars.ts';
 import { decidersOf } from './electorate.ts';
 import { groups } from './reach.ts';
 import { LinkRule } from './effects/links.ts';

@@ -46,7 +46,7 @@ export function observe(world: World, node: number): Observation | null {
 }
 
 /** The node that leads the highest epoch, as it believes itself; -1 when no node believes so. */
-export function leaderOf(world: World): number {
+function leaderOf(world: World): number {
   let leader = -1;
   let epoch = -Infinity;
   for (let i = 0; i < world.nodes.length; i++) {

@@ -1,7 +1,7 @@
 /** What clients saw: the shapes that recorder, checkers and viewer share. */
 
 /** How an operation ended. `info`: nobody knows whether it took, or will yet take, effect. */
-export type OutcomeType = 'ok' | 'fail' | 'info';
+type OutcomeType = 'ok' | 'fail' | 'info';
 
 /**
  * One operation of one client. Times are integers on one common axis (microseconds of virtual time

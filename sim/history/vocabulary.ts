@@ -18,7 +18,7 @@ export type RegisterInput =
  * one that did not should say which value it saw, for then it counts as a read.
  */
 export type RegisterOutput = Value | CasOutput;
-export interface CasOutput {
+interface CasOutput {
   readonly swapped: boolean;
   readonly saw?: Value;
 }

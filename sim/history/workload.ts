@@ -38,7 +38,7 @@ export function createWorkload(config: WorkloadConfig): Workload {
   return new MixedWorkload(config.operations.kind, mixed, reads, arrivals, last);
 }
 
-export function createOperations(config: OperationsConfig, clients: number): Operations {
+function createOperations(config: OperationsConfig, clients: number): Operations {
   switch (config.kind) {
     case 'register':
     case 'map':

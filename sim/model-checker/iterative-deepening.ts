@@ -33,7 +33,7 @@ export function deepenBudgets<State, Action extends number | string>(
 }
 
 /** All budgets up to the largest, those with fewer faults in all first. */
-export function budgetsUpTo(most: Budget): readonly Budget[] {
+function budgetsUpTo(most: Budget): readonly Budget[] {
   let budgets: Budget[] = [{}];
   for (const [kind, limit] of Object.entries(most)) {
     budgets = budgets.flatMap((budget) =>

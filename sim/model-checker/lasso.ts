@@ -9,7 +9,7 @@ import { actionsOf, walk } from './check.ts';
 import { defaultMaxStates, type Fingerprint, type Model, type Property } from './model.ts';
 import { StateSet } from './state-set.ts';
 
-export interface Lasso<Action> {
+interface Lasso<Action> {
   readonly property: string;
   /** From an initial state to the cycle. */
   readonly stem: readonly Action[];

@@ -27,7 +27,7 @@ export interface Moment {
 }
 
 /** A part of a connection as the engine delivers it. */
-export interface PartMessage {
+interface PartMessage {
   readonly type: string;
   readonly stream: Omit<Part, 'items' | 'got'>;
   readonly items: readonly Item[];
@@ -115,7 +115,7 @@ export function known({ next }: Entry, input: Input, moment: Moment): Entry | nu
 }
 
 /** Plain data: every field is the same, and so are the fields of those. */
-export function isSame(a: unknown, b: unknown): boolean {
+function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Array.isArray(a) !== Array.isArray(b)) return false;
@@ -190,7 +190,7 @@ export class Memory {
   }
 }
 
-export function isSameDisk(a: DiskImage, b: DiskImage): boolean {
+function isSameDisk(a: DiskImage, b: DiskImage): boolean {
   if (a === b) return true;
   if (a.size !== b.size) return false;
   for (const [path, one] of a) {

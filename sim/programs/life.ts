@@ -16,7 +16,7 @@ import { nobody as silent, type Realm } from './realm.ts';
 import { turn } from './turn.ts';
 
 /** Clocks of programs begin on the first of January 2026. */
-export const EPOCH = Date.UTC(2026, 0, 1);
+const EPOCH = Date.UTC(2026, 0, 1);
 
 /** What all copies of a life have in common. */
 interface Origin {

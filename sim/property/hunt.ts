@@ -111,7 +111,7 @@ export interface Catch {
 }
 
 /** How the faults of a run end, and how long it may then take until something is wrong. */
-export interface FaultFreePhase {
+interface FaultFreePhase {
   readonly faults: readonly FaultAction[];
   readonly forUs: number;
 }

@@ -4,21 +4,24 @@
  */
 import { calls } from './calls.ts';
 
-/** Milliseconds between two looks: a call may take so long, and at most twice as long. */
+/** Milliseconds that a call may take. */
 const PATIENCE = 5000;
 
 const looking = `
 const { workerData: { counter, patience, module } } = require('node:worker_threads');
 const { writeSync } = require('node:fs');
+const LOOKS = 10;
 let before = 0;
+let same = 0;
 setInterval(() => {
   const now = Atomics.load(counter, 0);
-  if (now % 2 !== 0 && now === before) {
+  same = now % 2 !== 0 && now === before ? same + 1 : 0;
+  if (same === LOOKS) {
     writeSync(2, module + ': a function does not return: is there a loop without an end?\\n');
     process.kill(process.pid, 'SIGKILL');
   }
   before = now;
-}, patience);
+}, patience / LOOKS);
 `;
 
 let isWatching = false;

@@ -15,13 +15,13 @@ export interface Judged {
  * `passed`: everything is as expected. `failed`: an invariant is violated that had to hold, or one
  * held that had to be violated. `inconclusive`: the run ended before it could be told.
  */
-export type Judgement = 'passed' | 'failed' | 'inconclusive';
+type Judgement = 'passed' | 'failed' | 'inconclusive';
 
 /**
  * Judges a run. `complete`: it was neither interrupted nor out of events, so that what did not
  * happen in it does not happen.
  */
-export function judge(asked: Asked, verdicts: readonly Judged[], complete: boolean): Judgement {
+function judge(asked: Asked, verdicts: readonly Judged[], complete: boolean): Judgement {
   const { expectation } = asked;
   const violated = verdicts.filter(({ outcome }) => outcome === 'violated');
   if (!violated.every(({ id }) => mayViolate(expectation, id))) return 'failed';

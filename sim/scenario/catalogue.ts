@@ -10,6 +10,7 @@ import type {
   ClientProtocol,
   Command,
   Invariant,
+  Mutant,
   NodeId,
 } from '../engine/index.ts';
 
@@ -37,42 +38,11 @@ export interface InitialNode {
   readonly log: readonly { readonly term: number; readonly command: Command | null }[];
 }
 
-/** A protocol with one deliberate, documented error. */
-export interface MutantEntry {
-  readonly id: string;
+/** A mutant in the catalogue. */
+export interface MutantEntry extends Omit<Mutant, 'control'> {
   readonly protocol: string;
-  /** One sentence: what it does wrong. */
-  readonly description: string;
-  /** Ids of the invariants of which one has to catch it. */
-  readonly violates: readonly string[];
-  /** What a run must contain for the error to show: `crash`, `partition`, `duplicate`, … */
-  readonly needs: readonly string[];
-  /** In a smaller cluster it behaves like the clean protocol. */
-  readonly minNodes: number;
-  /** Papers, issues and reports in which it was found. */
-  readonly sources: readonly string[];
-  /** Why another invariant sees it first than the one that its sources name. */
-  readonly remark?: string;
   /** True for an equivalent change that no invariant may ever report. */
   readonly control: boolean;
-  readonly script?: MutantScript;
-}
-
-/** A schedule that shows an error at its last step; the clean protocol survives the same steps. */
-export interface MutantScript {
-  readonly nodes: number;
-  /** As a scenario writes them. */
-  readonly options?: Readonly<Record<string, unknown>>;
-  readonly syncMs?: number;
-  /** Who lies in it. */
-  readonly liars?: readonly string[];
-  readonly clients?: number;
-  readonly latencyMs?: number;
-  readonly seed?: number;
-  /** As in a scenario's `faults`. */
-  readonly faults?: readonly Readonly<Record<string, unknown>>[];
-  /** As in a scenario's `schedule`. */
-  readonly steps: readonly (string | object)[];
 }
 
 /** What makes exhaustive search of a protocol smaller, and its default bounds. */

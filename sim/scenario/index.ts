@@ -5,7 +5,6 @@ export type {
   Exhaustion,
   InitialNode,
   MutantEntry,
-  MutantScript,
   OptionProblem,
   ProtocolEntry,
   ScriptCommand,

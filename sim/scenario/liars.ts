@@ -22,7 +22,7 @@ interface NamedLiar {
 }
 
 /** How many nodes may lie: f, or the most that 3f+1 nodes allow. */
-export function toleratedLiars({
+function toleratedLiars({
   nodes,
   failure_tolerance: failures,
 }: Scenario['cluster_config']): number {

@@ -213,7 +213,7 @@ class Batches {
       context.play(world);
       again = world.violation ?? world.finish();
     }
-    assert(again?.message === violation.message, 'a run recorded again fails as it did');
+    assert(again?.message === violation.message, 'a run fails the same when it is recorded');
     const { peaceFrom } = played;
     const found = { run, arm: arm.name, worldSeed, violation, steps: notes.steps };
     return { ...found, atEnd: notes.isOver, ...(peaceFrom === undefined ? {} : { peaceFrom }) };

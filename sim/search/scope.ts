@@ -241,7 +241,7 @@ export class ScopedBounds implements Bounds {
     }
   }
 
-  /** The message that a lie is about; null: it is about the liar, behind all lies. */
+  /** The message that a lie is about; null: the index means amnesia or a twin. */
   private lieAt(index: number, choices: Choices): PendingEvent | null {
     return choices.fromLiars()[Math.floor(index / liesAbout)] ?? null;
   }

@@ -34,7 +34,7 @@ export interface ProgramOptions {
  * What the running machines of each program show by `observe`, each with its host name as `id`.
  * True: it holds; false, or a sentence that says why not: it does not.
  */
-export type RuleOf<Name extends string> = (
+type RuleOf<Name extends string> = (
   programs: Readonly<Record<Name, readonly Shown[]>>,
 ) => boolean | string;
 

@@ -24,7 +24,7 @@ import {
 } from '../../protocols/common/client.ts';
 import { Machine } from '../../protocols/common/state-machine.ts';
 
-export interface SingleOptions {
+interface SingleOptions {
   /** Who owns the store; null: everybody refuses. */
   readonly owner: string | null;
   /** Whom the others name as owner. */

@@ -33,7 +33,7 @@ export interface ClusterPlan {
 }
 
 /** Clients of a conversation only lend their names: the script speaks for them. */
-export const clientCount = 3;
+const clientCount = 3;
 
 /** `nodes=3 sync_ms=0` and the dialect's own words: `prevote batch_ms=0 …` */
 export function parseCluster(words: readonly string[], dialect: Dialect): ClusterPlan {

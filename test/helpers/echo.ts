@@ -9,7 +9,7 @@ import type {
 } from '../../sim/engine/index.ts';
 
 /** What each increment wrote; a damaged disk loses the last one. */
-export class Entries implements Forkable {
+class Entries implements Forkable {
   values: readonly number[];
 
   constructor(values: readonly number[] = []) {

@@ -12,7 +12,7 @@ import type { NodeId, Signature } from '../../sim/engine/index.ts';
 import { makeLiars, Timeline, type BehaviourName, type OwnLies } from '../../sim/faults/index.ts';
 import { performFault } from '../../sim/faults/kinds/table.ts';
 
-export interface Statement {
+interface Statement {
   readonly view: number;
   readonly sequence: number;
   readonly digest: string;
@@ -23,7 +23,7 @@ interface Signed extends Statement {
 }
 
 /** `proofs` is a certificate: what others have sworn before. */
-export type OathMessage =
+type OathMessage =
   | (Signed & { readonly type: 'Oath'; readonly approve: boolean })
   | (Signed & { readonly type: 'ViewChange'; readonly proofs: readonly Signed[] });
 

@@ -18,7 +18,7 @@ export interface PingerState {
 }
 
 /** A list with versions, as large values in states are. */
-export class Values implements Forkable {
+class Values implements Forkable {
   version = 0;
   /** How often all of it was turned into plain data. */
   unfolded = 0;

@@ -5,7 +5,7 @@ import { Plan, type Fault, type PlannedFault } from '../../sim/faults/index.ts';
 import { entryWorld, type EntryWorld } from './worlds/entry.ts';
 
 /** Microseconds: faults until FAULTY, then a whole network until END. */
-export const FAULTY = 4_000_000;
+const FAULTY = 4_000_000;
 const END = 5_000_000;
 export const limits = { untilUs: END, maxEvents: 100_000 };
 

@@ -39,7 +39,7 @@ export interface Walk {
 }
 
 /** Walks until the first violation or to `maxEvents`. The same seed walks the same way. */
-export function walk(
+function walk(
   world: World,
   seed: number,
   maxEvents: number,

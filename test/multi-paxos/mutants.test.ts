@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { historyInvariants } from '../../invariants/history/monitor.ts';
 import { multiPaxosInvariants } from '../../protocols/multi-paxos/invariants/index.ts';
 import { multiPaxosMutants } from '../../protocols/multi-paxos/mutants/index.ts';
-import { run } from '../../sim/engine/index.ts';
+import { isEventual, run } from '../../sim/engine/index.ts';
 import { Plan, type Fault, type PlannedFault } from '../../sim/faults/index.ts';
 import { Recorder } from '../../sim/history/recorder.ts';
 import { paxosWorld } from '../helpers/worlds/paxos.ts';
@@ -53,7 +53,7 @@ const led: Readonly<Record<string, string>> = {
 };
 
 const timed = multiPaxosMutants.filter(
-  ({ violates: [first = ''] }) => first.endsWith('/liveness') || first.startsWith('history/'),
+  ({ violates: [first = ''] }) => isEventual({ id: first }) || first.startsWith('history/'),
 );
 const hunted = timed.filter(({ id }) => !Object.hasOwn(led, id));
 

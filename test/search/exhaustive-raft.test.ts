@@ -30,7 +30,7 @@ describe.each(shortest)('%s', (id, bounds, invariant, length) => {
     expect(model.violationIn(violation?.state as WorldState)?.invariant).toBe(invariant);
   });
 
-  test('is found with no more steps than the script of the bank', () => {
+  test('is found with no more steps than its script', () => {
     const script = raftMutants.find((mutant) => mutant.id === id)?.script;
     expect(violation?.steps.length).toBeLessThanOrEqual(script?.steps.length ?? 0);
   });

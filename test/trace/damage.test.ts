@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { frame, frameHead, FrameType, magic } from '../../sim/trace/file/container.ts';
 import type { Trace, TraceEvent } from '../../sim/trace/format.ts';
-import { readTrace } from '../../sim/trace/file/read.ts';
+import { readPaged, readTrace } from '../../sim/trace/file/read.ts';
 import { scan } from '../../sim/trace/file/scan.ts';
 import { joinParts, writeTrace } from '../../sim/trace/file/write.ts';
 import { expectGolden } from '../helpers/golden.ts';
@@ -244,7 +244,7 @@ test('the scanner passes what the encoder writes, and nothing with a byte more o
 test('a trace that is read page by page is the same trace, whole or cut off', () => {
   const { bytes } = recordPinger({ seed: '1', nodes: 2 }, 4700);
   for (const file of [bytes, long.subarray(0, -300)]) {
-    const [paged, kept] = [true, false].map((isPaged) => readTrace(file, { isPaged }));
+    const [paged, kept] = [readPaged(file, 0), readTrace(file)];
     expect(JSON.stringify(paged)).toBe(JSON.stringify(kept));
     const { events } = paged?.trace ?? whole;
     expect(events.slice(0, 3)).toEqual(kept?.trace?.events.slice(0, 3));

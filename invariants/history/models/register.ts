@@ -3,7 +3,7 @@ import type { RegisterInput, RegisterOutput, Value } from '../../../sim/history/
 import { type Access, type Model, canonical, show, valueKey } from '../model.ts';
 
 /** What a register holds; in a box, since null is a value too. */
-export interface Held {
+interface Held {
   readonly value: Value;
 }
 

@@ -5,7 +5,7 @@ import type { Contradiction, Foreseen, Judgement } from '../model.ts';
 import { type Change, boundsOf } from './sums.ts';
 
 /** One operation in numbers: a read adds nothing. */
-export interface Count {
+interface Count {
   readonly by: number;
   /** The sum it answered. */
   readonly told: number | undefined;

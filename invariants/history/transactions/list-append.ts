@@ -12,7 +12,7 @@ import { addEdge, addRealtimeEdges, addSessionEdges } from './order-edges.ts';
 import type { Unread } from './unread.ts';
 
 /** Something wrong that needs no cycle to show it. */
-export interface Anomaly {
+interface Anomaly {
   readonly name: string;
   /** Indices into the history. */
   readonly operations: readonly number[];

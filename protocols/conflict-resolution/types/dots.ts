@@ -9,7 +9,7 @@ import { byName, join, zero, type Vector } from '../vectors.ts';
 /** `n1:3` */
 export type Dot = string;
 
-export type Context = {
+type Context = {
   /** Every update of a node up to here was seen. */
   readonly vector: Vector;
   /** And these beyond, sorted: deltas may leave gaps. */

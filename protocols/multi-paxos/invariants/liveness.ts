@@ -11,7 +11,7 @@ const defaultElectionTimeouts = 15;
  * It presupposes events in the order of virtual time, and quorums of both phases that are up when
  * the time is over.
  */
-export function livenessWithin(electionTimeouts: number): Invariant {
+function livenessWithin(electionTimeouts: number): Invariant {
   const progress = progressWithin(electionTimeouts);
   return {
     id: 'multi-paxos/liveness',

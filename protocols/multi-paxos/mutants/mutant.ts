@@ -1,5 +1,5 @@
 /** What a mutant of Multi-Paxos is: its rules and its options. */
-import type { Mutant } from '../../common/index.ts';
+import type { Mutant } from '../../../sim/engine/index.ts';
 import type { MultiPaxosOptions } from '../options.ts';
 import type { MultiPaxosRules } from '../rules.ts';
 import type { MultiPaxosState } from '../state.ts';

@@ -47,7 +47,7 @@ export interface Activate {
 }
 
 /** How much a node had to do since the last report. */
-export interface Load {
+interface Load {
   readonly type: 'Load';
   readonly operations: number;
 }

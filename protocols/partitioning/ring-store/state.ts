@@ -34,7 +34,7 @@ export const defaultOptions: StoreOptions = Object.freeze({
 });
 
 /** A client's last write here: repeated, it is the same version, and not another one. */
-export type Write = {
+type Write = {
   readonly sequence: number;
   readonly key: string;
   readonly version: Version;

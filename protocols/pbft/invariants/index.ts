@@ -14,15 +14,10 @@ import { tentativeJustified } from './tentative.ts';
 import { newViewJustified, viewChangeComplete } from './views.ts';
 
 /** What the protocol promises of all correct replicas together. */
-export const promised: readonly Invariant[] = [
-  agreement,
-  validity,
-  executedOnce,
-  checkpointAgreement,
-];
+const promised: readonly Invariant[] = [agreement, validity, executedOnce, checkpointAgreement];
 
 /** What must hold inside; many errors show here first. */
-export const internal: readonly Invariant[] = [
+const internal: readonly Invariant[] = [
   executedPrefix,
   preparedUnique,
   committedIsPrepared,

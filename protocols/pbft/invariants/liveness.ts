@@ -16,7 +16,7 @@ const LEAST_TIMEOUT_MS = 25;
  * longest timeout that earlier view changes have left behind. It presupposes events in the order
  * of virtual time, and a quorum of correct replicas that are up.
  */
-export function livenessWithin(timeouts: number): Invariant {
+function livenessWithin(timeouts: number): Invariant {
   return {
     id: 'pbft/liveness',
     title: `while requests wait, one is executed within ${timeouts} timeouts of the last fault`,

@@ -1,5 +1,5 @@
 /** What a PBFT mutant is: its rules and its options; and the beginnings that scripts share. */
-import type { Mutant } from '../../common/index.ts';
+import type { Mutant } from '../../../sim/engine/index.ts';
 import type { PbftOptions } from '../options.ts';
 import type { PbftRules } from '../rules.ts';
 

@@ -18,11 +18,6 @@ export function raftState(world: WorldView, node: number): RaftState | null {
   return (world.nodes[node] as NodeView).state as RaftState | null;
 }
 
-/** Which of its lives a server is in. */
-export function incarnationOf(world: WorldView, node: number): number {
-  return (world.nodes[node] as NodeView).incarnation;
-}
-
 /** The term that a server leads; NONE if it does not lead. */
 export function ledTerm(state: RaftState | null): number {
   return state !== null && state.role === 'leader' ? state.currentTerm : NONE;

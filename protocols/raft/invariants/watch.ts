@@ -26,7 +26,7 @@ export interface Change {
 }
 
 /** A leader's knowledge of a server has changed. Valid only during the call it is passed to. */
-export interface ProgressChange {
+interface ProgressChange {
   readonly world: WorldView;
   /** The leader, and the server that it knows something of. */
   readonly node: number;

@@ -45,7 +45,7 @@ export const configurationViewMutants: readonly RaftMutant[] = [
     description: 'Elections go by the configuration that is committed, commitment by the latest.',
     violates: [ES],
     remark:
-      'Sources name progress: voters disagree after a crash, and nobody wins. Two changes ' +
+      'It threatens progress: voters disagree after a crash, and nobody wins. Two changes ' +
       'apart, their majorities do not even meet.',
     needs: ['membership', 'crash'],
     minNodes: 3,
@@ -80,7 +80,7 @@ export const configurationViewMutants: readonly RaftMutant[] = [
     description: 'A learner gets its vote before it has what is committed.',
     violates: ['raft/promotion'],
     remark:
-      'Sources name progress: the cluster waits for a voter that has nothing yet. The leader ' +
+      'It threatens progress: the cluster waits for a voter that has nothing yet. The leader ' +
       'is caught when it gives the vote.',
     needs: ['membership'],
     minNodes: 4,
@@ -108,7 +108,7 @@ export const configurationViewMutants: readonly RaftMutant[] = [
     description: 'Only the leader that began a joint configuration ever leaves it.',
     violates: ['raft/joint-is-left'],
     remark:
-      'Sources name progress, which suffers only when servers of the old configuration are ' +
+      'It threatens progress, which suffers only when servers of the old configuration are ' +
       'switched off. The leader is caught when it has committed and stays.',
     needs: ['membership', 'crash'],
     minNodes: 4,

@@ -66,7 +66,7 @@ export const membershipMutants: readonly RaftMutant[] = [
     description: 'A leader begins a change before the one before it is committed.',
     violates: ['raft/configuration-change', LC],
     remark:
-      'Sources name State Machine Safety and Leader Completeness. Two changes that are pending ' +
+      'It threatens State Machine Safety and Leader Completeness. Two changes that are pending ' +
       'at once are seen in the log of the leader before any majority can act on them.',
     needs: ['membership'],
     minNodes: 5,

@@ -1,6 +1,5 @@
 /** What a Raft mutant is: its rules and its options. */
-import type { NodeId } from '../../../sim/engine/index.ts';
-import type { Mutant } from '../../common/index.ts';
+import type { Mutant, NodeId } from '../../../sim/engine/index.ts';
 import type { Raft } from '../index.ts';
 import type { RaftEffects } from '../messages.ts';
 import type { RaftOptions } from '../options.ts';

@@ -234,7 +234,7 @@ export const snapshotMutants: readonly RaftMutant[] = [
       'A leader sends entries where its log begins, though it lacks the one before them.',
     violates: ['raft/liveness'],
     remark:
-      'Sources name State Machine Safety, for there the term of what is compacted reads as ' +
+      'It threatens State Machine Safety where the term of what is compacted reads as ' +
       'zero and matches (`prev-zero-always-matches`). Here the follower refuses for ever.',
     needs: ['snapshot', 'partition'],
     minNodes: 3,

@@ -37,7 +37,7 @@ export const transferMutants: readonly RaftMutant[] = [
     description: 'A leader takes up requests although it has told another server to take over.',
     violates: [WHOLE],
     remark:
-      'Sources name progress: the target loses the election to whoever has the new entry. The ' +
+      'It threatens progress: the target loses the election to whoever has the new entry. The ' +
       'leader is caught when it appends it.',
     needs: ['transfer'],
     minNodes: 2,
@@ -54,7 +54,7 @@ export const transferMutants: readonly RaftMutant[] = [
     description: 'A server is told to take over before it has all of the log.',
     violates: [WHOLE],
     remark:
-      'Sources name progress: the target loses its election, and nobody leads meanwhile. The ' +
+      'It threatens progress: the target loses its election, and nobody leads meanwhile. The ' +
       'leader is caught when it sends TimeoutNow.',
     needs: ['transfer'],
     minNodes: 2,
@@ -68,7 +68,7 @@ export const transferMutants: readonly RaftMutant[] = [
     description: 'Who is told to take over campaigns at once, whatever is still to be written.',
     violates: ['raft/election-safety'],
     remark:
-      'Sources name Leader Completeness. Here the target has acknowledged all of its log, so ' +
+      'It threatens Leader Completeness. Here the target has acknowledged all of its log, so ' +
       'what a crash takes is its vote for itself.',
     needs: ['transfer', 'disk', 'crash', 'reorder'],
     minNodes: 3,

@@ -10,7 +10,7 @@ import type { CommitOptions } from './options.ts';
 
 export type Fate = 'committed' | 'aborted';
 
-export type Write = readonly [key: string, value: Plain];
+type Write = readonly [key: string, value: Plain];
 
 /** A vote on the disk: what the participant needs to keep its word. */
 export type PreparedRecord = {

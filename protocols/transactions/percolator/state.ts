@@ -34,7 +34,7 @@ export const defaultOptions: PercolatorOptions = Object.freeze({
   deduplicate: true,
 });
 
-export type Version = {
+type Version = {
   readonly start: Timestamp;
   readonly commit: Timestamp;
   readonly value: Plain;
@@ -59,7 +59,7 @@ export type Row = {
 const emptyRow: Row = Object.freeze({ versions: [], lock: null, rolledBack: [] });
 
 /** What a coordinator has to know after a crash to tell whether it has committed. */
-export type Intent = {
+type Intent = {
   readonly sequence: number;
   readonly start: Timestamp;
   readonly primary: Primary;

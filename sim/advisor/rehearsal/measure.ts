@@ -5,7 +5,7 @@ import type { Prepared } from '../../scenario/index.ts';
 import { runScenario, type RunObserver } from '../../trace/index.ts';
 
 /** A success: when its client first asked, and when it had the answer, in milliseconds. */
-export interface Served {
+interface Served {
   readonly invokedMs: number;
   readonly answeredMs: number;
 }
@@ -87,13 +87,13 @@ export function percentile(values: readonly number[], share: number): number | n
 }
 
 /** A time in which nobody had an answer, in milliseconds. */
-export interface Gap {
+interface Gap {
   readonly from: number;
   readonly to: number;
 }
 
 /** The pauses between one success and the next, and from the last one to the end. */
-export function gapsOf({ served, endMs }: Measured): Gap[] {
+function gapsOf({ served, endMs }: Measured): Gap[] {
   return served.map(({ answeredMs }, i) => ({
     from: answeredMs,
     to: served[i + 1]?.answeredMs ?? endMs,

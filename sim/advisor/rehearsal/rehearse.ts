@@ -12,7 +12,7 @@ import { consistencyOf, figuresOf, recoveryOf } from './summary.ts';
 import type { Consistency, Figures, Recovery } from './summary.ts';
 
 /** What became of one failure scenario. */
-export interface Rehearsed extends Figures, Recovery {
+interface Rehearsed extends Figures, Recovery {
   readonly scenario: string;
   readonly promise: Trial['promise'];
   readonly consistency: Consistency;

@@ -8,7 +8,7 @@ import type { Attempt } from '../searching/index.ts';
 /** Cuts, losses and pauses do not count: a shrunk run may as well leave a message undelivered. */
 export function shapeOf({ shrunk }: Attempt): string {
   if (shrunk === null) return 'could not be shrunk';
-  const met = shrunk.steps.map(({ fault }) => fault && rowOf(fault['kind'] as string)?.need);
+  const met = shrunk.steps.map(({ fault }) => fault && rowOf(fault.kind)?.need);
   const needed = needs.filter((need) => met.includes(need));
   if (needed.length === 0) return 'needs at most delay or loss';
   return `needs ${list(needed)}`;

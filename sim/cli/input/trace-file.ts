@@ -1,5 +1,5 @@
 /** Reads a trace file, or what of it can be used. */
-import { foreignFile, readTrace, type Trace } from '../../trace/index.ts';
+import { foreignFile, readPaged, type Trace } from '../../trace/index.ts';
 import { peek, readBytes, UsageError, type Session } from '../terminal/index.ts';
 
 export interface TraceFile {
@@ -10,7 +10,7 @@ export interface TraceFile {
 
 /** Throws when nothing of the file can be used. */
 export function readTraceFile(path: string, session: Session): TraceFile {
-  const { trace, problem } = readTrace(readTraceBytes(path, session));
+  const { trace, problem } = readPaged(readTraceBytes(path, session));
   if (trace === null) throw unusableTrace(path, problem, session);
   if (problem !== null) session.io.note(`${path}: ${problem}\n`);
   return { trace, isWhole: problem === null };

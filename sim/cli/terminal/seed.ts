@@ -12,7 +12,7 @@ export function parseSeed(text: string, source = '--seed'): string {
 }
 
 /** A seed that nobody chose, short enough to be copied by hand. */
-export function freshSeed(): string {
+function freshSeed(): string {
   // Loaded only now: most starts do without it.
   const { randomInt } = process.getBuiltinModule('node:crypto');
   return String(randomInt(0x1_0000_0000));

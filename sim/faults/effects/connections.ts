@@ -37,7 +37,7 @@ export function performBreak(world: World, fault: ConnectionFault): Performed {
 }
 
 /** The connections that a node has open, as its protocol says. */
-export function openStreams({ nodes, protocol }: World, node: number): readonly OpenStream[] {
+function openStreams({ nodes, protocol }: World, node: number): readonly OpenStream[] {
   const state = nodes[node]?.state ?? null;
   return state === null ? [] : (protocol.streams?.(state) ?? []);
 }

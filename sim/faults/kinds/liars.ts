@@ -1,18 +1,13 @@
 /** The kinds of byzantine faults. */
 import { z } from 'zod';
 import { duration, formatDuration, nodeRefs, ppm, probability } from '../../values/index.ts';
-import {
-  endByzantine,
-  performAmnesia,
-  performByzantine,
-  performLie,
-  performTwin,
-} from '../byzantine.ts';
+import { endByzantine, performAmnesia, performByzantine, performTwin } from '../effects/liars.ts';
+import { performLie } from '../byzantine/lie.ts';
 import { byzantineText, honestAgain, liarFaultText, lieText } from '../byzantine/words.ts';
 import { behaviourNames, type Alteration, type BehaviourName, type LieFault } from '../fault.ts';
 import { form, type Rows } from './row.ts';
 
-export const behaviour = z.enum(behaviourNames).meta({
+const behaviour = z.enum(behaviourNames).meta({
   id: 'Behaviour',
   description:
     'What a byzantine node does: silent, selective-silence (to half of the others), delay (to ' +

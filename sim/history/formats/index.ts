@@ -34,7 +34,7 @@ const notOfEtcd = new RegExp(
 );
 
 /** The format of a text by how it begins; null when nothing fits. */
-export function guessFormat(text: string): FormatName | null {
+function guessFormat(text: string): FormatName | null {
   const start = text.slice(0, 4000).trimStart();
   if (/^(\[\s*)?\{\s*"/.test(start)) {
     return /"invokedAt"\s*:/.test(start) ? 'json-lines' : 'jepsen-json';

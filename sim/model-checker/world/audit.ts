@@ -28,7 +28,7 @@ export function auditInert(table: NodeStatesTable, inert: WorldBounds['inert']):
   return null;
 }
 
-/** For each part of a node node states that have it, and the parts that may come next. */
+/** For each part of a node, where it occurs and the parts that may come next. */
 function lives(table: NodeStatesTable) {
   const places = new Map<NodePart, NodeStates>();
   const later = new Map<NodePart, Set<NodePart>>();

@@ -48,7 +48,7 @@ export class WorldModel implements Model<WorldState, number> {
   private readonly base: number;
   private readonly timers: Timer[] = [];
   private readonly timerNumbers = new Map<string, number>();
-  /** By their states: what the nodes can do by themselves. */
+  /** What nodes can do by themselves, by the id of their states. */
   private readonly ownActions: (readonly number[])[] = [];
   private readonly print: WorldPrint;
   /** By node part and message, as far as it was asked; see `isInert`. */

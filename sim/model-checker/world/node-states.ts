@@ -1,6 +1,6 @@
 /**
- * The nodes' states: all of a world but what is on its way, with disks, timers and monitors. Most
- * states of an exploration differ in their messages only, so each event at them is executed once
+ * The nodes' states, with disks, timers and monitors: all of a world but its messages. Most states
+ * of an exploration differ in their messages only, so each event of the same nodes is executed once
  * by the engine and remembered.
  */
 import {

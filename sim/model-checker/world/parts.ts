@@ -12,7 +12,7 @@ const SEEDS = [0x2545f491, 0x6c078965] as const;
 const INVARIANT_SEED = 0x1b873593;
 
 /** Two 32-bit lanes for each renaming, computed when first asked for. */
-export interface Hashes {
+interface Hashes {
   readonly lows: (number | undefined)[];
   readonly highs: (number | undefined)[];
   /** The same under every renaming: other nodes have no names in it. */

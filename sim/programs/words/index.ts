@@ -1,4 +1,3 @@
 /** What a text on a connection says, by the protocols that people know best. */
-export { redisName } from './redis.ts';
 export { shortText, type Saying } from './saying.ts';
 export { sayingsOf } from './parts.ts';

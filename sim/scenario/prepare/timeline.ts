@@ -24,7 +24,7 @@ export function faultOf(entry: object): Fault {
   return faultKinds[kind].form.make((entry as Record<string, unknown>)[kind], entry);
 }
 
-export function timelineEntries(entries: readonly TimelineEntryConfig[]): TimelineEntry[] {
+function timelineEntries(entries: readonly TimelineEntryConfig[]): TimelineEntry[] {
   return entries.map((entry) => {
     const { at, when, after, for: forUs } = entry;
     const condition = when === undefined ? null : parseCondition(when);

@@ -47,5 +47,4 @@ export const timelineEntry = z
     minProperties: 2,
   });
 
-export type TimelineEntryInput = z.input<typeof timelineEntry>;
 export type TimelineEntryConfig = z.output<typeof timelineEntry>;

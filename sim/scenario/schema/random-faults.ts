@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { duration } from '../../values/index.ts';
 
-export const randomKinds = [
+const randomKinds = [
   'partitions',
   'crashes',
   'pauses',

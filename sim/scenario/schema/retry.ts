@@ -3,13 +3,13 @@ import { z } from 'zod';
 import { probability } from '../../values/index.ts';
 
 /** The codes of the specification's retry vocabulary. */
-export const retryOnCodes = [
+const retryOnCodes = [
   'LEADER_NOT_FOUND',
   'QUORUM_UNREACHABLE',
   'TIMEOUT',
   'NETWORK_PARTITION_HEALING',
 ] as const;
-export const abortOnCodes = ['INVALID_TERM', 'DUPLICATE_REQUEST', 'PERMANENT_FAILURE'] as const;
+const abortOnCodes = ['INVALID_TERM', 'DUPLICATE_REQUEST', 'PERMANENT_FAILURE'] as const;
 const code = z.enum([...retryOnCodes, ...abortOnCodes]).describe('A code of an answer.');
 
 export const retryConfig = z
@@ -73,5 +73,3 @@ export const retryConfig = z
       .describe('Codes after which it gives up.'),
   })
   .describe("The specification's retry_config for consensus operations.");
-
-export type RetryConfig = z.output<typeof retryConfig>;

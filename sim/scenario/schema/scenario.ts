@@ -107,4 +107,3 @@ export type Scenario = z.output<typeof scenarioSchema>;
 /** A scenario as written. */
 export type ScenarioInput = z.input<typeof scenarioSchema>;
 /** Its sections, whose parts are checked even when other sections are wrong. */
-export type ScenarioKey = keyof Scenario;

@@ -149,7 +149,11 @@ function parseRun(words: readonly string[], names: Names): ScriptStep | string {
   return { type: 'run', forUs };
 }
 
-function firstProblem(nodes: readonly string[], names: Names, problemOf = nodeProblem): string | null {
+function firstProblem(
+  nodes: readonly string[],
+  names: Names,
+  problemOf = nodeProblem,
+): string | null {
   for (const node of nodes) {
     const problem = problemOf(node, names);
     if (problem !== null) return problem;

@@ -19,17 +19,19 @@ export interface ReadResult {
 /** As objects a trace takes five times the bytes of its file. */
 const PAGED_FROM_BYTES = 32_000_000;
 
+/** The whole trace, or its usable beginning and what is wrong with the rest. Never throws. */
+export function readTrace(bytes: Uint8Array): ReadResult {
+  return readPaged(bytes, Infinity);
+}
+
 /**
- * The whole trace, or its usable beginning and what is wrong with the rest. Never throws. With
- * `isPaged` events and snapshots are decoded when asked for, so `bytes` must stay as they are.
+ * The same, but of a file of `fromBytes` or more, events and snapshots are decoded when they are
+ * asked for: they are no ordinary arrays then, and `bytes` must stay as they are.
  */
-export function readTrace(
-  bytes: Uint8Array,
-  { isPaged = bytes.length >= PAGED_FROM_BYTES } = {},
-): ReadResult {
+export function readPaged(bytes: Uint8Array, fromBytes = PAGED_FROM_BYTES): ReadResult {
   const foreign = foreignFile(bytes);
   if (foreign !== null) return { trace: null, problem: foreign };
-  const assembly = new Assembly(isPaged);
+  const assembly = new Assembly(bytes.length >= fromBytes);
   let at = magic.length;
   let problem: string | null = null;
   while (problem === null && !assembly.complete) {

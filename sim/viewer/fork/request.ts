@@ -36,7 +36,7 @@ export interface ForkDone {
   readonly notes: readonly string[];
 }
 
-export interface ForkFailed {
+interface ForkFailed {
   readonly type: 'failed';
   readonly problem: string;
 }

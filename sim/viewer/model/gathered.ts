@@ -38,7 +38,7 @@ export interface Operation {
   end: OperationEnd | null;
 }
 
-export interface OperationEnd {
+interface OperationEnd {
   readonly index: number;
   readonly at: number;
   readonly type: 'ok' | 'fail' | 'info';

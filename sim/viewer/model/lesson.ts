@@ -1,6 +1,6 @@
 /** A lesson as the page plays it: its moments are bound to events of the run beforehand. */
 
-export interface PlayedBeat {
+interface PlayedBeat {
   /** The event at which its condition first holds; null: it never does. */
   readonly event: number | null;
   readonly say: string;

@@ -11,7 +11,7 @@ export const predicateHelp =
 type Moment = (store: Store, states: States, index: number) => boolean;
 
 /** The moment that the words mean, or a sentence that says what is wrong with them. */
-export function parsePredicate(text: string): Moment | string {
+function parsePredicate(text: string): Moment | string {
   const words = text.trim();
   if (words === 'violation') return ({ violation }, _states, index) => violation?.event === index;
   if (words === 'fault') return ({ gathered }, _states, index) => gathered.faults.includes(index);

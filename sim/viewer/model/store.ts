@@ -6,7 +6,7 @@ import type { Panel } from '../../engine/index.ts';
 import {
   FrameType,
   readFrame,
-  readTrace,
+  readPaged,
   stateAfter,
   traceDecoder,
   writeTrace,
@@ -200,7 +200,7 @@ export function openStore(bytes: Uint8Array, isChecked = false): OpenedStore {
       return { store, problem: `${damage}; ${store.count} events can be used` };
     }
   }
-  const { trace, problem } = readTrace(bytes);
+  const { trace, problem } = readPaged(bytes);
   if (trace === null) return { store: null, problem };
   const usable = writeTrace({ ...trace, footer: trace.footer });
   return { store: new Store(usable, walkFrames(usable).frames), problem };

@@ -27,7 +27,7 @@ export function writeOf(
 }
 
 /** Whether an event's patches changed the field, a part of it, or something that holds it. */
-export function touches(store: Store, index: number, node: number, path: Path): boolean {
+function touches(store: Store, index: number, node: number, path: Path): boolean {
   return (store.event(index).changes ?? []).some(
     (change) => change.node === node && change.patches.some((patch) => isAlong(patch.path, path)),
   );

@@ -7,7 +7,7 @@ import type { Side } from './side.ts';
 /** Rows that go into one diagram. */
 const ROWS = 60;
 
-export function mermaidOf(side: Side): string {
+function mermaidOf(side: Side): string {
   const { store } = side;
   const { header } = store;
   const row = side.rowOf(side.step.value);

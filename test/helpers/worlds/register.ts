@@ -36,7 +36,7 @@ export interface RegisterWorld {
 }
 
 /** Linearizability of what clients see. */
-export const linearizable = historyInvariants.filter(({ id }) => id === 'history/linearizable');
+const linearizable = historyInvariants.filter(({ id }) => id === 'history/linearizable');
 
 export function registerWorld(wanted: RegisterWorld = {}): World {
   const { clients = 0, limit = null } = wanted;

@@ -15,7 +15,6 @@ const known: Readonly<Record<string, readonly [number, string]>> = {
   EPERM: [-1, 'operation not permitted'],
   EROFS: [-30, 'read-only file system'],
 };
-export type Code = keyof typeof known;
 
 export function fileError(code: string, syscall: string, path?: string, dest?: string): Error {
   const [errno, words] = known[code] ?? [-1, 'unknown error'];

@@ -6,7 +6,7 @@ import { PGlite, type Extension } from '@electric-sql/pglite';
 import { createHash } from 'node:crypto';
 import { Snapshot, type Emscripten } from './snapshot.ts';
 
-export interface Request {
+interface Request {
   /** Milliseconds since 1970. */
   readonly at: number;
   readonly seed: number;

@@ -1,15 +1,10 @@
 /** Byzantine nodes: what they do, begun and ended, and each of their lies. */
-import { crash, switchTwin, type FaultAction, type World } from '../engine/index.ts';
-import { liarsOf } from './byzantine/adversary.ts';
-import { Liars, type Standing } from './byzantine/liars.ts';
-import type { ByzantineFault, Fault, LiarFault } from './fault.ts';
-import { drawFault, namesOf, resolve, resolveNodes, shuffled } from './nodes.ts';
-import type { Performed } from './performed.ts';
-
-export { liarsOf, makeLiars } from './byzantine/adversary.ts';
-export { behaviours, lieAbout, liesAbout } from './byzantine/behaviours.ts';
-export { Liars, type LiarsConfig, type OwnLieContext, type OwnLies } from './byzantine/liars.ts';
-export { performLie } from './byzantine/lie.ts';
+import { crash, switchTwin, type FaultAction, type World } from '../../engine/index.ts';
+import { liarsOf } from '../byzantine/adversary.ts';
+import { Liars, type Standing } from '../byzantine/liars.ts';
+import type { ByzantineFault, Fault, LiarFault } from '../fault.ts';
+import { drawFault, namesOf, resolve, resolveNodes, shuffled } from '../nodes.ts';
+import type { Performed } from '../performed.ts';
 
 /** Begins behaviours; the same ones twice at one node are one. */
 export function performByzantine(world: World, fault: ByzantineFault): Performed {
