@@ -1,0 +1,42 @@
+/** The held-out mutants: patches to the protocols' sources, and the worlds to search them in. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { parse } from 'yaml';
+
+export const ROOT = join(import.meta.dirname, '../../..');
+
+export interface Patch {
+  /** Below protocols/. */
+  readonly file: string;
+  readonly find: string;
+  readonly replace: string;
+}
+
+export interface MutantSet {
+  readonly protocol: string;
+  /** Scenarios without name and protocol. */
+  readonly worlds: Readonly<Record<string, object>>;
+  readonly mutants: readonly (Patch & { readonly id: string; readonly world: string })[];
+}
+
+export interface Source {
+  readonly path: string;
+  readonly contents: string;
+}
+
+export function readSets(): MutantSet[] {
+  const folder = join(import.meta.dirname, 'mutants');
+  return readdirSync(folder).map((file) => ({
+    protocol: basename(file, '.yaml'),
+    ...(parse(readFileSync(join(folder, file), 'utf8')) as Omit<MutantSet, 'protocol'>),
+  }));
+}
+
+/** Null unless the text is there exactly once. A space stands for any white space. */
+export function patched({ file, find, replace }: Patch): Source | null {
+  const path = join(ROOT, 'protocols', file);
+  if (!existsSync(path)) return null;
+  const pattern = find.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll(' ', '\\s+');
+  const parts = readFileSync(path, 'utf8').split(new RegExp(pattern));
+  return parts.length === 2 ? { path, contents: parts.join(replace) } : null;
+}

@@ -1,0 +1,40 @@
+/** The bench of held-out mutants, tried on errors that are not among them. */
+import { expect, test } from 'vitest';
+import { trialsOf } from '../bench/held-out/trials.ts';
+
+const world = { cluster_config: { nodes: 1 }, workload: { clients: 2, operations: 'register' } };
+const NEXT = 'state.given++;';
+
+async function trial(find: string, replace: string, { cpuMs = 300, mutants = [] as string[] }) {
+  const set = {
+    protocol: 'unique-ids',
+    worlds: { one: { ...world, mutants } },
+    mutants: [{ id: 'tried', world: 'one', file: 'unique-ids/index.ts', find, replace }],
+  };
+  const budget = { seed: '1', cpuMs, controlMs: mutants.length > 0 ? cpuMs : 300 };
+  const trials = [];
+  for await (const one of trialsOf(set, budget)) trials.push(one);
+  return trials;
+}
+
+test.each([
+  ['unique-ids/uniqueness', 'effects.persist();', "state.latest = 'same';"],
+  ['protocol/handlers-do-not-throw', `state.lastMs = ms; ${NEXT}`, "throw new Error('no');"],
+])('a patch that breaks %s is found by it', async (invariant, find, replace) => {
+  const trials = await trial(find, replace, { cpuMs: 20_000 });
+  expect(trials).toMatchObject([{ outcome: 'found', invariant }]);
+});
+
+test.each([
+  ['is harmless', 'missed', NEXT, 'state.given += 1;'],
+  ['fits nowhere', 'does not apply', 'no such text', ''],
+  ['fits in several places', 'does not apply', 'state.', ''],
+  ['ends the process', 'search fails', 'export const', 'process.exit(1); export const'],
+])('a patch that %s is reported as "%s"', async (_what, outcome, find, replace) => {
+  expect(await trial(find, replace, {})).toMatchObject([{ outcome }]);
+});
+
+test('nothing is found in a world that fails without the patch', async () => {
+  const trials = await trial(NEXT, NEXT, { cpuMs: 20_000, mutants: ['id-time-forgotten'] });
+  expect(trials).toMatchObject([{ outcome: 'control fails' }]);
+});
