@@ -4,6 +4,8 @@ import { tableOf, type Row } from './table.ts';
 
 interface Bench {
   readonly what: string;
+  /** Too long to run unless it is named. */
+  readonly onRequest?: true;
   run(): Promise<object>;
 }
 
@@ -15,6 +17,15 @@ const benches: Readonly<Record<string, Bench>> = {
   search: {
     what: 'what strategies cost beside the bare loop',
     run: async () => (await import('./search.ts')).searchBench(),
+  },
+  mutants: {
+    what: 'how soon the default search finds each mutant',
+    run: async () => (await import('./mutants.ts')).mutantsBench(),
+  },
+  'held-out': {
+    what: 'how many mutants the default search finds that it was not tuned on',
+    onRequest: true,
+    run: async () => (await import('./held-out/index.ts')).heldOutBench(),
   },
   jobs: {
     what: 'how the work grows with the number of workers',
@@ -87,8 +98,9 @@ if (unknown.length > 0) {
   process.exit(2);
 }
 
+const usual = Object.keys(benches).filter((name) => benches[name]?.onRequest !== true);
 const results: Record<string, object> = {};
-for (const name of positionals.length > 0 ? positionals : Object.keys(benches)) {
+for (const name of positionals.length > 0 ? positionals : usual) {
   const bench = benches[name] as Bench;
   console.error(`${name}: ${bench.what}`);
   results[name] = await bench.run();
