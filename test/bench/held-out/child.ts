@@ -1,4 +1,5 @@
 /** One default search, bundled with a patched protocol. Arguments: scenario, seed, milliseconds. */
+import { writeSync } from 'node:fs';
 import { blockRange, searchOf } from '../../../sim/property/index.ts';
 import { subject } from '../../../sim/run/index.ts';
 import { exploreBatch } from '../../../sim/search/index.ts';
@@ -15,17 +16,21 @@ const world = subject(scenario);
 const since = process.cpuUsage();
 const search = searchOf(world, { seed });
 
-function spentMs(): number {
-  const { user, system } = process.cpuUsage(since);
-  return Math.round((user + system) / 1000);
+let runs = 0;
+
+// A block of runs takes seconds and cannot be interrupted, so the process ends from within it.
+for (let block = 0; ; block++) {
+  exploreBatch(search, ...blockRange(block, Infinity), (_run, violation) => {
+    runs++;
+    const { user, system } = process.cpuUsage(since);
+    const cpuMs = Math.round((user + system) / 1000);
+    if (cpuMs >= Number(budgetMs)) end({ invariant: null, runs, cpuMs });
+    if (violation !== null) end({ invariant: violation.invariant, runs, cpuMs });
+    return false;
+  });
 }
 
-const hasTime = () => spentMs() < Number(budgetMs);
-let invariant: string | null = null;
-let runs = 0;
-for (let block = 0; invariant === null && hasTime(); block++) {
-  const exploration = exploreBatch(search, ...blockRange(block, Infinity), hasTime);
-  runs += exploration.runs;
-  invariant = exploration.found?.violation.invariant ?? null;
+function end(searched: Searched): never {
+  writeSync(1, JSON.stringify(searched));
+  process.exit(0);
 }
-console.log(JSON.stringify({ invariant, runs, cpuMs: spentMs() } satisfies Searched));
