@@ -44,7 +44,7 @@ export function onGossip(
 }
 
 export function onAcknowledge(state: ConflictState, from: NodeId, upTo: number): void {
-  // Of an earlier life, when changes were counted anew.
+  // Of changes that were lost with a disk.
   if (upTo > state.lastChange) return;
   state.acknowledged[from] = Math.max(state.acknowledged[from] ?? 0, upTo);
 }

@@ -25,7 +25,7 @@ export function conflictResolution(rules: ConflictRules = paperRules): ConflictR
     paper:
       'Shapiro, Preguiça, Baquero and Zawirski, Conflict-free Replicated Data Types, SSS 2011; ' +
       'gossip: Demers et al., PODC 1987',
-    durable: ['items', 'writes', 'clock'],
+    durable: ['items', 'writes', 'clock', 'lastChange'],
     start(durable, options, effects) {
       const state: ConflictState = {
         items: durable?.items ?? new Table(),
@@ -33,7 +33,7 @@ export function conflictResolution(rules: ConflictRules = paperRules): ConflictR
         clock: durable?.clock ?? clockAtStart,
         seen: {},
         changes: [],
-        lastChange: 0,
+        lastChange: durable?.lastChange ?? 0,
         acknowledged: {},
         conflicts: 0,
         self: effects.self,

@@ -18,13 +18,14 @@ export interface ConflictState {
   /** By client: the last update that this node has made for it, and the answer. */
   writes: Table<{ readonly sequence: number; readonly value: Plain }>;
   clock: HybridClock;
+  /** Counted on after a restart, or a late acknowledgement would pass for that of a new change. */
+  lastChange: number;
 
   // Volatile.
   /** What clients have read here, by client and key: `c1/x`. */
   seen: Record<string, Plain>;
   /** The latest changes, for those who keep up; and how far each of the others has come. */
   changes: Change[];
-  lastChange: number;
   acknowledged: Record<NodeId, number>;
   /** Merges of concurrent updates. */
   conflicts: number;
