@@ -60,7 +60,7 @@ test.runIf(existsSync('/dev/full'))(
     symlinkSync('/dev/full', join(folder, 'full.msgpack'));
     const { code, out, err } = await cli(['search', violating, '--out', join(folder, 'full')]);
     expect(err).toContain('full.msgpack: no space is left on the device');
-    expect(out).toContain('raft/leader-completeness is violated');
+    expect(out).toContain('raft/election-safety is violated');
     expect(code).toBe(1);
   },
 );

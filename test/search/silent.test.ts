@@ -1,6 +1,6 @@
 /** No false alarm: clean Raft survives two million events of all strategies together. */
 import { expect, test } from 'vitest';
-import { arms, explore, only, swarm } from '../../sim/search/index.ts';
+import { arms, explore, only } from '../../sim/search/index.ts';
 import { raftSearch, type RaftSearch } from '../helpers/raft-search.ts';
 
 const EVENTS = 2_000_000;
@@ -16,16 +16,16 @@ test.each(arms.map((arm) => [arm.name, arm] as const))(
   `%s finds nothing wrong with clean Raft in its share of ${EVENTS} events`,
   (_name, arm) => {
     let events = 0;
-    for (const world of worlds) {
-      const search = raftSearch({ ...world, seed: 'silent', portfolio: only(arm) });
-      // A timed run is as long as twenty others.
-      const share = EVENTS / arms.length / worlds.length;
-      const budget = arm === swarm ? { runs: Math.ceil(share / 800) } : { events: share };
-      const result = explore(search, budget);
-      expect(result.found).toBeNull();
-      events += result.events;
+    // A budget of events ends only with a block of runs, which is many times the share.
+    for (let round = 0; events < EVENTS / arms.length; round++) {
+      for (const world of worlds) {
+        const search = raftSearch({ ...world, seed: `silent ${round}`, portfolio: only(arm) });
+        const result = explore(search, { runs: 64 });
+        expect(result.found).toBeNull();
+        expect(result.events).toBeGreaterThan(0);
+        events += result.events;
+      }
     }
-    expect(events).toBeGreaterThanOrEqual(EVENTS / arms.length);
   },
   60_000,
 );

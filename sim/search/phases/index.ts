@@ -1,5 +1,5 @@
 /** The arms that play phases: long runs for safety, and short ones that end in a demand. */
-import { Choices, EventKind, eventIdentity, run, streamOf } from '../../engine/index.ts';
+import { Choices, endingIn, EventKind, eventIdentity, run, streamOf } from '../../engine/index.ts';
 import type { World } from '../../engine/index.ts';
 import { forever, type Arm, type SearchContext, type Watch } from '../arm.ts';
 import { Chance } from '../chance.ts';
@@ -61,7 +61,9 @@ function playerOf(context: SearchContext) {
     const before = world.counters.events;
     watch?.(world);
     driftClocks(world, new Chance(~seed));
-    const maxEvents = Math.ceil((horizon * chooser.settings.length) / 100);
+    // Faults up to the last moment of a scenario would leave no time for what must hold in the end.
+    const longest = endingIn(world).length > 0 ? 100 : Infinity;
+    const maxEvents = Math.ceil((horizon * Math.min(chooser.settings.length, longest)) / 100);
     run(world, { untilUs: forever, maxEvents }, choices);
     return { world, events: world.counters.events - before };
   };
