@@ -30,6 +30,6 @@ function read(path: string): Buffer | string {
     if (code !== 'ENOENT') return message;
     return /out.cores.(?:cowsql-raft|raft-rs)\.wasm$/.test(path)
       ? 'it is not built yet: run `npm run cores` in a checkout of Schism'
-      : 'there is no such file: compile it first';
+      : `there is no file ${path}: compile it first, or go to the folder of the run`;
   }
 }

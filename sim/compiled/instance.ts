@@ -44,6 +44,10 @@ export class Instance {
 
   /** After `host.begin`. Returns why the call failed, or null. A missing export does nothing. */
   call(name: Export, a = 0, b = 0, c = 0): string | null {
+    // The core has asked for this event itself: passing it over would hide a misspelt name.
+    if (name === 'schism_timeout' && !this.functions.has(name)) {
+      return 'a timer is due, and the core does not export schism_timeout';
+    }
     try {
       this.result = this.functions.get(name)?.(a, b, c) ?? 0;
       return null;

@@ -16,6 +16,7 @@ export function coreProtocol(core: Core): CoreProtocol {
     paper: 'a core compiled to WebAssembly',
     durable: ['disk'],
     strictFifo: true,
+    takesPuts: core.has('schism_request'),
     start(durable, options, effects) {
       const index = effects.nodes.indexOf(effects.self);
       const state = firstState(core, index, options, durable?.disk ?? new Journal());

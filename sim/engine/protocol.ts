@@ -256,6 +256,8 @@ export interface Protocol<State, Message extends { type: string }, Timer extends
   readonly assumesSynchrony?: true;
   /** `fifo` holds in any order of events: no message comes twice, and one overtaken is lost. */
   readonly strictFifo?: true;
+  /** Whether a search without clients asks for `put`. Left out: if there is a log or leader. */
+  readonly takesPuts?: boolean;
   /**
    * With `driftBoundPpm`: timers that end a lease. In any order of events each fires before what is
    * due later at its node; all other timers may be late by any time.

@@ -82,6 +82,14 @@ export function exploreBatch(
   return new Batches(search).explore(from, to, isWanted);
 }
 
+/** Pauses between two runs, and is told whether to go on. */
+type Playing = Generator<void, Exploration, boolean>;
+
+/** `exploreBatch` for a caller that has to hear signals, or may have no time for all runs. */
+export function playBatch(search: Search, from: number, to: number): Playing {
+  return new Batches(search).play(from, to);
+}
+
 /** Blocks in order until a run fails or the budget is used up. */
 export function explore(
   search: Search,
@@ -154,7 +162,15 @@ class Batches {
     this.probes = search.probes ?? defaultProbes;
   }
 
-  explore(from: number, to: number, isWanted: IsWanted = () => true): Exploration {
+  explore(from: number, to: number, isWanted?: IsWanted): Exploration {
+    const runs = this.play(from, to, isWanted);
+    for (;;) {
+      const { done, value } = runs.next(true);
+      if (done === true) return value;
+    }
+  }
+
+  *play(from: number, to: number, isWanted: IsWanted = () => true): Playing {
     assert(from % BLOCK === 0, 'a batch begins where a block begins');
     const arms = new Map<string, Account>();
     const states = new Set<number>();
@@ -164,6 +180,7 @@ class Batches {
     let number = from;
     let found: Found | null = null;
     for (; number < to && found === null; number++) {
+      if (number > from && !(yield)) break;
       if (number % BLOCK === 0) playing = new Map();
       const arm = this.armOf(number);
       const played = this.runsOf(playing, arm).run(number);

@@ -4,7 +4,7 @@ export { forever, SearchContext, UnderSearch, untimedArm } from './arm.ts';
 export type { Arm, MakeWorld, Played, Runs } from './arm.ts';
 export { Chance, entryAt } from './chance.ts';
 export { driftBoundOf } from './clocks.ts';
-export { explore, exploreBatch, merge, worldOf } from './explore.ts';
+export { explore, exploreBatch, merge, playBatch, worldOf } from './explore.ts';
 export type { Account, Budget, Exploration, Found, Progress, Search } from './explore.ts';
 export {
   armOf,

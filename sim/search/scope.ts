@@ -109,10 +109,11 @@ export class ScopedBounds implements Bounds {
     budgets[ChoiceClass.duplicate] = scope.duplicates;
     budgets[ChoiceClass.partition] = scope.partitions;
     budgets[ChoiceClass.lie] = scope.lies;
-    if (inherited !== null) budgets.set(inherited);
+    // In the middle of a run somebody may lead who did not at its start.
+    if (inherited === null) this.isLeaderless = isLeaderless(world);
+    else budgets.set(inherited);
     this.inherited = null;
-    this.isLeaderless = isLeaderless(world);
-    this.hasPut = world.clients.length === 0 && !this.isLeaderless;
+    this.hasPut = world.clients.length === 0 && (world.protocol.takesPuts ?? !this.isLeaderless);
     this.leaders = 0;
     this.epochs = world.nodes.map(() => 0);
     this.entered = world.nodes.map(() => []);

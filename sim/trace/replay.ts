@@ -113,6 +113,9 @@ function follow(
   return compareStates(stateAt(trace, last), world, unchecked, last) ?? compareEnd(trace, world);
 }
 
+/** A step that holds an event back, perhaps while time passes: a trace has no event for either. */
+const HOLD = /[-[,]\s*['"]?hold\s/;
+
 function perform(
   events: readonly TraceEvent[],
   trace: Trace,
@@ -121,8 +124,9 @@ function perform(
   strategy: ReplayStrategy,
   watch: Watch,
 ): Divergence | null {
+  const mayBeLate = HOLD.test(trace.header.scenario.text);
   for (const event of events) {
-    const found = step(event, world, strategy);
+    const found = step(event, world, strategy, mayBeLate);
     if (found !== null) return found;
     rollEvent(rolling, event);
     if (rolling.value !== watch.value) return compareEvent(event, trace, world, watch);
@@ -131,7 +135,12 @@ function perform(
 }
 
 /** Lets the trace's next event happen, if it can. */
-function step(event: TraceEvent, world: World, strategy: ReplayStrategy): Divergence | null {
+function step(
+  event: TraceEvent,
+  world: World,
+  strategy: ReplayStrategy,
+  mayBeLate: boolean,
+): Divergence | null {
   const expected = labelOf(event);
   if (world.violation !== null) {
     const { invariant, message } = world.violation;
@@ -153,6 +162,7 @@ function step(event: TraceEvent, world: World, strategy: ReplayStrategy): Diverg
     const message = `the trace has ${expected}, which cannot happen here; ${instead}`;
     return differs(event.index, message, expected, actual);
   }
+  if (mayBeLate) world.now = Math.max(world.now, event.at);
   world.perform(pending);
   return null;
 }

@@ -72,7 +72,7 @@ describe('exit codes', () => {
     const { code, out } = await cli(['search', clean, '--until-fail'], { interrupt: true });
     expect(code).toBe(130);
     expect(out).toContain('interrupted: no violation within these bounds');
-    expect(out).toMatch(/Explored {2}1024 runs/);
+    expect(out).toMatch(/Explored {2}1 run,/);
   });
 });
 

@@ -1,5 +1,5 @@
 /** A compiled core under the commands and in a property, with no compiler at hand. */
-import { copyFileSync, mkdirSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -53,7 +53,7 @@ test('links that a core declares fifo keep order unless the scenario frees them'
   };
   expect((await search({})).out).toContain('no violation');
   const free = await search({ network_assumptions: { fifo: false } });
-  expect(free.out).toContain('failed: out of order, in schism_receive');
+  expect(free.out).toContain('failed: out of order, in schism_timeout');
 });
 
 test('a library that is not built yet is a mistake that names the command', async () => {
@@ -76,4 +76,18 @@ test('a describe that acts is a mistake of the core, not a violation', async () 
   const file = scenarioFile(folder, { ...probe, schedule: ['request n1 poison'] });
   const err = expect.stringContaining('schism_describe failed: only handlers may act on the node');
   expect(await cli([file, ...out])).toMatchObject({ code: 2, err });
+});
+
+test('a search without clients asks a core for writes, also before anybody leads', () => {
+  const runs = fc.sample(schedules(subject(probe)), { seed: 1, numRuns: 10 });
+  expect(runs.join()).toContain('put');
+});
+
+test('a handler whose name is misspelt is no silent pass', async () => {
+  const protocol = join(folder, 'misspelt.wasm');
+  const bytes = readFileSync(backup.protocol, 'latin1');
+  writeFileSync(protocol, bytes.replaceAll('schism_timeout', 'shcism_timeout'), 'latin1');
+  const ran = await cli([scenarioFile(folder, { ...backup, protocol, workload }), '--no-trace']);
+  expect(ran.out).toContain('schism_timeout');
+  expect(ran.code).toBe(1);
 });

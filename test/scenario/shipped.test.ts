@@ -8,6 +8,7 @@ import { finish, mixNumber, mixString } from '../../sim/engine/hash.ts';
 import { formatProblems, loadScenario, prepare, type Prepared } from '../../sim/scenario/index.ts';
 import type { Recorder } from '../../sim/history/recorder.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
+import { cli, temporaryFolder } from '../cli/harness.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 /** Cores of others have to be compiled first: test/outside/compiled plays those. */
@@ -55,6 +56,16 @@ describe.each(files.map(({ id }) => id))('%s', (id) => {
     expect(play(id, known).receipt).toBe(receipt);
   });
 });
+
+const trace = `${temporaryFolder()}/held.msgpack`;
+
+test.each(files.filter(({ text }) => text.includes('- hold ')).map(({ id }) => id))(
+  'the trace of %s, which holds a message back, replays',
+  async (id) => {
+    await cli([`${root}scenarios/${id}.yaml`, '--out', trace, '--no-html']);
+    expect(await cli(['replay', trace])).toMatchObject({ code: 0 });
+  },
+);
 
 function states(world: World): RaftState[] {
   return world.nodes.map(({ state }) => state as RaftState);

@@ -5,7 +5,9 @@ import { subject } from '../../sim/run/subject.ts';
 import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
 import { catalogue, mutants } from '../../sim/registry/catalogue.ts';
 import type { MutantEntry, ProtocolEntry, ScenarioInput } from '../../sim/scenario/index.ts';
-import { explore } from '../../sim/search/index.ts';
+import { branch, explore, only } from '../../sim/search/index.ts';
+import { raft } from '../../protocols/raft/index.ts';
+import { paperRules } from '../../protocols/raft/rules.ts';
 
 test.each(['broadcast-no-context', 'broadcast-no-numbers'])(
   'requests reach nodes that do not lead, and only the error shows: %s',
@@ -19,3 +21,16 @@ test.each(['broadcast-no-context', 'broadcast-no-numbers'])(
     expect(mutant.violates).toContain(find(scenario)?.violation.invariant);
   },
 );
+
+test('a run that branches under a leader without a log is recorded as it was', () => {
+  const broken = raft({ ...paperRules, voteInTerm: () => null, quorum: () => 2 });
+  const protocol: typeof broken = {
+    ...broken,
+    observe: (state) => ({ ...broken.observe(state), log: null }),
+  };
+  const scenario = { protocol: './raft.ts', cluster_config: { nodes: 4 } };
+  for (const seed of ['1', '2', '3']) {
+    const search = searchOf(subject(scenario, { protocol }), { seed, portfolio: only(branch) });
+    expect(explore(search, { runs: 1000 }).found?.violation.invariant).toMatch(/^raft/);
+  }
+});

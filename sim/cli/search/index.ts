@@ -38,7 +38,7 @@ export function registerSearch(program: Command, io: Io): void {
 }
 
 const help = `
-A run is at most 100 events (more with more than 3 nodes) with a few crashes, cuts, lost and
+A run is some hundreds of events (the report says how many) with a few crashes, cuts, lost and
 repeated messages and client operations; its schedule (if the scenario has one) happens first. The
 lowest failing run wins. What the scenario leaves open differs from world to world: most have disks
 that sync at once, and options with which errors show sooner (small batches, early snapshots).

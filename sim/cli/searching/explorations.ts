@@ -1,6 +1,6 @@
 /** Plays the blocks of a search on several threads. */
 import { blockCount, blockRange, searchOf, type Blocks } from '../../property/index.ts';
-import { exploreBatch, type Exploration, type Search } from '../../search/index.ts';
+import { playBatch, type Exploration, type Search } from '../../search/index.ts';
 import { inOrder, type Perform, type Task } from '../../threads/index.ts';
 import { reopen, sourceOf, type SubjectSource } from '../input/index.ts';
 import { noteDeath, type Io } from '../terminal/index.ts';
@@ -27,7 +27,7 @@ export function explorations(
     return `runs ${from} to ${to - 1} of seed ${seed}`;
   });
   const input = { subject: sourceOf(subject), seed, strategy, blocks };
-  const perform = playerOf(search, blocks);
+  const perform = playerOf(search, blocks, isOver);
   return inOrder(task, input, { count: blockCount(blocks), jobs, perform, isOver, onDeath });
 }
 
@@ -40,10 +40,23 @@ export const task: Task<Input, Exploration> = {
   },
 };
 
-function playerOf(search: Search, { first, runs }: Blocks): Perform<Exploration> {
-  return (index, tick) =>
-    exploreBatch(search, ...blockRange(first + index, runs), () => {
+/** Signals are heard only between turns of the event loop. */
+const TURN_MS = 100;
+
+function playerOf(
+  search: Search,
+  { first, runs }: Blocks,
+  isOver = () => false,
+): Perform<Exploration> {
+  return async (index, tick) => {
+    const playing = playBatch(search, ...blockRange(first + index, runs));
+    for (let since = performance.now(); ;) {
+      const { done, value } = playing.next(!isOver());
+      if (done === true) return value;
       tick();
-      return true;
-    });
+      if (performance.now() - since < TURN_MS) continue;
+      await new Promise((resume) => setImmediate(resume));
+      since = performance.now();
+    }
+  };
 }

@@ -64,7 +64,7 @@ void schism_answer(uint32_t client, uint32_t sequence, const char *json, uint32_
 /* This attempt has not been taken up and never will: the client should ask `leader`. */
 SCHISM_IMPORT(redirect) void schism_redirect(uint32_t client, uint32_t sequence, uint32_t leader);
 
-/* A node that names itself as leader claims the epoch: no other may. */
+/* A node that names itself leader claims the epoch: no other may. An event's last call counts. */
 SCHISM_IMPORT(observe) void schism_observe(uint32_t role, uint32_t epoch, uint32_t leader);
 /* No node may ever decide other bytes at this position, which counts from 1. */
 SCHISM_IMPORT(decide) void schism_decide(uint32_t position, const void *bytes, uint32_t size);
