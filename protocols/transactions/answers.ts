@@ -30,6 +30,11 @@ export function remember(
   }
 }
 
+/** The request may have been done, so a late copy of it is refused. */
+export function supersede(answers: Answers, request: RequestId): void {
+  if (knownAnswer(answers, request) === null) remember(answers, request, superseded);
+}
+
 /** What of its effects a coordinator needs to begin anew. */
 interface Beginning {
   readonly self: NodeId;

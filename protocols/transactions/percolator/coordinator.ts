@@ -12,7 +12,8 @@ import type {
 } from './messages.ts';
 import { applyFate, check } from './rows.ts';
 import type { PercolatorRules } from './rules.ts';
-import { keepTicking, transactionOf, type PercolatorState, type Transaction } from './state.ts';
+import { intend, keepTicking, transactionOf } from './state.ts';
+import type { PercolatorState, Transaction } from './state.ts';
 
 type Wish = Pick<Transaction, 'request' | 'command' | 'steps'>;
 
@@ -161,7 +162,7 @@ function execute(
   const primary = { node: homeOf(state, key), key };
   transaction.primary = primary;
   const { client, sequence } = request;
-  state.intents.set(client, { sequence, start, primary, answer: transaction.answer });
+  intend(state, client, { sequence, start, primary, answer: transaction.answer });
   effects.persist();
   transaction.phase = 'prewriting';
   pursue(state, transaction, effects);

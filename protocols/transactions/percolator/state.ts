@@ -1,7 +1,7 @@
 /** What a node remembers: rows with versions and locks, transactions, the count of the oracle. */
 import type { ClientId, NodeId, Plain, RequestId } from '../../../sim/engine/index.ts';
 import { Table } from '../../common/index.ts';
-import type { Answers } from '../answers.ts';
+import { supersede, type Answers } from '../answers.ts';
 import type { Homes, Step } from '../operations.ts';
 import type { PercolatorEffects, Primary, Timestamp } from './messages.ts';
 
@@ -145,4 +145,13 @@ export function keepTicking(state: PercolatorState, effects: PercolatorEffects):
   if (state.ticks || transactions.length + waiting.length + asked.length === 0) return;
   state.ticks = true;
   effects.setTimer('tick', options.resendMs, options.resendMs);
+}
+
+/** Only a client's latest intent is kept: the fate of an earlier request cannot be asked for. */
+export function intend(state: PercolatorState, client: string, intent: Intent): void {
+  const known = state.intents.get(client)?.sequence ?? 0;
+  if (known > 0 && known !== intent.sequence) {
+    supersede(state.sessions, { client, sequence: Math.min(known, intent.sequence) });
+  }
+  if (known <= intent.sequence) state.intents.set(client, intent);
 }
