@@ -112,12 +112,14 @@ function firstGap(extents: readonly Extent[]): string | null {
   return covered;
 }
 
+type Served = { readonly epoch: number; readonly answered: number; readonly clockMs: number };
+
 /** O(ranges of this node). */
 class ServedRangesStay implements Monitor {
   /** By node and start: the epoch, and how far the sessions of its clients had come. */
-  private readonly seen: Map<string, { readonly epoch: number; readonly answered: number }>;
+  private readonly seen: Map<string, Served>;
 
-  constructor(seen: Map<string, { readonly epoch: number; readonly answered: number }>) {
+  constructor(seen: Map<string, Served>) {
     this.seen = seen;
   }
 
@@ -126,11 +128,13 @@ class ServedRangesStay implements Monitor {
     for (const { start, epoch, phase, machine } of stateOf(world, node)?.held ?? []) {
       const key = `${node}/${start}`;
       if (phase !== 'serving') continue;
-      const { sessions } = machine.snapshot();
+      const { sessions, clockMs } = machine.snapshot();
       const answered = sessions.reduce((sum, { sequence }) => sum + sequence + 1, 0);
       const known = this.seen.get(key);
-      this.seen.set(key, { epoch, answered });
+      this.seen.set(key, { epoch, answered, clockMs });
       if (known?.epoch !== epoch || answered >= known.answered) continue;
+      // Sessions expire as the range's time goes on.
+      if (clockMs > known.clockMs) continue;
       // After a crash what was not written yet is gone: nobody has heard of it.
       if (isRestart) continue;
       const name = world.nodeIds[node] ?? '';
@@ -148,7 +152,7 @@ class ServedRangesStay implements Monitor {
     const key = `${node}/life`;
     const life = world.nodes[node]?.incarnation ?? 0;
     const known = this.seen.get(key)?.epoch ?? 0;
-    this.seen.set(key, { epoch: life, answered: 0 });
+    this.seen.set(key, { epoch: life, answered: 0, clockMs: 0 });
     return life !== known;
   }
 }

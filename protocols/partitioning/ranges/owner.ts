@@ -3,7 +3,8 @@ import type { NodeId, Plain } from '../../../sim/engine/index.ts';
 import { Machine, type Host, type MachineSnapshot } from '../../common/index.ts';
 import type { Activate, Forward, RangeEffects, Transfer, Transferred } from './messages.ts';
 import { scanned } from './router.ts';
-import { changed, contains, routesIn, type Change, type Routes } from './routes.ts';
+import { changed, contains, isOutdated, later, routesIn } from './routes.ts';
+import type { Change, Routes } from './routes.ts';
 import type { RangeRules } from './rules.ts';
 import { groupsOf, heldAt, keepTicking, type Held, type RangeState } from './state.ts';
 
@@ -154,7 +155,7 @@ function settle(
 ): void {
   const { change, start, epoch } = held;
   if (change === null) return;
-  state.routes = routes;
+  state.routes = later(state.routes, routes);
   if (change.kind === 'move') {
     if (rules.forgetsMoved) state.held = state.held.filter((other) => other !== held);
     else {
@@ -259,6 +260,13 @@ export function onActivate(
 ): void {
   const held = heldAt(state, start);
   if (held?.phase !== 'incoming' || held.epoch !== epoch) return;
+  // A crash has taken the routes, which tell an old word from a new one: the directory decides.
+  if (state.routes !== null || state.life === 1) activate(state, held, effects);
+}
+
+/** Not a late copy of a range that this node has served and passed on since. */
+function activate(state: RangeState, held: Held, effects: RangeEffects): void {
+  if (isOutdated(state.routes, held)) return;
   held.phase = 'serving';
   effects.persist();
 }
@@ -276,7 +284,7 @@ export function onIncomingRead(
   if (held?.phase !== 'incoming' || routes === null) return;
   const route = routes.find((one) => one.start === start);
   if (route?.owner === effects.self && route.epoch === held.epoch) {
-    onActivate(state, { type: 'Activate', start, epoch: held.epoch }, effects);
+    activate(state, held, effects);
   } else if (route === undefined || route.epoch >= held.epoch) {
     // Somebody else has it, in this epoch or a later one: the copy is worth nothing.
     state.held = state.held.filter((other) => other !== held);

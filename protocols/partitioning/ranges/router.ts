@@ -2,7 +2,7 @@
 import type { Command, NodeId, Plain, Request, Response } from '../../../sim/engine/index.ts';
 import type { Host } from '../../common/index.ts';
 import type { Forwarded, Misrouted, RangeEffects } from './messages.ts';
-import { contains, endOf, routeOf, routesIn, type Route } from './routes.ts';
+import { contains, endOf, later, routeOf, routesIn, type Route } from './routes.ts';
 import { firstRoutes, groupsOf, keepTicking, type RangeState, type Routed } from './state.ts';
 
 const KEY = 'routes';
@@ -78,7 +78,7 @@ export function onRoutes(
     host.ask(state, group, command, { why: 'begin' }, effects);
     return false;
   }
-  state.routes = routes;
+  state.routes = later(state.routes, routes);
   for (const routed of state.routed.slice()) forward(host, state, routed, effects);
   return true;
 }

@@ -26,6 +26,16 @@ export function routeOf(routes: Routes, key: string): Route | undefined {
   return routes.findLast(({ start }) => start <= key);
 }
 
+/** Whether the routes know a later epoch for this key: those of a key only grow. */
+export function isOutdated(routes: Routes | null, { start, epoch }: Omit<Route, 'owner'>): boolean {
+  return (routeOf(routes ?? [], start)?.epoch ?? 0) > epoch;
+}
+
+/** Answers of the directory may overtake one another. */
+export function later(known: Routes | null, read: Routes): Routes | null {
+  return read.some((route) => isOutdated(known, route)) ? known : read;
+}
+
 /** Where the range that begins here ends; null: nowhere. */
 export function endOf(routes: Routes, start: string): string | null {
   return routes.find((route) => route.start > start)?.start ?? null;
