@@ -98,6 +98,9 @@ function write(
   const version: Version = { counter, node: effects.self, value };
   state.lastCounter = counter;
   const { node } = version;
-  state.writes.set(client, { sequence, key, counter, node, acknowledged: false });
+  // A write that its client gave up may end its query after the next: that one must stay known.
+  if (sequence >= (state.writes.get(client)?.sequence ?? 0)) {
+    state.writes.set(client, { sequence, key, counter, node, acknowledged: false });
+  }
   propagate(rules, state, operation, version, effects);
 }
