@@ -57,3 +57,13 @@ after_schedule: stop
 `;
   expect(demandProgress(runText(text, '1'), [0, 2])).toBeNull();
 });
+
+test('a demand sets no clock back under a lease, which would keep a server from voting', () => {
+  const leased = cleanProtocol('raft', {
+    options: { async_storage: true, max_inflight: 4, reads: 'lease' },
+    workload: { clients: 3, operations: 'register' },
+  });
+  const { makeWorld, scope, seed } = searchOf(leased, { seed: '1' });
+  const runs = phasesLiveness.begin(new SearchContext(makeWorld, scope, seed));
+  expect(runs.run(1947).violation).toBeNull();
+});

@@ -154,8 +154,10 @@ export function drawCore(world: World, chance: Chance): number[] {
 function heal(world: World, core: readonly number[]): void {
   const named = (nodes: readonly number[]) => nodes.map((node) => world.nodeIds[node] as string);
   const others = world.nodes.map(({ index }) => index).filter((node) => !core.includes(node));
+  // To set a clock right is a jump, which a protocol that leans on clocks need not survive.
+  const clocks = driftBoundOf(world) === null ? ['clocks'] : [];
   const faults: readonly FaultAction[] = [
-    ...(['partitions', 'messages', 'clocks', 'disks'] as const).map((what) => {
+    ...(['partitions', 'messages', ...clocks, 'disks'] as const).map((what) => {
       return { kind: 'heal', what };
     }),
     { kind: 'resume', nodes: named(core) },
