@@ -53,7 +53,7 @@ test('links that a core declares fifo keep order unless the scenario frees them'
   };
   expect((await search({})).out).toContain('no violation');
   const free = await search({ network_assumptions: { fifo: false } });
-  expect(free.out).toContain('failed: out of order, in schism_timeout');
+  expect(free.out).toContain('failed: out of order, in schism_receive');
 });
 
 test('a library that is not built yet is a mistake that names the command', async () => {

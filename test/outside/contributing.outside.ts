@@ -41,7 +41,7 @@ beforeAll(async () => {
 });
 
 test('the set-up runs the first scenario, and one test runs alone', async () => {
-  expect((await follow('Set up'))[1]).toContain('the network splits');
+  expect((await follow('Set up'))[1]).toContain('The network splits');
   await copy.run('git add --all');
   expect(await follow('Test one thing')).toEqual([passed]);
 });
