@@ -184,7 +184,8 @@ function patchPromises(ours: Promises): void {
 
 /** `path.resolve`, `pathToFileURL` and `parseArgs` ask the real process. */
 function patchProcess(): void {
-  swap(process, 'cwd', () => '/app');
+  // Not swapped: graceful-fs wraps the function, and gives its first answer to everybody.
+  during(process, 'cwd', () => () => '/app');
   const { parseArgs } = util;
   swap(util, 'parseArgs', (config) => {
     const args = (running().own.process['argv'] as string[]).slice(2);

@@ -128,3 +128,17 @@ test('a program that waits by a loop of immediates sees time pass', async () => 
   });
   expect([said, violation]).toEqual([['one: 100'], null]);
 });
+
+test('a host that caches its directory, as graceful-fs does, keeps it to itself', async () => {
+  const one = `import { resolve } from 'node:path'; console.log(resolve('x'));`;
+  await runPrograms({ one });
+  const [real, folder] = [process.cwd, process.cwd()];
+  let cached: string | undefined;
+  process.cwd = () => (cached ??= real());
+  try {
+    expect((await runPrograms({ one })).said).toEqual(['one: /app/x']);
+    expect(process.cwd()).toBe(folder);
+  } finally {
+    process.cwd = real;
+  }
+});
