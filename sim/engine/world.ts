@@ -33,6 +33,7 @@ import type { Strategy } from './choices/strategy.ts';
 import { Transport } from './network/transport.ts';
 import { judgeAll, judgeEnd, judgeEvent, livesOf, struckBetween } from './verdict.ts';
 import type { NodeView, Observer } from './view.ts';
+import { withholdsUntil } from './choices/withheld.ts';
 
 export type World = WorldInterface;
 
@@ -182,7 +183,10 @@ class Cluster implements World {
   perform(pending: PendingEvent): Violation | null {
     assert(this.violation === null, 'a run ends at its first violation');
     const event = this.take(pending);
-    if (event.at > this.now) this.now = event.at;
+    if (event.at > this.now) {
+      if (withholdsUntil(this, event.at)) this.lastFaultAt = event.at;
+      this.now = event.at;
+    }
     this.eventIndex++;
     this.counters.events++;
     (this.counters.byKind[event.kind] as number)++;
