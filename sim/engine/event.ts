@@ -85,8 +85,11 @@ export function nodeName(index: number): NodeId {
   return interned(`n${index + 1}`);
 }
 
+/** A history asks for one at each operation, each time that it is judged. */
+const clientNames: string[] = [];
+
 export function clientName(index: number): string {
-  return interned(`c${index + 1}`);
+  return (clientNames[index] ??= interned(`c${index + 1}`));
 }
 
 /** A text that has been the name of a field exists once, and is compared by its address. */

@@ -9,7 +9,15 @@ export type { DrawKey, Enabled, Outcome, RunInfo, Strategy } from './choices/str
 export { clone, deepFreeze, isForkable, pick } from './clone.ts';
 export { erase } from './erase.ts';
 export { EventQueue } from './event-queue.ts';
-export { clientName, EventKind, kindNames, LONGEST_US, nodeName, payloadType } from './event.ts';
+export {
+  clientName,
+  byAge,
+  EventKind,
+  kindNames,
+  LONGEST_US,
+  nodeName,
+  payloadType,
+} from './event.ts';
 export type { Answer, EventRecord, FaultAction, HeldPart, Payload, PendingEvent } from './event.ts';
 export { fingerprint, fingerprintText } from './fingerprint.ts';
 export { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
@@ -21,6 +29,7 @@ export {
   actorName,
   alongWords,
   contentHash,
+  keptContentHash,
   contentWords,
   describeCommand,
   describeMessage,

@@ -42,6 +42,15 @@ export function contentHash(content: object): number {
   return finish(hashPlain(0x5c415a, content));
 }
 
+const kept = new WeakMap<object, number>();
+
+/** The same, for who asks about one payload again and again. What was sent never changes. */
+export function keptContentHash(payload: object): number {
+  let hash = kept.get(payload);
+  if (hash === undefined) kept.set(payload, (hash = contentHash(payload)));
+  return hash;
+}
+
 /** The label: stem and a few words about the content. */
 export function eventLabel(world: World, event: PendingEvent): string {
   const words = [eventStem(world, event), contentWords(world.protocol, event)];

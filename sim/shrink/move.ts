@@ -1,6 +1,6 @@
 /** One event of a run that is being shrunk: its name taken apart, and how to find it elsewhere. */
 import {
-  contentHash,
+  keptContentHash,
   EventKind,
   eventIdentity,
   eventLabel,
@@ -57,7 +57,7 @@ export function moveOf(world: World, event: PendingEvent): Move {
     actor,
     from,
     what: whatOf(world, event),
-    content: payload === null ? null : hashOf(payload),
+    content: payload === null ? null : keptContentHash(payload),
     payload,
     nth: countOlderTwins(world, event),
     younger: countYounger(world, event),
@@ -92,7 +92,7 @@ export function isExactly(world: World, event: PendingEvent, move: Move): boolea
   const { payload } = event;
   if (payload === move.payload) return true;
   if (payload === null || move.content === null) return false;
-  return hashOf(payload) === move.content && whatOf(world, event) === move.what;
+  return keptContentHash(payload) === move.content && whatOf(world, event) === move.what;
 }
 
 /**
@@ -122,7 +122,7 @@ function findLike(world: World, move: Move, byLabel = false): PendingEvent | nul
     if (!mayHappen(world, event)) return;
     if (whatOf(world, event) !== what) {
       if (kind === EventKind.request || kind === EventKind.response) replacements.push(event);
-    } else if (content === null || hashOf(event.payload as object) === content) {
+    } else if (content === null || keptContentHash(event.payload as object) === content) {
       twins.push(event);
     } else others.push(event);
   });
@@ -140,7 +140,7 @@ function findFault(
 ): PendingEvent | null {
   const own: PendingEvent[] = [];
   world.schedule.each((event) => {
-    if (event.kind === EventKind.fault && hashOf(event.payload as object) === content) {
+    if (event.kind === EventKind.fault && keptContentHash(event.payload as object) === content) {
       own.push(event);
     }
   });
@@ -175,18 +175,6 @@ function countYounger(world: World, event: PendingEvent): number {
     if (other.id > id && whatOf(world, other) === what) count++;
   });
   return count;
-}
-
-/** Messages are immutable and forks share them: each is hashed once. */
-const hashes = new WeakMap<object, number>();
-
-function hashOf(payload: object): number {
-  let hash = hashes.get(payload);
-  if (hash === undefined) {
-    hash = contentHash(payload);
-    hashes.set(payload, hash);
-  }
-  return hash;
 }
 
 function whatOf(world: World, event: PendingEvent): string {

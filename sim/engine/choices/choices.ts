@@ -7,7 +7,7 @@ import { byAge, EventKind, type PendingEvent } from '../event.ts';
 import { overdueBefore } from './lateness.ts';
 import type { TimerRecord } from '../nodes/node.ts';
 import type { Enabled } from './strategy.ts';
-import { isRefused, streamOf } from '../network/streams.ts';
+import { isRefused, isWhole, streamOf } from '../network/streams.ts';
 import type { NodeStatus } from '../view.ts';
 import type { World } from '../world-interface.ts';
 import type { BoundsOver } from './bounds.ts';
@@ -26,6 +26,8 @@ export class Choices implements Enabled {
   private requests = 0;
   /** How many of them are parts of streams. */
   private parts = 0;
+  /** How many of them each node has sent whole; counted only where nodes may lie. */
+  private saidBy: number[] = [];
   private readonly invocations: PendingEvent[] = [];
   private readonly timeline: PendingEvent[] = [];
   /** The armed timers by actor: nodes, then clients. */
@@ -147,11 +149,7 @@ export class Choices implements Enabled {
 
   /** The messages on their way that byzantine nodes have sent, the oldest first. */
   fromLiars(): readonly PendingEvent[] {
-    return this.deliveries.filter((event) => {
-      const { kind, from } = event;
-      const isSaid = kind === EventKind.message || kind === EventKind.response;
-      return isSaid && streamOf(event) === null && this.world.isByzantine(from);
-    });
+    return this.deliveries.filter((event) => this.world.isByzantine(event.from) && isWhole(event));
   }
 
   /** The schedule says so. */
@@ -185,7 +183,9 @@ export class Choices implements Enabled {
   }
 
   private tally(event: PendingEvent, by: 1 | -1): void {
-    const { kind } = event;
+    const { kind, from } = event;
+    if (from >= 0 && from < this.saidBy.length && isWhole(event))
+      (this.saidBy[from] as number) += by;
     if (kind === EventKind.disk) this.writes += by;
     else if (kind === EventKind.request && this.world.clients.length > 0) this.requests += by;
     else if (streamOf(event) !== null) this.parts += by;
@@ -207,6 +207,7 @@ export class Choices implements Enabled {
     this.writes = 0;
     this.requests = 0;
     this.parts = 0;
+    this.saidBy = world.adversary === null ? [] : world.nodes.map(() => 0);
     invocations.length = 0;
     timeline.length = 0;
     world.schedule.each((event) => this.added(event));
@@ -263,7 +264,9 @@ export class Choices implements Enabled {
     total += this.timeline.length > 0 ? 1 : 0;
     ends[ChoiceClass.timeline] = total;
     if (bounds !== null && this.world.adversary !== null) {
-      total += bounds.count(ChoiceClass.lie, this.fromLiars().length);
+      let said = 0;
+      this.saidBy.forEach((count, node) => (said += this.world.isByzantine(node) ? count : 0));
+      total += bounds.count(ChoiceClass.lie, said);
     }
     ends[ChoiceClass.lie] = total;
   }

@@ -12,6 +12,12 @@ export function streamOf({ kind, payload }: Pick<PendingEvent, 'kind' | 'payload
   return kind === EventKind.message ? ((payload as AnyMessage).stream ?? null) : null;
 }
 
+/** A message or an answer that is no part of a stream. */
+export function isWhole(event: PendingEvent): boolean {
+  const { kind } = event;
+  return kind === EventKind.response || (kind === EventKind.message && streamOf(event) === null);
+}
+
 /** Whether two messages are parts of one direction of one stream. */
 export function isSameWay({ stream: one }: AnyMessage, { stream: other }: AnyMessage): boolean {
   return one !== undefined && one.key === other?.key && one.up === other.up;

@@ -114,10 +114,18 @@ function counterpart(
   return isNested ? translated(value, pairs) : value;
 }
 
+/** A message with hundreds of signatures is asked for once for each. */
+const withoutSignatures = new WeakMap<object, object>();
+
 /** Without the signatures directly in it. */
 function unsigned(value: unknown): unknown {
   if (!isRecord(value)) return value;
-  return Object.fromEntries(Object.entries(value).filter(([, item]) => !isSignature(item)));
+  let bare = withoutSignatures.get(value);
+  if (bare === undefined) {
+    bare = Object.fromEntries(Object.entries(value).filter(([, item]) => !isSignature(item)));
+    withoutSignatures.set(value, bare);
+  }
+  return bare;
 }
 
 function isRecord(value: unknown): value is object {

@@ -55,12 +55,12 @@ export function listsOf(payload: Payload): Field<readonly unknown[]>[] {
 
 /** Undefined when there is no such field. */
 export function valueAt(root: unknown, path: string): unknown {
-  let value = root;
-  for (const key of path.split('.')) {
-    if (typeof value !== 'object' || value === null || !Object.hasOwn(value, key)) return undefined;
-    value = (value as Record<string, unknown>)[key];
-  }
-  return value;
+  return path.includes('.') ? path.split('.').reduce(partOf, root) : partOf(root, path);
+}
+
+function partOf(whole: unknown, key: string): unknown {
+  const has = typeof whole === 'object' && whole !== null && Object.hasOwn(whole, key);
+  return has ? (whole as Record<string, unknown>)[key] : undefined;
 }
 
 /** A copy in which one field, which must be there, has another value. */
@@ -91,11 +91,10 @@ export function withContentOf<T extends object>(message: T, other: object, self:
 export function isEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  const [one, other] = [Object.entries(a), Object.entries(b)];
-  if (one.length !== other.length || Array.isArray(a) !== Array.isArray(b)) return false;
-  return one.every(
-    ([key, value]) => Object.hasOwn(b, key) && isEqual(value, (b as Record<string, unknown>)[key]),
-  );
+  const [one, other] = [a, b] as [Record<string, unknown>, Record<string, unknown>];
+  const keys = Object.keys(a);
+  if (keys.length !== Object.keys(b).length || Array.isArray(a) !== Array.isArray(b)) return false;
+  return keys.every((key) => Object.hasOwn(b, key) && isEqual(one[key], other[key]));
 }
 
 /** `{ signer, tag }`: what effects.sign gives. */

@@ -1,5 +1,5 @@
 /** What happens to one message on its way: it is lost, or a copy of it arrives as well. */
-import { contentHash, eventStem, mayHappen, retransmit } from '../../engine/index.ts';
+import { byAge, eventStem, keptContentHash, mayHappen, retransmit } from '../../engine/index.ts';
 import type { PendingEvent, World } from '../../engine/index.ts';
 import type { OneMessageFault } from '../fault.ts';
 import type { Performed } from '../performed.ts';
@@ -29,19 +29,14 @@ export function findMessage(world: World, identity: string): PendingEvent | null
   const actor = world.actorIndex.get(to);
   const sender = world.actorIndex.get(from) ?? -1;
   const content = hash === undefined ? null : Number.parseInt(hash, 16) | 0;
-  let like: PendingEvent | null = null;
-  let exact: PendingEvent | null = null;
+  const like: PendingEvent[] = [];
   world.schedule.each((event) => {
-    const { payload } = event;
-    if (event.actor !== actor || event.from !== sender || payload === null) return;
-    const isOlder = like === null || event.id < like.id;
-    const isExact = contentHash(payload) === content && (exact === null || event.id < exact.id);
-    if (!isOlder && !isExact) return;
-    if (!mayHappen(world, event) || eventStem(world, event) !== stem) return;
-    if (isOlder) like = event;
-    if (isExact) exact = event;
+    if (event.actor !== actor || event.from !== sender || event.payload === null) return;
+    if (mayHappen(world, event) && eventStem(world, event) === stem) like.push(event);
   });
-  return exact ?? like;
+  like.sort(byAge);
+  const isExact = ({ payload }: PendingEvent) => keptContentHash(payload as object) === content;
+  return (like.length > 1 ? like.find(isExact) : undefined) ?? like[0] ?? null;
 }
 
 function nothingThere(fault: OneMessageFault): Performed {
