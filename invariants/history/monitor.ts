@@ -1,6 +1,6 @@
 /** History checkers as invariants of a run: what clients saw is judged when it ends. */
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
-import { Recorder, type ClientHistory } from '../../sim/history/index.ts';
+import { recorderOf, type Recorder, type ClientHistory } from '../../sim/history/index.ts';
 import { checkExactlyOnce } from './exactly-once.ts';
 import { misshapenIn } from './answers.ts';
 import { tell } from './explain.ts';
@@ -188,11 +188,6 @@ function settlingOf({ protocol, options, faultsPending, lastFaultAt }: WorldView
   const settlesMs = protocol.settlesMs?.(options) ?? 0;
   if (settlesMs === 0) return { since: 0, forUs: 0 };
   return { since: faultsPending > 0 ? Infinity : lastFaultAt, forUs: settlesMs * 1000 };
-}
-
-function recorderOf(world: WorldView): Recorder | null {
-  const history = world.clientsConfig?.history;
-  return history instanceof Recorder ? history : null;
 }
 
 function findingOf(

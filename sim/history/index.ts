@@ -1,7 +1,7 @@
 /** What clients ask and see: workloads, and the record of their operations. */
 export type { ArrivalsConfig } from './arrivals.ts';
 export type { History, Operation } from './operation.ts';
-export { Recorder, type ClientHistory } from './recorder.ts';
+export { historyOf, Recorder, recorderOf, type Confirmed, type ClientHistory } from './recorder.ts';
 export { toJson } from './to-json.ts';
 export { inModelWords } from './translate.ts';
 export type {

@@ -1,11 +1,20 @@
 /** Takes down what clients see, as a chain of immutable notes: copies share their past. */
 import { clientName, finish, hashPlain, mix } from '../engine/index.ts';
-import type { Command, Completion, HistorySink, Plain } from '../engine/index.ts';
+import type {
+  Command,
+  Completion,
+  HistorySink,
+  Plain,
+  Request,
+  WorldView,
+} from '../engine/index.ts';
 import type { History, Operation } from './operation.ts';
 
 /** What clients of this simulator did and saw. */
 export type ClientHistory = History<Command, Plain>;
 type ClientOperation = Operation<Command, Plain>;
+
+export type Confirmed = Pick<Request, 'client' | 'sequence' | 'command'>;
 
 interface Note {
   readonly previous: Note | null;
@@ -43,6 +52,17 @@ export class Recorder implements HistorySink {
   ): void {
     this.answers++;
     this.note(client, sequence, completion, true, at, event);
+  }
+
+  /** The operation that has succeeded in this event, if that is the latest; else null. */
+  confirmedAt(event: number): Confirmed | null {
+    const { last } = this;
+    if (last?.event !== event || !last.isEnd || last.what.type !== 'ok') return null;
+    let begun = last.previous;
+    while (begun !== null && begun.client !== last.client) begun = begun.previous;
+    return (
+      begun && { client: clientName(last.client), sequence: last.sequence, command: begun.what }
+    );
   }
 
   /** O(1): past notes are shared. */
@@ -97,6 +117,16 @@ export class Recorder implements HistorySink {
     const at = previous === null ? now : Math.max(now, previous.at + 1);
     this.last = { previous, client, sequence, what, isEnd, at, event, lanes: null };
   }
+}
+
+export function recorderOf(world: WorldView): Recorder | null {
+  const history = world.clientsConfig?.history;
+  return history instanceof Recorder ? history : null;
+}
+
+/** What the clients of a world did and saw, if somebody took it down. */
+export function historyOf(world: WorldView): ClientHistory {
+  return recorderOf(world)?.history() ?? [];
 }
 
 function begin({ client, what, at, event }: Note): ClientOperation {

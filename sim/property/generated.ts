@@ -1,7 +1,7 @@
 /** A scenario that was generated: a value that runs when it is asked how it ended. */
 import * as fc from 'fast-check';
 import type { Violation, World } from '../engine/index.ts';
-import { Recorder, type ClientHistory } from '../history/index.ts';
+import { historyOf, type ClientHistory } from '../history/index.ts';
 import { catalogue } from '../registry/index.ts';
 import { openScenario, subject } from '../run/index.ts';
 import type { ProtocolModule, Subject, SubjectInput } from '../run/index.ts';
@@ -66,10 +66,4 @@ export class GeneratedScenario {
   [fc.toStringMethod](): string {
     return this.toString();
   }
-}
-
-/** What the clients of a world did and saw, if somebody took it down. */
-export function historyOf(world: World): ClientHistory {
-  const history = world.clientsConfig?.history;
-  return history instanceof Recorder ? history.history() : [];
 }

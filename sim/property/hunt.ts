@@ -11,16 +11,19 @@ import { editScenario, mayLie, writeEntry } from '../scenario/index.ts';
 import { formatDuration } from '../values/index.ts';
 import {
   defaultPortfolio,
+  defaultProbes,
   defaultScope,
   driftBoundOf,
   HEAL_AT_US,
   portfolioFor,
   scopeFor,
   UnderSearch,
+  type Probe,
 } from '../search/index.ts';
 import type { Found, MakeWorld, Portfolio, Scope, Search } from '../search/index.ts';
 import { variantOf, type ShrinkRequest } from '../shrink/index.ts';
 import type { Step } from '../trace/index.ts';
+import { historyOf } from '../history/index.ts';
 import { begin } from './notes.ts';
 import { trySubject, type Subject } from '../run/index.ts';
 import { tuned } from './tuning.ts';
@@ -53,9 +56,17 @@ export function searchOf(subject: Subject, options: HuntOptions): Search {
     makeWorld: worldsOf(subject),
     scope: scopeOf(subject, { ...suited, ...scope }),
     portfolio: portfolioFor(portfolio, about),
+    probes: world.clients === null ? defaultProbes : [...defaultProbes, confirmed],
     seed,
   };
 }
+
+/** A history without a success is linearizable, whatever the nodes do. */
+const confirmed: Probe = {
+  id: 'confirmed',
+  title: 'an operation of a client succeeds',
+  holds: (world) => historyOf(world).some(({ outcome }) => outcome === 'ok'),
+};
 
 /** What may go wrong with messages where silence means a crash: nothing. */
 const synchrony: Partial<Scope> = { drops: 0, duplicates: 0, partitions: 0 };

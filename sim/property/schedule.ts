@@ -1,10 +1,9 @@
 /** One run as a value of a property: its schedule, by the names of its events, and its end. */
 import * as fc from 'fast-check';
 import type { Violation, World } from '../engine/index.ts';
-import type { ClientHistory } from '../history/index.ts';
+import { historyOf, type ClientHistory } from '../history/index.ts';
 import { variantOf, type Variant } from '../shrink/index.ts';
 import { followSteps, type Step } from '../trace/index.ts';
-import { historyOf } from './generated.ts';
 import type { Catch } from './hunt.ts';
 import { keep, type Kept } from './keep.ts';
 import { Notes, type RecordedRun } from './notes.ts';

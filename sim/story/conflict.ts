@@ -1,14 +1,12 @@
 /** The operations of clients that contradict one another, told at the times when they began. */
 import type { Violation, WorldView } from '../engine/index.ts';
-import { Recorder, type ClientHistory } from '../history/index.ts';
+import { historyOf, type ClientHistory } from '../history/index.ts';
 import type { Moment } from './tale.ts';
 import { ms } from '../faults/index.ts';
 
 /** One moment for each fact of the violation that is an operation of a client; in order of time. */
 export function conflictOf(world: WorldView, { facts }: Violation): Moment[] {
-  const recorder = world.clientsConfig?.history;
-  if (!(recorder instanceof Recorder)) return [];
-  const history = recorder.history();
+  const history = historyOf(world);
   return facts
     .flatMap(({ text, event }): Moment[] => {
       if (event === undefined) return [];

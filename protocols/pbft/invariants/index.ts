@@ -10,7 +10,7 @@ import {
 } from './certificates.ts';
 import { checkpointAgreement, stableCheckpoint } from './checkpoints.ts';
 import { liveness } from './liveness.ts';
-import { tentativeJustified } from './tentative.ts';
+import { believedIsPrepared, tentativeJustified } from './tentative.ts';
 import { newViewJustified, viewChangeComplete } from './views.ts';
 
 /** What the protocol promises of all correct replicas together. */
@@ -28,6 +28,7 @@ const internal: readonly Invariant[] = [
   newViewJustified,
   viewChangeComplete,
   tentativeJustified,
+  believedIsPrepared,
 ];
 
 /** In the order in which they are asked: the first to find something ends the run. */

@@ -1,6 +1,13 @@
 /** Tentative execution: Castro and Liskov, §5.1. */
 import { nodeIdOf } from '../../../invariants/index.ts';
-import { pbftInvariant, type Checker } from './watch.ts';
+import type { Finding, WorldView } from '../../../sim/engine/index.ts';
+import type { Confirmed } from '../../../sim/history/index.ts';
+import type { Slot } from '../message-log.ts';
+import type { Batch } from '../messages.ts';
+import type { PbftOptions } from '../options.ts';
+import type { Executed } from '../state.ts';
+import { correctQuorum, hashOf } from './replicas.ts';
+import { pbftInvariant, type Change, type Checker } from './watch.ts';
 
 export const tentativeJustified = pbftInvariant(
   {
@@ -37,3 +44,70 @@ const tentativeChecker: Checker = {
   },
   fork: () => tentativeChecker,
 };
+
+export const believedIsPrepared = pbftInvariant(
+  {
+    id: 'pbft/believed-is-prepared',
+    title:
+      'a client believes tentative replies only to what a quorum without its liars has prepared',
+    source: 'Castro and Liskov 1999, §5.1',
+  },
+  () => new BelievedIsPrepared(new Map()),
+);
+
+/** In place of a replica: any correct one, which has executed the request for good. */
+const EXECUTED = -1;
+
+/** With fewer, a view change may pass all of them by, and the request is lost. */
+class BelievedIsPrepared implements Checker {
+  /** By client and replica: the number of the latest request that it has prepared. */
+  private readonly latest: Map<string, number>;
+
+  constructor(latest: Map<string, number>) {
+    this.latest = latest;
+  }
+
+  onSlot({ node, state }: Change, { isPrepared, batch }: Slot): null {
+    if (state.options.tentative === true && isPrepared && batch !== null) this.note(batch, node);
+    return null;
+  }
+
+  onExecuted({ state }: Change, _sequence: number, { batch }: Executed): null {
+    if (state.options.tentative === true) this.note(batch, EXECUTED);
+    return null;
+  }
+
+  onConfirmed(world: WorldView, { client, sequence, command }: Confirmed): Finding | null {
+    const { tentative, readOnly } = world.options as PbftOptions;
+    const needed = correctQuorum(world);
+    // A replica that needs no other may prepare, execute and forget a request within one event.
+    if (tentative !== true || needed < 2) return null;
+    if (readOnly === true && command.type === 'get') return null;
+    const has = (node: number) => (this.latest.get(`${client}/${node}`) ?? -1) >= sequence;
+    const holders = world.correctNodes.filter(({ index }) => has(index));
+    if (has(EXECUTED) || holders.length >= needed) return null;
+    const what = `${client} believes the replies to its request ${sequence}`;
+    return {
+      message: `${what}, prepared by ${holders.length} of the ${needed} correct replicas it takes`,
+      facts: [
+        { text: what, event: world.eventIndex },
+        ...holders.map(({ id }) => ({ text: `${id} has prepared it`, node: id })),
+      ],
+    };
+  }
+
+  fork(): Checker {
+    return new BelievedIsPrepared(new Map(this.latest));
+  }
+
+  hash(): number {
+    return hashOf([...this.latest].map(([key, sequence]) => [sequence, key]));
+  }
+
+  private note(batch: Batch, node: number): void {
+    for (const { client, sequence } of batch) {
+      const key = `${client}/${node}`;
+      this.latest.set(key, Math.max(sequence, this.latest.get(key) ?? -1));
+    }
+  }
+}

@@ -9,6 +9,7 @@ import type {
   NodeView,
   WorldView,
 } from '../../../sim/engine/index.ts';
+import { recorderOf, type Confirmed } from '../../../sim/history/index.ts';
 import { ask, hooksOf, type Hooks } from '../../../invariants/index.ts';
 import type { LogCursor } from '../../common/index.ts';
 import type { Slot } from '../message-log.ts';
@@ -40,6 +41,8 @@ export interface Checker {
   onStable?(change: Change, stable: CertifiedCheckpoint): Answer;
   /** The view has changed, or the replica has become active or inactive in it. */
   onView?(change: Change): Answer;
+  /** A client has believed the replies to its request. */
+  onConfirmed?(world: WorldView, request: Confirmed): Answer;
   fork(): Checker;
   /** What the states do not show; absent when the memory mirrors them. */
   hash?(): number;
@@ -101,6 +104,7 @@ const hookNames = [
   'onCheckpoint',
   'onStable',
   'onView',
+  'onConfirmed',
 ] as const;
 type PbftHooks = Hooks<Checker, (typeof hookNames)[number]>;
 
@@ -134,6 +138,11 @@ class Watch implements Monitor {
       this.readSlots(change, seen) ??
       this.readView(change, seen)
     );
+  }
+
+  afterClient(world: WorldView): Answer {
+    const request = recorderOf(world)?.confirmedAt(world.eventIndex) ?? null;
+    return request && ask(this.hooks.onConfirmed, this.checkers, world, request);
   }
 
   fork(): Monitor {

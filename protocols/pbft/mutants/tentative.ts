@@ -34,7 +34,7 @@ export const tentativeMutants: readonly PbftMutant[] = [
   {
     id: 'pbft-tentative-f1',
     description: 'A client believes f + 1 tentative replies, as if they were about what committed.',
-    violates: [LINEARIZABLE],
+    violates: [LINEARIZABLE, 'pbft/believed-is-prepared'],
     needs: ['liar', 'clients'],
     minNodes: 4,
     sources: ['Castro and Liskov §5.1'],

@@ -37,7 +37,7 @@ export async function perform(
     return { invariant, message, isExpected: mayViolate(expectation, invariant) };
   };
   if (job.shrink === undefined) {
-    const played = play(job, { ...search, probes: probesOf(subject) }, about, onRun);
+    const played = play(job, { ...search, probes: probesOf(subject, search) }, about, onRun);
     return hasPrograms(subject) ? { ...played, states: [] } : played;
   }
   const { run } = job.shrink;

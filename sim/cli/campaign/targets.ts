@@ -75,7 +75,7 @@ async function targetOf(file: string, subject: Subject, seed: string): Promise<T
       weight: Math.max(LEAST_WEIGHT, weight),
       runEvents: search.scope.horizon * (['swarm', 'crashes'].includes(arm.name) ? TIMED : 1),
     })),
-    probes: probesOf(subject).map(({ id, title }) => ({ id, title })),
+    probes: probesOf(subject, search).map(({ id, title }) => ({ id, title })),
     bounds: boundsText({ search, subject }),
   };
 }

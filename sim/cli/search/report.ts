@@ -98,7 +98,9 @@ function verdict(result: SearchResult, { paint }: Session): string {
 
 /** How much was looked at, and what was not. */
 function explored({ ledger, plan }: SearchResult): string {
-  const never = probesOf(plan.subject).filter(({ id }) => (ledger.probes.get(id) ?? 0) === 0);
+  const never = probesOf(plan.subject, plan.search).filter(
+    ({ id }) => (ledger.probes.get(id) ?? 0) === 0,
+  );
   const timed = ledger.arms.get('swarm')?.runs ?? 0;
   const { protocol } = plan.subject.prepare(plan.seed).world;
   const isInTime = protocol.assumesSynchrony === true && ledger.arms.has('crashes');
@@ -134,7 +136,7 @@ function coverage({ ledger, plan }: SearchResult): string {
     const found = hits === 0 ? '' : `, ${count(hits, 'violation')}`;
     return [name, `${count(runs, 'run')} of ${average} events on average${found}`] as const;
   });
-  const probes = probesOf(plan.subject).map(({ id, title }) => {
+  const probes = probesOf(plan.subject, plan.search).map(({ id, title }) => {
     return [id, `at the end of ${count(ledger.probes.get(id) ?? 0, 'run')}: ${title}`] as const;
   });
   return `${table(rows, 16)}\n${table(probes, 16)}`;

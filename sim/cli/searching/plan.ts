@@ -3,7 +3,7 @@ import { openScenario, wantsViolation, type Subject } from '../../run/index.ts';
 import { catalogue } from '../../registry/index.ts';
 import { PROGRAMS, type Problem } from '../../scenario/index.ts';
 import { scheduleProblem, searchOf } from '../../property/index.ts';
-import { defaultProbes, type Probe, type Search } from '../../search/index.ts';
+import type { Probe, Search } from '../../search/index.ts';
 import type { Jobs } from '../../threads/index.ts';
 import { attempts, chooseSeed, UsageError, type Session } from '../terminal/index.ts';
 import { jobsOf, milliseconds, Mistakes, scenarioText, wholeNumber } from '../input/index.ts';
@@ -114,6 +114,6 @@ export function hasPrograms({ scenario }: Subject): boolean {
   return scenario.protocol === PROGRAMS;
 }
 
-export function probesOf(subject: Subject): readonly Probe[] {
-  return defaultProbes.filter(({ id }) => !hasPrograms(subject) || id === 'restart');
+export function probesOf(subject: Subject, { probes = [] }: Search): readonly Probe[] {
+  return probes.filter(({ id }) => !hasPrograms(subject) || id === 'restart');
 }
