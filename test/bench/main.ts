@@ -35,6 +35,15 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'exponents of time and memory at ten times the size',
     run: async () => (await import('./growth.ts')).growthBench(),
   },
+  clean: {
+    what: 'the soak of clean protocols, to its end',
+    onRequest: true,
+    run: async () => (await import('./suites.ts')).cleanBench(),
+  },
+  tests: {
+    what: 'how long `npm test` takes',
+    run: async () => (await import('./suites.ts')).testsBench(),
+  },
   campaign: {
     what: 'runs per second of a campaign, here and over BullMQ, beside the plain loop',
     run: async () => (await import('./campaign.ts')).campaignBench(),

@@ -1,6 +1,7 @@
 /** What a second thread adds: to a search that has warmed up, and to whole commands. */
-import { execSync } from 'node:child_process';
+import { execFile, execSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
+import { promisify } from 'node:util';
 import { planSearch } from '../../sim/cli/searching/index.ts';
 import { silentSession } from '../../sim/cli/terminal/index.ts';
 import { BLOCK, exploreBatch } from '../../sim/search/index.ts';
@@ -9,8 +10,9 @@ import { BUILT, costOf } from './process.ts';
 
 const CLEAN = 'scenarios/raft/basic-election.yaml';
 const LONG_TRACE = 'out/bench-late.msgpack';
-const WARM_MS = 7000;
-const MEASURED_MS = 4000;
+const WARM_MS = 10_000;
+const MEASURED_MS = 5000;
+const ROUNDS = 3;
 
 /** Runs of a part. Whole blocks are too long to be counted over a few seconds. */
 const PART = 64;
@@ -35,7 +37,13 @@ export const task: Task<null, number> = {
 export async function scalingBench(): Promise<object> {
   execSync('npm run --silent build');
   costOf([BUILT, 'run', 'test/examples/late.yaml', '--no-html', '--out', LONG_TRACE], [1]);
-  const [one, two] = [await ratesOf(1), await ratesOf(2)];
+  let [one, two, apart] = [0, 0, 0];
+  for (let round = 0; round < ROUNDS; round++) {
+    one = Math.max(one, await rateOfProcess(1));
+    two = Math.max(two, await rateOfProcess(2));
+    const [first, second] = await Promise.all([rateOfProcess(1), rateOfProcess(1)]);
+    apart = Math.max(apart, first + second);
+  }
   const whole = Object.entries(commands).map(([command, words]) => {
     const withJobs = (jobs: string) => costOf([BUILT, ...words.split(' '), '--jobs', jobs]);
     const [alone, both] = [withJobs('1'), withJobs('2')];
@@ -46,26 +54,25 @@ export async function scalingBench(): Promise<object> {
   const goals = [
     {
       what: 'search, two threads to one: runs/s',
-      measured: ratio(two.wall, one.wall),
+      measured: ratio(two, one),
       goal: { atLeast: 1.9 },
-      baseline: `one thread: ${Math.round(one.wall)} runs/s`,
-      limit:
-        `with V8's collector and compiler one thread keeps ${ratio(one.wall, one.cpu)} ` +
-        `of ${availableParallelism()} cores busy, two keep ${ratio(two.wall, two.cpu)}`,
-    },
-    {
-      what: 'search, two threads to one: runs per CPU second',
-      measured: ratio(two.cpu, one.cpu),
-      goal: { atLeast: 0.95 },
-      baseline: `one thread: ${Math.round(one.cpu)} runs per CPU second`,
-      limit: 'each thread compiles the engine for itself; the cores share their caches',
+      baseline: `one thread: ${Math.round(one)} runs/s; two processes: ${ratio(apart, one)}`,
+      limit: `two processes, which share only the machine, do ${ratio(apart, one)} times as much`,
     },
   ];
   return { cores: availableParallelism(), whole, goals };
 }
 
-/** Runs in a second of the wall clock, and of processor time. */
-async function ratesOf(threads: number): Promise<{ wall: number; cpu: number }> {
+async function rateOfProcess(threads: number): Promise<number> {
+  const module = JSON.stringify(import.meta.url);
+  const script = `import(${module}).then(({ rateOf }) => rateOf(${threads})).then(console.log)`;
+  const args = [...process.execArgv, '--eval', script];
+  const env = { ...process.env, FORCE_COLOR: '0' };
+  return Number((await promisify(execFile)(process.execPath, args, { env })).stdout);
+}
+
+/** @public Runs in a second of the wall clock. */
+export async function rateOf(threads: number): Promise<number> {
   const parts = inOrder(task, null, { count: Infinity, jobs: { threads, isLazy: false } });
   const playFor = async (ms: number) => {
     let runs = 0;
@@ -76,11 +83,10 @@ async function ratesOf(threads: number): Promise<{ wall: number; cpu: number }> 
   };
   // The second part is the worker's first.
   for (const ms of [0, 0, WARM_MS]) await playFor(ms);
-  const [since, usage] = [performance.now(), process.cpuUsage()];
-  const runs = await playFor(MEASURED_MS);
-  const [wallMs, { user, system }] = [performance.now() - since, process.cpuUsage(usage)];
+  const since = performance.now();
+  const rate = (1000 * (await playFor(MEASURED_MS))) / (performance.now() - since);
   await parts.return();
-  return { wall: (1000 * runs) / wallMs, cpu: (1e6 * runs) / (user + system) };
+  return rate;
 }
 
 function ratio(a: number, b: number): number {

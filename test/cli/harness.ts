@@ -60,8 +60,4 @@ ${more}`;
 }
 
 /** The arguments with which Node runs the command line as a process, from any folder. */
-export const main = [
-  '--import',
-  new URL('../../scripts/sources/register.mjs', import.meta.url).href,
-  join(import.meta.dirname, '../../sim/cli/main.ts'),
-];
+export const main = [join(import.meta.dirname, '../../scripts/sim.mjs')];

@@ -110,13 +110,13 @@ mutants: [commit-old-term]
     const rare = scenario('rare.yaml', 'mutants: [vote-not-persisted]');
     const search = async (jobs: string) => {
       const args = ['search', rare, '--json', '--jobs', jobs, '--out', `${folder}/jobs/`];
-      return JSON.parse((await cli(args)).out) as Result;
+      return JSON.parse((await cli([...args, '--seed', '16'])).out) as Result;
     };
     const one = await search('1');
     expect(await search('3')).toEqual(one);
     expect(one.found?.run).toBe(one.runs - 1);
-    // The block in which it lies is the run of fast-check that failed.
-    expect(one.fastCheck).toEqual({ seed: 1, path: String(Math.floor((one.runs - 1) / 1024)) });
+    // The block in which it lies is the run of fast-check that failed: a worker's, not the first.
+    expect(one.fastCheck).toEqual({ seed: 16, path: '1' });
   });
 
   test('gets shorter or stays as it is when several are shrunk', async () => {
@@ -135,6 +135,16 @@ mutants: [commit-old-term]
     const kept = readFileSync(join(folder, 'scripted', 'scripted-1.yaml'), 'utf8');
     expect(kept).toContain('after_schedule: stop');
   });
+});
+
+test('a search says when no operation of a client has ever succeeded', async () => {
+  const search = async (more: string) => {
+    const asked = scenario('asked.yaml', `workload: { clients: 1 }\n${more}`);
+    return (await cli(['search', asked, '--runs', '40', '--strategy', 'phases'])).out;
+  };
+  const never = /Never .*an operation of a client succeeds/;
+  expect(await search('')).not.toMatch(never);
+  expect(await search('schedule: [pause n1, pause n2]')).toMatch(never);
 });
 
 describe('mistakes', () => {

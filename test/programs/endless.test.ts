@@ -5,7 +5,7 @@ import { limits } from '../../sim/programs/endless.ts';
 import { runPrograms } from './run-programs.ts';
 
 const before = { ...limits };
-beforeAll(() => Object.assign(limits, { patience: 1500, profile: 500 }));
+beforeAll(() => Object.assign(limits, { slice: 100, patience: 1500, profile: 500 }));
 afterAll(() => Object.assign(limits, before));
 
 const calm = `setInterval(() => console.log('calm'), 1000);`;
