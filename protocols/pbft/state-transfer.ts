@@ -90,7 +90,10 @@ export function isProven(
 ): boolean {
   if (sequence === 0) return true;
   const isVote = (vote: Checkpoint) =>
-    vote.sequence === sequence && vote.digest === digest && isCheckpointSigned(vote, effects);
+    vote.type === 'Checkpoint' &&
+    vote.sequence === sequence &&
+    vote.digest === digest &&
+    isCheckpointSigned(vote, effects);
   return (
     proof.length >= rules.checkpointQuorum(state.nodes.length, faultsOf(state)) &&
     areDistinct(proof.map(({ replica }) => replica)) &&

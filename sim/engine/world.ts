@@ -33,7 +33,7 @@ import type { Strategy } from './choices/strategy.ts';
 import { Transport } from './network/transport.ts';
 import { judgeAll, judgeEnd, judgeEvent, livesOf, struckBetween } from './verdict.ts';
 import type { NodeView, Observer } from './view.ts';
-import { withholdsUntil } from './choices/withheld.ts';
+import { isWithholding, LOOK_US } from './choices/withheld.ts';
 
 export type World = WorldInterface;
 
@@ -54,6 +54,7 @@ class Cluster implements World {
   director: Director | null;
   adversary: Adversary | null = null;
   lastFaultAt = 0;
+  private nextLookAt = LOOK_US;
   heldParts: readonly HeldPart[] = [];
   observer: Observer | null;
   counters: Counters = { events: 0, sent: 0, dropped: 0, byKind: new Int32Array(8) };
@@ -109,6 +110,7 @@ class Cluster implements World {
       this.director = parent.director?.fork() ?? null;
       this.adversary = parent.adversary?.fork() ?? null;
       this.lastFaultAt = parent.lastFaultAt;
+      this.nextLookAt = parent.nextLookAt;
       this.heldParts = parent.heldParts;
       this.counters = { ...parent.counters, byKind: parent.counters.byKind.slice() };
       this.draws = parent.draws.fork(strategy);
@@ -183,9 +185,10 @@ class Cluster implements World {
   perform(pending: PendingEvent): Violation | null {
     assert(this.violation === null, 'a run ends at its first violation');
     const event = this.take(pending);
-    if (event.at > this.now) {
-      if (withholdsUntil(this, event.at)) this.lastFaultAt = event.at;
-      this.now = event.at;
+    if (event.at > this.now) this.now = event.at;
+    if (this.now >= this.nextLookAt) {
+      this.nextLookAt = this.now + LOOK_US;
+      if (isWithholding(this, event)) this.lastFaultAt = this.now;
     }
     this.eventIndex++;
     this.counters.events++;

@@ -182,10 +182,18 @@ function patchPromises(ours: Promises): void {
   swap(stream.Writable, 'fromWeb', ours.writableFromWeb as Work);
 }
 
+let ourCwd: unknown;
+
+/** Before every turn: spies replace it, and graceful-fs gives its first answer to everybody. */
+export function patchCwd(): void {
+  if (process.cwd === ourCwd) return;
+  swap(process, 'cwd', () => '/app');
+  ourCwd = process.cwd;
+}
+
 /** `path.resolve`, `pathToFileURL` and `parseArgs` ask the real process. */
 function patchProcess(): void {
-  // Not swapped: graceful-fs wraps the function, and gives its first answer to everybody.
-  during(process, 'cwd', () => () => '/app');
+  patchCwd();
   const { parseArgs } = util;
   swap(util, 'parseArgs', (config) => {
     const args = (running().own.process['argv'] as string[]).slice(2);

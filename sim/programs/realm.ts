@@ -10,7 +10,7 @@ import type { Instance } from './inside/instance.ts';
 import type { Birth, Program } from './inside/running.ts';
 import { nobody, type World } from './inside/part.ts';
 import type { Bundle, InsideBundle } from './bundle-inside.ts';
-import { patchHost } from './patch.ts';
+import { patchCwd, patchHost } from './patch.ts';
 import { mapForDebuggers, scriptName, sourcePlace } from './source-places.ts';
 import * as turns from './turn.ts';
 import { turn } from './turn.ts';
@@ -152,6 +152,7 @@ export class Realm {
     const highWaterMark = getDefaultHighWaterMark(false);
     Error.stackTraceLimit = (this.names['Error'] as typeof Error).stackTraceLimit = FRAMES;
     setDefaultHighWaterMark(false, HIGH_WATER_MARK);
+    patchCwd();
     turn.current = turn.last = it;
     try {
       do {

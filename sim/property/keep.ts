@@ -3,7 +3,7 @@ import { timed, World, type FaultAction, type Violation } from '../engine/index.
 import { packageVersion } from '../package/index.ts';
 import { editScenario } from '../scenario/index.ts';
 import type { WrittenStep } from '../faults/index.ts';
-import { recordSteps, scheduleOf, type Shrunk } from '../shrink/index.ts';
+import { recordSteps, requestsUnderWay, scheduleOf, type Shrunk } from '../shrink/index.ts';
 import { joinParts, readTrace, runScenario, type Step, type Trace } from '../trace/index.ts';
 import { begin } from './notes.ts';
 import { trySubject, type Subject } from '../run/index.ts';
@@ -78,8 +78,9 @@ function keepGoing(
   const bare = write([]);
   if (typeof bare === 'string') return null;
   const all = [...steps, ...faultFree.map((fault) => ({ identity: '', fault }))];
-  const schedule = scheduleOf(new World(bare.prepare(seed).world, timed), all);
-  const told = schedule === null ? '' : write(schedule);
+  const world = new World(bare.prepare(seed).world, timed);
+  const schedule = scheduleOf(world, all);
+  const told = schedule === null ? '' : write([...schedule, ...requestsUnderWay(world)]);
   if (typeof told === 'string') return null;
   const kept = keepWhole(told, seed);
   return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;

@@ -1,5 +1,12 @@
 /** A shrunk run as the schedule of a scenario, in words that people can read and write. */
-import { eventIdentity, eventLabel, EventKind, eventStem, findPending } from '../engine/index.ts';
+import {
+  byAge,
+  eventIdentity,
+  eventLabel,
+  EventKind,
+  eventStem,
+  findPending,
+} from '../engine/index.ts';
 import type { PendingEvent, Request, World } from '../engine/index.ts';
 import { writeFault, type Fault, type RequestFault, type WrittenStep } from '../faults/index.ts';
 import { findOldest, wantedOf, type Step } from '../trace/index.ts';
@@ -26,14 +33,26 @@ export function scheduleOf(world: World, steps: readonly Step[]): readonly Writt
     } else if (event === null) {
       return null;
     } else {
-      const isRequest = event.kind === EventKind.request && event.from < 0;
-      const line = isRequest ? requestLine(world, event) : stepName(world, event);
+      const line = isHandedOver(event) ? requestLine(world, event) : stepName(world, event);
       if (line === null) return null;
       written.push(line);
       world.perform(event);
     }
   }
   return written;
+}
+
+/** What `scheduleOf` has not told, for it has not arrived. In a run that goes on it will. */
+export function requestsUnderWay(world: World): WrittenStep[] {
+  const requests: PendingEvent[] = [];
+  world.schedule.each((event) => {
+    if (isHandedOver(event) && world.nodes[event.actor]?.status === 'up') requests.push(event);
+  });
+  return requests.toSorted(byAge).map((event) => requestLine(world, event));
+}
+
+function isHandedOver({ kind, from }: PendingEvent): boolean {
+  return kind === EventKind.request && from < 0;
 }
 
 function faultLine(world: World, fault: Fault): WrittenStep | null {

@@ -147,6 +147,19 @@ test('a search says when no operation of a client has ever succeeded', async () 
   expect(await search('schedule: [pause n1, pause n2]')).toMatch(never);
 });
 
+test('a standstill is kept with the request that is on its way when faults end', async () => {
+  const text = `name: no backup watches the primary
+protocol: pbft
+mutants: [pbft-backup-timer-not-started]
+cluster_config: { nodes: 4 }
+workload: { clients: 1 }
+seed: 1
+`;
+  await cli(['search', file('still.yaml', text), '--runs', '10', '--out', `${folder}/still/`]);
+  const { out } = await cli([`${folder}/still/still-1.yaml`, '--no-trace']);
+  expect(out).toContain('pbft/liveness violated');
+});
+
 describe('mistakes', () => {
   test('in the budget and the strategy are told all at once', async () => {
     const args = ['--runs', '0', '--jobs', 'two', '--polish', '-1', '--strategy', 'randomwalk'];

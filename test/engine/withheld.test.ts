@@ -6,19 +6,32 @@ import { cli, temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();
 
+const times = (steps: string) => Array(30).fill(steps).join();
+const stands = 'fire n1 election';
+const holds = /✓ holds +raft\/liveness/;
+
 test.each([
-  ['continue', /✓ holds +raft\/liveness/],
-  ['stop', /○ untested +raft\/liveness/],
-])('a schedule that withholds all votes does not blame Raft (%s)', async (after, verdict) => {
+  ['that never arrive', times(stands), '', holds],
+  ['that never arrive, to the end', times(stands), 'after_schedule: stop', /○ untested +raft/],
+  ['of short elections', times(stands), 'options: { election_timeout_ms: [20, 40] }', holds],
+  ['that are held', `${stands}, hold n2<-n1 RequestVote, ${times(stands)}`, '', holds],
+  [
+    'that come one election late',
+    `${stands}, ${times(`deliver n2<-n1 RequestVote, ${stands}, deliver n1<-n2 RequestVoteReply`)}`,
+    '',
+    holds,
+  ],
+])('Raft is not blamed for votes %s, nor in the replay', async (_which, steps, more, verdict) => {
   const [file, trace] = [join(folder, 'starved.yaml'), join(folder, 'starved.msgpack')];
   writeFileSync(
     file,
-    `name: nobody hears the candidate
+    `name: a candidate waits for a vote
 protocol: raft
-cluster_config: { nodes: 3 }
+cluster_config: { nodes: 2 }
+disk: { sync_ms: 0 }
 invariants: [raft/liveness]
-schedule: [${Array(30).fill('fire n1 election').join()}]
-after_schedule: ${after}
+schedule: [${steps}]
+${more}
 duration: 15s
 `,
   );

@@ -53,3 +53,23 @@ test('with f + 1 liars some run breaks what is promised (seeds 1 to 10)', () => 
   });
   expect(broken).toBeDefined();
 });
+
+// Its vote in a STATE is of the type `Checkpoin1`, and whoever keeps a proof sends it on.
+test("a liar's vote of an unknown type is no part of a proof (seed 54)", () => {
+  const text = `
+name: a liar corrupts the proof of a checkpoint
+protocol: pbft
+options:
+  { tentative: true, read_only: true, checkpoint_interval: 3, max_batch: 1, view_change_ms: 20 }
+cluster_config: { nodes: 6 }
+disk: { sync_ms: 0.5 }
+network_assumptions: { latency_ms: 5, duplicate: 0.1, byzantine: true }
+workload: { clients: 3, operations: bank }
+retry: { attempt_timeout_ms: 100, max_attempts: 2 }
+duration: 2s
+random_faults: { kinds: [partitions, messages], every: 400ms }
+faults: [{ at: 600ms, byzantine: n1, behaviours: [corrupt], for: 600ms }]
+`;
+  const { world, limits } = subjectOf(text, 'proof.yaml', catalogue).prepare('54');
+  expect(run(new World(world, timed), limits).violation).toBeNull();
+});

@@ -56,7 +56,8 @@ function strict(
   } else if (divergence !== null) {
     io.print(`${paint.bad(`${paint.no} diverged`)} ${divergedText(divergence)}\n`);
     io.print(`seed ${seed} · the first ${count(events, 'event')} are the same\n`);
-    if (moduleNamedIn(trace.header.scenario.text) !== null) io.print(unsteady);
+    // A compiled core has no way to the real clock or to chance.
+    if (moduleNamedIn(trace.header.scenario.text)?.endsWith('.wasm') === false) io.print(unsteady);
   } else {
     const all = isWhole ? 'the same run' : 'the part that is left is the same run';
     const sign = isWhole ? paint.good(paint.yes) : paint.warn(paint.open);
