@@ -30,6 +30,8 @@ export interface World extends WorldView {
   /** Null: nobody lies. */
   adversary: Adversary | null;
   lastFaultAt: number;
+  /** From this time on an event looks for what is withheld; see withheld.ts. */
+  nextLookAt: number;
   /** Parts of streams that cuts hold up, the oldest first; see streams.ts. */
   heldParts: readonly HeldPart[];
   observer: Observer | null;

@@ -54,7 +54,7 @@ class Cluster implements World {
   director: Director | null;
   adversary: Adversary | null = null;
   lastFaultAt = 0;
-  private nextLookAt = LOOK_US;
+  nextLookAt = LOOK_US;
   heldParts: readonly HeldPart[] = [];
   observer: Observer | null;
   counters: Counters = { events: 0, sent: 0, dropped: 0, byKind: new Int32Array(8) };

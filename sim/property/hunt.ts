@@ -44,6 +44,7 @@ export function searchOf(subject: Subject, options: HuntOptions): Search {
     leansOnClocks: driftBoundOf(world) !== null,
     assumesSynchrony: world.protocol.assumesSynchrony === true,
     runsPrograms: world.protocol.onKill !== undefined,
+    hasClients: world.clients !== null,
     writesTakeTime: world.disk.syncUs > 0,
     // Bounded liveness is checked, and no fault of a timeline comes when all is healed.
     promisesProgress: !hasTimeline(subject) && world.invariants.some(isEventual),
@@ -56,7 +57,7 @@ export function searchOf(subject: Subject, options: HuntOptions): Search {
     makeWorld: worldsOf(subject),
     scope: scopeOf(subject, { ...suited, ...scope }),
     portfolio: portfolioFor(portfolio, about),
-    probes: world.clients === null ? defaultProbes : [...defaultProbes, confirmed],
+    probes: about.hasClients ? [...defaultProbes, confirmed] : defaultProbes,
     seed,
   };
 }

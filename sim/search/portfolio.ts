@@ -124,6 +124,7 @@ export interface AboutWorld {
   readonly assumesSynchrony: boolean;
   /** Its nodes are ordinary programs: they read clocks, and may stand still. */
   readonly runsPrograms?: boolean;
+  readonly hasClients?: boolean;
 }
 
 /**
@@ -136,7 +137,7 @@ export interface AboutWorld {
  */
 export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio {
   const { mayLie, leansOnClocks, writesTakeTime, promisesProgress, assumesSynchrony } = about;
-  const { runsPrograms = false } = about;
+  const { runsPrograms = false, hasClients = false } = about;
   if (portfolio !== defaultPortfolio) return portfolio;
   if (assumesSynchrony) return { ...only(crashes), name: portfolio.name };
   // A core in which somebody lies owes nothing.
@@ -144,7 +145,7 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
     ...portfolio.arms,
     runsPrograms ? { arm: swarm, weight: 100 } : { arm: phases, weight: 400 },
   ];
-  const always = promisesProgress && !mayLie ? demandingProgress(usual) : usual;
+  const always = promisesProgress && !mayLie ? demandingProgress(usual, hasClients) : usual;
   const ordinary = leansOnClocks ? [...always, { arm: staleLeader, weight: 1500 }] : always;
   return {
     name: portfolio.name,
@@ -157,21 +158,20 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
 
 /**
  * Some random walks and phases go on with the demand, and all other runs are as they were. It takes
- * as many events as one or two walks.
+ * as many events as one or two walks, which counts for less beside the long runs of clients.
  */
-function demandingProgress(ordinary: Portfolio['arms']): Portfolio['arms'] {
+function demandingProgress(ordinary: Portfolio['arms'], hasClients: boolean): Portfolio['arms'] {
+  const demands = new Map([
+    [randomWalk, { arm: liveness, weight: 20 }],
+    [phases, { arm: phasesLiveness, weight: hasClients ? 130 : 50 }],
+  ]);
   return ordinary.flatMap(({ arm, weight }) => {
-    const demand = DEMANDS.get(arm);
+    const demand = demands.get(arm);
     return demand === undefined
       ? { arm, weight }
       : [{ arm, weight: weight - demand.weight }, demand];
   });
 }
-
-const DEMANDS = new Map([
-  [randomWalk, { arm: liveness, weight: 20 }],
-  [phases, { arm: phasesLiveness, weight: 50 }],
-]);
 
 /** A liar has to keep up one story over many messages: that takes a plan, or time. */
 function amongLiars(ordinary: Portfolio['arms']): Portfolio['arms'] {

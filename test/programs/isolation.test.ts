@@ -132,7 +132,7 @@ test('a program that waits by a loop of immediates sees time pass', async () => 
 test('a host that caches its directory, as graceful-fs does, keeps it to itself', async () => {
   const one = `import { resolve } from 'node:path'; console.log(resolve('x'));`;
   await runPrograms({ one });
-  const [real, folder] = [process.cwd, process.cwd()];
+  const [real, folder] = [process.cwd.bind(process), process.cwd()];
   let cached: string | undefined;
   process.cwd = () => (cached ??= real());
   try {
