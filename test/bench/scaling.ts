@@ -37,13 +37,15 @@ export const task: Task<null, number> = {
 export async function scalingBench(): Promise<object> {
   execSync('npm run --silent build');
   costOf([BUILT, 'run', 'test/examples/late.yaml', '--no-html', '--out', LONG_TRACE], [1]);
-  let [one, two, apart] = [0, 0, 0];
+  let one: Rates = { wall: 0, cpu: 0 };
+  let [two, apart] = [one, 0];
   for (let round = 0; round < ROUNDS; round++) {
-    one = Math.max(one, await rateOfProcess(1));
-    two = Math.max(two, await rateOfProcess(2));
-    const [first, second] = await Promise.all([rateOfProcess(1), rateOfProcess(1)]);
-    apart = Math.max(apart, first + second);
+    one = faster(one, await ratesOfProcess(1));
+    two = faster(two, await ratesOfProcess(2));
+    const [first, second] = await Promise.all([ratesOfProcess(1), ratesOfProcess(1)]);
+    apart = Math.max(apart, first.wall + second.wall);
   }
+  const processes = ratio(apart, one.wall);
   const whole = Object.entries(commands).map(([command, words]) => {
     const withJobs = (jobs: string) => costOf([BUILT, ...words.split(' '), '--jobs', jobs]);
     const [alone, both] = [withJobs('1'), withJobs('2')];
@@ -54,25 +56,39 @@ export async function scalingBench(): Promise<object> {
   const goals = [
     {
       what: 'search, two threads to one: runs/s',
-      measured: ratio(two, one),
+      measured: ratio(two.wall, one.wall),
       goal: { atLeast: 1.9 },
-      baseline: `one thread: ${Math.round(one)} runs/s; two processes: ${ratio(apart, one)}`,
-      limit: `two processes, which share only the machine, do ${ratio(apart, one)} times as much`,
+      baseline: `one thread: ${Math.round(one.wall)} runs/s; two processes: ${processes}`,
+      limit: `two processes, which share only the machine, do ${processes} times as much`,
+    },
+    {
+      what: 'search, two threads to one: runs per CPU second',
+      measured: ratio(two.cpu, one.cpu),
+      goal: { atLeast: 0.95 },
+      baseline: `one thread: ${Math.round(one.cpu)} runs per CPU second`,
+      limit: 'each thread compiles the engine for itself; the cores share their caches',
     },
   ];
   return { cores: availableParallelism(), whole, goals };
 }
 
-async function rateOfProcess(threads: number): Promise<number> {
-  const module = JSON.stringify(import.meta.url);
-  const script = `import(${module}).then(({ rateOf }) => rateOf(${threads})).then(console.log)`;
-  const args = [...process.execArgv, '--eval', script];
-  const env = { ...process.env, FORCE_COLOR: '0' };
-  return Number((await promisify(execFile)(process.execPath, args, { env })).stdout);
+/** Runs in a second of the wall clock, and of processor time. */
+type Rates = Readonly<Record<'wall' | 'cpu', number>>;
+
+function faster(one: Rates, other: Rates): Rates {
+  return one.wall > other.wall ? one : other;
 }
 
-/** @public Runs in a second of the wall clock. */
-export async function rateOf(threads: number): Promise<number> {
+async function ratesOfProcess(threads: number): Promise<Rates> {
+  const module = JSON.stringify(import.meta.url);
+  const script = `import(${module}).then(({ ratesOf }) => ratesOf(${threads}))
+    .then(JSON.stringify).then(console.log)`;
+  const args = [...process.execArgv, '--eval', script];
+  return JSON.parse((await promisify(execFile)(process.execPath, args)).stdout) as Rates;
+}
+
+/** @public Called in a process of its own. */
+export async function ratesOf(threads: number): Promise<Rates> {
   const parts = inOrder(task, null, { count: Infinity, jobs: { threads, isLazy: false } });
   const playFor = async (ms: number) => {
     let runs = 0;
@@ -83,10 +99,11 @@ export async function rateOf(threads: number): Promise<number> {
   };
   // The second part is the worker's first.
   for (const ms of [0, 0, WARM_MS]) await playFor(ms);
-  const since = performance.now();
-  const rate = (1000 * (await playFor(MEASURED_MS))) / (performance.now() - since);
+  const [since, usage] = [performance.now(), process.cpuUsage()];
+  const runs = await playFor(MEASURED_MS);
+  const [wallMs, { user, system }] = [performance.now() - since, process.cpuUsage(usage)];
   await parts.return();
-  return rate;
+  return { wall: (1000 * runs) / wallMs, cpu: (1e6 * runs) / (user + system) };
 }
 
 function ratio(a: number, b: number): number {

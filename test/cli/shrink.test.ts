@@ -115,7 +115,7 @@ describe('schism mutants', () => {
   });
 
   test('tells people the lengths, the best known one as well', async () => {
-    const args = ['mutants', '--only', 'startup-split-brain', '--seeds', '1'];
+    const args = ['mutants', '--only', 'startup-split-brain', '--budget', '5s', '--seeds', '1'];
     const { code, out } = await cli([...args, '--strategy', 'random-walk']);
     expect(code).toBe(0);
     expect(out).toMatch(/✓ startup-split-brain {2}5 nodes {2}raft\/election-safety/);
@@ -125,7 +125,7 @@ describe('schism mutants', () => {
 
   test('searches each of the cluster sizes that are large enough for an error', async () => {
     const only = 'quorum-half,quorum-third';
-    const args = ['mutants', '--only', only, '--nodes', '3,5', '--seeds', '1'];
+    const args = ['mutants', '--only', only, '--nodes', '3,5', '--budget', '5s', '--seeds', '1'];
     const { code, out } = await cli([...args, '--json']);
     expect(code).toBe(0);
     const { mutants } = JSON.parse(out) as { mutants: { id: string; nodes: number }[] };

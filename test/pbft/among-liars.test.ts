@@ -64,12 +64,15 @@ describe.each([
   });
 });
 
-test('a search finds that backups order like a primary where nobody minds', () => {
-  const mutant = mutants().find(({ id }) => id === 'pbft-preprepare-any-sender') as MutantEntry;
+test.each([
+  ['pbft-preprepare-any-sender', 'pbft/one-pre-prepare'],
+  ['pbft-tentative-f1', 'pbft/believed-is-prepared'],
+])('a search finds that %s violates %s', (name, invariant) => {
+  const mutant = mutants().find(({ id }) => id === name) as MutantEntry;
   const entry = catalogue.protocols.get('pbft') as ProtocolEntry;
   const subject = subjectOf(writeYaml(mutantScenario(mutant, entry)), 'any.yaml', catalogue);
-  const { found } = explore(searchOf(subject, { seed: '2' }), { runs: 1024 });
-  expect(found?.violation.invariant).toBe('pbft/one-pre-prepare');
+  const { found } = explore(searchOf(subject, { seed: '1' }), { runs: 1024 });
+  expect(found?.violation.invariant).toBe(invariant);
 });
 
 const twoOfFour = `
@@ -85,7 +88,7 @@ beyond_tolerance: true
 
 test('with f + 1 liars a search finds two correct replicas that prepare different requests', () => {
   const subject = subjectOf(twoOfFour, 'two-of-four.yaml', catalogue);
-  const { found } = explore(searchOf(subject, { seed: '3', scope: { lies: 8 } }), { runs: 4096 });
+  const { found } = explore(searchOf(subject, { seed: '1', scope: { lies: 8 } }), { runs: 4096 });
   expect(found).not.toBe(null);
   if (found === null) return;
   const shrunk = shrink(shrinkRequestOf(catchOf(subject, found)));

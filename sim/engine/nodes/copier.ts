@@ -30,7 +30,7 @@ function compile(fields: readonly string[]): Copier {
         `${name}: state[${name}] === last?.[${name}] ? state[${name}] : clone(state[${name}])`,
     );
   try {
-    // oxlint-disable-next-line typescript/no-implied-eval
+    // oxlint-disable-next-line typescript/no-implied-eval -- a literal has a fixed shape
     const make = new Function('clone', `return (state, last) => ({ ${parts.join(', ')} })`);
     return (make as (copy: typeof clone) => Copier)(clone);
   } catch (error) {
