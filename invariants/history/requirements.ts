@@ -42,10 +42,15 @@ const modelNames: Readonly<Record<OperationsKind, string | null>> = {
   bank: 'bank',
 };
 
+/** A search asks at every answer. */
+const made = new Map<string, Model | null>();
+
 /** The model for operations of this kind; null for transactions. */
 export function modelOf(kind: OperationsKind): Model | null {
   const name = modelNames[kind];
-  return name === null ? null : (models[name]?.() ?? null);
+  if (name === null) return null;
+  if (!made.has(name)) made.set(name, models[name]?.() ?? null);
+  return made.get(name) ?? null;
 }
 
 /** Every operation seems to happen at one instant between its call and its answer. */

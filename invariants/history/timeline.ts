@@ -1,6 +1,6 @@
 /** The order of a history's events as small integers, which the searches work on. */
 import type { History } from '../../sim/history/index.ts';
-import { at, floatAt, item } from './arrays.ts';
+import { at, item } from './arrays.ts';
 
 /** The position of an operation that never returned: after everything. */
 export const never = 0x7fffffff;
@@ -22,31 +22,28 @@ export function timelineOf(history: History): Timeline {
   const count = history.length;
   const call = new Int32Array(count);
   const end = new Int32Array(count).fill(never);
-  const invokedAt = new Float64Array(count);
-  const completedAt = new Float64Array(count);
-  const order = new Int32Array(count);
-  const completed = new Int32Array(count);
+  const invokedAt = history.map((operation) => operation.invokedAt);
+  const completedAt = history.map((operation) => operation.completedAt ?? Infinity);
   let [called, returned] = [0, 0];
-  for (let index = 0; index < count; index += 1) {
-    const operation = item(history, index);
-    if (operation.outcome === 'fail') continue;
-    invokedAt[index] = operation.invokedAt;
-    order[called] = index;
-    called += 1;
-    if (operation.outcome !== 'ok') continue;
-    completedAt[index] = operation.completedAt ?? Infinity;
-    completed[returned] = index;
-    returned += 1;
+  for (const { outcome } of history) {
+    if (outcome !== 'fail') called += 1;
+    if (outcome === 'ok') returned += 1;
   }
-  const calls = order.subarray(0, called);
-  const returns = completed.subarray(0, returned);
+  // Of their exact lengths: a view of a short typed array costs more than a short history.
+  const calls = new Int32Array(called);
+  const returns = new Int32Array(returned);
+  for (let index = count - 1, toCall = called, toReturn = returned; index >= 0; index -= 1) {
+    const { outcome } = item(history, index);
+    if (outcome !== 'fail') calls[--toCall] = index;
+    if (outcome === 'ok') returns[--toReturn] = index;
+  }
   sortByTime(calls, invokedAt);
   sortByTime(returns, completedAt);
   let position = 0;
   let done = 0;
   for (const index of calls) {
-    const moment = floatAt(invokedAt, index);
-    for (; done < returned && floatAt(completedAt, at(returns, done)) < moment; done += 1) {
+    const moment = item(invokedAt, index);
+    for (; done < returned && item(completedAt, at(returns, done)) < moment; done += 1) {
       end[at(returns, done)] = position;
       position += 1;
     }
@@ -67,19 +64,19 @@ const mostMoves = 64;
  * Sorts indices by time, then by index. Histories come nearly in order: an operation is overtaken
  * by those concurrent with it only, so insertion costs next to nothing.
  */
-function sortByTime(order: Int32Array, times: Float64Array): void {
+function sortByTime(order: Int32Array, times: readonly number[]): void {
   let left = mostMoves * order.length;
   for (let i = 1; i < order.length; i += 1) {
     const index = at(order, i);
-    const time = floatAt(times, index);
+    const time = item(times, index);
     let place = i;
-    for (; place > 0 && floatAt(times, at(order, place - 1)) > time; place -= 1) {
+    for (; place > 0 && item(times, at(order, place - 1)) > time; place -= 1) {
       order[place] = at(order, place - 1);
       left -= 1;
     }
     order[place] = index;
     if (left >= 0) continue;
-    order.sort((a, b) => floatAt(times, a) - floatAt(times, b) || a - b);
+    order.sort((a, b) => item(times, a) - item(times, b) || a - b);
     return;
   }
 }

@@ -2,6 +2,7 @@
  * Clients: they send to the node that they believe to lead (or, where nobody leads, to anyone),
  * follow hints, retry by the specification's retry_config and say honestly how an operation ended.
  */
+import { merged } from '../../sim/engine/index.ts';
 import type {
   ClientEffects,
   ClientProtocol,
@@ -114,7 +115,7 @@ export function clientOf(policy: ClientPolicy): ClientProtocol<ClientState> {
       const { request } = state;
       if (request === null) return;
       if (timer === 'retry') {
-        send(state, { ...request, attempt: request.attempt + 1 }, effects);
+        send(state, again(request), effects);
         return;
       }
       state.waiting = false;
@@ -154,12 +155,16 @@ function afterError(
   }
   if (isRedirect && !state.redirected) {
     state.redirected = true;
-    send(state, { ...request, attempt: attempt + 1 }, effects);
+    send(state, again(request), effects);
     return;
   }
   state.redirected = false;
   const delayMs = retryDelayMs(retry, attempt, (bound) => effects.choose(bound));
   effects.setTimer('retry', delayMs, delayMs);
+}
+
+function again(request: Request): Request {
+  return merged(request, { attempt: request.attempt + 1 });
 }
 
 function send(state: ClientState, request: Request, effects: ClientEffects): void {

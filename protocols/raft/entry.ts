@@ -7,7 +7,7 @@ import { mutantEntry } from '../common/entry.ts';
 import type { Entry } from './messages.ts';
 import { mutatedRaft, raftMutants } from './mutants/index.ts';
 import { scaledOptions, type RaftOptions } from './options.ts';
-import { erase, nodeName } from '../../sim/engine/index.ts';
+import { erase, merged, nodeName } from '../../sim/engine/index.ts';
 import type {
   ClusterFacts,
   InitialNode,
@@ -140,8 +140,8 @@ function options(
   const { nodes, latencyMs, syncMs, deduplicate, dedupWindowMs } = facts;
   const [electionTimeoutMinMs, electionTimeoutMaxMs] = written.election_timeout_ms ?? [];
   const heartbeatMs = electionTimeoutMinMs && Math.max(1, Math.floor(electionTimeoutMinMs / 3));
-  return Object.assign(
-    { ...scaledOptions(nodes, latencyMs, syncMs), deduplicate, dedupWindowMs },
+  const all = Object.assign(
+    merged(scaledOptions(nodes, latencyMs, syncMs), { deduplicate, dedupWindowMs }),
     ...needed,
     defined({
       members: written.members && Object.freeze(written.members),
@@ -165,6 +165,8 @@ function options(
       snapshotChunkSize: written.snapshot_chunk,
     }),
   ) as RaftOptions;
+  // All servers and all their lives share what `sparse` makes of frozen options.
+  return Object.freeze(all);
 }
 
 function optionProblems(writtenOptions: Readonly<Record<string, unknown>>, count: number) {

@@ -1,5 +1,5 @@
 /** What can be chosen about a Raft cluster, in milliseconds and counts. */
-import type { NodeId } from '../../sim/engine/index.ts';
+import { merged, type NodeId } from '../../sim/engine/index.ts';
 
 /**
  * How `get` is answered. `log`: as a command through the log. `read-index`: by the leader, once a
@@ -119,7 +119,7 @@ export function optionsOf({ options }: { readonly options: SparseOptions }): Raf
   if (options === last.options) return last.whole;
   let whole = complete.get(options);
   if (whole === undefined) {
-    whole = Object.freeze({ ...defaultOptions, ...options });
+    whole = Object.freeze(merged(defaultOptions, options));
     complete.set(options, whole);
   }
   last.options = options;

@@ -13,22 +13,32 @@ export function clone<T>(value: T): T {
   if (isForkable(value)) return value.fork() as unknown as T;
   if (Object.isFrozen(value)) return value;
   if (Array.isArray(value)) {
-    const copy = new Array<unknown>(value.length);
-    for (let i = 0; i < value.length; i++) copy[i] = clone<unknown>(value[i]);
+    // Of the same kind as the original: `new Array` would make one with holes.
+    const copy: unknown[] = value.slice();
+    for (let i = 0; i < copy.length; i++) {
+      const item = copy[i];
+      if (typeof item === 'object' && item !== null) copy[i] = clone(item);
+    }
     return copy as T;
   }
-  const copy: Record<string, unknown> = {};
-  for (const field of Object.keys(value)) {
-    const content = clone((value as Record<string, unknown>)[field]);
-    // An assignment to __proto__ would make no field.
-    if (field === '__proto__') return cloneByEntries(value);
-    copy[field] = content;
+  // Built field by field, an object of some twenty fields would become a hash table.
+  const copy = { ...value } as Record<string, unknown>;
+  for (const field in copy) {
+    const content = copy[field];
+    if (typeof content === 'object' && content !== null) copy[field] = clone(content);
   }
   return copy as T;
 }
 
-function cloneByEntries<T extends object>(value: T): T {
-  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, clone(part)])) as T;
+/**
+ * `{ ...base, ...more }` for hot paths. Node 20 gives such an object a shape that no other has, as
+ * soon as it gains a field or is frozen: that takes ten times as long, and slows all who read it.
+ */
+export function merged<Base extends object, const More extends object>(
+  base: Base,
+  more: More,
+): Omit<Base, keyof More> & More {
+  return Object.assign({}, base, more);
 }
 
 /** A copy of the named fields only: what persist() writes. */

@@ -6,7 +6,7 @@ export { overdueBefore } from './choices/lateness.ts';
 export { enabled, mayHappen, waitsFor } from './choices/may-happen.ts';
 export { timed, valueOf } from './choices/strategy.ts';
 export type { DrawKey, Enabled, Outcome, RunInfo, Strategy } from './choices/strategy.ts';
-export { clone, deepFreeze, isForkable, pick } from './clone.ts';
+export { clone, deepFreeze, isForkable, merged, pick } from './clone.ts';
 export { erase } from './erase.ts';
 export { EventQueue } from './event-queue.ts';
 export {

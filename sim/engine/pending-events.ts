@@ -180,8 +180,11 @@ export class PendingEvents {
   timerEvent(timer: TimerRecord): PendingEvent {
     const event = this.slots[timer.slot] as PendingEvent;
     if (event.at === timer.deadline && event.cause === timer.cause) return event;
-    const fresh = { ...event, at: timer.deadline, cause: timer.cause };
-    this.slots[timer.slot] = fresh;
+    // A spread would give it another shape than events have.
+    const { kind, actor, from, payload, name, key, id, slot } = event;
+    const { deadline: at, cause } = timer;
+    const fresh = { kind, at, actor, from, payload, name, key, cause, id, slot };
+    this.slots[slot] = fresh;
     return fresh;
   }
 

@@ -53,7 +53,9 @@ export function run(world: World, limits: Limits, choices?: Choices): RunResult 
       : runUntimed(world, limits, choices ?? new Choices());
   // Where nothing can happen any more time passes all the same.
   const isOver = reason === 'time' || (reason === 'quiet' && strategy.order === 'timed');
-  if (isOver && limits.untilUs < Infinity) world.now = limits.untilUs;
+  // `max` gives a small integer as such. As a float it would change the shape of all that holds a
+  // time, and V8 would compile most of the engine again.
+  if (isOver && limits.untilUs < Infinity) world.now = Math.max(0, limits.untilUs);
   if (reason === 'time' || reason === 'quiet') world.finish(isOver);
   const { violation } = world;
   const events = world.counters.events - first;

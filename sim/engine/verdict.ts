@@ -60,14 +60,18 @@ function report(world: World, invariant: string, actor: number, finding: Finding
 }
 
 /** By node: what changes when a fault strikes it. */
-export function livesOf(nodes: readonly NodeView[]): readonly string[] {
-  return nodes.map(({ status, incarnation }) => `${status} ${incarnation}`);
+export function livesOf(nodes: readonly NodeView[]): readonly number[] {
+  return nodes.map(lifeOf);
+}
+
+function lifeOf({ status, incarnation }: NodeView): number {
+  return 3 * incarnation + (status === 'up' ? 0 : status === 'paused' ? 1 : 2);
 }
 
 /** The one node whose life a fault has changed; -1 when there are none or several. */
-export function struckBetween(before: readonly string[], after: readonly string[]): number {
-  const struck = after.flatMap((life, node) => (life === before[node] ? [] : [node]));
-  return struck.length === 1 ? (struck[0] as number) : -1;
+export function struckSince(before: readonly number[], nodes: readonly NodeView[]): number {
+  const struck = nodes.filter((node) => lifeOf(node) !== before[node.index]);
+  return struck.length === 1 ? (struck[0] as NodeView).index : -1;
 }
 
 function judgeNode(world: World, node: number, blamed: number): void {

@@ -31,7 +31,7 @@ import { EndlessError, takeSteps } from './steps.ts';
 import type { HeldPart } from './event.ts';
 import type { Strategy } from './choices/strategy.ts';
 import { Transport } from './network/transport.ts';
-import { judgeAll, judgeEnd, judgeEvent, livesOf, struckBetween } from './verdict.ts';
+import { judgeAll, judgeEnd, judgeEvent, livesOf, struckSince } from './verdict.ts';
 import type { NodeView, Observer } from './view.ts';
 import { isWithholding, LOOK_US } from './choices/withheld.ts';
 
@@ -276,7 +276,7 @@ class Cluster implements World {
     const lives = livesOf(this.nodes);
     const threw = this.handle(fault);
     if (this.heldParts.length > 0) this.transport.retry();
-    judgeEvent(this, fault, struckBetween(lives, livesOf(this.nodes)), threw);
+    judgeEvent(this, fault, struckSince(lives, this.nodes), threw);
   }
 
   /** Calls the handler; returns what it threw, if it threw. */

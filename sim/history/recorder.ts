@@ -12,7 +12,8 @@ import type { History, Operation } from './operation.ts';
 
 /** What clients of this simulator did and saw. */
 export type ClientHistory = History<Command, Plain>;
-type ClientOperation = Operation<Command, Plain>;
+type ClientOperation = { -readonly [Field in keyof Made]: Made[Field] };
+type Made = Operation<Command, Plain>;
 
 export type Confirmed = Pick<Request, 'client' | 'sequence' | 'command'>;
 
@@ -99,7 +100,7 @@ export class Recorder implements HistorySink {
         open.set(note.client, operations.length);
         operations.push(begin(note));
       } else if (begun !== undefined) {
-        operations[begun] = end(operations[begun] as ClientOperation, note);
+        end(operations[begun] as ClientOperation, note);
       }
     }
     return operations;
@@ -141,22 +142,14 @@ function begin({ client, what, at, event }: Note): ClientOperation {
 }
 
 /** Completes what `begin` has made, in place. */
-function end(operation: ClientOperation, { what, at, event }: Note): ClientOperation {
+function end(operation: ClientOperation, { what, at, event }: Note): void {
   const completion = what as Completion;
-  const { type } = completion;
-  if (type === 'ok') {
-    const { value } = completion;
-    return Object.assign(operation, {
-      outcome: type,
-      output: value,
-      completedAt: at,
-      completeEvent: event,
-    });
-  }
-  const { error } = completion;
+  operation.outcome = completion.type;
+  if (completion.type === 'ok') operation.output = completion.value;
+  else operation.error = completion.error;
   // Nobody knows when an `info` operation ends, although its client has stopped waiting.
-  const completedAt = type === 'fail' ? at : null;
-  return Object.assign(operation, { outcome: type, error, completedAt, completeEvent: event });
+  if (completion.type !== 'info') operation.completedAt = at;
+  operation.completeEvent = event;
 }
 
 function mixNote(hash: number, { client, sequence, what, isEnd }: Note, lane: number): number {

@@ -47,13 +47,13 @@ export function inModelWords(
   history: ClientHistory,
   kind: OperationsConfig['kind'],
 ): History<object, Value> {
+  if (words[kind] === unchanged) return history;
   const { input, output } = words[kind];
   return history.map((operation): Operation<object, Value> => {
     const { input: command, output: answer } = operation;
-    const translated =
-      answer === undefined
-        ? { input: input(command) }
-        : { input: input(command), output: output(command, answer) };
-    return Object.assign({}, operation, translated) as Operation<object, Value>;
+    // A spread that gains no field is a copy of memory.
+    return answer === undefined
+      ? { ...operation, input: input(command) }
+      : { ...operation, input: input(command), output: output(command, answer) };
   });
 }

@@ -29,7 +29,9 @@ export interface Partition {
 /** Splits a history by the model's keys: indices into the history, by call order. O(n). */
 export function partitionsOf(history: History, model: Model, timeline: Timeline): number[][] {
   const byKey = new Map<string, number[]>();
-  const all = Array.from(timeline.order);
+  const all: number[] = [];
+  // Several times as fast as `Array.from`.
+  for (const index of timeline.order) all.push(index);
   if (model.partitionBy === undefined) return [all];
   for (const index of all) {
     const key = model.partitionBy(item(history, index).input);

@@ -77,11 +77,14 @@ const REPEAT_US = 200_000;
 /** The rules in force and, for FIFO links, what each link last delivered. */
 export class Network {
   readonly config: NetworkConfig;
+  private readonly isUniform: boolean;
   private rules: readonly Rule[];
   private lastArrival: Map<number, number> | null;
 
   constructor(config: NetworkConfig, rules: readonly Rule[] = []) {
     this.config = config;
+    const { shape, fifo, duplicatePpm, regions } = config;
+    this.isUniform = shape === 'uniform' && !fifo && duplicatePpm === 0 && regions === null;
     this.rules = rules;
     this.lastArrival = config.fifo ? new Map() : null;
   }
@@ -105,14 +108,7 @@ export class Network {
 
   /** Whether nothing acts on a message but loss by chance and one uniform latency. */
   get isPlain(): boolean {
-    const { shape, fifo, duplicatePpm, regions } = this.config;
-    return (
-      this.rules.length === 0 &&
-      shape === 'uniform' &&
-      !fifo &&
-      duplicatePpm === 0 &&
-      regions === null
-    );
+    return this.isUniform && this.rules.length === 0;
   }
 
   has(name: string): boolean {

@@ -173,7 +173,9 @@ export class Disk {
     // Durable fields and queued writes are never changed in place: sharing them is safe.
     copy.durable = this.durable;
     copy.believed = this.believed;
-    copy.writes = this.writes.map((write) => ({ ...write, outbox: write.outbox?.slice() ?? null }));
+    for (const { token, fields, barrier, outbox } of this.writes) {
+      copy.write({ token, fields, barrier, outbox: outbox?.slice() ?? null });
+    }
     copy.syncing = this.syncing;
     copy.nextToken = this.nextToken;
     copy.faults = { ...this.faults };

@@ -102,7 +102,9 @@ export class ClientRuntime {
 
 function forkTimers(timers: Timers): Timers {
   const copy: Timers = new Map();
-  for (const [name, record] of timers) copy.set(name, { ...record });
+  for (const [id, { name, key, armed, deadline, queuedAt, slot, cause }] of timers) {
+    copy.set(id, { name, key, armed, deadline, queuedAt, slot, cause });
+  }
   return copy;
 }
 

@@ -1,5 +1,5 @@
 /** Ends all faults of a family at once. */
-import type { World } from '../../engine/index.ts';
+import { merged, type World } from '../../engine/index.ts';
 import { endByzantine } from './liars.ts';
 import { setClocks } from './clocks.ts';
 import { reviveNodes } from './nodes.ts';
@@ -28,5 +28,5 @@ export function performHeal(world: World, fault: HealFault): Performed {
     const ended = heal(world);
     if (ended.length > 0) healed[what] = ended;
   }
-  return { done: { ...fault, healed }, undo: null };
+  return { done: merged(fault, { healed }), undo: null };
 }

@@ -24,8 +24,8 @@ export function performRepeat(world: World, fault: Kind<'repeat'>): Performed {
 
 /** The oldest of exactly this content, else the oldest of this receiver, sender and type. */
 export function findMessage(world: World, identity: string): PendingEvent | null {
-  const [stem = '', hash] = identity.split('#');
-  const [to = '', from = ''] = (stem.split(' ')[0] as string).split('<-');
+  const [stem, hash] = cut(identity, '#');
+  const [to, from = ''] = cut(cut(stem, ' ')[0], '<-');
   const actor = world.actorIndex.get(to);
   const sender = world.actorIndex.get(from) ?? -1;
   const content = hash === undefined ? null : Number.parseInt(hash, 16) | 0;
@@ -37,6 +37,12 @@ export function findMessage(world: World, identity: string): PendingEvent | null
   like.sort(byAge);
   const isExact = ({ payload }: PendingEvent) => keptContentHash(payload as object) === content;
   return (like.length > 1 ? like.find(isExact) : undefined) ?? like[0] ?? null;
+}
+
+/** Before and behind the first mark; `split` takes several times as long. */
+function cut(text: string, mark: string): readonly [string, string?] {
+  const at = text.indexOf(mark);
+  return at < 0 ? [text] : [text.slice(0, at), text.slice(at + mark.length)];
 }
 
 function nothingThere(fault: OneMessageFault): Performed {

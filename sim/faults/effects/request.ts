@@ -12,14 +12,13 @@ export function performRequest(world: World, fault: RequestFault): Performed {
   const [node] = resolveNodes(world, [fault.node]);
   if (node === undefined) return { done: { ...fault, skipped: 'no such node' }, undo: null };
   // The number of this event: it grows from request to request.
-  const content = { client: CLIENT, sequence: world.eventIndex, command: fault.command };
-  const signs = world.protocol.signsRequests === true;
-  const request: Request = {
-    ...content,
-    attempt: 1,
-    ...(signs ? { signature: signAs(world, CLIENT, content) } : {}),
-  };
-  const { eventIndex, now, schedule } = world;
-  schedule.add(EventKind.request, now, node, -1, request, '', '', eventIndex);
+  const { eventIndex: sequence } = world;
+  const { command } = fault;
+  const request: Request = { client: CLIENT, sequence, command, attempt: 1 };
+  if (world.protocol.signsRequests === true) {
+    const signature = signAs(world, CLIENT, { client: CLIENT, sequence, command });
+    Object.assign(request, { signature });
+  }
+  world.schedule.add(EventKind.request, world.now, node, -1, request, '', '', sequence);
   return { done: { ...fault, node: world.nodeIds[node] }, undo: null };
 }
