@@ -1,4 +1,5 @@
 /** Eventual convergence: seen from inside (replicas) and from outside (reads). */
+import { merged } from '../../sim/engine/index.ts';
 import type { History, Value } from '../../sim/history/index.ts';
 import { evidenceOf } from './evidence.ts';
 import { tell } from './explain.ts';
@@ -61,11 +62,11 @@ export function checkConvergence(
   const { quiescentAt } = options;
   const base = { algorithm: 'final reads', operations: history.length, configurations: 0 };
   if (quiescentAt === undefined)
-    return { ...base, verdict: 'unknown', exhausted: 'the run: it ended before quiescence' };
+    return merged(base, { verdict: 'unknown', exhausted: 'the run: it ended before quiescence' });
   const verdict = judge(history, model, quiescentAt);
   if (verdict === 'unknown')
-    return { ...base, verdict, exhausted: 'the reads: none came after quiescence' };
-  if (verdict === 'valid' || options.counterexample === false) return { ...base, verdict };
+    return merged(base, { verdict, exhausted: 'the reads: none came after quiescence' });
+  if (verdict === 'valid' || options.counterexample === false) return merged(base, { verdict });
   const found = shrink({
     history,
     weaken: weakenFor(model),

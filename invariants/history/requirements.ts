@@ -1,4 +1,5 @@
 /** The consistency levels of the specification, each as a check of what clients saw in a run. */
+import { merged } from '../../sim/engine/index.ts';
 import { inModelWords } from '../../sim/history/index.ts';
 import type { ClientHistory, History, OperationsConfig } from '../../sim/history/index.ts';
 import { checkCausal } from './causal/check.ts';
@@ -58,7 +59,7 @@ export const linearizable: Requirement = (history, kind, options = {}) => {
   const words = inModelWords(history, kind);
   const model = modelOf(kind);
   if (model !== null) return checkLinearizable(words, model, options);
-  return checkListAppend(words, { ...options, level: 'strict-serializable' });
+  return checkListAppend(words, merged(options, { level: 'strict-serializable' }));
 };
 
 /** All clients' operations fit one order that keeps each client's own. */
@@ -66,7 +67,7 @@ export const sequential: Requirement = (history, kind, options = {}) => {
   const words = inModelWords(history, kind);
   const model = modelOf(kind);
   if (model !== null) return checkSequential(words, model, options);
-  return checkListAppend(words, { ...options, level: 'strong-session-serializable' });
+  return checkListAppend(words, merged(options, { level: 'strong-session-serializable' }));
 };
 
 /**
@@ -78,7 +79,7 @@ export function isolation(level: string): Requirement {
     const model = modelOf(kind);
     const words = inModelWords(history, kind);
     if (model !== null) return checkLinearizable(words, model, options);
-    return checkListAppend(words, { ...options, level });
+    return checkListAppend(words, merged(options, { level }));
   };
 }
 
@@ -97,10 +98,8 @@ export const eventual: Requirement = (history, kind, { settling, ...options } = 
   const updatedAt = lastUpdate(words);
   if (updatedAt === null) return checkConvergence(words, model, options);
   const { since, forUs } = settling ?? { since: 0, forUs: 0 };
-  return checkConvergence(words, model, {
-    ...options,
-    quiescentAt: Math.max(updatedAt, since) + forUs,
-  });
+  const quiescentAt = Math.max(updatedAt, since) + forUs;
+  return checkConvergence(words, model, merged(options, { quiescentAt }));
 };
 
 /** One of the guarantees of a session, or several. */

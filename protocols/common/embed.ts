@@ -4,6 +4,7 @@
  * group, what it writes lies in a part of the node's disk. The registry injects the inner one.
  */
 import {
+  merged,
   pick,
   type AnyMessage,
   type AnyProtocol,
@@ -261,7 +262,7 @@ class Scoped implements Effects<AnyMessage, string> {
     const { name } = this.group;
     const inner = this.host.groups[name];
     if (inner !== undefined) {
-      this.host.disks = { ...this.host.disks, [name]: pick(inner, this.inner.durable) };
+      this.host.disks = merged(this.host.disks, { [name]: pick(inner, this.inner.durable) });
     }
     const token = this.effects.persist(options);
     this.host.tokens.push({ token, group: name });

@@ -1,4 +1,5 @@
 /** The messages of Castro and Liskov, §4; what is signed, and how each reads in a few words. */
+import { merged } from '../../sim/engine/index.ts';
 import type {
   Authenticator,
   Command,
@@ -135,7 +136,7 @@ export function requestPayload({ client, sequence, command }: Omit<SignedRequest
 
 /** What the code for one receiver covers. */
 export function codePayload(request: Omit<SignedRequest, 'signature'>, receiver: NodeId) {
-  return { ...requestPayload(request), receiver };
+  return merged(requestPayload(request), { receiver });
 }
 
 export function orderPayload(order: Omit<OrderHeader, 'signature'>) {

@@ -1,5 +1,5 @@
 /** New views: Castro and Liskov, §4.4. How a view begins, and how everybody checks that. */
-import { deepFreeze } from '../../sim/engine/index.ts';
+import { deepFreeze, merged } from '../../sim/engine/index.ts';
 import { reach } from './checkpoint.ts';
 import { nullDigest } from './digest.ts';
 import { reviseTentative } from './execution.ts';
@@ -68,7 +68,7 @@ export function beginView(
   const prePrepares = plan.assignments.map((assignment) => signOrder(assignment, effects));
   const type = 'NewView' as const;
   const content = { type, view, viewChanges, prePrepares, replica: effects.self };
-  const message: NewView = deepFreeze({ ...content, signature: effects.sign(content) });
+  const message: NewView = deepFreeze(merged(content, { signature: effects.sign(content) }));
   effects.log({ event: 'leader_elected', term: view });
   enterView(rules, state, message, plan, effects);
   effects.persist();

@@ -1,5 +1,5 @@
 /** View changes: Castro and Liskov, §4.4 and §4.5.2. How a view ends. */
-import { deepFreeze } from '../../sim/engine/index.ts';
+import { deepFreeze, merged } from '../../sim/engine/index.ts';
 import type { PbftEffects, ViewChange } from './messages.ts';
 import { beginView, isViewChangeValid } from './new-view.ts';
 import { quorumOf, type PbftRules } from './rules.ts';
@@ -44,7 +44,7 @@ function viewChangeOf(rules: PbftRules, state: PbftState, effects: PbftEffects):
     prepared: rules.preparedSince(slots, stable.sequence),
     replica: effects.self,
   };
-  return deepFreeze({ ...content, signature: effects.sign(content) });
+  return deepFreeze(merged(content, { signature: effects.sign(content) }));
 }
 
 export function onViewChange(

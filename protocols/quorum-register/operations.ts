@@ -1,5 +1,5 @@
 /** The operations that a node coordinates: how they begin and end, and who is asked once more. */
-import type { Response } from '../../sim/engine/index.ts';
+import { merged, type Response } from '../../sim/engine/index.ts';
 import type { RegisterEffects } from './messages.ts';
 import { sendToMissing, type Operation, type RegisterState } from './state.ts';
 
@@ -13,7 +13,7 @@ export function finish(state: RegisterState, operation: Operation, effects: Regi
   const { type, client, sequence, version } = operation;
   const write = state.writes.get(client);
   if (type === 'write' && write?.sequence === sequence) {
-    state.writes.set(client, { ...write, acknowledged: true });
+    state.writes.set(client, merged(write, { acknowledged: true }));
   }
   close(state, operation, { type: 'ok', value: type === 'read' ? version.value : null }, effects);
 }

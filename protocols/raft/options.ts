@@ -119,7 +119,7 @@ export function optionsOf({ options }: { readonly options: SparseOptions }): Raf
   if (options === last.options) return last.whole;
   let whole = complete.get(options);
   if (whole === undefined) {
-    whole = Object.freeze(merged(defaultOptions, options));
+    whole = Object.freeze(merged(defaultOptions, options) as RaftOptions);
     complete.set(options, whole);
   }
   last.options = options;

@@ -23,7 +23,7 @@ export function clone<T>(value: T): T {
   }
   // Built field by field, an object of some twenty fields would become a hash table.
   const copy = { ...value } as Record<string, unknown>;
-  for (const field in copy) {
+  for (const field of Object.keys(copy)) {
     const content = copy[field];
     if (typeof content === 'object' && content !== null) copy[field] = clone(content);
   }

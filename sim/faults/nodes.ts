@@ -60,7 +60,8 @@ function leaderOf(world: World): number {
 
 /** 0, 1, … in drawn order (Fisher and Yates). */
 export function shuffled(count: number, draw: (bound: number) => number): number[] {
-  const order = Array.from({ length: count }, (_, i) => i);
+  const order: number[] = [];
+  for (let i = 0; i < count; i++) order.push(i);
   for (let i = count - 1; i > 0; i--) {
     const j = draw(i + 1);
     const swap = order[i] as number;

@@ -47,13 +47,13 @@ export function inModelWords(
   history: ClientHistory,
   kind: OperationsConfig['kind'],
 ): History<object, Value> {
-  if (words[kind] === unchanged) return history;
   const { input, output } = words[kind];
-  return history.map((operation): Operation<object, Value> => {
+  const translate = (operation: Operation<Command, Plain>): Operation<object, Plain> => {
     const { input: command, output: answer } = operation;
     // A spread that gains no field is a copy of memory.
     return answer === undefined
       ? { ...operation, input: input(command) }
       : { ...operation, input: input(command), output: output(command, answer) };
-  });
+  };
+  return (words[kind] === unchanged ? history : history.map(translate)) as History<object, Value>;
 }

@@ -1,6 +1,8 @@
 /**
  * How fast the engine is: the bare loop, four protocols, Raft recorded, 1000 nodes.
  */
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { raftInvariants } from '../../protocols/raft/invariants/index.ts';
 import { scaledOptions } from '../../protocols/raft/options.ts';
 import { EventKind, kindNames, run, timed, type Invariant, World } from '../../sim/engine/index.ts';
@@ -104,12 +106,14 @@ function recordedRate(events: number): number {
   });
 }
 
-/** Resident memory after each of ten slices of a long run, in MiB: a slope would be a leak. */
+/** The live heap after each of ten slices of a long run, in MiB: a slope would be a leak. */
 function memory(events: number): readonly number[] {
+  setFlagsFromString('--expose-gc');
+  const collectGarbage = runInNewContext('gc') as () => void;
   const world = cluster(raftInvariants);
   return Array.from({ length: 10 }, () => {
     continueFor(world, events / 10);
-    global.gc?.();
+    collectGarbage();
     return Math.round(process.memoryUsage().heapUsed / 0x100000);
   });
 }

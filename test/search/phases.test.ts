@@ -1,5 +1,7 @@
 /** Phases reach what lies many rounds deep, and what they find can be followed again. */
 import { expect, test } from 'vitest';
+import { EventKind, type Observer, type Request, type World } from '../../sim/engine/index.ts';
+import { historyOf } from '../../sim/history/index.ts';
 import { searchOf } from '../../sim/property/index.ts';
 import type { MutantEntry } from '../../sim/scenario/index.ts';
 import { explore, faultless, only, SearchContext, StepNotes } from '../../sim/search/index.ts';
@@ -42,6 +44,30 @@ test('phases have no fault of which the scope allows none', () => {
   expect(notes.steps.length).toBeGreaterThan(1000);
   expect(notes.steps.filter(({ fault }) => fault !== undefined)).toEqual([]);
 });
+
+test.each(['raft', 'pbft', 'percolator', 'quorum-register'])(
+  "in %s, phases let a client's next operation overtake one whose end is open (seed 1)",
+  (protocol) => {
+    const { makeWorld, scope, seed } = searchOf(cleanProtocol(protocol), { seed: '1' });
+    const runs = phases.begin(new SearchContext(makeWorld, scope, seed));
+    let overtaken = 0;
+    const watch = (world: World) => {
+      const latest = new Map<string, number>();
+      const afterEvent: Observer['afterEvent'] = (_, { event: { kind, payload } }) => {
+        if (kind !== EventKind.request) return;
+        const { client, sequence } = payload as Request;
+        if (sequence >= (latest.get(client) ?? 0)) latest.set(client, sequence);
+        else {
+          const own = historyOf(world).filter((operation) => operation.client === client);
+          if (own[sequence - 1]?.outcome === 'info') overtaken++;
+        }
+      };
+      world.observer = { afterEvent };
+    };
+    for (let number = 0; number < 100; number++) runs.run(number, watch);
+    expect(overtaken).toBeGreaterThan(0);
+  },
+);
 
 test('a core owes no progress when a change of members has left it without a quorum', () => {
   const text = `

@@ -13,7 +13,8 @@ export interface Layer {
 }
 
 /** What protocols and invariants may call of the engine: assertions, copies, hashes. */
-const pure = /^(?:assert\w*|clone|pick|deepFreeze|\w*[hH]ash\w*|mix\w*|hex32|finish|ModuleError)$/;
+const pure =
+  /^(?:assert\w*|clone|pick|merged|deepFreeze|\w*[hH]ash\w*|mix\w*|hex32|finish|ModuleError)$/;
 const contract = ['pure sim/engine'];
 const everything = ['sim', 'protocols', 'invariants'];
 const sim = (rooms: string) => rooms.split(' ').map((room) => `sim/${room}`);

@@ -1,5 +1,11 @@
 /** Range partitioning with a directory: which handler serves which message. */
-import type { AnyProtocol, Plain, Protocol, Response } from '../../../sim/engine/index.ts';
+import {
+  merged,
+  type AnyProtocol,
+  type Plain,
+  type Protocol,
+  type Response,
+} from '../../../sim/engine/index.ts';
 import { clientOf, Host, leaderless, withLoopback } from '../../common/index.ts';
 import { onAdministration } from './administration.ts';
 import { onBalanceTimer, onLoad } from './balance.ts';
@@ -85,8 +91,7 @@ function start(
   options: RangeOptions,
   effects: RangeEffects,
 ): RangeState {
-  const state: RangeState = {
-    ...host.start(durable, groupsOf(options), effects),
+  const state: RangeState = merged(host.start(durable, groupsOf(options), effects), {
     held: durable?.held ?? firstHeld(options, effects),
     routes: null,
     routed: [],
@@ -97,7 +102,7 @@ function start(
     loads: [],
     nodes: effects.nodes,
     options,
-  };
+  });
   keepTicking(state, effects);
   const { balance, balanceMs } = options;
   if (balance) effects.setTimer('balance', balanceMs, 2 * balanceMs);

@@ -1,5 +1,11 @@
 /** Whoever is asked coordinates: D §4.5, get and put with N copies, R and W. */
-import type { NodeId, Plain, Request, Response } from '../../../sim/engine/index.ts';
+import {
+  merged,
+  type NodeId,
+  type Plain,
+  type Request,
+  type Response,
+} from '../../../sim/engine/index.ts';
 import { changeRing } from './handover.ts';
 import type { Fetched, StoreEffects, Stored, Version } from './messages.ts';
 import { isLater } from './rules.ts';
@@ -84,7 +90,7 @@ export function onStored(
   if (operation.answered.length < quorumOf(state, operation)) return;
   const write = state.writes.get(operation.client);
   if (write?.sequence === operation.sequence) {
-    state.writes.set(operation.client, { ...write, confirmed: true });
+    state.writes.set(operation.client, merged(write, { confirmed: true }));
   }
   finish(state, operation, { type: 'ok', value: null }, effects);
 }

@@ -20,33 +20,40 @@ interface Replica {
 
 /** O(groups) after an event, and O(keys) after one that changed what a replica has applied. */
 export class Changes {
-  /** By node and group: the content that was looked at last. */
-  private readonly seen: Map<string, number>;
+  /** By group and node: the version of the content that was looked at last. */
+  private readonly seen: Map<string, readonly number[]>;
 
-  constructor(seen: Map<string, number> = new Map()) {
+  constructor(seen: Map<string, readonly number[]> = new Map()) {
     this.seen = seen;
   }
 
   /** The replicas of this node that have changed since it was last asked for. */
   of(world: WorldView, node: number): Changed[] {
-    return Object.entries(replicasOf(world, node)).flatMap(([group, { machine, lastApplied }]) => {
-      const place = `${node}/${group}`;
-      if (this.seen.get(place) === machine.version) return [];
-      this.seen.set(place, machine.version);
-      const { values } = machine.snapshot();
-      const isRecord = ([key]: readonly [string, unknown]) => key.startsWith('transaction/');
-      return {
-        group,
-        lastApplied,
-        rows: values.filter((value) => !isRecord(value)) as unknown as Changed['rows'],
-        records: values.filter(isRecord) as unknown as Changed['records'],
-      };
-    });
+    const changed: Changed[] = [];
+    const replicas = replicasOf(world, node);
+    for (const group of Object.keys(replicas)) {
+      const { machine, lastApplied } = replicas[group] as Replica;
+      const versions = this.seen.get(group) ?? [];
+      if (versions[node] === machine.version) continue;
+      const noted = versions.slice();
+      noted[node] = machine.version;
+      this.seen.set(group, noted);
+      // `filter` is slow on a frozen list.
+      const all = [...machine.snapshot().values];
+      const rows = all.filter((value) => !isRecord(value)) as unknown as Changed['rows'];
+      const records = all.filter(isRecord) as unknown as Changed['records'];
+      changed.push({ group, lastApplied, rows, records });
+    }
+    return changed;
   }
 
   fork(): Changes {
     return new Changes(new Map(this.seen));
   }
+}
+
+function isRecord([key]: readonly [string, unknown]): boolean {
+  return key.startsWith('transaction/');
 }
 
 /** By group; none while the node is down. */

@@ -1,5 +1,5 @@
 /** The rows: snapshots are read, keys are locked, committed and rolled back. PD §2.2. */
-import type { NodeId } from '../../../sim/engine/index.ts';
+import { merged, type NodeId } from '../../../sim/engine/index.ts';
 import type {
   Check,
   CommitKey,
@@ -45,7 +45,7 @@ export function onPrewrite(
   const locked = isMine || (isFree && !rules.isOutdated(row, start));
   if (locked && !isMine) {
     const sinceMs = effects.now();
-    state.rows.set(key, { ...row, lock: { start, primary, value, keeps, sinceMs } });
+    state.rows.set(key, merged(row, { lock: { start, primary, value, keeps, sinceMs } }));
     effects.persist();
   } else if (!locked) check(state, key, effects);
   effects.send(from, { type: 'PrewriteReply', id, key, locked });
@@ -90,11 +90,14 @@ function settle(
   const isMine = row.lock?.start === start;
   const lock = isMine ? null : row.lock;
   if (commit === 0) {
-    state.rows.set(key, { ...row, lock, rolledBack: [...row.rolledBack, start] });
+    state.rows.set(key, merged(row, { lock, rolledBack: [...row.rolledBack, start] }));
   } else {
     const before = row.versions[row.versions.length - 1]?.value ?? null;
     const value = isMine && row.lock !== null && !row.lock.keeps ? row.lock.value : before;
-    state.rows.set(key, { ...row, lock, versions: [...row.versions, { start, commit, value }] });
+    state.rows.set(
+      key,
+      merged(row, { lock, versions: [...row.versions, { start, commit, value }] }),
+    );
     effects.log({ event: 'commit_applied', context: { key, start, commit } });
   }
   effects.persist();

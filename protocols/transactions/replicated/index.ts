@@ -1,5 +1,5 @@
 /** Two-phase commit over replicated groups: the groups do the work, this wires them together. */
-import type { AnyProtocol, Protocol } from '../../../sim/engine/index.ts';
+import { merged, type AnyProtocol, type Protocol } from '../../../sim/engine/index.ts';
 import { clientOf, Host, leaderless, withLoopback, type HostMessage } from '../../common/index.ts';
 import * as coordinator from './coordinator.ts';
 import { replicatedRules, type ReplicatedRules } from './rules.ts';
@@ -23,13 +23,13 @@ export function commitOverGroups(
       'Gray and Lamport, Consensus on Transaction Commit, 2006, §4; Corbett et al., Spanner, ' +
       'OSDI 2012, §4.2',
     durable: ['disks', 'life'],
-    start: (durable, options, effects) => ({
-      ...host.start(durable, groupsOf(options), effects),
-      transactions: [],
-      begun: 0,
-      nodes: effects.nodes,
-      options,
-    }),
+    start: (durable, options, effects) =>
+      merged(host.start(durable, groupsOf(options), effects), {
+        transactions: [],
+        begun: 0,
+        nodes: effects.nodes,
+        options,
+      }),
     onMessage: {
       Inner: (state, from, message, effects) =>
         host.onInner(state, from, message, groupsOf(state.options), effects),

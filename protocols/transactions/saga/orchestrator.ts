@@ -1,5 +1,5 @@
 /** The orchestrator: forward step by step, and back when one of them fails. GS §2, §4. */
-import type { Request, Response } from '../../../sim/engine/index.ts';
+import { merged, type Request, type Response } from '../../../sim/engine/index.ts';
 import { knownAnswer, remember } from '../answers.ts';
 import { answerTo, homeOf, stepsOf } from '../operations.ts';
 import type { Done, Failed, SagaEffects, Undone } from './messages.ts';
@@ -67,7 +67,7 @@ export function onDone(
   const record = state.log.get(id);
   if (record?.phase !== 'forward' || record.done.length !== index) return;
   const values = record.values.map((old, i) => (i === index ? value : old));
-  put(rules, state, id, { ...record, values, done: [...record.done, index] }, effects);
+  put(rules, state, id, merged(record, { values, done: [...record.done, index] }), effects);
   proceed(rules, state, id, effects);
 }
 
@@ -81,7 +81,7 @@ export function onFailed(
   const record = state.log.get(id);
   if (record?.phase !== 'forward' || record.done.length !== index) return;
   effects.log({ event: 'conflict_resolved', context: { saga: id, step: index } });
-  put(rules, state, id, { ...record, phase: 'back' }, effects);
+  put(rules, state, id, merged(record, { phase: 'back' }), effects);
   proceed(rules, state, id, effects);
 }
 
@@ -94,7 +94,7 @@ export function onUndone(
   const record = state.log.get(id);
   if (record?.phase !== 'back' || !record.done.includes(index)) return;
   const done = record.done.filter((other) => other !== index);
-  put(rules, state, id, { ...record, done }, effects);
+  put(rules, state, id, merged(record, { done }), effects);
   proceed(rules, state, id, effects);
 }
 
@@ -113,7 +113,7 @@ function end(
       : { type: 'error', code: 'PERMANENT_FAILURE' };
   remember(state.sessions, { client, sequence }, response);
   state.running = state.running.filter((other) => other !== id);
-  put(rules, state, id, { ...record, phase }, effects);
+  put(rules, state, id, merged(record, { phase }), effects);
   effects.respond({ client, sequence }, response);
 }
 

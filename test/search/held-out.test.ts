@@ -1,0 +1,9 @@
+/** The held-out mutants are patches: a change of a protocol's text must take them along. */
+import { expect, test } from 'vitest';
+import { patched, readSets } from '../bench/held-out/set.ts';
+
+test('each of the 172 held-out mutants applies to the sources', () => {
+  const mutants = readSets().flatMap((set) => set.mutants);
+  expect(mutants).toHaveLength(172);
+  expect(mutants.filter((mutant) => patched(mutant) === null).map(({ id }) => id)).toEqual([]);
+});
