@@ -13,7 +13,7 @@ import type {
 } from './messages.ts';
 import { vote } from './participant.ts';
 import type { CommitRules } from './rules.ts';
-import { lastStepAt, openWorkspace, transactionOf, workspaceOf } from './state.ts';
+import { epochAt, openWorkspace, transactionOf, workspaceOf } from './state.ts';
 import type { CommitState, Decision, Transaction } from './state.ts';
 
 export function onRefused(
@@ -45,7 +45,7 @@ export function prepare(
   transaction.participants = shards.filter((shard) => writers.has(shard));
   transaction.answered = [];
   if (writers.has(effects.self) && rules.preCommits) volunteer(rules, state, transaction, effects);
-  askVotes(state, transaction, effects);
+  askVotes(transaction, effects);
 }
 
 /** The coordinator's own vote in three-phase commit is on its disk before it asks for others'. */
@@ -62,16 +62,11 @@ function volunteer(
 }
 
 /** Asks whoever has not voted. */
-export function askVotes(
-  state: CommitState,
-  transaction: Transaction,
-  effects: CommitEffects,
-): void {
+export function askVotes(transaction: Transaction, effects: CommitEffects): void {
   const { id, participants, shards, answered } = transaction;
   for (const shard of shards) {
     if (answered.includes(shard)) continue;
-    const position = lastStepAt(state, transaction, shard);
-    effects.send(shard, { type: 'Prepare', id, position, participants });
+    effects.send(shard, { type: 'Prepare', id, epoch: epochAt(transaction, shard), participants });
   }
 }
 

@@ -22,16 +22,16 @@ export function onExecute(
   message: Execute,
   effects: CommitEffects,
 ): void {
-  const { id, age, position, step, mode, previous } = message;
+  const { id, position, step, mode, epoch } = message;
   const known = workspaceOf(state, id);
-  if ((known === undefined && previous >= 0) || state.outcomes.get(id) !== undefined) {
+  if ((known === undefined && epoch !== null) || state.outcomes.get(id) !== undefined) {
     effects.send(from, { type: 'Refused', id, reason: 'lost' });
     return;
   }
-  const workspace = known ?? openWorkspace(state, id, from, age);
+  const workspace = known ?? open(state, from, message, effects);
   if (workspace.phase !== 'active' || position < workspace.position) return;
-  if (position > workspace.position && previous !== workspace.position) {
-    // A late first step has begun the transaction anew after a crash.
+  if (epoch !== null && epoch !== workspace.epoch) {
+    // A late first step has begun the transaction anew after it was lost.
     giveUp(rules, state, workspace, 'lost', effects);
     return;
   }
@@ -54,13 +54,25 @@ export function onExecute(
   settleWait(rules, state, workspace, effects);
 }
 
+function open(
+  state: CommitState,
+  from: NodeId,
+  { id, age }: Execute,
+  effects: CommitEffects,
+): Workspace {
+  // No epoch of this life may be heard of before the life itself is on the disk.
+  if (state.opened === 0 && state.begun === 0) effects.persist();
+  state.opened++;
+  return openWorkspace(state, id, from, age);
+}
+
 /** The coordinator asks again: the answer is on its way, or got lost, or is still to come. */
 function repeat(
-  { id, position, waits, found, coordinator }: Workspace,
+  { id, position, waits, found, coordinator, epoch }: Workspace,
   effects: CommitEffects,
 ): void {
   if (waits) effects.send(coordinator, { type: 'Waiting', id, position });
-  else effects.send(coordinator, { type: 'Executed', id, position, value: found });
+  else effects.send(coordinator, { type: 'Executed', id, position, value: found, epoch });
 }
 
 /** Has the lock; does the step in the transaction's own workspace. */
@@ -70,7 +82,7 @@ function perform(
   workspace: Workspace,
   effects: CommitEffects,
 ): void {
-  const { step, id, position, coordinator } = workspace;
+  const { step, id, position, coordinator, epoch } = workspace;
   if (step === null) return;
   const [, key] = step;
   const held = heldBy(state, workspace, key);
@@ -85,7 +97,7 @@ function perform(
     workspace.writes = [...workspace.writes.filter(([other]) => other !== key), [key, value]];
   }
   effects.cancelTimer('lock', id);
-  effects.send(coordinator, { type: 'Executed', id, position, value: held });
+  effects.send(coordinator, { type: 'Executed', id, position, value: held, epoch });
 }
 
 /** What the policy says of a step that has to wait, and of all who wait for the same lock. */

@@ -39,8 +39,8 @@ function commitProtocol(name: string, paper: string, rules: CommitRules): Commit
     onMessage: {
       Execute: (state, from, message, effects) =>
         execution.onExecute(rules, state, from, message, effects),
-      Executed: (state, _from, message, effects) =>
-        steps.onExecuted(rules, state, message, effects),
+      Executed: (state, from, message, effects) =>
+        steps.onExecuted(rules, state, from, message, effects),
       Waiting: (state, _from, message) => steps.onWaiting(state, message),
       Refused: (state, _from, message, effects) =>
         coordinator.onRefused(rules, state, message, effects),

@@ -7,6 +7,12 @@ import type { Step } from '../operations.ts';
 /** A transaction's name: `n1.2.7` is the seventh that n1 has begun in its second life. */
 export type TransactionId = string;
 
+/**
+ * Tells a workspace from others that a shard has had for the transaction: `2.7` is the seventh that
+ * it has opened in its second life. A late first step opens one anew, whose locks have a gap.
+ */
+export type Epoch = string;
+
 /** What a client is told when the transaction commits. */
 export type Answer = RequestId & { readonly response: Response };
 
@@ -19,8 +25,8 @@ export interface Execute {
   readonly position: number;
   readonly step: Step;
   readonly mode: Mode;
-  /** The step before it at this shard; -1: none. Who has not done just that has lost its memory. */
-  readonly previous: number;
+  /** Of the workspace that has done the earlier steps at this shard; null: there are none. */
+  readonly epoch: Epoch | null;
 }
 
 export interface Executed {
@@ -29,6 +35,7 @@ export interface Executed {
   readonly position: number;
   /** What the key held before the step. */
   readonly value: Plain;
+  readonly epoch: Epoch;
 }
 
 /** The step waits for its lock. */
@@ -52,8 +59,8 @@ export interface Refused {
 export interface Prepare {
   readonly type: 'Prepare';
   readonly id: TransactionId;
-  /** The last step at this shard. */
-  readonly position: number;
+  /** Of the workspace that has done the steps at this shard; null: there were none. */
+  readonly epoch: Epoch | null;
   readonly participants: readonly NodeId[];
 }
 

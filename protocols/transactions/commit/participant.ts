@@ -19,7 +19,7 @@ export function onPrepare(
   rules: CommitRules,
   state: CommitState,
   from: NodeId,
-  { id, position, participants }: Prepare,
+  { id, epoch, participants }: Prepare,
   effects: CommitEffects,
 ): void {
   const workspace = workspaceOf(state, id);
@@ -31,8 +31,8 @@ export function onPrepare(
   if (workspace.phase !== 'active') {
     workspace.wasDown = false;
     effects.send(from, { type: 'Prepared', id, readOnly: false });
-  } else if (position !== workspace.position || workspace.waits) {
-    // Late steps have begun the transaction anew after a crash, and not all of it is here.
+  } else if (epoch !== workspace.epoch) {
+    // A late first step has begun the transaction anew: what it had read or written is gone.
     giveUp(rules, state, workspace, 'lost', effects);
   } else if (workspace.writes.length === 0) {
     // MLO §4: who has only read is done; its vote is its farewell.

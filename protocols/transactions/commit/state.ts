@@ -4,8 +4,8 @@ import { Table } from '../../common/index.ts';
 import type { Answers } from '../answers.ts';
 import type { Wait } from '../locking/deadlocks.ts';
 import { acquire, release, type Age, type Lock, type Mode } from '../locking/locks.ts';
-import { homeOf, type Step } from '../operations.ts';
-import type { Answer, CommitEffects, Standing, TransactionId } from './messages.ts';
+import type { Step } from '../operations.ts';
+import type { Answer, CommitEffects, Epoch, Standing, TransactionId } from './messages.ts';
 import type { CommitOptions } from './options.ts';
 
 export type Fate = 'committed' | 'aborted';
@@ -47,6 +47,8 @@ export interface Transaction {
   values: Plain[];
   /** Who has been asked to do something. */
   shards: NodeId[];
+  /** For each of them that has answered, the workspace that it answered from. */
+  epochs: Epoch[];
   participants: readonly NodeId[];
   /** Who has answered in the present phase. */
   answered: NodeId[];
@@ -61,6 +63,7 @@ export interface Workspace {
   readonly id: TransactionId;
   readonly coordinator: NodeId;
   readonly age: Age;
+  readonly epoch: Epoch;
   writes: Write[];
   /** The last step that was asked for, and whether it waits for its lock. */
   position: number;
@@ -88,11 +91,13 @@ export interface CommitState {
   /** What this node has decided as a coordinator. */
   decisions: readonly Decision[];
   sessions: Answers;
-  /** Grows with every start, so that no name of a transaction comes twice. */
+  /** Grows with every start, so that no name of a transaction and no epoch comes twice. */
   life: number;
 
   // Volatile.
   begun: number;
+  /** How many workspaces first steps have opened. */
+  opened: number;
   transactions: Transaction[];
   workspaces: Workspace[];
   locks: Lock[];
@@ -122,15 +127,9 @@ export function coordinatorOf(id: TransactionId): NodeId {
   return id.slice(0, id.indexOf('.'));
 }
 
-/** The last step before the present one that a shard has been given; -1: none. */
-export function lastStepAt(
-  state: CommitState,
-  { steps, order, position }: Transaction,
-  shard: NodeId,
-): number {
-  return order
-    .slice(0, position)
-    .findLastIndex((i) => homeOf(state, (steps[i] as Step)[1]) === shard);
+/** Null: the shard has done no step of the transaction. */
+export function epochAt({ shards, epochs }: Transaction, shard: NodeId): Epoch | null {
+  return epochs[shards.indexOf(shard)] ?? null;
 }
 
 /** A transaction that is new here. */
@@ -144,6 +143,7 @@ export function openWorkspace(
     id,
     coordinator,
     age,
+    epoch: `${state.life}.${state.opened}`,
     writes: [],
     position: -1,
     step: null,
@@ -210,6 +210,7 @@ export function start(
     sessions: durable?.sessions ?? new Table(),
     life: (durable?.life ?? 0) + 1,
     begun: 0,
+    opened: 0,
     transactions: [],
     workspaces: [],
     locks: [],

@@ -1,12 +1,12 @@
 /** The coordinator before the commit: does the steps of a transaction one after the other. */
-import type { Request } from '../../../sim/engine/index.ts';
+import type { NodeId, Request } from '../../../sim/engine/index.ts';
 import { nextName } from '../answers.ts';
 import type { Age } from '../locking/locks.ts';
 import { homeOf, writes, type Step } from '../operations.ts';
 import { prepare } from './coordinator.ts';
 import type { CommitEffects, Executed, Waiting } from './messages.ts';
 import type { CommitRules } from './rules.ts';
-import { keepTicking, lastStepAt, transactionOf } from './state.ts';
+import { epochAt, keepTicking, transactionOf } from './state.ts';
 import type { CommitState, Transaction } from './state.ts';
 
 /** What of a transaction stays the same from attempt to attempt. */
@@ -46,6 +46,7 @@ function attempt(
     position: 0,
     values: wish.steps.map(() => null),
     shards: [],
+    epochs: [],
     participants: [],
     answered: [],
     silence: 0,
@@ -79,24 +80,26 @@ export function proceed(
   }
   const step = steps[index] as Step; // `order` has indices of steps.
   const shard = homeOf(state, step[1]);
-  const previous = lastStepAt(state, transaction, shard);
+  const epoch = epochAt(transaction, shard);
   if (!shards.includes(shard)) shards.push(shard);
   // Who takes locks in an order must not come back for a stronger one.
   const ahead = state.options.deadlocks === 'ordering' ? steps : [step];
   const isWritten = ahead.some((other) => other[1] === step[1] && writes(other));
   const mode = isWritten ? 'exclusive' : 'shared';
-  effects.send(shard, { type: 'Execute', id, age, position, step, mode, previous });
+  effects.send(shard, { type: 'Execute', id, age, position, step, mode, epoch });
 }
 
 export function onExecuted(
   rules: CommitRules,
   state: CommitState,
-  { id, position, value }: Executed,
+  from: NodeId,
+  { id, position, value, epoch }: Executed,
   effects: CommitEffects,
 ): void {
   const transaction = transactionOf(state, id);
   if (transaction?.phase !== 'executing' || transaction.position !== position) return;
   transaction.values[transaction.order[position] as number] = value;
+  transaction.epochs[transaction.shards.indexOf(from)] = epoch;
   transaction.position++;
   transaction.silence = 0;
   proceed(rules, state, transaction, effects);

@@ -35,7 +35,7 @@ mutants:
     error: A shard that lost later steps in a crash votes yes with the first alone.
     world: plain
     file: transactions/commit/participant.ts
-    find: position !== workspace.position || workspace.waits
+    find: epoch !== workspace.epoch
     replace: workspace.waits
   - id: answer-not-with-decision
     error: The answer is not written with the decision, so a retry after a crash runs again.
