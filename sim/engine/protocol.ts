@@ -183,6 +183,8 @@ export interface Observation {
   readonly electorates?: readonly (readonly NodeId[])[];
   /** How many of a group can elect and decide by themselves. Absent: a majority. */
   readonly quorum?: number;
+  /** Who may lead: it takes one of them beside the quorums. Absent: every voter may. */
+  readonly eligible?: readonly NodeId[];
 }
 
 export interface Protocol<State, Message extends { type: string }, Timer extends string, Options> {
