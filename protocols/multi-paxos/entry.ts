@@ -38,7 +38,7 @@ const optionsSchema = z
       .optional()
       .describe(
         'After so long without a leader a proposer begins phase 1, in milliseconds; the most ' +
-          'doubles when others spoil it. Left out: as the latency needs.',
+          'doubles when others spoil it, twice at most. Left out: as the latency needs.',
       ),
     heartbeat_ms: milliseconds.describe(
       'Between heartbeats, in milliseconds; left out: a third of the least timeout.',

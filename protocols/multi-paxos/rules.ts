@@ -10,8 +10,11 @@ import type { Proposal, SlotProposal, Value } from './messages.ts';
 import type { MultiPaxosOptions } from './options.ts';
 import type { MultiPaxosState } from './state.ts';
 
-/** Doublings of the election timeout at most. */
-const DOUBLINGS = 5;
+/**
+ * Doublings of the election timeout at most. Faults spoil campaigns as rivals do, and the wait
+ * outlasts them: a few of the longest have to fit into the time in which progress is promised.
+ */
+const DOUBLINGS = 2;
 
 export const paperRules = {
   /** PMS §2.2: the sets of numbers of different proposers are disjoint. */
