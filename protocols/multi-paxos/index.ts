@@ -195,7 +195,7 @@ function initialState(
 
 function observe(state: MultiPaxosState): Observation {
   const { role, decided, applied, leaderId } = state;
-  const { prepareQuorum, acceptQuorum } = state.options;
+  const { prepareQuorum, acceptQuorum, proposers } = state.options;
   return {
     role,
     epoch: epochOf(role === 'follower' ? state.seen : state.ballot, state.nodes.length),
@@ -208,6 +208,7 @@ function observe(state: MultiPaxosState): Observation {
     ...(prepareQuorum === null || acceptQuorum === null
       ? {}
       : { quorum: Math.max(prepareQuorum, acceptQuorum) }),
+    ...(proposers === null ? {} : { eligible: proposers }),
   };
 }
 

@@ -11,7 +11,8 @@ interface Electorate {
 /**
  * Whether a set of nodes, by index, has a quorum of each group of voters of every configuration
  * that some node has, for it is not told here which of them counts. Where a protocol speaks of no
- * groups all nodes are one; where it speaks of no quorum a majority is.
+ * groups all nodes are one; where it speaks of no quorum a majority is. Those who may lead, where
+ * not all may, are a group of which one is enough.
  */
 export function decidersOf(world: World): (nodes: readonly number[]) => boolean {
   const electorates = electoratesOf(world);
@@ -31,6 +32,7 @@ function electoratesOf(world: World): readonly Electorate[] {
       const quorum = seen.quorum ?? majorityOf(group.length);
       found.set(group, Math.max(quorum, found.get(group) ?? 0));
     }
+    if (seen.eligible !== undefined && !found.has(seen.eligible)) found.set(seen.eligible, 1);
   }
   if (found.size === 0) found.set(world.nodeIds, majorityOf(world.nodeIds.length));
   return [...found].map(([group, quorum]) => {

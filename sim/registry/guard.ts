@@ -106,9 +106,12 @@ function observationOf(module: string, found: unknown): Observation {
   const numbers = ['epoch', 'decided', 'applied'] as const;
   const odd = numbers.find((field) => !Number.isFinite(seen[field]));
   if (odd !== undefined) throw new Error(`${odd} is ${shown(seen[odd])}, not a number`);
-  const { electorates = [] } = seen;
+  const { electorates = [], eligible = [] } = seen;
   if (!Array.isArray(electorates) || !electorates.every(Array.isArray)) {
     throw new Error(`electorates is ${shown(electorates)}, not a list of lists of nodes`);
+  }
+  if (!Array.isArray(eligible)) {
+    throw new Error(`eligible is ${shown(eligible)}, not a list of nodes`);
   }
   if (log === null) return seen as Observation;
   const isLog = typeof log === 'object' && typeof log.termAt === 'function';

@@ -38,6 +38,7 @@ test.each([
     'electorates',
     'exports.protocol = { ...protocol, observe: () => ({ log: null, electorates: 2 }) };',
   ],
+  ['eligible', 'exports.protocol = { ...protocol, observe: () => ({ log: null, eligible: 2 }) };'],
   ['.cjs:11:', "throw new Error('not at all');"],
   ['start', "exports.protocol = { ...protocol, start() { throw new Error('not today'); } };"],
   [

@@ -8,8 +8,8 @@ import { acceptQuorumOf, ballotText, optionsOf, stateOf } from './cluster.ts';
 const defaultElectionTimeouts = 15;
 
 /**
- * It presupposes events in the order of virtual time, and quorums of both phases that are up when
- * the time is over.
+ * It presupposes events in the order of virtual time, and a proposer and quorums of both phases
+ * that are up when the time is over.
  */
 function livenessWithin(electionTimeouts: number): Invariant {
   const progress = progressWithin(electionTimeouts);
@@ -67,9 +67,11 @@ function isIdleLeader(world: WorldView, node: number): boolean {
   return state !== null && Object.keys(state.proposals).length === 0 && state.waiting.length === 0;
 }
 
-/** Every configuration that a node has in force has its quorums up. */
+/** Somebody is up who may lead, and the quorums of every configuration that a node has in force. */
 function isServed(world: WorldView): boolean {
   const isUp = (node: number) => world.nodes[node]?.status === 'up';
+  const { proposers } = optionsOf(world);
+  if (proposers?.every((name) => !isUp(world.nodeIds.indexOf(name))) === true) return false;
   return world.nodes.every((_, node) => {
     const state = isUp(node) ? stateOf(world, node) : null;
     return state === null || isQuorum(world, acceptorsOf(state), isUp);
