@@ -10,6 +10,7 @@ const faults: Words = {
 };
 const liars: Words = { network_assumptions: { byzantine: true } };
 const busy = { clients: 3 };
+const registers = { ...busy, operations: 'register' } as const;
 /** For types that grow with every update, and slow down with it. */
 const few = { clients: 2, updates: 20 };
 
@@ -24,6 +25,7 @@ const variations: Readonly<Record<string, readonly Words[]>> = {
     { options: { reads: 'lease' } },
     { options: { reads: 'follower', snapshot_threshold: 2, snapshot_chunk: 60 } },
     { options: { async_storage: true, apply_ms: 5 } },
+    { workload: registers, options: { async_storage: true, max_inflight: 4, reads: 'lease' } },
     { options: { max_inflight: 1, max_inflight_bytes: 60, max_uncommitted_bytes: 100 } },
     { options: { priorities: { n1: 2, n2: 1 }, batch_ms: 5, max_entries: 1 } },
     { nodes: 5, options: { members: ['n1', 'n2', 'n3'], snapshot_threshold: 2 } },
@@ -33,6 +35,8 @@ const variations: Readonly<Record<string, readonly Words[]>> = {
     { options: { reads: 'lease' } },
     { options: { snapshot_threshold: 2, window: 1 } },
     { nodes: 5, options: { proposers: ['n1', 'n2'], acceptors: ['n1', 'n2', 'n3'] } },
+    { nodes: 5, options: { proposers: ['n1', 'n2'], acceptors: ['n3', 'n4', 'n5'] } },
+    { workload: registers, options: { reads: 'lease' } },
   ],
   pbft: [
     { options: { tentative: true, read_only: true } },
