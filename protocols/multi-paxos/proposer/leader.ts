@@ -1,4 +1,5 @@
 /** The stable leader: how it begins, and how it shows that it is there (PMS §3, PML §4.1). */
+import { promise } from '../acceptor.ts';
 import { epochOf } from '../ballot.ts';
 import { catchUpAsLeader } from '../catch-up.ts';
 import { allAsked, isPreparedForAll, isProposer, latestConfiguration } from '../configuration.ts';
@@ -81,7 +82,21 @@ export function prepareNewcomers(
   if (isPreparedForAll(rules, state)) return;
   const slot = rules.firstSlotAsked(state);
   for (const node of allAsked(rules, state)) {
-    if (node === effects.self || promises.includes(node)) continue;
-    effects.send(node, { type: 'Prepare', ballot, slot });
+    if (promises.includes(node)) continue;
+    if (node === effects.self) askOwnAcceptor(rules, state, effects);
+    else effects.send(node, { type: 'Prepare', ballot, slot });
   }
+}
+
+/** A leader that did not accept when it campaigned may be a newcomer itself. */
+function askOwnAcceptor(
+  rules: MultiPaxosRules,
+  state: MultiPaxosState,
+  effects: MultiPaxosEffects,
+): void {
+  const { ballot, ownWrites } = state;
+  const isAsked = ownWrites.some((write) => write.type === 'promise' && write.ballot === ballot);
+  if (isAsked || !rules.mayPromise(state, ballot)) return;
+  promise(state, ballot);
+  ownWrites.push({ type: 'promise', token: effects.persist({ barrier: false }), ballot });
 }
