@@ -30,3 +30,62 @@ after_schedule: stop
   expect(run.run.script).toBeNull();
   expect(run.violation).toBeNull();
 });
+
+test('a configuration counts that nobody was seen to choose, for a snapshot took it (seed 1)', () => {
+  const run = new GeneratedScenario(
+    `name: the only acceptor chooses its successor and forgets the slot within one event
+protocol: multi-paxos
+cluster_config: { nodes: 2 }
+options: { proposers: [n1], acceptors: [n1], learners: [n1], window: 2, snapshot_threshold: 2 }
+disk: { sync_ms: 0 }
+schedule:
+  - fire n1 election
+  - request n1 change-membership add=n2 remove=n1
+  - deliver n2<-n1 Prepare
+  - deliver n1<-n2 Promised
+  - request n1 put x 1
+  - deliver n2<-n1 Accept
+  - deliver n1<-n2 Accepted
+after_schedule: stop
+`,
+    '1',
+  );
+  expect(run.run.script).toBeNull();
+  expect(run.violation).toBeNull();
+});
+
+test('a configuration counts for what is stored in the event in which it is chosen (seed 1)', () => {
+  const run = new GeneratedScenario(
+    `name: the only acceptor works off its queue, up to a slot in which others choose something else
+protocol: multi-paxos
+cluster_config: { nodes: 3 }
+options: { acceptors: [n1, n2], window: 1 }
+disk: { sync_ms: 0 }
+schedule:
+  - fire n1 election
+  - deliver n2<-n1 Prepare
+  - deliver n1<-n2 Promised
+  - request n1 change-membership remove=n2
+  - deliver n2<-n1 Accept
+  - deliver n1<-n2 Accepted
+  - { disk: { nodes: [n1], problem: full } }
+  - request n1 put x 1
+  - request n1 change-membership add=n2,n3
+  - request n1 put x 2
+  - heal all
+  - deliver n1 disk
+  - deliver n2<-n1 Learn ballot=1.n1 slot=1
+  - deliver n2<-n1 Learn ballot=1.n1 slot=2
+  - deliver n2<-n1 Learn ballot=1.n1 slot=3
+  - fire n2 election
+  - deliver n3<-n2 Prepare
+  - deliver n2<-n3 Promised
+  - request n2 put x 3
+  - deliver n3<-n2 Accept
+after_schedule: stop
+`,
+    '1',
+  );
+  expect(run.run.script).toBeNull();
+  expect(run.violation).toBeNull();
+});

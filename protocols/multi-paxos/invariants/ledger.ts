@@ -3,7 +3,7 @@
  * them a quorum holds, so that it is chosen. All that is said of chosen values rests on it.
  */
 import { finish, hashPlain, mix, type NodeId, type WorldView } from '../../../sim/engine/index.ts';
-import type { Configuration, Proposal, Value } from '../messages.ts';
+import type { Configuration, Proposal, Snapshot, Value } from '../messages.ts';
 import { nodeIdOf, Positions } from '../../../invariants/index.ts';
 import { acceptQuorumOf, isSameValue, optionsOf } from './cluster.ts';
 
@@ -81,16 +81,21 @@ export class Ledger {
     return null;
   }
 
-  /** Follows the prefix of chosen slots, for the configurations in it. */
-  advance(window: number): void {
+  /**
+   * Follows the prefix of chosen slots, for the configurations in it. A slot may be chosen and be
+   * in a snapshot within one event; then only the snapshot tells whether it held a configuration.
+   */
+  advance(window: number, snapshot: Snapshot | null): void {
     for (;;) {
       const slot = this.decided + 1;
-      const choice = slot <= this.records.floor ? null : this.records.get(slot)?.choice;
-      if (choice === undefined || (choice === null && slot > this.records.floor)) return;
+      const choice = this.choiceOf(slot);
+      if (choice === null && slot > Math.max(this.records.floor, snapshot?.slot ?? 0)) return;
       this.decided = slot;
-      const acceptors = choice?.value.acceptors;
+      const from = slot + window;
+      const acceptors = (choice?.value ?? snapshot?.configurations.find((one) => one.from === from))
+        ?.acceptors;
       if (acceptors === undefined) continue;
-      this.configurations = [...this.configurations, { from: slot + window, acceptors }];
+      this.configurations = [...this.configurations, { from, acceptors }];
     }
   }
 

@@ -111,6 +111,7 @@ class Watch implements Monitor {
   /** What is new on a disk may make a quorum. */
   private lookAtDisk(world: WorldView, node: number, stored: Slots, known: Before): Answer {
     const { ledger } = this;
+    this.advance(world, node);
     for (const slot of filled(stored, known.stored)) {
       const proposal = stored.get(slot);
       if (proposal === undefined || proposal === known.stored?.get(slot)) continue;
@@ -121,9 +122,10 @@ class Watch implements Monitor {
       if (!ledger.chosenBy(world, slot, proposal.ballot)) continue;
       finding = ask(this.hooks.onQuorum, this.checkers, about);
       this.choose(world, node, slot, proposal, 'a quorum stores it');
+      // The next slot on this disk may belong to the configuration that this one has chosen.
+      this.advance(world, node);
       if (finding !== null) return finding;
     }
-    ledger.advance(optionsOf(world).window);
     if (stored.base > (known.stored?.base ?? 0)) ledger.forget(lowestBase(world));
     return null;
   }
@@ -144,7 +146,7 @@ class Watch implements Monitor {
     }
     if (chosen.version !== before.chosen?.version) {
       finding ??= this.lookAtSlots(this.hooks.onLearned, change, chosen, before.chosen);
-      this.ledger.advance(optionsOf(change.world).window);
+      this.advance(change.world, change.node);
     }
     if (isNewLife || state.decided !== before.decided || state.applied !== before.applied) {
       finding ??= ask(this.hooks.onProgress, this.checkers, change);
@@ -184,6 +186,10 @@ class Watch implements Monitor {
   ): void {
     if (this.ledger.choiceOf(slot) !== null) return;
     this.ledger.choose(slot, { ballot, value, node, event, how });
+  }
+
+  private advance(world: WorldView, node: number): void {
+    this.ledger.advance(optionsOf(world).window, stateOf(world, node)?.snapshot ?? null);
   }
 
   private note(node: number, before: Before): void {
