@@ -37,6 +37,7 @@ const variations: Readonly<Record<string, readonly Words[]>> = {
     { nodes: 5, options: { proposers: ['n1', 'n2'], acceptors: ['n1', 'n2', 'n3'] } },
     { nodes: 5, options: { proposers: ['n1', 'n2'], acceptors: ['n3', 'n4', 'n5'] } },
     { workload: registers, options: { reads: 'lease' } },
+    { nodes: 4, options: { acceptors: ['n1', 'n2'], window: 1, reads: 'lease' } },
   ],
   pbft: [
     { options: { tentative: true, read_only: true } },
