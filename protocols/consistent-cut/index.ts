@@ -3,7 +3,7 @@
  * TOCS 3(1), 1985. The nodes are branches of a bank that pay each other; the snapshot must show
  * all the money that there is, also what is on its way.
  */
-import type { NodeId, Protocol } from '../../sim/engine/index.ts';
+import { merged, type NodeId, type Protocol } from '../../sim/engine/index.ts';
 import { drawPeer, leaderless } from '../common/index.ts';
 import { isNext, onReceipt, put, resend } from './links.ts';
 import { describeMessage, type CutEffects, type CutMessage, type CutTimer } from './messages.ts';
@@ -25,7 +25,7 @@ export function consistentCut(rules: CutRules = paperRules): ConsistentCut {
     durable: ['coins', 'links', 'recording'],
     start(durable, options, effects) {
       const fresh = { coins: options.opening, links: {}, recording: null };
-      const state: CutState = { ...fresh, ...durable, options };
+      const state: CutState = merged({ ...fresh, ...durable }, { options });
       for (const node of Object.keys(state.links)) resend(state, node, effects);
       effects.setTimer('pay', options.payMs, 2 * options.payMs);
       if (effects.self === effects.nodes[0]) restartSnapshots(state, effects);

@@ -4,7 +4,7 @@ import { multiPaxosInvariants } from './invariants/index.ts';
 import { multiPaxosMutants, mutatedMultiPaxos } from './mutants/index.ts';
 import { scaledOptions, type MultiPaxosOptions } from './options.ts';
 import { administrationProblem } from './reconfiguration.ts';
-import { erase, nodeName } from '../../sim/engine/index.ts';
+import { erase, merged, nodeName } from '../../sim/engine/index.ts';
 import type { ClusterFacts, ProtocolEntry, ScriptCommand } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
 
@@ -94,8 +94,8 @@ function options(
   const { latencyMs, syncMs, deduplicate, dedupWindowMs } = facts;
   const [electionTimeoutMinMs, electionTimeoutMaxMs] = written.election_timeout_ms ?? [];
   const heartbeatMs = electionTimeoutMinMs && Math.max(1, Math.floor(electionTimeoutMinMs / 3));
-  return Object.assign(
-    { ...scaledOptions(latencyMs, syncMs), deduplicate, dedupWindowMs },
+  const all = Object.assign(
+    merged(scaledOptions(latencyMs, syncMs), { deduplicate, dedupWindowMs }),
     ...needed.map((mutant) => mutant.options ?? {}),
     defined({
       proposers: written.proposers && Object.freeze(written.proposers),
@@ -114,6 +114,8 @@ function options(
       trailingSlots: written.trailing_slots,
     }),
   ) as MultiPaxosOptions;
+  // Copies of a state share what is frozen.
+  return Object.freeze(all);
 }
 
 function optionProblems(

@@ -2,7 +2,7 @@
  * One look at a node after each event: what changed there? Only then the invariants are asked, so
  * an event that changed nothing costs a few comparisons.
  */
-import { finish, mix } from '../../../sim/engine/index.ts';
+import { finish, merged, mix } from '../../../sim/engine/index.ts';
 import type { Invariant, Monitor, NodeView, WorldView } from '../../../sim/engine/index.ts';
 import { ask, hooksOf, type Hooks } from '../../../invariants/index.ts';
 import type { Proposal } from '../messages.ts';
@@ -81,11 +81,12 @@ class Watch implements Monitor {
       finding = this.lookAtDisk(world, node, stored, known);
     }
     if (state === null) {
-      this.note(node, { ...known, stored });
+      this.note(node, merged(known, { stored }));
       return finding;
     }
     const { incarnation } = world.nodes[node] as NodeView;
-    const before = known.incarnation === incarnation ? known : { ...unseen, incarnation, stored };
+    const before =
+      known.incarnation === incarnation ? known : merged(unseen, { incarnation, stored });
     const change = { world, node, state, before, ledger: this.ledger };
     finding ??= this.lookAtState(change, known.incarnation !== incarnation);
     this.noteState(change, stored);

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { sagaInvariants } from './invariants.ts';
 import { mutatedSaga, sagaMutants } from './mutants.ts';
 import { defaultOptions, type SagaOptions } from './state.ts';
-import { erase } from '../../../sim/engine/index.ts';
+import { erase, merged } from '../../../sim/engine/index.ts';
 import type { ClusterFacts, ProtocolEntry } from '../../../sim/scenario/index.ts';
 import { mutantEntry } from '../../common/entry.ts';
 import { homeOptions, homesOf, nameProblems } from '../entry-options.ts';
@@ -45,10 +45,11 @@ function options(
 ): SagaOptions {
   const written: z.output<typeof optionsSchema> = optionsSchema.parse(writtenOptions);
   const answerMs = 2 * (latencyMs + syncMs);
-  return Object.freeze({
-    ...homesOf(written),
-    capacity: written.capacity ?? defaultOptions.capacity,
-    resendMs: written.resend_ms ?? Math.max(defaultOptions.resendMs, Math.ceil(3 * answerMs)),
-    deduplicate,
-  });
+  return Object.freeze(
+    merged(homesOf(written), {
+      capacity: written.capacity ?? defaultOptions.capacity,
+      resendMs: written.resend_ms ?? Math.max(defaultOptions.resendMs, Math.ceil(3 * answerMs)),
+      deduplicate,
+    }),
+  );
 }
