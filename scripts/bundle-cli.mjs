@@ -7,8 +7,8 @@ import { build } from 'esbuild';
 const root = join(import.meta.dirname, '..');
 
 /** Commands that never start quickly, and the runtime of programs: the bundle does without. */
-const elsewhere = /(?:command|refresh|programs\/index)\.ts$/;
-const needed = /\W(?:run|validate)$/;
+const elsewhere = /(?:command|programs\/index)\.ts$/;
+const needed = /\W(?:run|validate|search|replay|explain|shrink|trace)$/;
 
 /** zod would compile a checker for each schema, which does not pay for a few files. */
 const prelude = `'use strict';

@@ -13,6 +13,14 @@ const { Script } = process.getBuiltinModule('node:vm');
 /** A larger scenario is not read twice. */
 const MOST_BYTES = 100_000;
 const SCENARIO = /\.ya?ml$/i;
+/** The magic and the type of the first frame; its length and its checksum follow. */
+const TRACE_START = '\x89SCH\r\n\x1a\n\x01';
+const HEADER_AT = TRACE_START.length + 8;
+/** In MessagePack: the key, the head of a string of any length, and all behind that. */
+const TEXT_FIELD = /\xa4text(?:[\xa0-\xbf]|\xd9.|\xda..|\xdb.{4})(.*)/s;
+
+/** Those in the bundle (scripts/bundle-cli.mjs). They load only what a file argument names. */
+const quickCommands = ['run', 'validate', 'search', 'replay', 'explain', 'shrink', 'trace'];
 
 /** What the bundle exports, if it may serve the arguments of this process. */
 export function quickStart(bundle: string): typeof Start | null {
@@ -39,23 +47,41 @@ export function quickStart(bundle: string): typeof Start | null {
 }
 
 /** Which work the arguments ask for, if it is sure to load no code of the user's. */
-export function quickKind(args: readonly string[]): 'help' | 'validate' | 'run' | null {
+export function quickKind(args: readonly string[]): string | null {
   const [first = '', ...rest] = args;
   const isHelp = /^(?:--help|-h|--version|-V)$/;
   if (rest.length === 0 && isHelp.test(first)) return 'help';
   if (rest.length === 1 && rest[0] === '--help') return 'help';
-  if (first !== 'run' && first !== 'validate' && !SCENARIO.test(first)) return null;
-  if (!args.every((argument) => attempt(() => namesNoCode(argument)) === true)) return null;
-  return first === 'validate' ? first : 'run';
+  const command = SCENARIO.test(first) ? 'run' : first;
+  if (!quickCommands.includes(command)) return null;
+  return args.every((argument) => attempt(() => namesNoCode(argument)) === true) ? command : null;
 }
 
 /** Errs towards no: the ordinary start does everything. */
 function namesNoCode(argument: string): boolean {
   const stats = fs.statSync(argument, { throwIfNoEntry: false });
   if (stats === undefined || stats.isDirectory()) return argument !== '-';
-  if (!stats.isFile() || stats.size > MOST_BYTES || !SCENARIO.test(argument)) return false;
-  const text = fs.readFileSync(argument, 'latin1').replaceAll(/^#.*/gm, '');
-  return ['./', '\\', '\0', 'program'].every((sign) => !text.includes(sign));
+  if (!stats.isFile()) return false;
+  const isScenario = SCENARIO.test(argument) && stats.size <= MOST_BYTES;
+  const text = isScenario ? fs.readFileSync(argument, 'latin1') : scenarioInTrace(argument);
+  if (text === null) return false;
+  const said = text.replaceAll(/^#.*/gm, '');
+  return ['./', '\\', '\0', 'program'].every((sign) => !said.includes(sign));
+}
+
+/** The header of a trace (docs/trace-format.md) from its scenario's text on; null: no trace. */
+function scenarioInTrace(path: string): string | null {
+  const start = Buffer.alloc(MOST_BYTES);
+  const file = fs.openSync(path, 'r');
+  try {
+    fs.readSync(file, start);
+  } finally {
+    fs.closeSync(file);
+  }
+  const end = HEADER_AT + start.readUInt32LE(TRACE_START.length);
+  const bytes = start.toString('latin1', 0, end);
+  if (!bytes.startsWith(TRACE_START) || end > MOST_BYTES) return null;
+  return TEXT_FIELD.exec(bytes.slice(HEADER_AT))?.[1] ?? null;
 }
 
 /** Under another name first: a process that starts meanwhile finds all of it or nothing. */
