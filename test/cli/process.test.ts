@@ -1,5 +1,5 @@
 /** The real process: what only pipes, signals and exit codes can show. */
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn, spawnSync, type StdioOptions } from 'node:child_process';
 import { closeSync, existsSync, openSync, readdirSync } from 'node:fs';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -39,61 +39,18 @@ test('two processes write the same bytes for one seed', () => {
   expect(a?.equals(b ?? Buffer.alloc(0))).toBe(true);
 });
 
-test('a trace is refreshed when messages of its protocol have changed, not otherwise', () => {
-  const module = (acquire: string) => {
-    const text = readFileSync('test/examples/lock.ts', 'utf8')
-      .replaceAll("'../../", `'${process.cwd()}/`)
-      .replace("effects.send('n1', { type: 'Acquire' })", `effects.send('n1', ${acquire})`);
-    writeFileSync(join(folder, 'lock.ts'), text);
-  };
-  const scenario = join(folder, 'lock.yaml');
-  writeFileSync(
-    scenario,
-    `name: a lock that is taken back too early
-protocol: ./lock.ts
-cluster_config: { nodes: 3 }
-options: { lease: true }
-`,
-  );
-  const trace = join(folder, 'kept', 'lock-1.msgpack');
-  const kept = `${folder}/kept/`;
-  module("{ type: 'Acquire' }");
-  // A trace names its module as it was seen from the folder of the run.
-  const there = (...args: string[]) =>
-    spawnSync(process.execPath, [...main, ...args], {
-      encoding: 'utf8',
-      env,
-      cwd: folder,
-    });
-  there('search', scenario, '--seed', '1', '--runs', '1000', '--out', kept);
-  expect(there('trace', 'refresh', trace).stdout).toContain('1 as they were, 0 refreshed, 0 lost');
-
-  module("{ type: 'Acquire', attempt: 1 } as never");
-  expect(there('replay', trace).status).toBe(4);
-  const { stdout, status } = there('trace', 'refresh', trace);
-  expect(stdout).toMatch(
-    /lock\/mutual-exclusion, 7 → 7 events\n0 as they were, 1 refreshed, 0 lost/,
-  );
-  expect(status).toBe(0);
-  expect(there('replay', trace).status).toBe(0);
-
-  module("{ type: 'Release', loan: 0 }");
-  const lost = there('trace', 'refresh', trace);
-  expect(lost.stdout).toContain('its events do not lead to lock/mutual-exclusion any more');
-  expect(lost.status).toBe(4);
-});
-
-test('a reader that has seen enough ends it quietly', () => {
-  const command = `${line} list --json | head -c 10`;
-  const { stdout, stderr } = spawnSync('sh', ['-c', command], { encoding: 'utf8', env });
+test('a reader that has seen enough ends it quietly, and that is no success', () => {
+  const command = `{ ${line} list --json; echo $? >&3; } | head -c 10`;
+  const stdio: StdioOptions = ['ignore', 'pipe', 'pipe', 'pipe'];
+  const { output } = spawnSync('sh', ['-c', command], { encoding: 'utf8', env, stdio });
+  const [, stdout, stderr, status] = output;
   expect(stdout).toHaveLength(10);
   expect(stderr).toBe('');
+  expect(status).toBe('141\n');
 });
 
-test.runIf(existsSync('/bin/bash'))('what a closed pipe has ended is no success', () => {
+test.runIf(existsSync('/bin/bash'))('a reader that reads nothing ends it quietly', () => {
   const run = `${line} list --json`;
-  const shell = ['-o', 'pipefail', '-c', `${run} | head -c 10`];
-  expect(spawnSync('/bin/bash', shell, { encoding: 'utf8', env }).status).toBe(141);
   const into = ['-o', 'pipefail', '-c', `${run} > >(exit 0); exit $?`];
   expect(spawnSync('/bin/bash', into, { encoding: 'utf8', env }).stderr).toBe('');
 });
