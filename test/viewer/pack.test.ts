@@ -30,9 +30,11 @@ invariants: [raft/election-safety]
 
 const trace = readTrace(long).trace as Trace;
 
+const longPacked = packTrace(long);
+
 /** As a page opens it. */
-function packed(bytes: Uint8Array): Store {
-  const { store, problem } = openStore(packTrace(bytes), true);
+function opened(bytes: Uint8Array): Store {
+  const { store, problem } = openStore(bytes, true);
   if (store === null) throw new Error(problem ?? 'no store');
   return store;
 }
@@ -50,7 +52,7 @@ function unpacked(store: Store): Uint8Array {
 }
 
 test('a packed trace gives back the original file, byte for byte (seed 5)', () => {
-  const store = packed(long);
+  const store = opened(longPacked);
   store.scan();
   expect(Buffer.compare(unpacked(store), long)).toBe(0);
 });
@@ -60,17 +62,17 @@ const traces = readdirSync(new URL('../../traces/raft', import.meta.url))
   .map((name) => name.replace('.msgpack', ''));
 
 test.each(traces)('so does the recorded violation %s', (name) => {
-  const store = packed(storedTrace(name));
+  const store = opened(packTrace(storedTrace(name)));
   expect(store.slice(0, store.count)).toEqual(readTrace(storedTrace(name)).trace?.events);
   expect(Buffer.compare(unpacked(store), storedTrace(name))).toBe(0);
 });
 
 test('a page of a long run holds less than a fifth of its bytes (seed 5)', () => {
-  expect(packTrace(long).length).toBeLessThan(long.length / 5);
+  expect(longPacked.length).toBeLessThan(long.length / 5);
 });
 
 test('states are right before the page has looked at the events between, and behind', () => {
-  const store = packed(long);
+  const store = opened(longPacked);
   for (const index of [23_999, 20_400, 777, -1]) {
     expect(new States(store).at(index)).toEqual(stateAt(trace, index));
   }
@@ -81,7 +83,7 @@ test('states are right before the page has looked at the events between, and beh
 });
 
 test('the end of a longer run is packed with the states before it', () => {
-  const store = packed(lastEvents(long, 3000));
+  const store = opened(packTrace(lastEvents(long, 3000)));
   expect(store.first).toBe(21_000);
   expect(store.event(21_007)).toEqual(trace.events[21_007]);
   store.scan();
@@ -95,7 +97,7 @@ test('a trace with its fields in another order stays as it is', () => {
 });
 
 test('packed blocks are for pages: a file that has them is refused with a sentence', () => {
-  const { problem } = openStore(packTrace(long));
+  const { problem } = openStore(longPacked);
   expect(problem).toContain('no frame of type 16');
 });
 
