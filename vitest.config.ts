@@ -1,6 +1,7 @@
 /** How the tests run: every file under test/ whose name ends in .test.ts, two workers at most. */
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import manifest from './package.json' with { type: 'json' };
 import { noticeProtocols } from './scripts/protocol-lists.mjs';
 
@@ -18,8 +19,37 @@ const own = Object.entries(manifest.exports).flatMap(([name, target]) => {
 
 const root = fileURLToPath(new URL('.', import.meta.url)).replaceAll('\\', '/');
 const core =
-  'protocols|invariants|sim/(?:engine|values|faults|history|scenario|trace|search|model-checker|shrink)';
+  'protocols|invariants|sim/(?:engine|values|faults|history|scenario|trace|search|model-checker|shrink|programs|compiled)';
 const sources = new RegExp(`^${root.replaceAll(/\W/g, '\\$&')}(?:${core})/`);
+
+/**
+ * V8 compiles the same code anew for each protocol that passes through it, which is a quarter of all
+ * processor time. So it compiles later and inlines less; after Node 20 the first flag is gone.
+ */
+const v8 = [
+  ...(process.version.startsWith('v20.') ? ['--interrupt-budget=300000'] : []),
+  '--max-inlined-bytecode-size-cumulative=300',
+  '--max-semi-space-size=64',
+];
+
+/**
+ * Long files begin first, so that the workers end together: without an earlier run vitest goes by
+ * size. The very first one starts a profiler, which takes the longer the more a process has loaded.
+ */
+const early = `programs/endless raft/linearizable-runs search/silent raft/faulty-runs search/explore
+  pbft/among-liars search/clean search/leases scenario/shipped viewer/page viewer/access cli/process
+  cli/search readme/readme simulate/simulate history/differential advisor/requests raft/membership
+  pbft/faulty-runs scenario/load.property`
+  .split(/\s+/)
+  .map((name) => `${root}test/${name}.test.ts`);
+
+class LongFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const place = ({ moduleId }: TestSpecification) =>
+      early.includes(moduleId) ? early.indexOf(moduleId) : early.length;
+    return (await super.sort(files)).toSorted((a, b) => place(a) - place(b));
+  }
+}
 
 export default defineConfig({
   resolve: { alias: own },
@@ -27,9 +57,10 @@ export default defineConfig({
     include: ['test/**/*.test.ts'],
     pool: 'forks',
     // Node loads the core itself: vitest makes every use of an import a call of a getter.
-    execArgv: ['--import', './scripts/sources/register.mjs', '--max-semi-space-size=64'],
+    execArgv: ['--import', './scripts/sources/register.mjs', ...v8],
     server: { deps: { external: [sources] } },
     maxWorkers: 2,
+    sequence: { sequencer: LongFirst },
     // Modules keep no state that a test could leave behind, so files share what is loaded.
     isolate: false,
     testTimeout: 120_000,
