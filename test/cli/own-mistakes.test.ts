@@ -1,10 +1,8 @@
 /** Mistakes in a protocol and in histories of one's own, and more mistakes than anybody reads. */
-import { spawn, spawnSync, type ChildProcessWithoutNullStreams } from 'node:child_process';
-import { once } from 'node:events';
+import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { text as textOf } from 'node:stream/consumers';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { ModuleMistake, thrownText } from '../../sim/cli/terminal/thrown.ts';
 import { cli, main, temporaryFolder, tinyScenario } from './harness.ts';
 
@@ -156,19 +154,11 @@ test('who debugs a protocol may stand still in it', () => {
   expect([watches(), watches('--inspect=0')]).toEqual(['true\n', 'false\n']);
 });
 
-/** The watchdog waits for seconds: the tests above run meanwhile, on a core that is left free. */
-let looping: ChildProcessWithoutNullStreams;
-let end: Promise<[string, unknown[]]>;
-beforeAll(() => {
-  const loop =
-    'want() { for (;;) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50); }';
-  looping = spawn(process.execPath, [...main, locked('loop', wanting(loop)), '--no-trace']);
-  end = Promise.all([textOf(looping.stderr), once(looping, 'exit')]);
-});
-afterAll(() => void looping.kill('SIGKILL'));
-
-test('a function that does not return ends the process, for it hears no signal', async () => {
-  const [stderr, [, signal]] = await end;
+test('a function that does not return ends the process, for it hears no signal', () => {
+  const change =
+    'export const protocol = { ...lock, onTimer: { ...lock.onTimer, want: () => { for (;;); } } };';
+  const args = [...main, locked('loop', change), '--no-trace'];
+  const { stderr, signal } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   expect(stderr).toContain('loop.ts: a function does not return: is there a loop without an end?');
   expect(signal).toBe('SIGKILL');
 });
