@@ -31,7 +31,7 @@ after_schedule: stop
   expect(run.violation).toBeNull();
 });
 
-test('a configuration counts that nobody was seen to choose, for a snapshot took it (seed 1)', () => {
+test('a configuration counts that a snapshot took before anybody saw it chosen (seed 1)', () => {
   const run = new GeneratedScenario(
     `name: the only acceptor chooses its successor and forgets the slot within one event
 protocol: multi-paxos
@@ -54,7 +54,7 @@ after_schedule: stop
   expect(run.violation).toBeNull();
 });
 
-test('a configuration counts for what is stored in the event in which it is chosen (seed 1)', () => {
+test('a configuration counts for what is stored in the event that chooses it (seed 1)', () => {
   const run = new GeneratedScenario(
     `name: the only acceptor works off its queue, up to a slot in which others choose something else
 protocol: multi-paxos
