@@ -15,6 +15,8 @@ import {
   type Workspace,
 } from './state.ts';
 
+const EPOCHS = 0x1_0000_0000;
+
 export function onExecute(
   rules: CommitRules,
   state: CommitState,
@@ -22,13 +24,13 @@ export function onExecute(
   message: Execute,
   effects: CommitEffects,
 ): void {
-  const { id, position, step, mode, epoch } = message;
+  const { id, age, position, step, mode, epoch } = message;
   const known = workspaceOf(state, id);
   if ((known === undefined && epoch !== null) || state.outcomes.get(id) !== undefined) {
     effects.send(from, { type: 'Refused', id, reason: 'lost' });
     return;
   }
-  const workspace = known ?? open(state, from, message, effects);
+  const workspace = known ?? openWorkspace(state, id, from, age, effects.choose(EPOCHS));
   if (workspace.phase !== 'active' || position < workspace.position) return;
   if (epoch !== null && epoch !== workspace.epoch) {
     // A late first step has begun the transaction anew after it was lost.
@@ -52,18 +54,6 @@ export function onExecute(
   workspace.waits = true;
   effects.send(from, { type: 'Waiting', id, position });
   settleWait(rules, state, workspace, effects);
-}
-
-function open(
-  state: CommitState,
-  from: NodeId,
-  { id, age }: Execute,
-  effects: CommitEffects,
-): Workspace {
-  // No epoch of this life may be heard of before the life itself is on the disk.
-  if (state.opened === 0 && state.begun === 0) effects.persist();
-  state.opened++;
-  return openWorkspace(state, id, from, age);
 }
 
 /** The coordinator asks again: the answer is on its way, or got lost, or is still to come. */

@@ -8,10 +8,10 @@ import type { Step } from '../operations.ts';
 export type TransactionId = string;
 
 /**
- * Tells a workspace from others that a shard has had for the transaction: `2.7` is the seventh that
- * it has opened in its second life. A late first step opens one anew, whose locks have a gap.
+ * Tells a workspace from others that a shard has had for the transaction: a late first step opens
+ * one anew, whose locks have a gap. It is drawn, for a count would have to wait for the disk.
  */
-export type Epoch = string;
+export type Epoch = number;
 
 /** What a client is told when the transaction commits. */
 export type Answer = RequestId & { readonly response: Response };

@@ -91,13 +91,11 @@ export interface CommitState {
   /** What this node has decided as a coordinator. */
   decisions: readonly Decision[];
   sessions: Answers;
-  /** Grows with every start, so that no name of a transaction and no epoch comes twice. */
+  /** Grows with every start, so that no name of a transaction comes twice. */
   life: number;
 
   // Volatile.
   begun: number;
-  /** How many workspaces first steps have opened. */
-  opened: number;
   transactions: Transaction[];
   workspaces: Workspace[];
   locks: Lock[];
@@ -138,12 +136,13 @@ export function openWorkspace(
   id: TransactionId,
   coordinator: NodeId,
   age: Age,
+  epoch: Epoch = 0,
 ): Workspace {
   const workspace: Workspace = {
     id,
     coordinator,
     age,
-    epoch: `${state.life}.${state.opened}`,
+    epoch,
     writes: [],
     position: -1,
     step: null,
@@ -210,7 +209,6 @@ export function start(
     sessions: durable?.sessions ?? new Table(),
     life: (durable?.life ?? 0) + 1,
     begun: 0,
-    opened: 0,
     transactions: [],
     workspaces: [],
     locks: [],
