@@ -96,6 +96,8 @@ const variations: Readonly<Record<string, readonly Words[]>> = {
 /** What is tried of every protocol. */
 const common = (protocol: string): readonly Words[] => [
   {},
+  // Such clients mostly begin an operation while the last one is still under way.
+  { retry: { max_attempts: 1 } },
   ...(protocol === 'two-generals' ? [] : [{ nodes: 5, workload: busy }]),
   ...(protocol === 'three-phase-commit' ? [] : [faults]),
 ];
