@@ -77,12 +77,19 @@ class StrongConvergence implements Monitor {
   }
 }
 
+/** A vector is frozen, and goes from replica to replica. */
+const sums = new WeakMap<Item['updates'], number>();
+
 /** Groups whose hashes collide count as one, which only raises doubt more often. */
 function groupOf(key: string, { updates }: Item): number {
-  let sum = mixString(0, key);
-  for (const writer of Object.keys(updates)) {
-    const count = updates[writer] ?? 0;
-    if (count > 0) sum = (sum + finish(mix(mixString(0, writer), count))) | 0;
+  let sum = sums.get(updates);
+  if (sum === undefined) {
+    sum = 0;
+    for (const writer of Object.keys(updates)) {
+      const count = updates[writer] ?? 0;
+      if (count > 0) sum = (sum + finish(mix(mixString(0, writer), count))) | 0;
+    }
+    sums.set(updates, sum);
   }
-  return sum;
+  return mixString(sum, key);
 }
