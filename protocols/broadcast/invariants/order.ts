@@ -1,6 +1,6 @@
 /** In which order posts may be delivered: Hadzilacos and Toueg, TR 94-1425, 1994, §3. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
-import type { Post } from '../messages.ts';
+import type { Counts, Post } from '../messages.ts';
 import type { BroadcastState } from '../state.ts';
 
 export const fifoOrder: Invariant = {
@@ -31,13 +31,25 @@ export const totalOrder: Invariant = {
 interface Before {
   readonly posted: number;
   readonly delivered: number;
+  readonly incarnation: number;
+  /** By author: up to which number it had delivered all posts, at least. */
+  readonly reached: Counts;
 }
 
-/** Remembers what each author had seen, whatever its posts say of it. O(posts) a new delivery. */
+/** What has to come before a post, and the highest number of each author in it. */
+interface Needed {
+  readonly posts: readonly Post[];
+  readonly highest: readonly (readonly [author: string, number: number])[];
+}
+
+/**
+ * Remembers what each author had seen, whatever its posts say of it. O(posts) a new post, and
+ * O(authors) a delivery unless the numbers raise doubt.
+ */
 class Context implements Monitor {
   private readonly relevant: (before: readonly Post[], post: Post) => readonly Post[];
-  /** By the name of a post: what has to come before it. */
-  private contexts = new Map<string, readonly Post[]>();
+  /** By the name of a post. */
+  private contexts = new Map<string, Needed>();
   private looked = new Map<number, Before>();
 
   constructor(relevant: (before: readonly Post[], post: Post) => readonly Post[]) {
@@ -45,26 +57,37 @@ class Context implements Monitor {
   }
 
   afterEvent(world: WorldView, node: number): Finding | null {
-    const { state = null, id: name = '' } = world.nodes[node] ?? {};
+    const { state = null, id: name = '', incarnation = 0 } = world.nodes[node] ?? {};
     if (state === null) return null;
     const { posted, delivered, waiting } = state as BroadcastState;
-    const before = this.looked.get(node) ?? { posted: 0, delivered: 0 };
-    this.looked.set(node, { posted, delivered: delivered.length });
+    const before = this.looked.get(node) ?? { posted: 0, delivered: 0, incarnation, reached: {} };
+    // A crash may take deliveries back.
+    const isIntact = before.incarnation === incarnation && before.delivered <= delivered.length;
+    let reached = isIntact
+      ? before.reached
+      : delivered.slice(0, before.delivered).reduce(reach, {});
     if (posted > before.posted) {
       const own = [...delivered, ...waiting].filter(({ author }) => author === name);
       const latest = own.find(({ number }) => number === posted);
       const seen = [...delivered.slice(0, before.delivered), ...own].filter(
         (one) => one !== latest,
       );
-      if (latest !== undefined) this.contexts.set(idOf(latest), this.relevant(seen, latest));
+      if (latest !== undefined)
+        this.contexts.set(idOf(latest), neededOf(this.relevant(seen, latest)));
     }
+    let finding: Finding | null = null;
     for (let place = before.delivered; place < delivered.length; place++) {
       const post = delivered[place] as Post;
-      const earlier = new Set(delivered.slice(0, place).map(idOf));
-      const missing = this.contexts.get(idOf(post))?.find((one) => !earlier.has(idOf(one)));
-      if (missing !== undefined) return tooEarly(world, name, post, missing);
+      const { posts = [], highest = [] } = this.contexts.get(idOf(post)) ?? {};
+      if (highest.some(([author, number]) => (reached[author] ?? 0) < number)) {
+        const earlier = new Set(delivered.slice(0, place).map(idOf));
+        const missing = posts.find((one) => !earlier.has(idOf(one)));
+        if (missing !== undefined) finding ??= tooEarly(world, name, post, missing);
+      }
+      reached = reach(reached, post);
     }
-    return null;
+    this.looked.set(node, { posted, delivered: delivered.length, incarnation, reached });
+    return finding;
   }
 
   fork(): Context {
@@ -73,6 +96,20 @@ class Context implements Monitor {
     copy.looked = new Map(this.looked);
     return copy;
   }
+}
+
+function reach(reached: Counts, { author, number }: Post): Counts {
+  return number === (reached[author] ?? 0) + 1 ? { ...reached, [author]: number } : reached;
+}
+
+function neededOf(posts: readonly Post[]): Needed {
+  const highest = new Map<string, number>();
+  for (const { author, number } of posts) {
+    // A liar's number may be one that counting never reaches.
+    const counted = Number.isInteger(number) && number > 0 ? number : Infinity;
+    if (counted > (highest.get(author) ?? 0)) highest.set(author, counted);
+  }
+  return { posts, highest: [...highest] };
 }
 
 function tooEarly(world: WorldView, name: string, post: Post, missing: Post): Finding {
@@ -92,7 +129,7 @@ function otherOrder(world: WorldView, node: number): Finding | null {
   for (let other = 0; other < world.nodes.length; other++) {
     const theirs = deliveredBy(world, other);
     const place = own.findIndex((post, i) => {
-      return theirs[i] !== undefined && idOf(theirs[i]) !== idOf(post);
+      return theirs[i] !== undefined && theirs[i] !== post && idOf(theirs[i]) !== idOf(post);
     });
     if (place < 0) continue;
     const facts = [other, node].map((one) => {
