@@ -29,7 +29,7 @@ export class Digest implements Observer {
 }
 
 /** The name of a timer with its key, as it stands in the event's stem; '' for other events. */
-function timerText({ kind, name, key }: PendingEvent): string {
+export function timerText({ kind, name, key }: PendingEvent): string {
   if (kind !== EventKind.timer && kind !== EventKind.clientTimer) return '';
   return key === '' ? name : `${name}/${key}`;
 }

@@ -2,6 +2,7 @@
 import { contentHash, EventKind, eventStem, kindNames, mayHappen } from '../engine/index.ts';
 import type { PendingEvent, World } from '../engine/index.ts';
 import type { TraceEvent } from './format.ts';
+import { eachOnLink } from './links.ts';
 
 /** A name taken apart for a world of certain actors. */
 export interface Wanted {
@@ -59,9 +60,8 @@ export function countOlderTwins(world: World, event: PendingEvent): number {
   if (payload === null && kind !== EventKind.disk && kind !== EventKind.invoke) return 0;
   let hash: number | null = null;
   let count = 0;
-  world.schedule.each((other) => {
-    if (other.kind !== kind || other.actor !== actor || other.from !== from) return;
-    if (other.id >= event.id) return;
+  eachOnLink(world, actor, from, (other) => {
+    if (other.kind !== kind || other.id >= event.id) return;
     if (payload !== null) {
       hash ??= contentHash(payload);
       if (other.payload === null || contentHash(other.payload) !== hash) return;
@@ -74,8 +74,8 @@ export function countOlderTwins(world: World, event: PendingEvent): number {
 
 function each(world: World, wanted: Wanted, visit: (event: PendingEvent) => void): void {
   const { stem, content, actor, from } = wanted;
-  world.schedule.each((event) => {
-    if (event.actor !== actor || event.from !== from || !mayHappen(world, event)) return;
+  eachOnLink(world, actor, from, (event) => {
+    if (!mayHappen(world, event)) return;
     if (content !== null) {
       if (event.payload === null || contentHash(event.payload) >>> 0 !== content) return;
     }

@@ -9,8 +9,10 @@ export type { Explanation, Moment } from './explain.ts';
 export { traceDecoder, traceEncoder } from './file/codec.ts';
 export { checksum, frame, frameHead, frameNames, FrameType, magic } from './file/container.ts';
 export { foreignFile } from './file/foreign.ts';
+export { reopen } from './file/reopen.ts';
 export { readFrame, readPaged, readTrace, type ReadResult } from './file/read.ts';
-export { joinParts, TraceWriter, writeTrace, type Sink } from './file/write.ts';
+export type { Sink } from './file/frames.ts';
+export { joinParts, TraceWriter, writeTrace } from './file/write.ts';
 export { countOlderTwins, findExact, findOldest, wantedOf } from './find.ts';
 export { followSteps, stepOf, type Followed, type Step } from './follow.ts';
 export {

@@ -3,58 +3,49 @@
  * have changed: a frozen object, a forkable value of the same version, or what that has handed out.
  */
 import { isForkable, type Forkable, type NodeView } from '../engine/index.ts';
-import type { Patch, TracedNode } from './format.ts';
+import { appendedNumbers } from './numbered.ts';
 import { own, same } from './own.ts';
+import {
+  editOf,
+  inOrder,
+  isObject,
+  keptOf,
+  newPart,
+  partsOf,
+  type Edit,
+  type Part,
+} from './part.ts';
+import { comparerOf, STEADY } from './steady.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** A field or an item as it was at the last update. */
-interface Part {
-  readonly key: string | number;
-  /** Fields stand in a trace in the order in which they first appeared. */
-  readonly rank: number;
-  /** What stood here. It is immutable, or else `parts` has its content. */
-  value: unknown;
-  isMutable: boolean;
-  /** In the order in which `value` had them; null until there is a reason to look inside. */
-  parts: Part[] | null;
-  /** Whose `toPlain()` the value is, and at which version. */
-  source: Forkable | null;
-  version: number;
-}
-
 export class Mirror {
-  private ranks = 0;
-  private readonly root: Part;
-  /** Leads to the part that is being compared. */
-  private readonly path: (string | number)[] = [];
+  /** The node as it was at the last update. */
+  readonly root: Part;
   /** The patches of each list or object that changed, outer ones before inner ones. */
-  private readonly groups: Patch[][] = [];
+  private readonly groups: Edit[][] = [];
 
   constructor(node: NodeView) {
     const { status, incarnation } = node;
-    this.root = this.newPart('', { status, incarnation, state: {} });
+    this.root = newPart(null, '', { status, incarnation, state: {} });
     this.update(node);
   }
 
-  /** The node as it was at the last update; immutable. */
-  get node(): TracedNode {
-    return contentOf(this.root) as TracedNode;
-  }
-
   /** Catches up with the node; null when nothing changed. */
-  update({ status, incarnation, state }: NodeView): Patch[] | null {
+  update({ status, incarnation, state }: NodeView): Edit[] | null {
     const { groups } = this;
     this.compareInside(this.root, { status, incarnation, state }, true);
     // The order is immer's, and part of the format: the last group first.
     const patches = groups.pop();
     if (patches === undefined) return null;
-    while (groups.length > 0) for (const patch of groups.pop() as Patch[]) patches.push(patch);
+    while (groups.length > 0) for (const patch of groups.pop() as Edit[]) patches.push(patch);
     return patches;
   }
 
   /** Returns the patch that sets the part as a whole, if it takes one. */
-  private compare(part: Part, found: unknown, mayChange: boolean): Patch | null {
+  compare(part: Part, found: unknown, mayChange: boolean): Edit | null {
+    const isInPlace = part.isMutable && mayChange && found === part.value;
+    if (isInPlace && this.compareInside(part, found as object, true)) return null;
     if (found === part.source && part.source?.version === part.version) return null;
     let value = found;
     let isMutable = mayChange && isObject(found);
@@ -70,10 +61,7 @@ export class Mirror {
     } else {
       part.source = null;
     }
-    if (areAlike(part.value, value)) {
-      this.path.push(part.key);
-      this.compareInside(part, value as object, isMutable);
-      this.path.pop();
+    if (areAlike(part.value, value) && this.compareInside(part, value as object, isMutable)) {
       return null;
     }
     const before = part.value;
@@ -82,31 +70,34 @@ export class Mirror {
     part.value = content;
     part.isMutable = false;
     part.parts = null;
-    return this.patch(before === undefined ? 'add' : 'replace', part, content, before);
+    part.kept = !isMutable && isObject(content) ? keptOf(content) : null;
+    unsettle(part);
+    return editOf(before === undefined ? 'add' : 'replace', part, part.kept ?? content, before);
   }
 
-  private compareInside(part: Part, value: object, isMutable: boolean): void {
+  /** False where a field is named __proto__, for no path leads there. */
+  private compareInside(part: Part, value: object, isMutable: boolean): boolean {
     const { groups } = this;
     const place = groups.length;
-    const parts = (part.parts ??= this.partsOf(part.value as object));
-    const patches = Array.isArray(value)
-      ? this.compareItems(
-          parts,
-          value,
-          isMutable,
-          part.isMutable ? 0 : commonLength(part.value as unknown[], value),
-        )
-      : this.compareFields(parts, value as Fields, isMutable);
+    let patches = Array.isArray(value)
+      ? this.compareItems(part, value, isMutable)
+      : part.comparer?.(this, part.parts as Part[], value, isMutable);
+    if (patches === undefined) {
+      if (hasProto(value) || (part.parts === null && hasProto(part.value as object))) return false;
+      patches = this.compareFields(part, value as Fields, isMutable);
+    }
     part.value = value;
     part.isMutable = isMutable;
-    if (patches === null) return;
-    for (let i = groups.length; i > place; i--) groups[i] = groups[i - 1] as Patch[];
+    if (patches === null) return true;
+    for (let i = groups.length; i > place; i--) groups[i] = groups[i - 1] as Edit[];
     groups[place] = patches;
+    return true;
   }
 
-  /** Items before `first` are known to be the same. */
-  private compareItems(parts: Part[], list: readonly unknown[], mayChange: boolean, first: number) {
-    let patches: Patch[] | null = null;
+  private compareItems(whole: Part, list: readonly unknown[], mayChange: boolean) {
+    const parts = partsOf(whole);
+    let patches: Edit[] | null = null;
+    const first = whole.isMutable ? 0 : commonLength(whole.value as unknown[], list);
     const common = Math.min(parts.length, list.length);
     for (let i = first; i < common; i++) {
       const part = parts[i] as Part;
@@ -114,16 +105,23 @@ export class Mirror {
       patches = appended(patches, this.compare(part, list[i] ?? null, mayChange));
     }
     for (let i = common; i < list.length; i++) {
-      patches = appended(patches, this.add(parts, i, list[i] ?? null, mayChange));
+      patches = appended(patches, this.add(whole, i, list[i] ?? null, mayChange));
     }
-    while (parts.length > list.length)
-      patches = appended(patches, this.remove(parts.pop() as Part));
+    while (parts.length > list.length) patches = appended(patches, removal(parts.pop() as Part));
     return patches;
   }
 
   /** Fields mostly come in the order of the last time; from the first that does not, by name. */
-  private compareFields(parts: Part[], fields: Fields, mayChange: boolean) {
-    let patches: Patch[] | null = null;
+  private compareFields(whole: Part, fields: Fields, mayChange: boolean) {
+    const parts = partsOf(whole);
+    let patches: Edit[] | null = null;
+    const added = mayChange ? null : appendedNumbers(parts, fields);
+    if (added !== null) {
+      if (added.length > 0) unsettle(whole);
+      for (const key of added)
+        patches = appended(patches, this.add(whole, key, fields[key], false));
+      return patches;
+    }
     let rest: Map<Part['key'], Part> | null = null;
     let count = 0;
     for (const key in fields) {
@@ -134,59 +132,41 @@ export class Mirror {
         part = rest.get(key);
         rest.delete(key);
         if (value === undefined) {
-          if (part !== undefined) patches = appended(patches, this.remove(part));
+          if (part !== undefined) patches = appended(patches, removal(part));
           continue;
         }
         if (part !== undefined) parts.push(part);
       }
       count++;
-      if (part === undefined) patches = appended(patches, this.add(parts, key, value, mayChange));
+      if (part === undefined) patches = appended(patches, this.add(whole, key, value, mayChange));
       else if (!isUnchanged(part, value))
         patches = appended(patches, this.compare(part, value, mayChange));
     }
-    if (rest === null && count === parts.length) return patches;
+    if (rest === null && count === parts.length) {
+      if (++whole.steady === STEADY) whole.comparer = comparerOf(parts.map(({ key }) => key));
+      return patches;
+    }
+    unsettle(whole);
     const gone = rest === null ? parts.splice(count) : [...rest.values()];
-    for (const part of inOrder(gone)) patches = appended(patches, this.remove(part));
+    for (const part of inOrder(gone)) patches = appended(patches, removal(part));
     return patches;
   }
 
-  private add(parts: Part[], key: Part['key'], value: unknown, mayChange: boolean) {
-    const part = this.newPart(key, undefined);
-    parts.push(part);
+  private add(whole: Part, key: Part['key'], value: unknown, mayChange: boolean) {
+    const part = newPart(whole, key, undefined);
+    partsOf(whole).push(part);
     return this.compare(part, value, mayChange);
   }
+}
 
-  private remove(part: Part): Patch {
-    return this.patch('remove', part, undefined, part.value);
-  }
+/** Its fields are others now. */
+function unsettle(part: Part): void {
+  part.steady = 0;
+  part.comparer = null;
+}
 
-  /** A list or an object that was there is not said again: the states before the event have it. */
-  private patch(op: Patch['op'], { key }: Part, value: unknown, old: unknown): Patch {
-    const { length } = this.path;
-    const path = new Array<Part['key']>(length + 1);
-    for (let i = 0; i < length; i++) path[i] = this.path[i] as Part['key'];
-    path[length] = key;
-    return { op, path, value, before: isObject(old) ? undefined : (old as Patch['before']) };
-  }
-
-  private partsOf(value: object): Part[] {
-    const parts: Part[] = [];
-    if (Array.isArray(value)) {
-      for (let i = 0; i < value.length; i++) parts.push(this.newPart(i, value[i] ?? null));
-      return parts;
-    }
-    for (const key in value) {
-      const content = (value as Fields)[key];
-      if (content !== undefined) parts.push(this.newPart(key, content));
-    }
-    return parts;
-  }
-
-  /** `value` is immutable. */
-  private newPart(key: Part['key'], value: unknown): Part {
-    const rank = this.ranks++;
-    return { key, rank, value, isMutable: false, parts: null, source: null, version: 0 };
-  }
+function removal(part: Part): Edit {
+  return editOf('remove', part, undefined, part.value);
 }
 
 function isUnchanged(part: Part, value: unknown): boolean {
@@ -201,7 +181,7 @@ function commonLength(one: readonly unknown[], other: readonly unknown[]): numbe
   return length;
 }
 
-function appended(patches: Patch[] | null, patch: Patch | null): Patch[] | null {
+function appended(patches: Edit[] | null, patch: Edit | null): Edit[] | null {
   if (patch === null) return patches;
   if (patches === null) return [patch];
   patches.push(patch);
@@ -211,39 +191,16 @@ function appended(patches: Patch[] | null, patch: Patch | null): Patch[] | null 
 /** Takes the parts from `first` on out of their list. */
 function takeFrom(parts: Part[], first: number): Map<Part['key'], Part> {
   const taken = new Map<Part['key'], Part>();
-  while (parts.length > first) {
-    const part = parts.pop() as Part;
-    taken.set(part.key, part);
-  }
+  for (let i = first; i < parts.length; i++) taken.set((parts[i] as Part).key, parts[i] as Part);
+  while (parts.length > first) parts.pop();
   return taken;
 }
 
-/** As an object keeps its fields: those named by integers first, then the others by rank. */
-function inOrder(parts: readonly Part[]): readonly Part[] {
-  return parts.length < 2 ? parts : Object.values(objectOf(parts, (part) => part));
-}
-
-function objectOf<T>(parts: readonly Part[], content: (part: Part) => T): Record<string, T> {
-  const fields: Record<string, T> = {};
-  for (const part of parts.toSorted((a, b) => a.rank - b.rank)) fields[part.key] = content(part);
-  return fields;
-}
-
-function contentOf({ value, parts }: Part): unknown {
-  if (parts === null) return value;
-  return Array.isArray(value) ? parts.map(contentOf) : objectOf(parts, contentOf);
-}
-
-function isObject(value: unknown): value is object {
-  return typeof value === 'object' && value !== null;
-}
-
-/**
- * Two lists, or two objects that are not lists: the one can become the other step by step. Not
- * where a field is named __proto__, for no path leads there.
- */
+/** Two lists, or two objects that are not lists: the one can become the other step by step. */
 function areAlike(a: unknown, b: unknown): boolean {
-  if (!isObject(a) || !isObject(b)) return false;
-  if (Array.isArray(a) || Array.isArray(b)) return Array.isArray(a) && Array.isArray(b);
-  return !Object.hasOwn(a, '__proto__') && (a === b || !Object.hasOwn(b, '__proto__'));
+  return isObject(a) && isObject(b) && Array.isArray(a) === Array.isArray(b);
+}
+
+function hasProto(value: object): boolean {
+  return Object.hasOwn(value, '__proto__');
 }

@@ -38,24 +38,28 @@ function scalar(value: unknown): Plain {
   return value as Plain;
 }
 
-/** Whether two plain values say the same; a field that is undefined counts as absent. */
+/** Whether two values say the same; an undefined field counts as absent. `b` may hold forkables. */
 export function same(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) {
     return a !== a && b !== b;
   }
+  if (isForkable(b)) return same(a, b.toPlain());
   if (Array.isArray(a) || Array.isArray(b)) {
     if (!Array.isArray(a) || !Array.isArray(b) || a.length !== b.length) return false;
     for (let i = 0; i < a.length; i++) if (!same(a[i], b[i])) return false;
     return true;
   }
+  let count = 0;
   for (const field in a) {
-    if (!same((a as Fields)[field], fieldOf(b, field))) return false;
+    const content = (a as Fields)[field];
+    if (content === undefined) continue;
+    const other = fieldOf(b, field);
+    if (content !== other && !same(content, other)) return false;
+    count++;
   }
-  for (const field in b) {
-    if ((b as Fields)[field] !== undefined && fieldOf(a, field) === undefined) return false;
-  }
-  return true;
+  for (const field in b) if ((b as Fields)[field] !== undefined) count--;
+  return count === 0;
 }
 
 /** Not what every object inherits under names such as `constructor`. */

@@ -5,16 +5,21 @@ import { kindNames, type Completion, type EndReason } from '../engine/index.ts';
 import type { EventRecord, FaultAction, LogEvent, NodeView, Observer } from '../engine/index.ts';
 import type { PendingEvent, SendRecord, Strategy } from '../engine/index.ts';
 import type { World, WorldView } from '../engine/index.ts';
+import { timerText } from './digest.ts';
 import { watchDraws } from './draws.ts';
 import { formatVersion, textHash } from './format.ts';
-import type { Change, Snapshot, TraceEvent } from './format.ts';
-import type { TraceFooter, TraceHeader, Verdict } from './format.ts';
+import type { TraceEvent, TraceFooter, TraceHeader, Verdict } from './format.ts';
 import { countOlderTwins } from './find.ts';
+import { indexLinks } from './links.ts';
+import { isMessage, Messages } from './messages.ts';
 import { Mirror } from './mirror.ts';
 import { own } from './own.ts';
-import { rollEvent, Rolling, rollSends } from './rolling.ts';
+import { Rolling, rollSends } from './rolling.ts';
 import { sendOf } from './send.ts';
-import { TraceWriter, type Sink } from './file/write.ts';
+import { FrameType } from './file/container.ts';
+import { FrameWriter, type Sink } from './file/frames.ts';
+import { packEvent, plainSend, type RecordedEvent } from './file/pack-event.ts';
+import { SnapshotPacker } from './file/pack-snapshot.ts';
 
 /** What a trace says of its run beside the events. */
 export interface About {
@@ -36,7 +41,9 @@ export class Recorder implements Observer {
   private readonly about: About;
   private readonly sink: Sink;
   private readonly rolling = new Rolling();
-  private writer: TraceWriter | null = null;
+  private readonly messages = new Messages();
+  private readonly snapshots = new SnapshotPacker();
+  private writer: FrameWriter | null = null;
   private world!: World; // `begin` sets it before the first event.
   private mirrors: Mirror[] = [];
   /** The last event at each actor; the world's own comes last. */
@@ -62,6 +69,7 @@ export class Recorder implements Observer {
     assert(world.eventIndex === -1, 'a recording begins with its run');
     this.world = world;
     this.listening = false;
+    indexLinks(world);
     this.mirrors = world.nodes.map((node) => new Mirror(node));
     this.last = Array.from({ length: world.actors + 1 }, () => -1);
     const { file, text, engine, mutants } = this.about;
@@ -80,7 +88,8 @@ export class Recorder implements Observer {
     const { sends, logs, draws } = this.parts;
     this.parts = noParts();
     rollSends(this.rolling, sends);
-    this.writer = new TraceWriter(this.sink, header, { sends, logs, draws }, this.snapshot());
+    this.writer = new FrameWriter(this.sink, header, { sends: sends?.map(plainSend), logs, draws });
+    this.snapshot(this.writer);
   }
 
   beforeEvent(event: PendingEvent): void {
@@ -92,7 +101,10 @@ export class Recorder implements Observer {
   }
 
   onSend(send: SendRecord): void {
-    (this.parts.sends ??= []).push(sendOf(send));
+    const { parts } = this;
+    const recorded = isMessage(send.payload) ? this.messages.sent(send) : sendOf(send);
+    if (parts.sends === undefined) parts.sends = [recorded];
+    else parts.sends.push(recorded);
   }
 
   onLog(node: number, event: LogEvent): void {
@@ -109,28 +121,28 @@ export class Recorder implements Observer {
   }
 
   afterEvent(view: WorldView, record: EventRecord): void {
-    const { world, writer, parts } = this;
+    const { world, writer, parts, rolling } = this;
     assert(view === world && writer !== null, 'a recording was begun with its world');
     this.listening = false;
     const { index, at, event } = record;
     const { kind, actor, from, cause, payload } = event;
-    const said = contentWords(world.protocol, event);
-    const words = this.along === '' ? said : `${said} ${this.along}`.trimStart();
+    const message = kind === EventKind.message ? this.messages.arrived(world, event) : null;
+    const content = message?.hash ?? (payload === null ? undefined : contentHash(payload) >>> 0);
     // It is written at once, without the fields that are undefined.
-    const traced: TraceEvent = {
+    const recorded: RecordedEvent = {
       index,
       at,
-      kind: kindNames[kind] as string,
+      kind,
       actor,
       from: from < 0 ? undefined : from,
-      stem: eventStem(world, event),
-      words: words === '' ? undefined : words,
-      content: payload === null ? undefined : contentHash(payload) >>> 0,
+      stem: message?.type.stemOf(world, event) ?? eventStem(world, event),
+      words: (this.along === '' ? message?.words : null) ?? this.words(event),
+      content,
       nth: this.olderTwins === 0 ? undefined : this.olderTwins,
       lost: this.isLost ? true : undefined,
       cause: cause < 0 ? undefined : cause,
       previous: this.previous(event),
-      payload: payload ?? undefined,
+      payload: message?.payload ?? payload ?? undefined,
       fault: parts.fault,
       sends: parts.sends,
       logs: parts.logs,
@@ -141,8 +153,10 @@ export class Recorder implements Observer {
       violation: (world.violation ?? undefined) as TraceEvent['violation'],
     };
     this.parts = noParts();
-    rollEvent(this.rolling, traced);
-    if (writer.soundEvent(traced)) writer.snapshot(this.snapshot());
+    rollSends(rolling, parts.sends);
+    if (parts.fault !== undefined) rolling.fault(contentHash(parts.fault));
+    rolling.event(at, kind, actor, from, timerText(event), content ?? 0);
+    if (writer.event(recorded, packEvent)) this.snapshot(writer);
   }
 
   /** Ends the file; returns the rolling hash. `verdicts`: the world's invariants', and others'. */
@@ -163,12 +177,19 @@ export class Recorder implements Observer {
       },
       hash: this.rolling.value,
     };
-    writer.end(footer);
+    writer.value(FrameType.footer, footer);
     return footer.hash;
   }
 
-  private snapshot(): Snapshot {
-    return { index: this.world.eventIndex, nodes: this.mirrors.map(({ node }) => node) };
+  private snapshot(writer: FrameWriter): void {
+    const roots = this.mirrors.map(({ root }) => root);
+    writer.frame(FrameType.snapshot, this.snapshots.pack(this.world.eventIndex, roots));
+  }
+
+  private words(event: PendingEvent): string | undefined {
+    const said = contentWords(this.world.protocol, event);
+    const words = this.along === '' ? said : `${said} ${this.along}`.trimStart();
+    return words === '' ? undefined : words;
   }
 
   /** The event before at the same actor; a fault also comes before what its nodes do next. */
@@ -180,17 +201,18 @@ export class Recorder implements Observer {
   }
 
   /** Only the node it happened to can have changed; after a fault, any. */
-  private changes({ actor, kind }: PendingEvent, index: number): Change[] | undefined {
-    const changes: Change[] = [];
+  private changes({ actor, kind }: PendingEvent, index: number): RecordedEvent['changes'] {
+    let changes: RecordedEvent['changes'];
     const isFault = kind === EventKind.fault;
     const to = isFault ? this.mirrors.length : Math.min(actor + 1, this.mirrors.length);
     for (let node = isFault ? 0 : actor; node < to; node++) {
       const patches = this.mirrors[node]?.update(this.world.nodes[node] as NodeView) ?? null;
       if (patches === null) continue;
-      changes.push({ node, patches });
+      if (changes === undefined) changes = [{ node, patches }];
+      else changes.push({ node, patches });
       this.last[node] = index;
     }
-    return changes.length === 0 ? undefined : changes;
+    return changes;
   }
 
   private invoked({ actor, kind }: PendingEvent): TraceEvent['invoked'] {
@@ -201,7 +223,7 @@ export class Recorder implements Observer {
 }
 
 /** Room for what happens during one event. */
-function noParts(): Pick<TraceEvent, 'fault' | 'sends' | 'logs' | 'outcomes' | 'draws'> {
+function noParts(): Pick<RecordedEvent, 'fault' | 'sends' | 'logs' | 'outcomes' | 'draws'> {
   return {
     fault: undefined,
     sends: undefined,

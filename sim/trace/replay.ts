@@ -7,6 +7,7 @@ import { ReplayStrategy } from './draws.ts';
 import { findExact } from './find.ts';
 import { labelOf, type Trace, type TracedNode, type TracedSend } from './format.ts';
 import type { TraceEvent } from './format.ts';
+import { indexLinks } from './links.ts';
 import { own, same } from './own.ts';
 import { rollEvent, Rolling, rollSends } from './rolling.ts';
 import { sendOf } from './send.ts';
@@ -51,6 +52,7 @@ export function replayTrace(trace: Trace, makeWorld: MakeWorld): ReplayReport {
   const strategy = new ReplayStrategy(trace.header.order);
   strategy.load(trace.start.draws);
   const world = makeWorld(strategy, watch);
+  indexLinks(world);
   const divergence = follow(trace, world, strategy, watch);
   return {
     events: divergence === null ? trace.events.length : Math.max(0, divergence.index),
@@ -204,6 +206,8 @@ function compareStates(
   to: number,
 ): Divergence | null {
   for (const { id, index, status, incarnation, state } of world.nodes) {
+    // Only a state that seems to differ is worth a plain copy.
+    if (same(expected[index], { status, incarnation, state })) continue;
     const actual = { status, incarnation, state: own(state) };
     if (same(expected[index], actual)) continue;
     const list = describeDifferences(differences(expected[index], actual), 'trace', 'run');

@@ -71,8 +71,8 @@ export function rollEvent(rolling: Rolling, event: TraceEvent): void {
 }
 
 /** Adds what was sent; alone only before the first event. */
-export function rollSends(rolling: Rolling, sends: readonly TracedSend[] | undefined): void {
-  for (const { from, to, content, dropped } of sends ?? []) {
+export function rollSends(rolling: Rolling, sends: readonly Omit<TracedSend, 'type'>[] = []): void {
+  for (const { from, to, content, dropped } of sends) {
     rolling.send(from, to, content, dropped ?? '');
   }
 }

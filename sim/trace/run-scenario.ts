@@ -10,7 +10,7 @@ import { followSteps, stepOf, type Followed } from './follow.ts';
 import type { Trace, Verdict } from './format.ts';
 import { Recorder, verdictsOf, type About } from './recorder.ts';
 import { endLike, replayTrace, type ReplayReport } from './replay.ts';
-import type { Sink } from './file/write.ts';
+import type { Sink } from './file/frames.ts';
 
 /** An observer that also wants to see the world before its first event. */
 export interface RunObserver extends Observer {

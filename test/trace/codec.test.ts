@@ -2,9 +2,11 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { traceDecoder, traceEncoder } from '../../sim/trace/file/codec.ts';
-import { packEvent } from '../../sim/trace/file/pack-event.ts';
-import { Packer } from '../../sim/trace/file/packer.ts';
-import { eventSchema, type TraceEvent } from '../../sim/trace/format.ts';
+import { crc32 } from '../../sim/trace/file/crc.ts';
+import { packEvent, type RecordedEvent } from '../../sim/trace/file/pack-event.ts';
+import { Kept, Packer } from '../../sim/trace/file/packer.ts';
+import { unpack } from '../../sim/trace/file/unpack.ts';
+import { eventSchema } from '../../sim/trace/format.ts';
 import { own } from '../../sim/trace/own.ts';
 import { scan } from '../../sim/trace/file/scan.ts';
 
@@ -59,12 +61,24 @@ function expectLibraryBytes(bytes: Uint8Array, value: unknown): void {
   expect(Buffer.compare(bytes, traceEncoder().encode(own(value)))).toBe(0);
 }
 
-test('the packer writes any value as the library does (seed 3)', () => {
-  const edges = [5, 7, 8, 16, 32, 53].flatMap((bits) => [-1, 0, 1].map((by) => 2 ** bits + by));
+test('any value is written, repeated and read as the library does it (seed 3)', () => {
+  const edges = [5, 7, 8, 15, 16, 31, 32, 53].flatMap((bits) =>
+    [-1, 0, 1].map((by) => 2 ** bits + by),
+  );
   const sizes = [15, 16, 31, 32, 255, 256, 65_535, 65_536];
   const packer = new Packer();
-  const check = (value: unknown) => expectLibraryBytes(packer.pack([value]), [value]);
-  check([edges, edges.map((edge) => -edge), -0, NaN, Infinity]);
+  const check = (value: unknown) => {
+    const kept = new Kept([value]);
+    for (let round = 0; round < 2; round++) {
+      packer.kept(kept, 1);
+      const bytes = packer.take();
+      expectLibraryBytes(bytes, [value]);
+      expect(unpack(bytes)).toEqual(traceDecoder().decode(bytes));
+    }
+  };
+  for (const edge of [...edges, 0, NaN, Infinity]) [edge, -edge].forEach(check);
+  // Eight of its bytes read as a NaN.
+  check([1, 2, 3, 4, -1, -1]);
   for (const length of sizes) {
     const list = Array.from({ length }, (_, i) => i);
     check(['x'.repeat(length), list, Object.fromEntries(list.entries())]);
@@ -73,29 +87,26 @@ test('the packer writes any value as the library does (seed 3)', () => {
   fc.assert(fc.property(fc.anything({ key: anyText, values }), check), { seed: 3, numRuns: 300 });
 });
 
-test('long lists that share a stretch of entries are each written as they are (seed 4)', () => {
-  const log = Array.from({ length: 120 }, (_, i) => ({ term: i * 9 }));
-  const part = fc
-    .tuple(fc.nat(50), fc.nat(40), fc.nat(90))
-    .map(([from, more, other]) =>
-      log.slice(from, from + 30 + more).toSpliced(other, 1, { term: -1 }),
-    );
-  const packer = new Packer();
-  const check = (logs: object) => expectLibraryBytes(packer.pack(logs), logs);
-  fc.assert(fc.property(fc.array(part), check), { seed: 4 });
-});
-
 test('an event is written with every field of the format, whatever its texts (seed 5)', () => {
   const check = (text: string, value: string) => {
-    const patches = [{ op: 'add', path: [value], value, before: 1 }];
-    const event = {
-      ...Object.fromEntries(Object.keys(eventSchema.shape).map((field) => [field, text])),
-      sends: [{ from: 0, to: 1, type: value, content: 2, dropped: 'loss' }],
-      changes: [{ node: 0, patches }],
-    };
+    const eventWith = (kind: unknown, keep: (value: unknown) => unknown) => ({
+      ...Object.fromEntries(Object.keys(eventSchema.shape).map((field) => [field, 300])),
+      kind,
+      stem: keep(text),
+      words: keep(value),
+      payload: keep({ text }),
+      sends: [{ from: 0, to: 1, type: keep(value), content: 2, dropped: text }],
+      changes: [{ node: 0, patches: [{ op: 'add', path: keep([value]), value, before: 1 }] }],
+    });
     const packer = new Packer();
-    packer.push(event as TraceEvent, packEvent);
-    expect(traceDecoder().decode(packer.takeList(1))).toEqual([event]);
+    packEvent(packer, eventWith(0, (part) => new Kept(part)) as unknown as RecordedEvent);
+    expect(traceDecoder().decode(packer.take())).toEqual(eventWith('message', (part) => part));
   };
   fc.assert(fc.property(anyText, anyText, check), { seed: 5 });
+});
+
+test("the checksum of a long frame, which is zlib's, is that of its pieces by the table", () => {
+  const bytes = Uint8Array.from({ length: 100_003 }, (_, i) => (i * i) >> 3);
+  const pieces = crc32(bytes.subarray(50_001), crc32(bytes.subarray(0, 50_001), 7));
+  expect(crc32(bytes, 7)).toBe(pieces);
 });

@@ -2,17 +2,25 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { deepFreeze, type NodeView } from '../../sim/engine/index.ts';
-import { stateAfter, type TraceEvent } from '../../sim/trace/index.ts';
+import { stateAfter, type TracedNode, type TraceEvent } from '../../sim/trace/index.ts';
+import { plainPatch } from '../../sim/trace/file/pack-event.ts';
+import { SnapshotPacker } from '../../sim/trace/file/pack-snapshot.ts';
+import { Packer } from '../../sim/trace/file/packer.ts';
 import { Mirror } from '../../sim/trace/mirror.ts';
+import { contentOf } from '../../sim/trace/part.ts';
+import { STEADY } from '../../sim/trace/steady.ts';
 
 const nodeOf = (state: object) => ({ status: 'up', incarnation: 0, state }) as NodeView;
 const asWritten = <T>(value: T) => JSON.parse(JSON.stringify(value)) as T;
 
-const key = fc.constantFrom('a', 'b', '2', '10', 'constructor', '__proto__');
+const shown = ({ root }: Mirror) => contentOf(root) as TracedNode;
+const patchesOf = (mirror: Mirror, state: object) => mirror.update(nodeOf(state))?.map(plainPatch);
+
+const key = fc.constantFrom('a', 'b', '2', '10', 'constructor', '__proto__', '"`\\');
 const { value } = fc.letrec((tie) => ({
   value: fc.oneof(
     { maxDepth: 3 },
-    fc.constantFrom(0, 1, 'x', null, undefined),
+    fc.constantFrom(0, 1, 'x', '\uFEFF'.repeat(51), null, undefined),
     fc.array(tie('value'), { maxLength: 3 }),
     fc.array(fc.tuple(key, tie('value')), { maxLength: 3 }).map(Object.fromEntries),
   ),
@@ -20,7 +28,17 @@ const { value } = fc.letrec((tie) => ({
 
 /** Makes `old` say what `now` says, in place where it may. */
 function rewritten(old: unknown, now: unknown): unknown {
-  if (!Array.isArray(old) || !Array.isArray(now) || Object.isFrozen(old)) return now;
+  if (Object.isFrozen(old) || typeof now !== 'object' || now === null) return now;
+  if (!Array.isArray(old) && !Array.isArray(now)) {
+    const fields = old as Record<string, unknown>;
+    if ('fork' in fields || Object.hasOwn(now, '__proto__')) return now;
+    for (const name in fields) if (!Object.hasOwn(now, name)) delete fields[name];
+    for (const [name, content] of Object.entries(now)) {
+      fields[name] = Object.hasOwn(fields, name) ? rewritten(fields[name], content) : content;
+    }
+    return fields;
+  }
+  if (!Array.isArray(old) || !Array.isArray(now)) return now;
   old.length = now.length;
   now.forEach((item, i) => (old[i] = rewritten(old[i], item)));
   return old;
@@ -34,16 +52,16 @@ test('patches lead from each state to the next, mutable, frozen or forkable (see
     const state: { x?: unknown } = {};
     const mirror = new Mirror(nodeOf(state));
     for (const [kind, next] of list) {
-      const before = asWritten(mirror.node);
+      const before = asWritten(shown(mirror));
       content = structuredClone(next);
       forkable.version++;
       if (kind === 'mutable') state.x = rewritten(state.x, content);
       else state.x = kind === 'frozen' ? deepFreeze(content) : forkable;
-      const changes = [{ node: 0, patches: asWritten(mirror.update(nodeOf(state)) ?? []) }];
+      const changes = [{ node: 0, patches: asWritten(patchesOf(mirror, state) ?? []) }];
       const expected = asWritten(nodeOf({ x: kind === 'forkable' ? (next ?? null) : next }));
       const after = stateAfter([before], { changes } as TraceEvent);
       expect(after).toEqual([expected]);
-      expect(JSON.stringify([mirror.node])).toBe(JSON.stringify(after));
+      expect(JSON.stringify([shown(mirror)])).toBe(JSON.stringify(after));
       expect(mirror.update(nodeOf(state))).toBeNull();
     }
   });
@@ -52,7 +70,7 @@ test('patches lead from each state to the next, mutable, frozen or forkable (see
 
 test('inner patches come first, later containers first, lists shrink from the end', () => {
   const mirror = new Mirror(nodeOf({ term: 1, votes: { n1: true }, log: [1, 2, 3] }));
-  expect(mirror.update(nodeOf({ term: 2, votes: { n2: true }, log: [4] }))).toEqual([
+  expect(patchesOf(mirror, { term: 2, votes: { n2: true }, log: [4] })).toEqual([
     { op: 'replace', path: ['state', 'log', 0], value: 4, before: 1 },
     { op: 'remove', path: ['state', 'log', 2], before: 3 },
     { op: 'remove', path: ['state', 'log', 1], before: 2 },
@@ -60,4 +78,55 @@ test('inner patches come first, later containers first, lists shrink from the en
     { op: 'remove', path: ['state', 'votes', 'n1'], before: true },
     { op: 'replace', path: ['state', 'term'], value: 2, before: 1 },
   ]);
+});
+
+test('compiled comparisons give the patches of the loop (seed 8)', () => {
+  const fields = fc.record({ a: value, '"`\\': value, 2: value }, { requiredKeys: ['a', '2'] });
+  const property = fc.property(fields, fc.array(fields, { maxLength: 5 }), (first, list) => {
+    const state: object = structuredClone(first);
+    const [looping, compiled] = [new Mirror(nodeOf(state)), new Mirror(nodeOf(state))];
+    for (const next of list) {
+      for (let i = 0; i <= STEADY; i++) compiled.update(nodeOf(state));
+      expect(compiled.root.comparer).not.toBeNull();
+      rewritten(state, structuredClone(next));
+      expect(patchesOf(compiled, state)).toEqual(patchesOf(looping, state));
+    }
+  });
+  fc.assert(property, { seed: 8, numRuns: 100 });
+});
+
+test('a frozen table by numbers gives the patches of a mutable one (seed 9)', () => {
+  const name = fc.oneof(fc.integer({ min: 15, max: 45 }), fc.constantFrom(500, 'a', '041'));
+  const steps = fc.array(fc.array(fc.tuple(name, fc.constantFrom(1, 2, undefined))));
+  const property = fc.property(steps, (list) => {
+    const table = Object.fromEntries<number | undefined>([...Array(20).keys()].map((i) => [i, 1]));
+    const [mutable, frozen] = [new Mirror(nodeOf(table)), new Mirror(nodeOf(table))];
+    for (const changes of list) {
+      Object.assign(table, Object.fromEntries(changes.slice(0, 2)));
+      expect(patchesOf(frozen, Object.freeze({ ...table }))).toEqual(patchesOf(mutable, table));
+    }
+  });
+  fc.assert(property, { seed: 9, numRuns: 200 });
+});
+
+test('a snapshot that copies from the last is one that is packed whole (seed 10)', () => {
+  const step = fc.tuple(fc.nat(1), key, value, fc.boolean(), fc.boolean());
+  const property = fc.property(fc.array(step, { size: 'medium' }), (list) => {
+    const states: Record<string, unknown>[] = [{ log: [] }, { log: [] }];
+    const mirrors = states.map((state) => new Mirror(nodeOf(state)));
+    const roots = mirrors.map(({ root }) => root);
+    const packer = new SnapshotPacker();
+    for (const [index, [node, name, next, isFrozen, isTaken]] of list.entries()) {
+      const state = states[node] as { log: unknown[]; [name: string]: unknown };
+      const old = Object.hasOwn(state, name) ? state[name] : undefined;
+      if (name === '__proto__') state.log.push(structuredClone(next));
+      else state[name] = isFrozen ? deepFreeze(next) : rewritten(old, structuredClone(next));
+      mirrors[node]?.update(nodeOf(state));
+      if (!isTaken) continue;
+      const whole = new Packer();
+      whole.write({ index, nodes: mirrors.map(shown) }, 1);
+      expect(Buffer.compare(packer.pack(index, roots), whole.take())).toBe(0);
+    }
+  });
+  fc.assert(property, { seed: 10, numRuns: 150 });
 });

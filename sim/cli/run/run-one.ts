@@ -4,7 +4,7 @@ import type { World } from '../../engine/index.ts';
 import { LogWriter, Metrics } from '../../observe/index.ts';
 import { outcomeOf, type RunEnding, type Subject } from '../../run/index.ts';
 import { PROGRAMS, type Prepared } from '../../scenario/index.ts';
-import { joinParts, readPaged, runInSlices, runScenario } from '../../trace/index.ts';
+import { joinParts, reopen, runInSlices, runScenario } from '../../trace/index.ts';
 import type { RunObserver, ScenarioRun, Sink, Trace } from '../../trace/index.ts';
 import { isFile, keep, RunError, TextOutput, UsageError, writeBytes } from '../terminal/index.ts';
 import type { Output, Session } from '../terminal/index.ts';
@@ -65,7 +65,7 @@ export async function runOne(
     const isTold = run.violation !== null || flags.verbose > 0;
     // What went into a pipe cannot be read again.
     const isKept = trace !== null && isFile(trace.path);
-    const read = () => readPaged(isKept ? readFileSync(trace.path) : again()).trace;
+    const read = () => reopen(isKept ? readFileSync(trace.path) : again());
     const tale = story.finish();
     const seconds = (io.clock() - began) / 1000;
     return { plan, prepared, run, outcome, tale, seconds, trace: isTold ? read() : null };

@@ -1,4 +1,5 @@
 /** Puts a trace together from its frames, and lets nothing in that contradicts what is there. */
+import { z } from 'zod';
 import { FrameType } from './container.ts';
 import { eventSchema, snapshotEvery, textHash } from '../format.ts';
 import type { Snapshot, Trace, TraceEvent, TraceFooter } from '../format.ts';
@@ -8,6 +9,10 @@ import { own, same } from '../own.ts';
 import { rollEvent, Rolling, rollSends } from '../rolling.ts';
 import { applyChanges } from '../patch.ts';
 import { FrameList } from './paged.ts';
+
+/** From so many events on it pays to compile their schema, where a page does not forbid it. */
+const COMPILED_FROM = 2000;
+let compiled: typeof eventSchema | undefined;
 
 export class Assembly {
   private head: TraceHeader | null = null;
@@ -92,8 +97,9 @@ export class Assembly {
   events(value: unknown, payload: Uint8Array): string | null {
     if (!Array.isArray(value) || value.length === 0) return 'events: expected a list of events';
     for (const item of value as unknown[]) {
-      const parsed = eventSchema.safeParse(item);
       const expected = this.list.length;
+      const schema = expected < COMPILED_FROM ? eventSchema : (compiled ??= z.compile(eventSchema));
+      const parsed = schema.safeParse(item);
       if (!parsed.success) return issueText(`event ${expected}`, parsed.error);
       // Not zod's copy, which has its fields in another order.
       const problem = this.event(item as TraceEvent);

@@ -2,56 +2,163 @@
  * Writes an event field by field, in the order of the format. Half of a trace's bytes are these
  * names, so they are encoded once. The bytes are those of any other object with the same fields.
  */
-import type { Change, Patch, TracedSend, TraceEvent } from '../format.ts';
-import { namesOf, type Packer } from './packer.ts';
+import { kindNames, type EventKind } from '../../engine/index.ts';
+import type { Patch, TracedSend, TraceEvent } from '../format.ts';
+import type { Edit } from '../part.ts';
+import { Bytes, LIST, MAP, type Packed } from './bytes.ts';
+import { EVENT_DEPTH, packValue } from './frames.ts';
+import { Kept, type Packer } from './packer.ts';
+
+type MaybeKept<Value> = Value | Kept<Value>;
+
+export type RecordedSend = Omit<TracedSend, 'type'> & { readonly type: MaybeKept<string> };
+
+/** An event as the recorder has it: what comes again and again may be kept. */
+export interface RecordedEvent extends Omit<
+  TraceEvent,
+  'kind' | 'stem' | 'words' | 'sends' | 'changes'
+> {
+  readonly kind: EventKind;
+  readonly stem: MaybeKept<string>;
+  readonly words: MaybeKept<string> | undefined;
+  sends: RecordedSend[] | undefined;
+  readonly changes: { readonly node: number; readonly patches: readonly Edit[] }[] | undefined;
+}
+
+const scratch = new Bytes();
+
+/** Texts in a row. */
+function packed(...texts: readonly string[]): Packed {
+  scratch.end = 0;
+  for (const text of texts) scratch.ascii(text);
+  // No ASCII reads as NaN.
+  return scratch.since(0) as Packed;
+}
 
 // prettier-ignore
-const name = namesOf([
-  'index', 'at', 'kind', 'actor', 'from', 'stem', 'words', 'content', 'nth', 'lost', 'cause',
-  'previous', 'payload', 'fault', 'sends', 'logs', 'outcomes', 'changes', 'invoked', 'draws',
-  'violation', 'to', 'type', 'dropped', 'node', 'patches', 'op', 'path', 'value', 'before',
-]);
+const names = [
+  'index', 'at', 'from', 'stem', 'words', 'content', 'nth', 'lost', 'cause', 'previous', 'payload',
+  'fault', 'sends', 'logs', 'outcomes', 'changes', 'invoked', 'draws', 'violation', 'to', 'type',
+  'dropped', 'node', 'patches', 'value', 'before',
+] as const;
+const name = Object.fromEntries(names.map((one) => [one, packed(one)])) as Readonly<
+  Record<(typeof names)[number], Packed>
+>;
+const kindAndActor = kindNames.map((kind) => packed('kind', kind, 'actor'));
+const [add, remove, replace] = ['add', 'remove', 'replace'].map((op) =>
+  packed('op', op, 'path'),
+) as [Packed, Packed, Packed];
 
-export function packEvent(packer: Packer, event: TraceEvent): void {
-  packer.field(name.index, event.index);
-  packer.field(name.at, event.at);
-  packer.field(name.kind, event.kind);
-  packer.field(name.actor, event.actor);
-  packer.field(name.from, event.from);
-  packer.field(name.stem, event.stem);
-  packer.field(name.words, event.words);
-  packer.field(name.content, event.content);
-  packer.field(name.nth, event.nth);
-  packer.field(name.lost, event.lost);
-  packer.field(name.cause, event.cause);
-  packer.field(name.previous, event.previous);
-  packer.field(name.payload, event.payload);
-  packer.field(name.fault, event.fault);
-  packer.list(name.sends, event.sends, packSend);
-  packer.field(name.logs, event.logs);
-  packer.field(name.outcomes, event.outcomes);
-  packer.list(name.changes, event.changes, packChange);
-  packer.field(name.invoked, event.invoked);
-  packer.field(name.draws, event.draws);
-  packer.field(name.violation, event.violation);
+/** In place of a count of fields: one has an odd text. No sum of counts makes it good again. */
+const ODD = -1000;
+
+/** How deep the fields of an event lie, those of a send, and those of a patch. */
+const DEPTH = EVENT_DEPTH + 1;
+const SEND_DEPTH = DEPTH + 2;
+const PATCH_DEPTH = DEPTH + 4;
+
+export function packEvent(packer: Packer, event: RecordedEvent): void {
+  const start = packer.open();
+  const count = eventFields(packer, event);
+  if (count > 0) return packer.close(start, MAP, count);
+  packer.end = start;
+  packValue(packer, plainEvent(event));
 }
 
-function packSend(packer: Packer, send: TracedSend): void {
-  packer.field(name.from, send.from);
-  packer.field(name.to, send.to);
-  packer.field(name.type, send.type);
-  packer.field(name.content, send.content);
-  packer.field(name.dropped, send.dropped);
+/** This and the following functions return how many fields they have written. */
+function eventFields(packer: Packer, event: RecordedEvent): number {
+  const { sends, changes, fault, logs, outcomes, invoked, draws, violation } = event;
+  let count = number(packer, name.index, event.index) + number(packer, name.at, event.at);
+  count += 1 + number(packer, kindAndActor[event.kind] as Packed, event.actor);
+  count += number(packer, name.from, event.from);
+  count += field(packer, name.stem, event.stem, DEPTH);
+  count += field(packer, name.words, event.words, DEPTH);
+  count += number(packer, name.content, event.content);
+  if (event.nth !== undefined) count += number(packer, name.nth, event.nth);
+  if (event.lost !== undefined) count += field(packer, name.lost, event.lost, DEPTH);
+  count += number(packer, name.cause, event.cause);
+  count += number(packer, name.previous, event.previous);
+  count += field(packer, name.payload, event.payload, DEPTH);
+  if (fault !== undefined) count += field(packer, name.fault, fault, DEPTH);
+  if (sends !== undefined) count += sendsField(packer, sends);
+  if (logs !== undefined) count += field(packer, name.logs, logs, DEPTH);
+  if (outcomes !== undefined) count += field(packer, name.outcomes, outcomes, DEPTH);
+  if (changes !== undefined) count += changesField(packer, changes);
+  if (invoked !== undefined) count += field(packer, name.invoked, invoked, DEPTH);
+  if (draws !== undefined) count += field(packer, name.draws, draws, DEPTH);
+  if (violation !== undefined) count += field(packer, name.violation, violation, DEPTH);
+  return count;
 }
 
-function packChange(packer: Packer, change: Change): void {
-  packer.field(name.node, change.node);
-  packer.list(name.patches, change.patches, packPatch);
+function sendsField(packer: Packer, sends: readonly RecordedSend[]): number {
+  packer.repeat(name.sends);
+  packer.head(LIST, sends.length);
+  for (const { from, to, type, content, dropped } of sends) {
+    packer.byte(MAP + (dropped === undefined ? 4 : 5));
+    number(packer, name.from, from);
+    number(packer, name.to, to);
+    if (field(packer, name.type, type, SEND_DEPTH) === ODD) return ODD;
+    number(packer, name.content, content);
+    if (field(packer, name.dropped, dropped, SEND_DEPTH) === ODD) return ODD;
+  }
+  return 1;
 }
 
-function packPatch(packer: Packer, patch: Patch): void {
-  packer.field(name.op, patch.op);
-  packer.field(name.path, patch.path);
-  packer.field(name.value, patch.value);
-  packer.field(name.before, patch.before);
+function changesField(packer: Packer, changes: NonNullable<RecordedEvent['changes']>): number {
+  packer.repeat(name.changes);
+  packer.head(LIST, changes.length);
+  for (const { node, patches } of changes) {
+    packer.byte(MAP + 2);
+    number(packer, name.node, node);
+    packer.repeat(name.patches);
+    packer.head(LIST, patches.length);
+    for (const { op, path, value, before } of patches) {
+      packer.byte(MAP + 2 + (value === undefined ? 0 : 1) + (before === undefined ? 0 : 1));
+      field(packer, op === 'replace' ? replace : op === 'add' ? add : remove, path, PATCH_DEPTH);
+      if (field(packer, name.value, value, PATCH_DEPTH) === ODD) return ODD;
+      if (field(packer, name.before, before, PATCH_DEPTH) === ODD) return ODD;
+    }
+  }
+  return 1;
+}
+
+function number(packer: Packer, key: Packed, value: number | undefined): number {
+  if (value === undefined) return 0;
+  packer.repeat(key);
+  packer.number(value);
+  return 1;
+}
+
+function field(packer: Packer, key: Packed, value: unknown, depth: number): number {
+  if (value === undefined) return 0;
+  packer.repeat(key);
+  return (value instanceof Kept ? packer.kept(value, depth) : packer.write(value, depth)) ? 1 : ODD;
+}
+
+/** The event as a trace has it. */
+function plainEvent(event: RecordedEvent): TraceEvent {
+  return {
+    ...event,
+    kind: kindNames[event.kind] as string,
+    stem: plain(event.stem),
+    words: plain(event.words),
+    payload: plain(event.payload),
+    sends: event.sends?.map(plainSend),
+    changes: event.changes?.map(({ node, patches }) => ({
+      node,
+      patches: patches.map(plainPatch),
+    })),
+  };
+}
+
+export function plainSend(send: RecordedSend): TracedSend {
+  return { ...send, type: plain(send.type) };
+}
+
+export function plainPatch(edit: Edit): Patch {
+  return { ...edit, path: plain(edit.path), value: plain(edit.value) };
+}
+
+function plain<Value>(value: MaybeKept<Value>): Value {
+  return value instanceof Kept ? value.value : value;
 }

@@ -1,5 +1,5 @@
 /** Lists that are too long to keep as objects: their items are made page by page when asked for. */
-import { traceDecoder } from './codec.ts';
+import { unpack } from './unpack.ts';
 
 /** Enough for a walk that looks a little ahead and back. */
 const PAGES_KEPT = 8;
@@ -37,6 +37,11 @@ function pagedList<T>(
   });
 }
 
+/** The `length` events or snapshots in the payloads of their frames, which are sound. */
+export function listIn(payloads: readonly Uint8Array[], length: number, perFrame: number) {
+  return pagedList(length, perFrame, (page) => [unpack(payloads[page] as Uint8Array)].flat());
+}
+
 /** The events or the snapshots of a file: as objects, or as the frames that they came in. */
 export class FrameList<T> {
   length = 0;
@@ -57,8 +62,6 @@ export class FrameList<T> {
   }
 
   get all(): readonly T[] {
-    const load = (page: number) =>
-      [traceDecoder().decode(this.payloads[page] as Uint8Array)].flat() as T[];
-    return this.items ?? pagedList(this.length, this.perFrame, load);
+    return this.items ?? (listIn(this.payloads, this.length, this.perFrame) as readonly T[]);
   }
 }

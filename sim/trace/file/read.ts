@@ -5,9 +5,9 @@ import { Assembly } from './assembly.ts';
 import { foreignFile } from './foreign.ts';
 import { footerSchema, formatVersion, headerSchema, snapshotSchema } from '../format.ts';
 import { startSchema, type Trace } from '../format.ts';
-import { traceDecoder } from './codec.ts';
 import { issueText } from './issue.ts';
 import { scan } from './scan.ts';
+import { unpack } from './unpack.ts';
 
 export interface ReadResult {
   /** Null when not even the beginning could be read. */
@@ -17,7 +17,7 @@ export interface ReadResult {
 }
 
 /** As objects a trace takes five times the bytes of its file. */
-const PAGED_FROM_BYTES = 32_000_000;
+export const PAGED_FROM_BYTES = 32_000_000;
 
 /** The whole trace, or its usable beginning and what is wrong with the rest. Never throws. */
 export function readTrace(bytes: Uint8Array): ReadResult {
@@ -116,7 +116,7 @@ function decode(payload: Uint8Array): { value: unknown; problem: string | null }
   const problem = scan(payload);
   if (problem !== null) return { value: null, problem };
   try {
-    return { value: traceDecoder().decode(payload), problem: null };
+    return { value: unpack(payload), problem: null };
   } catch (error) {
     const text = error instanceof Error ? error.message : String(error);
     return { value: null, problem: `a value cannot be decoded (${text})` };

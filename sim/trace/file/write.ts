@@ -1,65 +1,39 @@
-/** Writes a trace frame by frame, so that a long run needs no memory for what is behind it. */
-import { frame, FrameType, magic } from './container.ts';
-import { snapshotEvery } from '../format.ts';
+/** Writes a trace that is given as values: at once, or event by event. */
+import { FrameType } from './container.ts';
 import type { Snapshot, Trace, TraceEvent, TraceFooter } from '../format.ts';
 import type { TraceHeader, TraceStart } from '../format.ts';
-import { packEvent } from './pack-event.ts';
-import { Packer } from './packer.ts';
-
-/** Takes the parts of a file in order: appends them to a list, a file, a socket. */
-export type Sink = (part: Uint8Array) => void;
+import { FrameWriter, packValue, type Sink } from './frames.ts';
 
 export class TraceWriter {
-  private readonly sink: Sink;
-  private readonly packer = new Packer();
-  /** How many events wait for their frame. */
-  private pending = 0;
+  private readonly frames: FrameWriter;
 
   constructor(sink: Sink, header: TraceHeader, start: TraceStart, beginning: Snapshot) {
-    this.sink = sink;
-    sink(magic.slice());
-    this.write(FrameType.header, header);
-    this.write(FrameType.start, start);
-    this.write(FrameType.snapshot, beginning);
+    this.frames = new FrameWriter(sink, header, start);
+    this.snapshot(beginning);
   }
 
   /** Takes the next event; true when a snapshot has to follow it. */
   event(event: TraceEvent): boolean {
-    this.packer.push(event);
-    return this.count(event);
+    return this.frames.event(event, packValue);
   }
 
-  /** The same, faster, for an event that is known to fit the format. */
+  /** The same as `event`. */
   soundEvent(event: TraceEvent): boolean {
-    this.packer.push(event, packEvent);
-    return this.count(event);
-  }
-
-  private count(event: TraceEvent): boolean {
-    this.pending++;
-    return (event.index + 1) % snapshotEvery === 0;
+    return this.event(event);
   }
 
   snapshot(snapshot: Snapshot): void {
-    this.flush();
-    this.write(FrameType.snapshot, snapshot);
+    this.frames.value(FrameType.snapshot, snapshot);
   }
 
   /** Ends the file. */
   end(footer: TraceFooter): void {
-    this.flush();
-    this.write(FrameType.footer, footer);
+    this.frames.value(FrameType.footer, footer);
   }
 
   /** Writes the events that wait for their frame to become full. */
   flush(): void {
-    if (this.pending === 0) return;
-    this.sink(frame(FrameType.events, this.packer.takeList(this.pending)));
-    this.pending = 0;
-  }
-
-  private write(type: FrameType, value: object): void {
-    this.sink(frame(type, this.packer.pack(value)));
+    this.frames.flush();
   }
 }
 

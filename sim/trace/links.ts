@@ -1,0 +1,56 @@
+/** The pending events of a world by who sends and who gets them, so that a search looks at few. */
+import type { PendingEvent, World } from '../engine/index.ts';
+
+const BUCKETS = 4096;
+
+class Links {
+  /** Links may share a bucket. */
+  readonly buckets = new Array<PendingEvent[] | undefined>(BUCKETS).fill(undefined);
+
+  added(event: PendingEvent): void {
+    (this.buckets[bucketOf(event.actor, event.from)] ??= []).push(event);
+  }
+
+  removed({ actor, from, id }: PendingEvent): void {
+    const events = this.buckets[bucketOf(actor, from)] as PendingEvent[];
+    let at = 0;
+    // By id: the schedule renews the record of a timer without a word.
+    while ((events[at] as PendingEvent).id !== id) at++;
+    events[at] = events[events.length - 1] as PendingEvent;
+    events.pop();
+  }
+}
+
+function bucketOf(actor: number, from: number): number {
+  return (actor * 67 + from + 68) & (BUCKETS - 1);
+}
+
+/**
+ * For a world in which every event will be looked for. A schedule has room for one watcher, and a
+ * search may take that: then `eachOnLink` goes through all events again.
+ */
+export function indexLinks({ schedule }: World): void {
+  if (schedule.watcher !== null) return;
+  const links = new Links();
+  schedule.each((event) => links.added(event));
+  schedule.watcher = links;
+}
+
+/** The pending events at `actor` that come from `from`, in no meaningful order. */
+export function eachOnLink(
+  { schedule }: World,
+  actor: number,
+  from: number,
+  visit: (event: PendingEvent) => void,
+): void {
+  const { watcher } = schedule;
+  if (watcher instanceof Links) {
+    for (const event of watcher.buckets[bucketOf(actor, from)] ?? []) {
+      if (event.actor === actor && event.from === from) visit(event);
+    }
+  } else {
+    schedule.each((event) => {
+      if (event.actor === actor && event.from === from) visit(event);
+    });
+  }
+}

@@ -1,0 +1,131 @@
+/**
+ * Knows a message again. One goes to many nodes, many answer alike, and each is seen when it is
+ * sent and when it arrives: to compare it with the latest of its type costs far less than to hash
+ * it, describe it and pack it.
+ */
+import { contentHash, contentWords, eventStem, isForkable } from '../engine/index.ts';
+import type { AnyMessage, Payload, PendingEvent, SendRecord, World } from '../engine/index.ts';
+import type { RecordedSend } from './file/pack-event.ts';
+import { Kept } from './file/packer.ts';
+
+/** So many messages of a type are remembered, so many stems, and so many types. */
+const LATEST = 4;
+const MOST_STEMS = 4096;
+const MOST_TYPES = 256;
+
+/** What equal messages have in common. */
+interface Known {
+  readonly type: MessageType;
+  /** See `spell`. */
+  readonly tokens: readonly unknown[];
+  readonly hash: number;
+  /** Null until one arrives; `words` also when there are none. */
+  payload: Kept<AnyMessage> | null;
+  words: Kept<string> | null;
+}
+
+class MessageType {
+  readonly name: Kept<string>;
+  /** The newest first. */
+  readonly latest: Known[] = [];
+  private readonly stems = new Map<number, Kept<string>>();
+
+  constructor(name: string) {
+    this.name = new Kept(name);
+  }
+
+  stemOf(world: World, event: PendingEvent): Kept<string> {
+    const link = (event.from + 1) * world.actors + event.actor;
+    let stem = this.stems.get(link);
+    if (stem === undefined) {
+      if (this.stems.size === MOST_STEMS) this.stems.clear();
+      this.stems.set(link, (stem = new Kept(eventStem(world, event))));
+    }
+    return stem;
+  }
+}
+
+export function isMessage(payload: Payload): payload is AnyMessage {
+  return typeof (payload as Partial<AnyMessage> | null)?.type === 'string';
+}
+
+export class Messages {
+  private readonly types = new Map<string, MessageType>();
+  private readonly tokens: unknown[] = [];
+
+  /** As `sendOf`. */
+  sent({ from, to, payload, dropped }: SendRecord): RecordedSend {
+    const { type, hash } = this.of(payload as AnyMessage);
+    return { from, to, type: type.name, content: hash, dropped: dropped ?? undefined };
+  }
+
+  private of(message: AnyMessage): Known {
+    const { tokens } = this;
+    const type = this.typeOf(message.type);
+    const { latest } = type;
+    const count = spell(message, tokens, 0);
+    for (const known of latest) if (areEqual(known.tokens, tokens, count)) return known;
+    const hash = contentHash(message) >>> 0;
+    const known = { type, tokens: tokens.slice(0, count), hash, payload: null, words: null };
+    for (let i = Math.min(latest.length, LATEST - 1); i > 0; i--)
+      latest[i] = latest[i - 1] as Known;
+    latest[0] = known;
+    return known;
+  }
+
+  /** The message of this event, with payload and words. */
+  arrived(world: World, event: PendingEvent): Known {
+    const known = this.of(event.payload as AnyMessage);
+    if (known.payload === null) {
+      const words = contentWords(world.protocol, event);
+      known.words = words === '' ? null : new Kept(words);
+      known.payload = new Kept(event.payload as AnyMessage);
+    }
+    return known;
+  }
+
+  private typeOf(name: string): MessageType {
+    let type = this.types.get(name);
+    if (type === undefined) {
+      if (this.types.size === MOST_TYPES) this.types.clear();
+      this.types.set(name, (type = new MessageType(name)));
+    }
+    return type;
+  }
+}
+
+const [LIST, OBJECT, END] = [{}, {}, {}];
+
+/**
+ * Writes all names and values into `tokens` from `from` on, and returns where they end. Unlike the
+ * message itself they stay as they are, whatever a handler does to it.
+ */
+function spell(value: object, tokens: unknown[], from: number): number {
+  let at = from;
+  if (Array.isArray(value)) {
+    tokens[at++] = LIST;
+    for (let i = 0; i < value.length; i++) {
+      const item: unknown = value[i];
+      if (typeof item === 'object' && item !== null) at = spell(item, tokens, at);
+      else tokens[at++] = item;
+    }
+  } else {
+    // A forkable value is equal to nothing.
+    if (isForkable(value)) return ((tokens[at] = {}), at + 1);
+    tokens[at++] = OBJECT;
+    for (const field in value) {
+      const item = (value as Readonly<Record<string, unknown>>)[field];
+      tokens[at++] = field;
+      if (typeof item === 'object' && item !== null) at = spell(item, tokens, at);
+      else tokens[at++] = item;
+    }
+  }
+  tokens[at] = END;
+  return at + 1;
+}
+
+function areEqual(known: readonly unknown[], tokens: readonly unknown[], count: number): boolean {
+  if (known.length !== count) return false;
+  for (let i = 0; i < count; i++) if (known[i] !== tokens[i]) return false;
+  return true;
+}
