@@ -8,6 +8,7 @@ export type TracedDraw = [key: DrawKey, value: number];
 
 /** The same strategy; `note` hears of every draw that the seed does not explain. */
 export function watchDraws(strategy: Strategy, note: (draw: TracedDraw) => void): Strategy {
+  if (strategy.draw === valueOf) return strategy;
   return {
     name: strategy.name,
     order: strategy.order,

@@ -50,17 +50,18 @@ let ranks = 0;
 
 /** `value` is immutable. */
 export function newPart(parent: Part | null, key: Part['key'], value: unknown): Part {
+  // What every comparison reads comes first: it lies in one line of the processor's cache.
   return {
+    value,
+    isMutable: false,
+    source: null,
+    version: 0,
+    parts: null,
+    comparer: null,
+    steady: 0,
     parent,
     key,
     rank: ranks++,
-    value,
-    isMutable: false,
-    parts: null,
-    source: null,
-    version: 0,
-    steady: 0,
-    comparer: null,
     path: null,
     kept: null,
     offset: -1,

@@ -31,10 +31,12 @@ function compile(keys: readonly Part['key'][]): Comparer | null {
       const value${i} = fields[${JSON.stringify(key)}];
       if (value${i} === undefined) return;`,
   );
+  // Left out: what is immutable and the same, an empty list that stays so, an equal version.
   const steps = keys.map(
     (_, i) => `
       part = parts[${i}];
-      if (part.source === null ? part.isMutable || part.value !== value${i}
+      if (part.source === null ? part.value !== value${i} || (part.isMutable &&
+            !(mayChange && Array.isArray(value${i}) && value${i}.length + part.parts.length === 0))
           : part.source !== value${i} || part.version !== value${i}.version) {
         patch = mirror.compare(part, value${i}, mayChange);
         if (patch !== null) patches === null ? (patches = [patch]) : patches.push(patch);
