@@ -5,16 +5,7 @@
 import { isForkable, type Forkable, type NodeView } from '../engine/index.ts';
 import { appendedNumbers } from './numbered.ts';
 import { own, same } from './own.ts';
-import {
-  editOf,
-  inOrder,
-  isObject,
-  keptOf,
-  newPart,
-  partsOf,
-  type Edit,
-  type Part,
-} from './part.ts';
+import { editOf, inOrder, isObject, newPart, partsOf, type Edit, type Part } from './part.ts';
 import { comparerOf, STEADY } from './steady.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -70,9 +61,8 @@ export class Mirror {
     part.value = content;
     part.isMutable = false;
     part.parts = null;
-    part.kept = !isMutable && isObject(content) ? keptOf(content) : null;
     unsettle(part);
-    return editOf(before === undefined ? 'add' : 'replace', part, part.kept ?? content, before);
+    return editOf(before === undefined ? 'add' : 'replace', part, content, before);
   }
 
   /** False where a field is named __proto__, for no path leads there. */

@@ -3,7 +3,7 @@ import type { Forkable } from '../engine/index.ts';
 import { Kept } from './file/packer.ts';
 import type { Patch } from './format.ts';
 
-/** A patch as the recorder has it: path and value may be kept. */
+/** A patch as the recorder has it: its path may be kept. */
 export interface Edit extends Omit<Patch, 'path'> {
   readonly path: Patch['path'] | Kept<Patch['path']>;
 }
@@ -27,8 +27,6 @@ export interface Part {
   comparer: Comparer | null;
   /** Null until the part is replaced: many are only added and removed. */
   path: Kept<Patch['path']> | null;
-  /** The value of its last patch, until a snapshot has it. */
-  kept: Kept<object> | null;
   /** Where it began in the last snapshot, counted from its parent's beginning; -1: nowhere. */
   offset: number;
   /** How many bytes it took there; 0 when it has changed since. */
@@ -63,7 +61,6 @@ export function newPart(parent: Part | null, key: Part['key'], value: unknown): 
     key,
     rank: ranks++,
     path: null,
-    kept: null,
     offset: -1,
     size: 0,
   };
@@ -97,16 +94,6 @@ export function editOf(op: Patch['op'], part: Part, value: unknown, old: unknown
   const path =
     op === 'replace' ? (part.path ??= new Kept(pathOf(part, depth))) : pathOf(part, depth);
   return { op, path, value, before: isObject(old) ? undefined : (old as Patch['before']) };
-}
-
-const latest = Array.from({ length: 8 }, () => new Kept({}));
-let turn = 0;
-
-/** `value` is immutable. An entry of a log comes to one node after another, and is packed once. */
-export function keptOf(value: object): Kept<object> {
-  for (const kept of latest) if (kept.value === value) return kept;
-  turn = (turn + 1) % latest.length;
-  return (latest[turn] = new Kept(value));
 }
 
 function pathOf(part: Part, length: number): Patch['path'] {

@@ -156,7 +156,7 @@ export function plainSend(send: RecordedSend): TracedSend {
 }
 
 export function plainPatch(edit: Edit): Patch {
-  return { ...edit, path: plain(edit.path), value: plain(edit.value) };
+  return { ...edit, path: plain(edit.path) };
 }
 
 function plain<Value>(value: MaybeKept<Value>): Value {

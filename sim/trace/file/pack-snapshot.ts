@@ -66,10 +66,8 @@ export class SnapshotPacker {
 
   private value(part: Part, start: number, before: number, depth: number): boolean {
     const { packer } = this;
-    const { parts, value, kept } = part;
-    part.kept = null;
-    if (parts === null)
-      return kept === null ? packer.write(value, depth) : packer.kept(kept, depth);
+    const { parts, value } = part;
+    if (parts === null) return packer.write(value, depth);
     const { end } = packer;
     const isList = Array.isArray(value);
     packer.head(isList ? LIST : MAP, parts.length);
