@@ -3,7 +3,7 @@
  * the others what it has, all of it or (Almeida et al. 2018, §6, "causal delta-merging") all
  * changes that the other has not acknowledged, in their order: so what arrives never leaves a gap.
  */
-import type { NodeId } from '../../sim/engine/index.ts';
+import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
 import { drawPeer } from '../common/index.ts';
 import { hear } from './hybrid-clock.ts';
 import type { ConflictEffects, Deltas, KeyedItem, Whole } from './messages.ts';
@@ -62,7 +62,8 @@ function tell(state: ConflictState, peer: NodeId, effects: ConflictEffects): voi
   const entries = state.items.entries().sort(([a], [b]) => (a < b ? -1 : 1));
   if (entries.length === 0) return;
   const items = entries.map(([key, item]) => ({ key, ...item }));
-  effects.send(peer, { type: 'Whole', items, clock, upTo: lastChange });
+  // It is long, and what is frozen is hashed only once.
+  effects.send(peer, deepFreeze<Whole>({ type: 'Whole', items, clock, upTo: lastChange }));
 }
 
 /** True when there was something new in it. */

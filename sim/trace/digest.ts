@@ -1,5 +1,6 @@
 /** An observer that keeps nothing but the rolling hash: the receipt of an unrecorded run. */
-import { contentHash, EventKind, type Observer, type PendingEvent } from '../engine/index.ts';
+import { contentHash, EventKind, keptContentHash } from '../engine/index.ts';
+import type { Observer, Payload, PendingEvent } from '../engine/index.ts';
 import type { EventRecord, FaultAction, SendRecord, WorldView } from '../engine/index.ts';
 import { own } from './own.ts';
 import { Rolling } from './rolling.ts';
@@ -14,7 +15,7 @@ export class Digest implements Observer {
   }
 
   onSend({ from, to, payload, dropped }: SendRecord): void {
-    this.rolling.send(from, to, payload === null ? 0 : contentHash(payload), dropped ?? '');
+    this.rolling.send(from, to, hashOf(payload), dropped ?? '');
   }
 
   onFault(done: FaultAction): void {
@@ -23,9 +24,15 @@ export class Digest implements Observer {
 
   afterEvent(_world: WorldView, { at, event }: EventRecord): void {
     const { kind, actor, from, payload } = event;
-    const content = payload === null ? 0 : contentHash(payload);
+    const content = hashOf(payload);
     this.rolling.event(at, kind, actor, from, timerText(event), content);
   }
+}
+
+/** A message is met when it is sent and when it arrives; a frozen one is the same then. */
+function hashOf(payload: Payload): number {
+  if (payload === null) return 0;
+  return Object.isFrozen(payload) ? keptContentHash(payload) : contentHash(payload);
 }
 
 /** The name of a timer with its key, as it stands in the event's stem; '' for other events. */
