@@ -14,6 +14,8 @@ const hash32 = z.uint32();
 const hash64 = z.string().regex(/^[0-9a-f]{16}$/, 'expected 16 hexadecimal digits');
 /** Whatever MessagePack can say; the scanner has made sure that it is plain and not too deep. */
 const plain = z.unknown();
+/** A state may hold numbers that `z.number()` refuses. */
+const anyNumber = z.union([z.number(), z.nan(), z.literal([Infinity, -Infinity])]);
 
 /** A scenario as it was when the run was made. */
 const scenarioSchema = z.strictObject({
@@ -88,7 +90,7 @@ const patchSchema = z.strictObject({
   path: z.array(z.union([z.string(), count])).min(1),
   value: plain.optional(),
   /** What was there, unless it was a list or an object. */
-  before: z.union([z.string(), z.number(), z.boolean(), z.null()]).optional(),
+  before: z.union([z.string(), anyNumber, z.boolean(), z.null()]).optional(),
 });
 
 const changeSchema = z.strictObject({
