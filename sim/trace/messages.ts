@@ -81,6 +81,8 @@ export class Messages {
       known.words = words === '' ? null : new Kept(words);
       known.payload = new Kept(event.payload as AnyMessage);
     }
+    // The equal one that came first may have been changed by whoever kept it.
+    known.payload.value = event.payload as AnyMessage;
     return known;
   }
 

@@ -47,3 +47,12 @@ test.each([Infinity, -Infinity, NaN])('a state may have held %d', (odd) => {
   const { problem } = recorded([], (state) => (state.items = [odd]));
   expect(problem).toBeNull();
 });
+
+test.each([
+  ['bytes that read as NaN', Array.from({ length: 10 }, () => -1)],
+  ['an odd text', ['\uFEFF'.repeat(51)]],
+])('a message with %s is not mixed up with an equal one that was changed since', (_, items) => {
+  const { trace } = recorded(items, (state, arrived) => (state.items = arrived));
+  const last = trace?.events.findLast(({ kind }) => kind === 'message');
+  expect(last?.payload).toEqual({ type: 'Note', items });
+});

@@ -10,7 +10,8 @@ import { maxDepth } from './scan.ts';
 
 /** A value that is written many times and never changes: its bytes are made once. */
 export class Kept<Value> {
-  readonly value: Value;
+  /** May be replaced by an equal one. */
+  value: Value;
   packed: Packed | null = null;
 
   constructor(value: Value) {
