@@ -265,6 +265,8 @@ export interface Protocol<State, Message extends { type: string }, Timer extends
    * due later at its node; all other timers may be late by any time.
    */
   readonly leaseTimers?: readonly Timer[];
+  /** Types of messages whose fields have changed: a schedule may name them by an earlier hash. */
+  readonly revised?: readonly string[];
   /** A message for people: `term=3 prev=4 +2`. Default: its scalar fields. */
   describe?(message: Message): string;
   /** What matters about a node beside role and log, for the story of a run: `x=5 y=2`. */

@@ -8,7 +8,7 @@ import { about, pingerWorld } from '../helpers/worlds/pinger.ts';
 type Items = (number | string)[];
 type Note = { readonly type: 'Note'; readonly items: Items };
 
-/** A node sends itself fresh copies of the items; it keeps what `take` says, and overwrites that. */
+/** A node sends itself copies of the items; it keeps what `take` says, and overwrites that. */
 function recorded(items: Items, take: (state: { items: Items }, items: Items) => void) {
   const protocol: Protocol<{ items: Items }, Note, 'beat', unknown> = {
     name: 'notes',

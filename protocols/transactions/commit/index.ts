@@ -35,6 +35,7 @@ function commitProtocol(name: string, paper: string, rules: CommitRules): Commit
     name,
     paper,
     durable: ['values', 'prepared', 'outcomes', 'decisions', 'sessions', 'life'],
+    revised: ['Execute', 'Executed', 'Prepare'],
     start,
     onMessage: {
       Execute: (state, from, message, effects) =>

@@ -46,11 +46,24 @@ function performStep(world: World, step: ScriptStep, untilUs: number): string | 
     case 'hold':
     case 'drop':
     case 'duplicate': {
-      const event = findPending(world, step.event);
+      const event = findPending(world, step.event) ?? findRevised(world, step.event);
       if (event === null) return notPending(world, step.event);
       return actOn(world, step.type, event);
     }
   }
+}
+
+/** A hash that an earlier version has written cannot match: it will do where there is no choice. */
+function findRevised(world: World, name: string): PendingEvent | null {
+  const [, stem = '', type = ''] = /^(\S+ (\S+))#[0-9a-f]{8}$/.exec(name) ?? [];
+  const oldest = world.protocol.revised?.includes(type) === true ? findPending(world, stem) : null;
+  if (oldest === null) return null;
+  let isAlone = true;
+  world.schedule.each((event) => {
+    if (eventStem(world, event) !== stem) return;
+    isAlone &&= eventIdentity(world, event) === eventIdentity(world, oldest);
+  });
+  return isAlone ? oldest : null;
 }
 
 function actOn(
