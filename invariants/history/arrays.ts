@@ -5,11 +5,6 @@ export function at(array: Int32Array, index: number): number {
   return array[index] as number;
 }
 
-/** The same for floats: apart, since an engine compiles access to one kind of array much better. */
-export function floatAt(array: Float64Array, index: number): number {
-  return array[index] as number;
-}
-
 /** The item at an index that the caller knows to be inside. */
 export function item<T>(array: readonly T[], index: number): T {
   return array[index] as T;
