@@ -194,5 +194,5 @@ const limits = {
   paxos: 'flat profile: handlers 45 %, invariants 24 %, sending 7 %, garbage 6 %',
   pbft: 'handlers 64 %, of which signatures 15 points; invariants 15 %',
   commit: 'flat profile: handlers 62 %, invariants 11 %',
-  recorded: 'the format takes 770 bytes an event: writing 38 %, comparing states 23 %, hashes 10 %',
+  recorded: '770 bytes an event: the run 26 %, comparing states 25 %, packing 18 %, snapshots 10 %',
 };

@@ -15,7 +15,7 @@ const benches: Readonly<Record<string, Bench>> = {
     run: async () => (await import('./engine.ts')).engineBench(),
   },
   search: {
-    what: 'what strategies cost beside the bare loop',
+    what: 'the default search, and what strategies cost beside the bare loop',
     run: async () => (await import('./search.ts')).searchBench(),
   },
   mutants: {
