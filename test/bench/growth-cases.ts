@@ -23,7 +23,7 @@ type Write = (name: string, values: readonly object[]) => string;
 const CLIENTS = 5;
 
 const EVERY_REPLICA =
-  'version vectors are compared across replicas (vectorOf 22 %, hashObject 11 %, groupOf 8 %)';
+  'a version vector has a place for every node that has written, and is joined whole';
 
 /** Of the scenario in `traces`. */
 const EVENTS_PER_MS = 1.13;
