@@ -1,4 +1,4 @@
-/** What is copied again and again keeps a fixed shape in V8: a search is half as fast without. */
+/** What is copied again and again keeps a fixed shape in V8: a search is slower without. */
 import { setFlagsFromString } from 'node:v8';
 import { runInThisContext } from 'node:vm';
 import { expect, test } from 'vitest';
