@@ -87,10 +87,27 @@ test('any value is written, repeated and read as the library does it (seed 3)', 
   fc.assert(fc.property(fc.anything({ key: anyText, values }), check), { seed: 3, numRuns: 300 });
 });
 
+test('long lists that share a stretch of entries are each written as they are (seed 4)', () => {
+  const log = Array.from({ length: 120 }, (_, i) => ({ term: i * 9 }));
+  const part = fc
+    .tuple(fc.nat(50), fc.nat(40), fc.nat(90))
+    .map(([from, more, other]) =>
+      log.slice(from, from + 30 + more).toSpliced(other, 1, { term: -1 }),
+    );
+  const packer = new Packer();
+  const check = (logs: object) => {
+    packer.write(logs, 1);
+    expectLibraryBytes(packer.take(), logs);
+  };
+  fc.assert(fc.property(fc.array(part), check), { seed: 4 });
+});
+
 test('an event is written with every field of the format, whatever its texts (seed 5)', () => {
+  const anyValue = ['fault', 'logs', 'outcomes', 'invoked', 'draws', 'violation'];
   const check = (text: string, value: string) => {
     const eventWith = (kind: unknown, keep: (value: unknown) => unknown) => ({
       ...Object.fromEntries(Object.keys(eventSchema.shape).map((field) => [field, 300])),
+      ...Object.fromEntries(anyValue.map((field) => [field, text])),
       kind,
       stem: keep(text),
       words: keep(value),
