@@ -1,7 +1,7 @@
 /** The README and all that its links lead to, as files of the site. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { isFolder } from '../../sim/cli/terminal/files.ts';
+import { isFolder } from '../../sim/io/files.ts';
 import { appendices } from './appendices.ts';
 
 /** Code, in which nothing is a link; or the target of a link or of a link's definition. */

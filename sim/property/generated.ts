@@ -7,7 +7,7 @@ import { openScenario, subject } from '../run/index.ts';
 import type { ProtocolModule, Subject, SubjectInput } from '../run/index.ts';
 import { formatProblems } from '../scenario/index.ts';
 import { runScenario, type ScenarioRun } from '../trace/index.ts';
-import { keepWhole, type Kept } from './keep.ts';
+import { keepWhole, type Kept } from '../pipeline/index.ts';
 
 export class GeneratedScenario {
   readonly subject: Subject;

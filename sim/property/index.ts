@@ -15,11 +15,11 @@ export {
   scheduleProblem,
   searchOf,
   shrinkRequestOf,
-} from './hunt.ts';
-export type { Catch } from './hunt.ts';
-export { keep, type Kept } from './keep.ts';
+} from '../pipeline/index.ts';
+export type { Catch } from '../pipeline/index.ts';
+export { keep, type Kept } from '../pipeline/index.ts';
 export { historyMatchers } from './matchers.ts';
-export { begin } from './notes.ts';
+export { begin } from '../pipeline/index.ts';
 export { clientOperations, operationKinds } from './operations.ts';
 export type { ClientOperations, ClientOperationsOptions, OperationKind } from './operations.ts';
 export { reporter, reportingTo } from './reporter.ts';
@@ -27,4 +27,4 @@ export { runMatchers } from './run-matchers.ts';
 export { scenarios, type ScenariosOptions } from './scenarios.ts';
 export { Schedule } from './schedule.ts';
 export { ScheduleArbitrary, schedules, type SchedulesOptions } from './schedules.ts';
-export { knobsIn } from './tuning.ts';
+export { knobsIn } from '../pipeline/index.ts';

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';
 import { movedText } from '../registry/index.ts';
 import { GeneratedScenario } from './generated.ts';
-import type { Kept } from './keep.ts';
+import type { Kept } from '../pipeline/index.ts';
 import { Schedule } from './schedule.ts';
 
 /**

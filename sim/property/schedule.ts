@@ -4,11 +4,11 @@ import type { Violation, World } from '../engine/index.ts';
 import { historyOf, type ClientHistory } from '../history/index.ts';
 import { variantOf, type Variant } from '../shrink/index.ts';
 import { followSteps, type Step } from '../trace/index.ts';
-import type { Catch } from './hunt.ts';
-import { keep, type Kept } from './keep.ts';
-import { Notes, type RecordedRun } from './notes.ts';
+import type { Catch } from '../pipeline/index.ts';
+import { keep, type Kept } from '../pipeline/index.ts';
+import { Notes, type RecordedRun } from '../pipeline/index.ts';
 import type { Subject } from '../run/index.ts';
-import { variantWorld } from './variants.ts';
+import { variantWorld } from '../pipeline/index.ts';
 
 /** How the run ended, and, when somebody asks, its events. */
 export interface Ended {

@@ -6,11 +6,11 @@ import * as fc from 'fast-check';
 import { armOf, defaultPortfolio, SearchContext } from '../search/index.ts';
 import type { Arm, Portfolio, Scope } from '../search/index.ts';
 import { shrink } from '../shrink/index.ts';
-import { scopeOf, shrinkRequestOf, worldsOf } from './hunt.ts';
-import { begin, Notes, type RecordedRun } from './notes.ts';
+import { scopeOf, shrinkRequestOf, worldsOf } from '../pipeline/index.ts';
+import { begin, Notes, type RecordedRun } from '../pipeline/index.ts';
 import { Schedule } from './schedule.ts';
 import type { Subject } from '../run/index.ts';
-import { tuned } from './tuning.ts';
+import { tuned } from '../pipeline/index.ts';
 
 export interface SchedulesOptions {
   /** Default: the portfolio, without the arms that learn from one run to the next. */

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { quoted, silentSession } from '../cli/terminal/index.ts';
 import { writeKept, type KeptPaths } from '../cli/searching/index.ts';
 import { count, ProgramStory } from '../story/index.ts';
-import { taleText } from '../cli/report/index.ts';
+import { taleText } from '../report/index.ts';
 import type { Violation } from '../engine/index.ts';
 import { packageVersion } from '../package/index.ts';
 import { editScenario } from '../scenario/index.ts';

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { ExitCode, silentSession, UsageError, type Session } from '../cli/terminal/index.ts';
 import { keptText } from '../cli/searching/index.ts';
-import { catalogueOf, retold, taleText } from '../cli/report/index.ts';
+import { catalogueOf, retold, taleText } from '../report/index.ts';
 import { searchCommand } from '../cli/search/command.ts';
 import { hint } from '../scenario/index.ts';
 

@@ -15,7 +15,7 @@ import { settingsOf } from '../../sim/cli/campaign/settings.ts';
 import { processIo } from '../../sim/cli/terminal/process-io.ts';
 import { sessionOf } from '../../sim/cli/terminal/session.ts';
 import { portfolioNamed } from '../../sim/cli/searching/strategies.ts';
-import { searchOf } from '../../sim/property/hunt.ts';
+import { searchOf } from '../../sim/pipeline/target.ts';
 import { subject } from '../../sim/run/subject.ts';
 import { exploreBatch } from '../../sim/search/index.ts';
 import { ownRedis } from '../outside/campaign/own-redis.ts';

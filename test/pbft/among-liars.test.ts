@@ -1,7 +1,7 @@
 /** PBFT among liars and bad networks; what colluding ones do is found by a search. */
 import { describe, expect, test } from 'vitest';
 import { run, timed, World } from '../../sim/engine/index.ts';
-import { catchOf, searchOf, shrinkRequestOf } from '../../sim/property/hunt.ts';
+import { catchOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/target.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
 import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
 import { catalogue, mutants } from '../../sim/registry/catalogue.ts';

@@ -1,9 +1,9 @@
 /** What is kept of a violating run. */
 import { expect, test } from 'vitest';
 import { timed, World } from '../../sim/engine/index.ts';
-import { shrinkRequestOf } from '../../sim/property/hunt.ts';
-import { keep } from '../../sim/property/keep.ts';
-import { begin } from '../../sim/property/notes.ts';
+import { shrinkRequestOf } from '../../sim/pipeline/target.ts';
+import { keep } from '../../sim/pipeline/record.ts';
+import { begin } from '../../sim/pipeline/notes.ts';
 import { subject } from '../../sim/run/subject.ts';
 import { scheduleOf } from '../../sim/shrink/index.ts';
 

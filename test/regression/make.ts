@@ -1,8 +1,8 @@
 /** Makes regression traces: finds violations of each mutant, shrinks them, keeps the shortest. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { catchOf, searchOf, shrinkRequestOf, type Catch } from '../../sim/property/hunt.ts';
-import { keep, type Kept } from '../../sim/property/keep.ts';
-import { begin } from '../../sim/property/notes.ts';
+import { catchOf, searchOf, shrinkRequestOf, type Catch } from '../../sim/pipeline/target.ts';
+import { keep, type Kept } from '../../sim/pipeline/record.ts';
+import { begin } from '../../sim/pipeline/notes.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
 import { editScenario } from '../../sim/scenario/index.ts';
 import { explore } from '../../sim/search/index.ts';

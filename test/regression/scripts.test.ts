@@ -1,7 +1,7 @@
 /** Every script of a mutant: the named invariant fires at its last step, without it all is well. */
 import { describe, expect, test } from 'vitest';
 import { World, timed } from '../../sim/engine/index.ts';
-import { begin } from '../../sim/property/notes.ts';
+import { begin } from '../../sim/pipeline/notes.ts';
 import type { Subject } from '../../sim/run/subject.ts';
 import { followSteps } from '../../sim/trace/index.ts';
 import { cases, scripted, withoutMutant } from './cases.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 import { ChoiceClass, Choices, timed, valueOf, type Enabled } from '../../sim/engine/index.ts';
-import { catchOf, searchOf, shrinkRequestOf } from '../../sim/property/hunt.ts';
+import { catchOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/target.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
 import { shrink } from '../../sim/shrink/index.ts';
 import {

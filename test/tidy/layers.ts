@@ -22,6 +22,7 @@ const sim = (rooms: string) => rooms.split(' ').map((room) => `sim/${room}`);
 /** The layers, from the bottom up. A folder that is not here may not exist. */
 export const layers: readonly Layer[] = [
   { folder: 'sim/package', may: [] },
+  { folder: 'sim/io', may: [], packages: ['fastest-levenshtein'] },
   { folder: 'sim/threads', may: sim('package'), packages: ['tsx'] },
   { folder: 'sim/engine', may: [], packages: ['seedrandom'], browser: true },
   { folder: 'sim/values', may: ['sim/engine'], packages: ['zod'], browser: true },
@@ -66,9 +67,21 @@ export const layers: readonly Layer[] = [
   { folder: 'sim/model-checker', may: sim('engine') },
   { folder: 'sim/shrink', may: sim('scenario search trace faults values engine') },
   {
+    folder: 'sim/report',
+    may: sim('viewer story shrink registry trace scenario faults engine io'),
+  },
+  {
+    folder: 'sim/pipeline',
+    may: [
+      ...sim('report story shrink search model-checker run registry trace scenario faults'),
+      ...sim('history values engine threads io package'),
+    ],
+    packages: ['fast-check'],
+  },
+  {
     folder: 'sim/property',
     may: [
-      ...sim('shrink search run registry trace scenario faults history values engine package'),
+      ...sim('pipeline report shrink search run registry trace scenario faults history engine io'),
       'invariants',
     ],
     packages: ['fast-check', 'vitest'],
@@ -89,7 +102,7 @@ export const layers: readonly Layer[] = [
     may: [...sim('run registry compiled scenario faults trace engine package'), 'protocols'],
     packages: ['preact', '@preact/signals', '@msgpack/msgpack'],
   },
-  { folder: 'sim/cli/terminal', may: sim('package'), packages: ['fastest-levenshtein'] },
+  { folder: 'sim/cli/terminal', may: sim('io package') },
   {
     folder: 'sim/cli',
     may: everything,

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { retold } from '../../sim/cli/report/retold.ts';
+import { retold } from '../../sim/report/retold.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { chromiumPath, launch, missing, openPage } from './browser.ts';
 

@@ -2,7 +2,7 @@
 import type { Finding } from '../../campaign/index.ts';
 import { packageVersion } from '../../package/index.ts';
 import type { Session, UserProblem } from '../terminal/index.ts';
-import { junitText, type TestCase } from '../report/index.ts';
+import { junitText, type TestCase } from '../../report/index.ts';
 import type { Review, Reviewed } from './review.ts';
 import { factsText } from './text.ts';
 

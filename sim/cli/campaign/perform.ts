@@ -6,7 +6,7 @@ import { searchOf, shrinkRequestOf, type Kept } from '../../property/index.ts';
 import { mayViolate, type Subject } from '../../run/index.ts';
 import { exploreBatch, type Search } from '../../search/index.ts';
 import { shrink } from '../../shrink/index.ts';
-import { failureText, retold, taleText } from '../report/index.ts';
+import { failureText, retold, taleText } from '../../report/index.ts';
 import { processIo, sessionOf } from '../terminal/index.ts';
 import {
   attemptAt,

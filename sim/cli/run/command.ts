@@ -14,7 +14,7 @@ import {
   writeWhole,
 } from '../terminal/index.ts';
 import type { Output, Session, UserProblem } from '../terminal/index.ts';
-import { junitText, writePageBeside, type TestCase } from '../report/index.ts';
+import { junitText, writePageBeside, type TestCase } from '../../report/index.ts';
 import { caseNotRun, caseOf } from './test-cases.ts';
 import { MOST_RUNS, runMany } from './many-seeds.ts';
 import {

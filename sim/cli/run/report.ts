@@ -1,7 +1,7 @@
 /** The result of a run for people: story, verdicts, what to do next. */
 import { quoted, thrownText, type Session } from '../terminal/index.ts';
 import { eventLines } from './event-lines.ts';
-import { failureText, taleText } from '../report/index.ts';
+import { failureText, taleText } from '../../report/index.ts';
 import type { RunFlags } from './flags.ts';
 import type { RunReport, Plan } from './run-one.ts';
 import { list, ms } from '../../faults/index.ts';

@@ -3,7 +3,7 @@ import type { Attempt } from '../input/index.ts';
 import { reasonOf, scriptText } from './report.ts';
 import type { RunReport } from './run-one.ts';
 import { whyOf } from './verdicts.ts';
-import type { TestCase } from '../report/index.ts';
+import type { TestCase } from '../../report/index.ts';
 
 /** A scenario that was run. */
 export function caseOf(outcome: RunReport): TestCase {

@@ -1,7 +1,7 @@
 /** The result of an exhaustive search, for people and for machines. */
 import { PROGRAMS } from '../../scenario/index.ts';
 import { mayViolate } from '../../run/index.ts';
-import { failureText } from '../report/index.ts';
+import { failureText } from '../../report/index.ts';
 import { expectsViolation, keptText, type Hit, type SearchFlags } from '../searching/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 import { count } from '../../story/index.ts';

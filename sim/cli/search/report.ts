@@ -1,7 +1,7 @@
 /** The result of a search for people. */
 import { endingIn } from '../../engine/index.ts';
 import { begin } from '../../property/index.ts';
-import { failureText, taleText } from '../report/index.ts';
+import { failureText, taleText } from '../../report/index.ts';
 import {
   boundsText,
   expectsViolation,

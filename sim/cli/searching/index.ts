@@ -3,7 +3,13 @@ export { explorations } from './explorations.ts';
 export type { SearchFlags } from './flags.ts';
 export { attemptAt, keepHit, keptOf, lengthOf, placeOf, shrinkFound } from './hit.ts';
 export type { Attempt, Hit } from './hit.ts';
-export { checkPlace, keptText, writeKept, type KeptPaths, type Place } from './kept-files.ts';
+export {
+  checkPlace,
+  keptText,
+  writeKept,
+  type KeptPaths,
+  type Place,
+} from '../../pipeline/index.ts';
 export {
   expectsViolation,
   hasPrograms,

@@ -7,7 +7,7 @@ import { BLOCK, defaultPortfolio, type Found } from '../../search/index.ts';
 import { storyOf, storyText, type Shrunk } from '../../shrink/index.ts';
 import { attempts, ExitCode, Interruption, LiveLine, UsageError } from '../terminal/index.ts';
 import type { Io, Session } from '../terminal/index.ts';
-import { failureText } from '../report/index.ts';
+import { failureText } from '../../report/index.ts';
 import {
   caughtIn,
   checkPlace,

@@ -1,6 +1,6 @@
 /** Remarks that GitHub shows beside a line of a pull request; elsewhere nothing is said. */
 import { relative, resolve } from 'node:path';
-import type { UserProblem } from './exit.ts';
+import type { UserProblem } from '../../io/index.ts';
 import type { Io } from './io.ts';
 
 /** GitHub shows so many errors of a step, and drops the rest without a word. */

@@ -14,12 +14,3 @@ export function callName({ env }: Pick<Io, 'env'>, script: string): string {
     /[\\/]node_modules[\\/]\.bin[\\/]/.test(script);
   return isLocal ? 'npx --no schism' : 'schism';
 }
-
-/** An argument as a shell wants it; cmd.exe knows no single quotes. */
-export function quoted(argument: string): string {
-  if (process.platform === 'win32') {
-    return /^[\w./\\:+-]+$/.test(argument) ? argument : `"${argument.replaceAll('"', '""')}"`;
-  }
-  if (/^[\w./:@%+,=-]+$/.test(argument)) return argument;
-  return `'${argument.replaceAll("'", String.raw`'\''`)}'`;
-}

@@ -1,17 +1,7 @@
 /** Colours and signs, where they can be shown. */
 import { styleText } from 'node:util';
+import type { Paint } from '../../io/index.ts';
 import type { Io } from './io.ts';
-
-export interface Paint {
-  readonly good: (text: string) => string;
-  readonly bad: (text: string) => string;
-  readonly warn: (text: string) => string;
-  readonly dim: (text: string) => string;
-  readonly bold: (text: string) => string;
-  readonly yes: string;
-  readonly no: string;
-  readonly open: string;
-}
 
 /**
  * `color`: what --color or --no-color says, undefined when neither is given; then FORCE_COLOR, then

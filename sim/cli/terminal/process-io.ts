@@ -1,7 +1,7 @@
 /** The streams, environment and signals of this process. */
 import { constants } from 'node:os';
-import { ExitCode } from './exit.ts';
-import { codeOf, readOpen, writingProblem } from './files.ts';
+import { ExitCode } from '../../io/index.ts';
+import { codeOf, readOpen, writingProblem } from '../../io/index.ts';
 import type { Io } from './io.ts';
 
 /** Ctrl-C, `timeout` and `docker stop`, a terminal that is closed. */

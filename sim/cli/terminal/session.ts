@@ -2,7 +2,8 @@
 import { withoutCommands } from './annotations.ts';
 import { callName } from './call.ts';
 import type { Io } from './io.ts';
-import { paintFor, type Paint } from './paint.ts';
+import type { Paint } from '../../io/index.ts';
+import { paintFor } from './paint.ts';
 
 /** The options that every command has. */
 export interface GlobalOptions {

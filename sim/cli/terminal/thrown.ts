@@ -1,7 +1,7 @@
 /** Where in somebody's code an error arose: a trace has only the message, the same everywhere. */
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../package/index.ts';
-import { UsageError, type UserProblem } from './exit.ts';
+import { UsageError, type UserProblem } from '../../io/index.ts';
 
 /** `\n  thrown at want (/home/me/lock.ts:52:7)\n`: the innermost call outside the engine; or ''. */
 export function thrownText(thrown: unknown): string {

@@ -3,7 +3,7 @@ import { moduleNamedIn } from '../../scenario/index.ts';
 import { embedded, openStore, pageOf } from '../../viewer/index.ts';
 import { ExitCode, isFile, quoted, readBytes, UsageError, writeWhole } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
-import { catalogueOf, retold, taleLines } from '../report/index.ts';
+import { catalogueOf, retold, taleLines } from '../../report/index.ts';
 import type { ViewFlags } from './flags.ts';
 import { requirePage } from './built-page.ts';
 import { readTraceBytes, unusableTrace } from '../input/index.ts';

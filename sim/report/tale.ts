@@ -1,7 +1,7 @@
 /** A story as text: times on the left, what happened on the right, at most a page. */
-import type { StoryLine } from '../../viewer/index.ts';
-import type { Session } from '../terminal/index.ts';
-import { capital, type Moment, type Tale } from '../../story/index.ts';
+import type { StoryLine } from '../viewer/index.ts';
+import type { Style } from '../io/index.ts';
+import { capital, type Moment, type Tale } from '../story/index.ts';
 
 /** A longer tale loses its middle. */
 const PAGE = 45;
@@ -13,7 +13,7 @@ export function taleLines({ moments, ending, nodeIds }: Tale): StoryLine[] {
   return all.map((moment) => ({ ...moment, text: capital(moment.text, nodeIds) }));
 }
 
-export function taleText(tale: Tale, { paint }: Session): string {
+export function taleText(tale: Tale, { paint }: Style): string {
   const { head = HEAD } = tale;
   const all = taleLines(tale);
   const width = Math.max(...all.map(({ at }) => time(at).length));

@@ -1,6 +1,6 @@
 /** Takes a scenario to a worker thread, which loads the user's modules and programs for itself. */
-import { catalogue } from '../../registry/index.ts';
-import { openScenario, type Subject } from '../../run/index.ts';
+import { catalogue } from '../registry/index.ts';
+import { openScenario, type Subject } from '../run/index.ts';
 
 export type SubjectSource = Pick<Subject, 'text' | 'file' | 'knobs'>;
 

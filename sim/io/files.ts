@@ -4,7 +4,6 @@ import { readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { closest, distance } from 'fastest-levenshtein';
 import { UsageError } from './exit.ts';
-import type { Io } from './io.ts';
 
 /** Node reads no file of 2 GiB or more. */
 const MOST_BYTES = 2_000_000_000;
@@ -13,7 +12,12 @@ const MOST_BYTES = 2_000_000_000;
  * The bytes of a file that has to exist; `-` is the standard input. `ext` serves suggestions.
  * A file of more than `atMost` bytes is refused before it is read whole.
  */
-export function readBytes(path: string, io: Io, ext: string, atMost = MOST_BYTES): Uint8Array {
+export function readBytes(
+  path: string,
+  io: { readInput(atMost: number): Uint8Array },
+  ext: string,
+  atMost = MOST_BYTES,
+): Uint8Array {
   const isInput = path === '-';
   const name = isInput ? 'the standard input' : path;
   let bytes: Uint8Array | null = null;

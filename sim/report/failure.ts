@@ -8,15 +8,15 @@ import {
   whenText,
   type Trace,
   type TraceEvent,
-} from '../../trace/index.ts';
-import type { Session } from '../terminal/index.ts';
-import { ms } from '../../faults/index.ts';
+} from '../trace/index.ts';
+import type { Style } from '../io/index.ts';
+import { ms } from '../faults/index.ts';
 
 /** Events of the chain that are shown; `schism explain` shows all. */
 const SHOWN = 12;
 
 /** Empty when nothing is violated. `isWanted`: the scenario expects it, so it is no alarm. */
-export function failureText(trace: Trace, isWanted: boolean, { paint, io }: Session): string {
+export function failureText(trace: Trace, isWanted: boolean, { paint, io }: Style): string {
   const found = explain(trace);
   if (found === null) return '';
   const { violation, chain } = found;

@@ -1,6 +1,6 @@
 /** Where a violating run is kept: its trace, and beside it its scenario and its page. */
 import { dirname, join } from 'node:path';
-import type { Kept } from '../../property/index.ts';
+import type { Kept } from '../property/index.ts';
 import {
   discard,
   isFolder,
@@ -8,12 +8,12 @@ import {
   quoted,
   UsageError,
   writeWhole,
-  type Session,
-} from '../terminal/index.ts';
-import { movedText } from '../../registry/index.ts';
-import type { Catalogue } from '../../scenario/index.ts';
+  type Style,
+} from '../io/index.ts';
+import { movedText } from '../registry/index.ts';
+import type { Catalogue } from '../scenario/index.ts';
 import { retold, writePageBeside } from '../report/index.ts';
-import type { Tale } from '../../story/index.ts';
+import type { Tale } from '../story/index.ts';
 
 export interface KeptPaths {
   /** Null when no scenario alone leads to the violation. */
@@ -55,7 +55,7 @@ export function checkPlace(place: Place, input: string): void {
 export function writeKept(
   { text, hasSchedule, bytes, tale, catalogue }: KeptRun,
   place: Place,
-  session: Session,
+  style: Style,
 ): KeptPaths | null {
   const { trace, scenario: beside } = keptPaths(place);
   const scenario = hasSchedule ? beside : null;
@@ -64,15 +64,15 @@ export function writeKept(
     writeWhole(trace, bytes);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    session.io.note(`${error.message}\n`);
+    style.io.note(`${error.message}\n`);
     return null;
   }
-  const page = writePageBeside(trace, tale ?? retold(bytes, catalogue), session);
+  const page = writePageBeside(trace, tale ?? retold(bytes, catalogue), style);
   return { scenario, trace, page };
 }
 
 /** Where everything is, and what can be done with it: commands that are ready to be copied. */
-export function keptText({ scenario, trace, page }: KeptPaths, { call }: Session): string {
+export function keptText({ scenario, trace, page }: KeptPaths, { call }: Style): string {
   const path = quoted(trace);
   const rows = [
     ['Trace', trace],

@@ -1,9 +1,9 @@
 /** The story of a run that is over: the same run is made again while a story listens. */
-import { catalogue as shipped, catalogueFor } from '../../registry/index.ts';
-import { loadScenario, prepare, PROGRAMS, type Catalogue } from '../../scenario/index.ts';
-import { runScenario } from '../../trace/index.ts';
-import { openStore } from '../../viewer/index.ts';
-import { ProgramStory, Story, type Tale } from '../../story/index.ts';
+import { catalogue as shipped, catalogueFor } from '../registry/index.ts';
+import { loadScenario, prepare, PROGRAMS, type Catalogue } from '../scenario/index.ts';
+import { runScenario } from '../trace/index.ts';
+import { openStore } from '../viewer/index.ts';
+import { ProgramStory, Story, type Tale } from '../story/index.ts';
 
 /** Nobody waits for the replay of more events before a page opens. */
 const MOST_EVENTS = 100_000;

@@ -1,0 +1,18 @@
+/** Files, errors and text layout that commands and library calls share. Loads no engine. */
+export { attempts } from './attempts.ts';
+export { ExitCode, RunError, UsageError, type UserProblem } from './exit.ts';
+export {
+  codeOf,
+  decodeText,
+  isFile,
+  isFolder,
+  makeFolder,
+  peek,
+  readBytes,
+  readOpen,
+  writingProblem,
+} from './files.ts';
+export { discard, keep, openOutput, TextOutput, writeBytes, writeWhole } from './output-file.ts';
+export type { Output } from './output-file.ts';
+export { plainStyle, quoted, type Paint, type Style } from './style.ts';
+export { number, table } from './table.ts';
