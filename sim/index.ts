@@ -3,6 +3,7 @@ export { check, register } from '../invariants/history/index.ts';
 export { search, simulate } from './simulate/index.ts';
 export type {
   FaultName,
+  Faults,
   ProgramOptions,
   Searched,
   SearchOptions,

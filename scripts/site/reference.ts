@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { listed } from '../../sim/cli/list/flags.ts';
 import { createProgram, runCli } from '../../sim/cli/program.ts';
 import { schemaText } from '../../sim/cli/schema/command.ts';
-import { silentSession } from '../../sim/cli/terminal/session.ts';
+import type { Io } from '../../sim/cli/terminal/index.ts';
 
 interface Page {
   readonly text: string;
@@ -12,7 +12,7 @@ interface Page {
 }
 
 export async function referencePages(): Promise<Page[]> {
-  const commands = namesIn(createProgram(silentSession([]).io));
+  const commands = namesIn(createProgram(printingTo([])));
   const flags = commands.map((words) => section(words.join(' '), [...words, '--help']));
   const names = listed.map((what) => section(what, ['list', what]));
   return [
@@ -28,7 +28,7 @@ function namesIn({ commands }: Command): string[][] {
 
 async function section(title: string, args: readonly string[]): Promise<string> {
   const printed: string[] = [];
-  await runCli(args, silentSession([], printed).io);
+  await runCli(args, printingTo(printed));
   return `## ${title}\n\n~~~text\n${printed.join('')}~~~\n`;
 }
 
@@ -98,4 +98,18 @@ function listOf(schema: Schema, margin: string): string {
       ([name, field]) => `${margin}- \`${name}\`: ${about(field)}\n${listOf(field, `${margin}  `)}`,
     )
     .join('');
+}
+
+function printingTo(printed: string[]): Io {
+  return {
+    env: {},
+    out: { isTty: false, columns: 100 },
+    err: { isTty: false },
+    print: (text) => void printed.push(text),
+    note() {},
+    readInput: () => new Uint8Array(),
+    clock: () => 0,
+    onInterrupt: () => () => {},
+    exit() {},
+  };
 }

@@ -30,6 +30,8 @@ export const manifestSchema = z.object({
   /** The fingerprint of Schism itself. */
   engine: text,
   seed: text,
+  /** The text of `--faults`, which replaces the fault models of the scenarios. */
+  faults: text.exactOptional(),
   shard: z.object({ index: whole, count: whole }).nullable(),
   /** Of all scenarios together; null: no limit. */
   runs: whole.nullable(),

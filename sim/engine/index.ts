@@ -100,3 +100,4 @@ export { endingIn } from './verdict.ts';
 export type { NodeStatus, NodeView, Observer, SendRecord, WorldView } from './view.ts';
 export type { Adversary, Counters, Director, WorldConfig } from './world-interface.ts';
 export { World } from './world.ts';
+export { dueAt, dueBefore } from './choices/in-time.ts';

@@ -109,6 +109,11 @@ export interface WorldConfig {
    * runs it says so.
    */
   readonly lastsUs?: number;
+  /**
+   * Set under a fault model: by node, whether it may be paused. Only such a node may be late in
+   * untimed order; see choices/in-time.ts. Left out: any event may be late.
+   */
+  readonly pausable?: readonly boolean[];
   /** Performs a fault on a world and returns what exactly it did (names resolved). */
   readonly performFault: (world: World, action: FaultAction) => FaultAction;
   readonly director: Director | null;

@@ -94,12 +94,19 @@ export type NodeFault =
       readonly kind: 'stop';
       readonly nodes: readonly NodeRef[];
       readonly graceUs: number;
+      /** They restart after this time, or later once they have exited. */
+      readonly restartUs?: number;
       readonly limit?: number;
     }
   /** Killed, and started at once with the next version of the program, where there is one. */
   | { readonly kind: 'upgrade'; readonly nodes: readonly NodeRef[] }
   /** Starts those that are down; the others are left alone. */
-  | { readonly kind: 'restart'; readonly nodes: readonly NodeRef[] }
+  | {
+      readonly kind: 'restart';
+      readonly nodes: readonly NodeRef[];
+      /** The incarnations that are shutting down: the restart is tried again until they exit. */
+      readonly lives?: readonly number[];
+    }
   /** Crash, and the disk is empty afterwards (amnesia). */
   | { readonly kind: 'wipe'; readonly nodes: readonly NodeRef[]; readonly limit?: number }
   | { readonly kind: 'pause'; readonly nodes: readonly NodeRef[]; readonly limit?: number }

@@ -5,6 +5,18 @@ export type { OwnLieContext, OwnLies } from './byzantine/liars.ts';
 export { leavesOf, valueAt } from './byzantine/structure.ts';
 export { combine } from './combine.ts';
 export { awaitCondition, holds, type Wait } from './condition.ts';
+export {
+  drawDrafts,
+  drawKinds,
+  drawTimeline,
+  entriesAt,
+  FAULTY_SHARE,
+  hitsOneNode,
+  pick,
+  programOf,
+  replicasOf,
+  type Draw,
+} from './draw.ts';
 export { cutsInForce } from './effects/partitions.ts';
 export { decidersOf } from './electorate.ts';
 export { behaviourNames } from './fault.ts';
@@ -21,7 +33,7 @@ export type {
   TimelineEntry,
 } from './fault.ts';
 export { besideFields } from './kinds/liars.ts';
-export { needs, type Family, type WrittenStep } from './kinds/row.ts';
+export { needs, type Family, type TimedFault, type WrittenStep } from './kinds/row.ts';
 export {
   familyOf,
   faultKinds,
@@ -34,6 +46,8 @@ export {
   writeFault,
 } from './kinds/table.ts';
 export type { WritableKind } from './kinds/table.ts';
+export { endsProcess, entriesOf, faultNames, isOnLinks, permits } from './model.ts';
+export type { FaultDraft, FaultModel, FaultName } from './model.ts';
 export { shuffled } from './nodes.ts';
 export {
   drawPlan,
@@ -46,5 +60,5 @@ export {
 } from './plan.ts';
 export type { PlanConfig, PlannedFault } from './plan.ts';
 export { groups } from './reach.ts';
-export { Timeline } from './timeline.ts';
+export { scheduleTimed, Timeline, withTimeline } from './timeline.ts';
 export { list, ms, verb } from './words.ts';

@@ -1,9 +1,11 @@
 /** A scenario's timeline: faults at given times, or once a condition holds. */
 import { EventKind, mix } from '../engine/index.ts';
 import type { Director, FaultAction, PendingEvent, World } from '../engine/index.ts';
+import { combine } from './combine.ts';
 import { awaitCondition, holds, type Wait } from './condition.ts';
 import type { Fault, TimelineEntry } from './fault.ts';
 import { isHarmed } from './harm.ts';
+import type { TimedFault } from './kinds/row.ts';
 
 /** Where an entry stands. */
 type Stage =
@@ -113,6 +115,23 @@ export class Timeline implements Director {
     const action = forUs === undefined ? fault : lasting(fault, forUs);
     this.stages[i] = { type: 'scheduled', event: world.scheduleFault(at, action) };
   }
+}
+
+/** The director of faults at fixed times; `beside` goes on directing. */
+export function withTimeline(
+  beside: Director | null,
+  faults: readonly TimedFault[],
+): Director | null {
+  if (faults.length === 0) return beside;
+  const timeline = new Timeline(
+    faults.map(({ atUs: us, ...entry }) => ({ trigger: { type: 'at', us }, ...entry })),
+  );
+  return beside === null ? timeline : combine(beside, timeline);
+}
+
+/** Adds a fault to a run that is in progress. */
+export function scheduleTimed(world: World, { atUs, forUs, fault }: TimedFault): void {
+  world.scheduleFault(atUs, forUs === undefined ? fault : lasting(fault, forUs));
 }
 
 /** A process that is still there when it is to start again has had its time. */

@@ -14,5 +14,6 @@ export {
 } from './files.ts';
 export { discard, keep, openOutput, TextOutput, writeBytes, writeWhole } from './output-file.ts';
 export type { Output } from './output-file.ts';
+export { chooseSeed, parseSeed } from './seed.ts';
 export { plainStyle, quoted, type Paint, type Style } from './style.ts';
 export { number, table } from './table.ts';

@@ -1,18 +1,36 @@
-/** From a scenario to a shrunk, saved failure. */
+/** From a scenario to a shrunk, saved failure. Every entry point that searches calls this. */
+export { boundsText } from './bounds-text.ts';
+export { exhaust, type Exhausted, type ExhaustTarget } from './exhaust.ts';
+export { failureOf, shrinkRequestOf, type Failure } from './failure.ts';
+export { withFaultModel } from './fault-model.ts';
+export { find, improve, type FindOptions, type Shortest } from './find.ts';
+export { failureIn, openTrace } from './from-trace.ts';
+export { Ledger } from './ledger.ts';
+export { lengthOf, minimize, minimizeNow, type Minimized } from './minimize.ts';
 export { begin, Notes, type RecordedRun } from './notes.ts';
-export { keep, keepWhole, type Kept } from './record.ts';
+export { keep, keepFailure, keepWhole, replayKept, type Kept } from './record.ts';
 export { reopen, sourceOf, type SubjectSource } from './reopen.ts';
-export { checkPlace, keptText, writeKept, type KeptPaths, type Place } from './save.ts';
+export { drawRunSeed, integerSeed } from './run-seeds.ts';
 export {
-  catchOf,
-  caughtFaultFree,
-  caughtInTime,
-  scheduleProblem,
-  scopeOf,
+  checkPlace,
+  describe,
+  placeOf,
+  save,
+  stemOf,
+  writeKept,
+  type Place,
+  type Saved,
+} from './save.ts';
+export { DEFAULT_RUNS, search } from './search.ts';
+export { checkStrategy, EXHAUSTIVE, portfolioNamed, strategiesWithinModel } from './strategies.ts';
+export {
+  expectsViolation,
+  hasPrograms,
+  searchFor,
   searchOf,
-  shrinkRequestOf,
-  worldsOf,
-  type Catch,
+  unsearchable,
+  type Target,
 } from './target.ts';
-export { knobsIn, tuned } from './tuning.ts';
+export { summaryOf } from './summary.ts';
+export { tuned } from './tuning.ts';
 export { variantWorld } from './variants.ts';

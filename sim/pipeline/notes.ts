@@ -1,12 +1,17 @@
 /** A run's events by name, and in words. */
 import { eventLabel, runPrefix, timed, World } from '../engine/index.ts';
 import type { PendingEvent, PrefixFailure, Strategy } from '../engine/index.ts';
-import { StepNotes } from '../search/index.ts';
+import { withTimeline } from '../faults/index.ts';
+import type { Prepared } from '../scenario/index.ts';
+import { StepNotes, type RunTimeline } from '../search/index.ts';
 import type { Step } from '../trace/index.ts';
 import type { Subject } from '../run/index.ts';
 
 /** What there is to say of a run. */
 export interface RecordedRun {
+  /** See `Failure`. */
+  readonly peaceFrom?: number;
+  readonly timeline?: RunTimeline;
   readonly steps: readonly Step[];
   /** For people: `n2<-n1 AppendEntries term=3 prev=4 +2`. */
   readonly labels: readonly string[];
@@ -19,8 +24,8 @@ export class Notes extends StepNotes {
   readonly labels: string[] = [];
   private watched: World | null = null;
 
-  override watch(world: World): void {
-    super.watch(world);
+  override follow(world: World): void {
+    super.follow(world);
     this.watched = world;
   }
 
@@ -28,6 +33,19 @@ export class Notes extends StepNotes {
     super.beforeEvent(event);
     if (this.watched !== null) this.labels.push(eventLabel(this.watched, event));
   }
+}
+
+/** The subject with these faults beside its own, and with this duration. */
+export function prepareWith(subject: Subject, seed: string, timeline?: RunTimeline): Prepared {
+  const prepared = subject.prepare(seed);
+  if (timeline === undefined) return prepared;
+  const { world, limits } = prepared;
+  const { faults, durationUs } = timeline;
+  return {
+    ...prepared,
+    world: { ...world, director: withTimeline(world.director, faults), lastsUs: durationUs },
+    limits: { ...limits, untilUs: durationUs },
+  };
 }
 
 /** A world in which the schedule of the scenario has happened, and the events that it took. */
@@ -38,8 +56,13 @@ export interface Begun {
   readonly labels: readonly string[];
 }
 
-export function begin(subject: Subject, seed: string, strategy: Strategy = timed): Begun {
-  const { world: config, prefix } = subject.prepare(seed);
+export function begin(
+  subject: Subject,
+  seed: string,
+  strategy: Strategy = timed,
+  timeline?: RunTimeline,
+): Begun {
+  const { world: config, prefix } = prepareWith(subject, seed, timeline);
   const world = new World(config, strategy);
   if (prefix.length === 0) return { world, failure: null, steps: [], labels: [] };
   const notes = new Notes();

@@ -1,12 +1,24 @@
 /** What is kept of a violating run: a scenario that does the same, and a trace that replays. */
 import { timed, World, type FaultAction, type Violation } from '../engine/index.ts';
 import { packageVersion } from '../package/index.ts';
-import { editScenario } from '../scenario/index.ts';
+import type { RunTimeline } from '../search/index.ts';
+import { formatDuration } from '../values/index.ts';
+import { shrinkRequestOf, type Failure } from './failure.ts';
+import type { Minimized } from './minimize.ts';
+import { withPauses } from './pauses.ts';
+import { editScenario, readSource, writeEntry } from '../scenario/index.ts';
 import type { WrittenStep } from '../faults/index.ts';
 import { recordSteps, requestsUnderWay, scheduleOf, type Shrunk } from '../shrink/index.ts';
-import { joinParts, readTrace, runScenario, type Step, type Trace } from '../trace/index.ts';
+import {
+  followPrepared,
+  joinParts,
+  readTrace,
+  runScenario,
+  type Step,
+  type Trace,
+} from '../trace/index.ts';
 import { begin } from './notes.ts';
-import { trySubject, type Subject } from '../run/index.ts';
+import { subjectOf, trySubject, type Subject } from '../run/index.ts';
 import { variantText } from './variants.ts';
 
 export interface Kept {
@@ -15,6 +27,43 @@ export interface Kept {
   readonly hasSchedule: boolean;
   readonly bytes: Uint8Array;
   readonly trace: Trace;
+}
+
+/** The scenario and the trace of a failure; null when no scenario leads to the violation. */
+export function keepFailure({ failure, shrunk }: Minimized): Kept | null {
+  const { subject, seed, steps, violation, timeline } = failure;
+  if (timeline !== undefined) return keepTimeline(failure, timeline);
+  const { variant } = shrinkRequestOf(failure);
+  const faultFree = failure.faultFree?.faults;
+  // An interrupted shrink may leave steps that depend on the timing of what was removed.
+  return (
+    (shrunk && keep(subject, { ...shrunk, faultFree }, seed)) ??
+    keep(subject, { steps, violation, variant, faultFree }, seed)
+  );
+}
+
+/** The world at the end of a kept run. */
+export function replayKept({ text, trace }: Kept, { file, catalogue }: Subject): World {
+  return followPrepared(trace, subjectOf(text, file, catalogue).prepare(trace.header.seed)).world;
+}
+
+/** The scenario keeps its `expect`, so it fails for as long as the bug is there. */
+function keepTimeline({ subject, seed, violation }: Failure, timeline: RunTimeline): Kept | null {
+  const { faults, durationUs } = timeline;
+  const own = readSource(subject.text, subject.file).data as { readonly faults?: object[] };
+  const entries = [
+    ...(own.faults ?? []).filter((_, i) => (subject.scenario.faults[i]?.at ?? 0) < durationUs),
+    ...faults.map(({ fault, atUs, forUs }) => writeEntry(fault, atUs, forUs)),
+  ];
+  const text = editScenario(subject.text, [
+    { path: ['lesson'], value: undefined },
+    { path: ['duration'], value: formatDuration(durationUs) },
+    { path: ['seed'], value: /^\d{1,15}$/.test(seed) ? Number(seed) : seed },
+    { path: ['faults'], value: entries.length === 0 ? undefined : entries },
+  ]);
+  const written = trySubject(text, subject.file, subject.catalogue);
+  const kept = typeof written === 'string' ? null : keepWhole(written, seed);
+  return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
 }
 
 /** A violating run, shrunk or not. */
@@ -87,13 +136,14 @@ function keepGoing(
 }
 
 function keepAs(subject: Subject, run: Run, seed: string): Kept | null {
-  const { steps, variant, violation } = run;
+  const { variant, violation } = run;
   const { file, catalogue } = subject;
   const write = (schedule: readonly WrittenStep[]) =>
     trySubject(variantText(subject, variant, violation, schedule, seed), file, catalogue);
   const isViolated = (found: Violation | null) => found?.invariant === violation.invariant;
   const bare = write([]);
   if (typeof bare === 'string') return null;
+  const steps = withPauses(bare.prepare(seed).world, run.steps);
   const schedule = scheduleOf(new World(bare.prepare(seed).world, timed), steps);
   const told = schedule === null ? null : write(schedule);
   // A step may speak of a node that the variant has lost: then it cannot be said in words.

@@ -1,27 +1,18 @@
 /** Where a violating run is kept: its trace, and beside it its scenario and its page. */
-import { dirname, join } from 'node:path';
-import type { Kept } from '../property/index.ts';
-import {
-  discard,
-  isFolder,
-  openOutput,
-  quoted,
-  UsageError,
-  writeWhole,
-  type Style,
-} from '../io/index.ts';
+import { basename, dirname, join } from 'node:path';
+import { familyOf, type TimedFault } from '../faults/index.ts';
+import { discard, isFolder, openOutput, UsageError, writeWhole, type Style } from '../io/index.ts';
 import { movedText } from '../registry/index.ts';
+import { retold, writePageBeside, type KeptPaths, type Reported } from '../report/index.ts';
+import { mayViolate, type Subject } from '../run/index.ts';
 import type { Catalogue } from '../scenario/index.ts';
-import { retold, writePageBeside } from '../report/index.ts';
+import type { Found } from '../search/index.ts';
 import type { Tale } from '../story/index.ts';
-
-export interface KeptPaths {
-  /** Null when no scenario alone leads to the violation. */
-  readonly scenario: string | null;
-  readonly trace: string;
-  /** Null when the viewer is not built. */
-  readonly page: string | null;
-}
+import type { Shortest } from './find.ts';
+import type { Minimized } from './minimize.ts';
+import { keepFailure, type Kept } from './record.ts';
+import { hasPrograms } from './target.ts';
+import { knobsIn } from './tuning.ts';
 
 interface KeptRun extends Pick<Kept, 'text' | 'hasSchedule' | 'bytes'> {
   /** For the page. Left out, it comes of a replay: with `catalogue` for code of the user's. */
@@ -36,11 +27,15 @@ export interface Place {
   readonly out: string | undefined;
 }
 
-function keptPaths({ name, out }: Place) {
+/** The path of the files without their extensions. */
+export function stemOf({ name, out }: Place): string {
   const file = name.replaceAll(/[^\p{L}\p{M}\p{N}_.-]+/gu, '-');
   const isFile = out !== undefined && !/[/\\]$/.test(out) && !isFolder(out);
-  const base = isFile ? out.replace(/\.msgpack$/, '') : join(out ?? 'out', file);
-  return { scenario: `${base}.yaml`, trace: `${base}.msgpack` };
+  return isFile ? out.replace(/\.msgpack$/, '') : join(out ?? 'out', file);
+}
+
+function keptPaths(place: Place) {
+  return { scenario: `${stemOf(place)}.yaml`, trace: `${stemOf(place)}.msgpack` };
 }
 
 /** Throws when nothing can be kept there, or would replace `input`: before the work, not after. */
@@ -71,18 +66,51 @@ export function writeKept(
   return { scenario, trace, page };
 }
 
-/** Where everything is, and what can be done with it: commands that are ready to be copied. */
-export function keptText({ scenario, trace, page }: KeptPaths, { call }: Style): string {
-  const path = quoted(trace);
-  const rows = [
-    ['Trace', trace],
-    ['Scenario', scenario],
-    ['Page', page],
-    ['Replay', `${call} replay ${path}`],
-    ['Explain', `${call} explain ${path}`],
-    ['Test', scenario && `${call} trace export --format vitest ${path}`],
-  ] as const;
-  return rows
-    .map(([name, text]) => (text === null ? '' : `  ${name.padEnd(9)} ${text}\n`))
-    .join('');
+/** Where the files of a search go. */
+export function placeOf(file: string, seed: string, out: string | undefined): Place {
+  const name = file === '-' ? 'stdin' : basename(file).replace(/\.ya?ml$/i, '');
+  return { name: `${name}-${seed}`, out };
+}
+
+/** A shrunk failure with its files, and all that a report says of it. */
+export interface Saved extends Reported {
+  readonly found: Found | null;
+  readonly kept: Kept | null;
+  readonly paths: KeptPaths | null;
+}
+
+/** Records a failure and tells its story, but writes no file. */
+export function describe(shortest: Minimized & Partial<Shortest>, expecting: Subject): Saved {
+  const { failure, shrunk, found = null, lengths = [] } = shortest;
+  const { subject, seed, timeline } = failure;
+  const kept = keepFailure(shortest);
+  const violation = (shrunk ?? failure).violation;
+  const { world, expectation } = expecting.prepare(seed);
+  const countFaults = (all: readonly TimedFault[]) =>
+    all.filter(({ fault }) => familyOf(fault.kind) !== null).length;
+  return {
+    violation,
+    title: world.invariants.find(({ id }) => id === violation.invariant)?.title ?? null,
+    isExpected: mayViolate(expectation, violation.invariant),
+    hasPrograms: hasPrograms(subject),
+    found,
+    shrunk,
+    faults: timeline && {
+      before: countFaults((found?.timeline ?? timeline).faults),
+      after: countFaults(timeline.faults),
+    },
+    endsFaultFree: failure.faultFree !== undefined,
+    lengths,
+    knobs: kept === null ? [] : knobsIn(subject, kept.text),
+    kept,
+    tale: kept && retold(kept.bytes, subject.catalogue),
+    paths: null,
+  };
+}
+
+/** Writes trace, scenario and page. `expecting`: the scenario whose `expect` counts. */
+export function save(shortest: Shortest, expecting: Subject, place: Place, style: Style): Saved {
+  const saved = describe(shortest, expecting);
+  const { kept, tale } = saved;
+  return { ...saved, paths: kept && writeKept({ ...kept, ...(tale && { tale }) }, place, style) };
 }

@@ -5,6 +5,7 @@
  * simulator turns its own for the same reason: Zhou et al., SIGMOD 2021, §4.2.)
  */
 import { editScenario, isWritten } from '../scenario/index.ts';
+import { withoutDrawnFaults } from './fault-model.ts';
 import { trySubject, type Subject } from '../run/index.ts';
 
 const plain: readonly string[] = [];
@@ -16,7 +17,10 @@ const worlds = [null, plain, ['snapshot', 'pieces'], plain] as const;
 const made = new WeakMap<Subject, Map<readonly string[], Subject>>();
 
 /** The subject as it is in the world with this seed. What is written in it stays as it is. */
-export function tuned(subject: Subject, worldSeed: string): Subject {
+export function tuned(written: Subject, worldSeed: string): Subject {
+  const subject = withoutDrawnFaults(written);
+  // A disk that syncs at once would hide the moments that timed runs aim at.
+  if (subject.scenario.programs && subject.scenario.allowed_faults) return subject;
   const number = Number(/\d+$/.exec(worldSeed)?.[0] ?? 0);
   const needs = worlds[number % worlds.length] ?? null;
   // The names of a schedule's events depend on the options.

@@ -1,5 +1,6 @@
 /** People's own programs as nodes of a simulated cluster. */
 export { BundleError } from './code/build.ts';
+export { rulesModule } from './code/rules-module.ts';
 export { differenceIn } from './difference.ts';
 export { programsEntry, type Cluster } from './entry.ts';
 export { inspectPrograms } from './inspect.ts';

@@ -15,8 +15,17 @@ export type Rules = Readonly<Record<string, Rule>>;
 const SOURCE = 'the rules of the scenario';
 
 /** A rule that returns nothing has forgotten to: that says nothing about the programs. */
-function ask(rule: Rule, programs: Programs): boolean | string {
-  const said: unknown = rule(programs);
+function ask(rule: Rule, world: WorldView, names: readonly string[]): boolean | string {
+  let said: unknown;
+  try {
+    said = rule(seen(world, names));
+  } catch (error) {
+    const down = world.nodes.filter((node) => !isRunning(stateOf(node))).map(({ id }) => id);
+    if (error instanceof Error && down.length > 0) {
+      error.message += `. Down at that time, and so absent from the lists: ${down.join(', ')}`;
+    }
+    throw error;
+  }
   if (typeof said === 'boolean' || typeof said === 'string') return said;
   throw new TypeError('it returned neither true, false nor a sentence that says why not');
 }
@@ -97,7 +106,7 @@ class Always implements Monitor {
   }
   afterEvent(world: WorldView): Finding | null {
     if (!this.memory.look(world)) return null;
-    const said = ask(this.rule, seen(world, this.names));
+    const said = ask(this.rule, world, this.names);
     if (said === true) return null;
     const message = typeof said === 'string' ? said : `it does not hold: ${this.title}`;
     return { message, facts: this.memory.facts(world) };
@@ -133,7 +142,7 @@ class Eventually implements Monitor {
   afterEvent(world: WorldView): null {
     if (!this.memory.look(world)) return null;
     if (this.said === true) this.heldUntil = world.now;
-    this.said = ask(this.rule, seen(world, this.names));
+    this.said = ask(this.rule, world, this.names);
     return null;
   }
   atEnd(world: WorldView): Finding | null {

@@ -36,18 +36,6 @@ export class Drafted<Draft, T> extends fc.Arbitrary<T> {
   }
 }
 
-/** Lists with less in them: nothing, half, and each without one item. */
-export function* fewer<T>(list: readonly T[]): Generator<readonly T[]> {
-  if (list.length === 0) return;
-  yield [];
-  const half = list.length >> 1;
-  if (half > 0) {
-    yield list.slice(0, half);
-    yield list.slice(half);
-  }
-  if (list.length > 2) for (let i = list.length - 1; i >= 0; i--) yield list.toSpliced(i, 1);
-}
-
 /** Smaller numbers down to `least`: that one first, then ever nearer to the number. */
 export function* smaller(number: number, least: number): Generator<number> {
   for (let gap = number - least; gap >= 1; gap = Math.floor(gap / 2)) yield number - gap;

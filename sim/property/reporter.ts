@@ -1,17 +1,17 @@
 /** What fast-check says of a failed property: seed, path, scenario, replay line; and a trace. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
-import { movedText } from '../registry/index.ts';
+import { plainStyle } from '../io/index.ts';
+import { stemOf, writeKept, type Kept, type Place } from '../pipeline/index.ts';
+import { causeText, keptText, shrinkText } from '../report/index.ts';
 import { GeneratedScenario } from './generated.ts';
-import type { Kept } from '../pipeline/index.ts';
-import { Schedule } from './schedule.ts';
+import { describeSchedule, Schedule } from './schedule.ts';
 
 /**
  * For the last argument of `fc.assert`: `{ seed: 1, reporter }`. When the property fails it leaves
  * the scenario (with the steps as its `schedule:`) and the trace of the counterexample in the
- * folder `out`, and throws an Error that has fast-check's own report, the scenario, and the command
- * that replays the trace.
+ * folder `out`, and throws an Error that has fast-check's own report, the cause, the scenario, and the
+ * command that replays the trace.
  */
 export function reporter<T>(details: fc.RunDetails<T>): void {
   report(details, 'out');
@@ -25,56 +25,39 @@ export function reportingTo(folder: string): <T>(details: fc.RunDetails<T>) => v
 function report<T>(details: fc.RunDetails<T>, folder: string): void {
   if (!details.failed) return;
   const message = fc.defaultReportMessage(details) ?? 'Property failed';
-  const kept = keepOf(details.counterexample);
-  const lines = kept === null ? [] : leave(kept.kept, join(folder, `${kept.name}-${details.seed}`));
+  const values: unknown[] = Array.isArray(details.counterexample) ? details.counterexample : [];
+  const run = values.find((one) => one instanceof Schedule || one instanceof GeneratedScenario);
+  const text = run === undefined ? '' : runText(run, folder, details.seed);
   const { errorInstance: cause } = details;
-  throw new Error([message, ...lines].join('\n'), cause === undefined ? {} : { cause });
+  throw new Error(`${message}${text}`, cause === undefined ? {} : { cause });
 }
 
-/** The first value of a counterexample that is a run. */
-function keepOf(counterexample: unknown): { readonly kept: Kept; readonly name: string } | null {
-  if (!Array.isArray(counterexample)) return null;
-  for (const value of counterexample as unknown[]) {
-    if (!(value instanceof Schedule) && !(value instanceof GeneratedScenario)) continue;
-    const kept = value.keep();
-    return kept === null ? null : { kept, name: value.subject.file.replace(/\.ya?ml$/, '') };
-  }
-  return null;
-}
-
-function leave({ text, bytes }: Kept, wanted: string): string[] {
-  const folder = dirname(wanted);
-  mkdirSync(folder, { recursive: true });
-  const path = writeTrace(wanted, bytes);
-  writeFileSync(`${path}.yaml`, movedText(text, '.', folder));
+/** Saves the run, and returns its report. */
+function runText(run: Schedule | GeneratedScenario, folder: string, seed: number): string {
+  const saved = run instanceof Schedule ? describeSchedule(run) : null;
+  const kept = run instanceof Schedule ? saved?.kept : run.keep();
+  if (kept === null || kept === undefined) return '';
+  const notes: string[] = [];
+  const style = plainStyle(notes);
+  const { file, catalogue } = run.subject;
+  const place = freePlace(`${file.replace(/\.ya?ml$/, '')}-${seed}`, folder, kept);
+  const paths = writeKept({ ...kept, catalogue }, place, style);
   return [
-    '',
+    '\n',
+    saved === null ? '' : `${causeText(saved, style)}${saved.shrunk ? shrinkText(saved) : ''}`,
     'The scenario of the counterexample:',
-    ...text
-      .trimEnd()
-      .split('\n')
-      .map((line) => `  ${line}`),
-    '',
-    `  Scenario  ${path}.yaml`,
-    `  Trace     ${path}.msgpack`,
-    `  Replay    npx --no schism replay ${path}.msgpack`,
-  ];
+    `${kept.text.trimEnd().replaceAll(/^/gm, '  ')}\n`,
+    paths === null ? notes.join('') : keptText(paths, style),
+  ]
+    .join('\n')
+    .trimEnd();
 }
 
-/**
- * Returns the path without its ending: `lock-1`, or `lock-1-2` where another test with this seed
- * has left another run, in this process or beside it.
- */
-function writeTrace(wanted: string, bytes: Uint8Array): string {
+/** `lock-1`, or `lock-1-2` where another test with this seed has left another run. */
+function freePlace(wanted: string, folder: string, { bytes }: Kept): Place {
   for (let n = 1; ; n++) {
-    const path = n === 1 ? wanted : `${wanted}-${n}`;
-    const file = `${path}.msgpack`;
-    try {
-      writeFileSync(file, bytes, { flag: 'wx' });
-      return path;
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-      if (readFileSync(file).equals(bytes)) return path;
-    }
+    const place = { name: n === 1 ? wanted : `${wanted}-${n}`, out: `${folder}/` };
+    const trace = `${stemOf(place)}.msgpack`;
+    if (!existsSync(trace) || readFileSync(trace).equals(bytes)) return place;
   }
 }

@@ -1,8 +1,9 @@
 /** Whole scenarios as a fast-check arbitrary: cluster, clients, network, faults and times. */
 import type * as fc from 'fast-check';
-import { Drafted, fewer, smaller } from './drafted.ts';
-import { drawFaults, faultEntry, nodeNames, sooner } from './fault-plans.ts';
-import type { FaultDraft, FaultPlansOptions } from './fault-plans.ts';
+import type { FaultDraft } from '../faults/index.ts';
+import { fewer } from '../shrink/index.ts';
+import { Drafted, smaller } from './drafted.ts';
+import { drawFaults, planOf, sooner, type FaultPlansOptions } from './fault-plans.ts';
 import { GeneratedScenario } from './generated.ts';
 import { drawOperations, shorter, workloadOf } from './operations.ts';
 import type { ClientOperationsOptions, OperationsDraft } from './operations.ts';
@@ -67,15 +68,13 @@ function* simpler(draft: Draft, least: number): Generator<Draft> {
 function inputOf(draft: Draft, options: ScenariosOptions): SubjectInput {
   const { base, faultFreeMs = options.peaceMs ?? 10_000 } = options;
   const { nodes, faults, operations, latencyMs, seed } = draft;
-  const lastMs = Math.max(0, ...faults.map(({ atMs, forMs }) => atMs + forMs));
+  const lastMs = Math.max(0, ...faults.map(({ atUs, forUs }) => (atUs + forUs) / 1000));
   return {
     ...base,
     cluster_config: { nodes },
     network_assumptions: { ...base.network_assumptions, latency_ms: latencyMs },
     ...(operations.clients === 0 ? {} : { workload: workloadOf(operations) }),
-    ...(faults.length === 0
-      ? {}
-      : { faults: faults.map((fault) => faultEntry(fault, nodeNames(nodes))) }),
+    ...(faults.length === 0 ? {} : { faults: planOf(faults, nodes) }),
     duration: `${lastMs + faultFreeMs}ms`,
     seed,
     // Drawn faults may be more than the cluster tolerates.

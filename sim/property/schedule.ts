@@ -2,13 +2,11 @@
 import * as fc from 'fast-check';
 import type { Violation, World } from '../engine/index.ts';
 import { historyOf, type ClientHistory } from '../history/index.ts';
+import { describe, keepFailure, Notes, replayKept, variantWorld } from '../pipeline/index.ts';
+import type { Failure, Kept, Minimized, RecordedRun, Saved } from '../pipeline/index.ts';
+import type { Subject } from '../run/index.ts';
 import { variantOf, type Variant } from '../shrink/index.ts';
 import { followSteps, type Step } from '../trace/index.ts';
-import type { Catch } from '../pipeline/index.ts';
-import { keep, type Kept } from '../pipeline/index.ts';
-import { Notes, type RecordedRun } from '../pipeline/index.ts';
-import type { Subject } from '../run/index.ts';
-import { variantWorld } from '../pipeline/index.ts';
 
 /** How the run ended, and, when somebody asks, its events. */
 export interface Ended {
@@ -16,6 +14,8 @@ export interface Ended {
   readonly violation: Violation | null;
   /** Executes the run once more to take its events down. */
   tell(): RecordedRun;
+  /** Set when the run is the result of a shrink. */
+  readonly minimized?: Minimized;
 }
 
 /**
@@ -78,18 +78,21 @@ export class Schedule {
   }
 
   /** The run as something to shrink; null when nothing is violated. */
-  caught(): Catch | null {
+  caught(): Failure | null {
     const { violation, subject, seed } = this;
     if (violation === null) return null;
-    const { steps, atEnd } = this.record();
-    return { subject, seed, steps, violation, atEnd, inTime: false };
+    const { labels: _, ...recorded } = this.record();
+    return { subject, seed, violation, inTime: false, ...recorded };
   }
 
   /** The scenario of this very run, and its trace; null when nothing is violated. */
   keep(): Kept | null {
-    const { violation, subject, seed, variant, steps } = this;
-    if (violation === null) return null;
-    return keep(subject, { steps, variant, violation }, seed);
+    return describeSchedule(this)?.kept ?? null;
+  }
+
+  /** What a shrink made of it, if it comes from one. */
+  get minimized(): Minimized | null {
+    return this.known?.minimized ?? null;
   }
 
   /** The numbered steps, and what is violated by them. */
@@ -116,6 +119,29 @@ export class Schedule {
     this.recorded ??= this.outcome.tell();
     return this.recorded;
   }
+}
+
+/** The run with its trace, scenario and story; null when nothing is violated. */
+export function describeSchedule(schedule: Schedule): Saved | null {
+  const failure = schedule.caught();
+  if (failure === null) return null;
+  const { subject, variant, minimized } = schedule;
+  return describe(minimized ?? { failure: { ...failure, variant }, shrunk: null }, subject);
+}
+
+/** The result of a shrink as a value; null when there is none. */
+export function scheduleOf(minimized: Minimized): Schedule | null {
+  const { failure, shrunk } = minimized;
+  if (shrunk === null) return null;
+  const { subject, seed } = failure;
+  const kept = keepFailure(minimized);
+  if (kept === null) return null;
+  const world = replayKept(kept, subject);
+  const labels = shrunk.steps.map(({ label }) => label);
+  const steps = shrunk.steps.map(({ label: _label, need: _need, ...step }) => step);
+  const tell = () => ({ steps, labels, atEnd: failure.atEnd });
+  const outcome = { world, violation: shrunk.violation, tell, minimized };
+  return new Schedule(subject, seed, { outcome }, shrunk.variant);
 }
 
 /** Performs what can be performed of the steps, and asks the monitors at the end. */

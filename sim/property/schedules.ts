@@ -1,20 +1,22 @@
 /**
- * Schedules as a fast-check arbitrary: a value is one run, its outcome computed while it is
- * generated (generating by the engine and keeping what came of it costs nothing beside the run).
+ * Schedules as a fast-check arbitrary. fast-check draws the seed of a run, as it does for
+ * `schism search`, and the value is that run of the default search.
  */
 import * as fc from 'fast-check';
-import { armOf, defaultPortfolio, SearchContext } from '../search/index.ts';
-import type { Arm, Portfolio, Scope } from '../search/index.ts';
-import { shrink } from '../shrink/index.ts';
-import { scopeOf, shrinkRequestOf, worldsOf } from '../pipeline/index.ts';
-import { begin, Notes, type RecordedRun } from '../pipeline/index.ts';
-import { Schedule } from './schedule.ts';
+import { timed } from '../engine/index.ts';
+import { begin, drawRunSeed, minimizeNow, Notes, searchOf, tuned } from '../pipeline/index.ts';
+import { withFaultModel, type RecordedRun } from '../pipeline/index.ts';
 import type { Subject } from '../run/index.ts';
-import { tuned } from '../pipeline/index.ts';
+import type { StatedFaults } from '../scenario/index.ts';
+import { drawnArm, SearchContext, SHARED_SEED } from '../search/index.ts';
+import type { Portfolio, Scope } from '../search/index.ts';
+import { Schedule, scheduleOf } from './schedule.ts';
 
 export interface SchedulesOptions {
-  /** Default: the portfolio, without the arms that learn from one run to the next. */
+  /** Default: that of `schism search`. Its `blocks` are left out: a value has no run number. */
   readonly portfolio?: Portfolio;
+  /** The fault model, in place of the scenario's: `{ crash: ['n1'], pause: true }`. */
+  readonly faults?: StatedFaults;
   /** Budgets of one run. */
   readonly scope?: Partial<Scope>;
   /**
@@ -40,18 +42,18 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
 
   constructor(subject: Subject, options: SchedulesOptions) {
     super();
-    const { portfolio = defaultPortfolio, scope = {}, batch = 1 } = options;
-    this.subject = subject;
-    // A value may depend on its own draws only.
-    this.portfolio = { ...portfolio, blocks: [] };
-    this.context = new SearchContext(worldsOf(subject), scopeOf(subject, scope), 'property');
+    const { faults, batch = 1, ...rest } = options;
+    this.subject = faults === undefined ? subject : withFaultModel(subject, faults, 'faults');
+    const { makeWorld, scope, portfolio } = searchOf(this.subject, { ...rest, seed: SHARED_SEED });
+    this.portfolio = portfolio;
+    this.context = new SearchContext(makeWorld, scope, SHARED_SEED);
     this.batch = batch;
   }
 
   generate(mrng: fc.Random): fc.Value<Schedule> {
-    let schedule = this.play(mrng.nextInt(0, 0x7fff_ffff));
+    let schedule = this.play(drawRunSeed(mrng));
     for (let i = 1; i < this.batch && schedule.holds(); i++) {
-      schedule = this.play(mrng.nextInt(0, 0x7fff_ffff));
+      schedule = this.play(drawRunSeed(mrng));
     }
     return new fc.Value(schedule, undefined);
   }
@@ -71,44 +73,33 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
     return fc.stream(candidates(value));
   }
 
-  private play(number: number): Schedule {
+  private play(runSeed: number): Schedule {
     const { context, portfolio } = this;
-    const arm = armOf(portfolio, 'property', number);
-    const { violation, world, worldSeed } = arm.begin(context).run(number);
+    const arm = drawnArm(portfolio, SHARED_SEED, runSeed);
+    const { violation, world, worldSeed, peaceFrom, timeline } = arm.begin(context).run(runSeed);
     const subject = tuned(this.subject, worldSeed);
-    const record = () => recorded(subject, context, arm, number, worldSeed);
-    return new Schedule(subject, worldSeed, { outcome: { world, violation, tell: record } });
+    const tell = (): RecordedRun => {
+      const before = begin(subject, worldSeed, timed, timeline);
+      const notes = new Notes();
+      arm.begin(context).run(runSeed, (fresh) => notes.watch(fresh));
+      return {
+        steps: [...before.steps, ...notes.steps],
+        labels: [...before.labels, ...notes.labels],
+        atEnd: notes.isOver,
+        ...(peaceFrom !== undefined && { peaceFrom: before.steps.length + peaceFrom }),
+        ...(timeline && { timeline }),
+      };
+    };
+    return new Schedule(subject, worldSeed, { outcome: { world, violation, tell } });
   }
-}
-
-/** Plays the run once more and takes its events down, those of the scenario's schedule in front. */
-function recorded(
-  subject: Subject,
-  context: SearchContext,
-  arm: Arm,
-  number: number,
-  seed: string,
-): RecordedRun {
-  const before = begin(subject, seed);
-  const notes = new Notes();
-  arm.begin(context).run(number, (world) => notes.watch(world));
-  return {
-    steps: [...before.steps, ...notes.steps],
-    labels: [...before.labels, ...notes.labels],
-    atEnd: notes.isOver,
-  };
 }
 
 function* candidates(value: Schedule): Generator<fc.Value<Schedule>> {
-  const caught = value.caught();
-  if (caught !== null) {
-    const shrunk = shrink(shrinkRequestOf(caught));
-    if (shrunk !== null) {
-      const { steps, variant } = shrunk;
-      const fat = new Schedule(value.subject, value.seed, { steps }, variant);
-      yield new fc.Value(fat, 'shrunk' satisfies Context);
-    }
-  }
+  const failure = value.caught();
+  const shortest = failure && scheduleOf(minimizeNow(failure));
+  if (shortest !== null) yield new fc.Value(shortest, 'shrunk' satisfies Context);
+  // To remove events from a run is to delay them, which a fault model may not allow.
+  if (value.subject.scenario.allowed_faults !== undefined) return;
   const { steps } = value;
   for (let size = steps.length >> 1; size >= 1; size >>= 1) {
     for (let end = steps.length; end > 0; end -= size) {

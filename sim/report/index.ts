@@ -1,5 +1,7 @@
-/** What several commands print or write of a run: story, failure, page, JUnit. */
+/** What commands and tests print or write of a run: story, failure, page, JUnit. */
 export { failureText } from './failure.ts';
+export { causeText, keptText, shrinkProgressText, shrinkText } from './found.ts';
+export type { KeptPaths, Reported, ShrinkProgress } from './found.ts';
 export { junitText, type TestCase } from './junit.ts';
 export { writePageBeside } from './page-beside.ts';
 export { catalogueOf, retold } from './retold.ts';

@@ -1,5 +1,12 @@
 /** One scenario, from its text to a verdict. */
-export { mayViolate, openIn, outcomeOf, wantsViolation, type RunEnding } from './judge.ts';
+export {
+  mayViolate,
+  missingRules,
+  openIn,
+  outcomeOf,
+  wantsViolation,
+  type RunEnding,
+} from './judge.ts';
 export { openScenario } from './open.ts';
 export { openRepeatable } from './repeatable.ts';
 export { subject, subjectOf, trySubject } from './subject.ts';

@@ -1,5 +1,5 @@
 /** Compares how invariants ended with what a scenario expects of them. */
-import type { Expectation, Prepared } from '../scenario/index.ts';
+import type { Expectation, Prepared, Scenario } from '../scenario/index.ts';
 import type { ScenarioRun } from '../trace/index.ts';
 
 /** What a scenario asks for. */
@@ -71,5 +71,22 @@ export function outcomeOf(
 ): RunEnding {
   if (script !== null) return 'unusable';
   if (reason === 'interrupted') return 'interrupted';
-  return judge(prepared, verdicts, reason !== 'events');
+  const judgement = judge(prepared, verdicts, reason !== 'events');
+  const isOpen = judgement === 'passed' && missingRules(prepared.scenario) !== null;
+  return isOpen ? 'inconclusive' : judgement;
+}
+
+/** Says which rules of a test its saved scenario cannot evaluate; null when there are none. */
+export function missingRules({ test, name }: Scenario): string | null {
+  // Released versions said this in the name.
+  const [, file] =
+    /^the programs of (.*) \(its rules are judged by the test only\)$/.exec(name) ?? [];
+  if (file !== undefined) return `the rules of ${file} cannot be evaluated here: run that test`;
+  if (test === undefined || test.rules.length === 0) return null;
+  const rules = test.rules.map((title) => `"${title}"`).join(', ');
+  const [what, uses] = test.rules.length === 1 ? ['rule', 'it uses'] : ['rules', 'they use'];
+  return (
+    `the ${what} ${rules} cannot be evaluated here, because ${uses} variables of ` +
+    `${test.file}: run that test`
+  );
 }

@@ -14,12 +14,13 @@ export { brokenRules, validationRules, type ClusterSize } from './check/cluster-
 export { shapeProblems, type Located, type Path } from './check/issues.ts';
 export { formatProblems, sortProblems, type Problem } from './check/problems.ts';
 export { LONGEST_TEXT, readSource } from './check/source.ts';
+export { resolveFaults, statedFaults, type StatedFaults } from './fault-model.ts';
 export { liarsIn, mayLie } from './liars.ts';
 export { loadScenario, moduleNamedIn, type Loaded, type LoadOptions } from './load.ts';
 export { factsOf, prepare } from './prepare/prepare.ts';
 export type { Expectation, Prepared, PrepareOptions } from './prepare/prepare.ts';
 export { scriptSteps } from './prepare/script.ts';
-export { faultOf } from './prepare/timeline.ts';
+export { drawnTimeline, faultModelOf, faultOf } from './prepare/timeline.ts';
 export { chosenIds } from './requirements.ts';
 export { operationKinds, workloadConfig } from './schema/clients.ts';
 export {

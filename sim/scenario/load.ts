@@ -2,6 +2,7 @@
 import { takeAsMeant, wordMeant } from './check/as-meant.ts';
 import type { Catalogue } from './catalogue.ts';
 import { checkMeaning } from './check/scenario.ts';
+import { isFaultModel } from './fault-model.ts';
 import { shapeProblems, type Located } from './check/issues.ts';
 import { sortProblems, type Problem } from './check/problems.ts';
 import { scenarioSchema, type Scenario } from './schema/scenario.ts';
@@ -39,16 +40,30 @@ export function loadScenario(text: string, { file, catalogue }: LoadOptions): Lo
     return { ok: false, problems: [problem] };
   }
   assumeTransport(data as Record<string, unknown>, catalogue);
+  const drawn = takeFaultModel(data as Record<string, unknown>);
   const first = scenarioSchema.safeParse(data);
   if (first.success && isMeaningful(data, first.data, catalogue)) {
-    return { ok: true, scenario: first.data };
+    return { ok: true, scenario: { ...first.data, ...drawn } };
   }
   mendSpelling(data as Record<string, unknown>, catalogue);
   const located = [...shapeProblems(scenarioSchema, data), ...meaningProblems(data, catalogue)];
   if (located.length > 0) {
-    return { ok: false, problems: sortProblems(located.map((problem) => source.locate(problem))) };
+    const asWritten = (problem: Located): Located =>
+      drawn !== null && problem.path[0] === 'allowed_faults'
+        ? { ...problem, path: problem.path.with(0, 'faults') }
+        : problem;
+    const problems = located.map((problem) => source.locate(asWritten(problem)));
+    return { ok: false, problems: sortProblems(problems) };
   }
-  return { ok: true, scenario: scenarioSchema.parse(data) };
+  return { ok: true, scenario: { ...scenarioSchema.parse(data), ...drawn } };
+}
+
+/** Moves a fault model from `faults` to `allowed_faults`; null when there is none to move. */
+function takeFaultModel(data: Record<string, unknown>): { readonly drawsFaults: true } | null {
+  if (!isFaultModel(data['faults']) || 'allowed_faults' in data) return null;
+  data['allowed_faults'] = data['faults'];
+  delete data['faults'];
+  return { drawsFaults: true };
 }
 
 /** The module that a text names as its protocol (`./my-protocol.ts`), if it does. */

@@ -1,17 +1,24 @@
 /** The arms of a search: each is a way to spend one numbered run. */
 import { Choices, finish, mix, mixString, run as runWorld, timed } from '../engine/index.ts';
 import type { Director, RunResult, Strategy, Violation, World } from '../engine/index.ts';
-import { combine, decidersOf } from '../faults/index.ts';
+import { combine, decidersOf, type TimedFault } from '../faults/index.ts';
+import { ScopedBounds } from './bounds.ts';
 import { Chance } from './chance.ts';
 import { driftClocks } from './clocks.ts';
-import { ScopedBounds, type Scope } from './scope.ts';
+import type { Scope } from './scope.ts';
 
 /**
  * Makes the world of a run before its first event: for equal seeds equal worlds. Its monitors may
  * include bounded liveness: they do not count while `faultsPending`, and a search says that faults
  * are pending until it has ended them.
  */
-export type MakeWorld = (seed: string, strategy: Strategy) => World;
+export type MakeWorld = (seed: string, strategy: Strategy, timeline?: RunTimeline) => World;
+
+/** The faults that a search adds to a timed run, and how long that run lasts. */
+export interface RunTimeline {
+  readonly faults: readonly TimedFault[];
+  readonly durationUs: number;
+}
 
 export interface Played {
   readonly events: number;
@@ -24,6 +31,8 @@ export interface Played {
   readonly tape?: readonly number[];
   /** After so many events all faults ended, and time alone went on; absent: as the plan says. */
   readonly peaceFrom?: number;
+  /** Set when the world seed and this timeline alone give the same run. */
+  readonly timeline?: RunTimeline;
 }
 
 /** Sees the world of a run before it begins. */
@@ -40,10 +49,17 @@ export interface Arm {
 export interface Runs {
   /** Equal numbers mean equal runs, after equal runs before it in the block. */
   run(number: number, watch?: Watch): Played;
+  /** The same for runs that may be long: it yields now and then, so that it can be abandoned. */
+  inSlices?(number: number, watch?: Watch): Generator<void, Played, void>;
 }
 
 /** So many worlds with different draws stand ready to be copied. */
 const VARIANTS = 8;
+
+/** The seed of a context whose runs depend on their run seeds alone. */
+export const SHARED_SEED = 'run';
+/** Every search has the same shared worlds, so one run in this many gets a new world. */
+const FRESH_WORLDS = 8;
 
 export const forever = Number.MAX_SAFE_INTEGER;
 
@@ -74,12 +90,14 @@ export class SearchContext {
 
   /** The seed of the world in which an untimed run takes place. */
   worldSeedOf(number: number): string {
-    return `${this.seed}/${(finish(mix(~this.salt, number)) >>> 0) % VARIANTS}`;
+    const drawn = finish(mix(~this.salt, number)) >>> 0;
+    const isFresh = this.seed === SHARED_SEED && (drawn >>> 16) % FRESH_WORLDS === 0;
+    return `${this.seed}/${isFresh ? drawn : drawn % VARIANTS}`;
   }
 
   /** A world of its own for a timed run. */
   timedSeedOf(number: number): string {
-    return `${this.seed}/run ${number}`;
+    return this.seed === SHARED_SEED ? String(number) : `${this.seed}/run ${number}`;
   }
 
   /** A world of this seed, under search, before its first event. */
@@ -89,10 +107,16 @@ export class SearchContext {
     return world;
   }
 
+  /** A world that has this timeline; the search adds no faults to it. */
+  withTimeline(worldSeed: string, timeline: RunTimeline): World {
+    return this.makeWorld(worldSeed, timed, timeline);
+  }
+
   /** A copy of the run's world before its first event: cheaper than making one. */
   copy(number: number, strategy: Strategy): World {
     const worldSeed = this.worldSeedOf(number);
     const variant = Number(worldSeed.slice(this.seed.length + 1));
+    if (variant >= VARIANTS) return this.make(worldSeed).fork(strategy);
     const world = (this.pristine[variant] ??= this.make(worldSeed));
     return world.fork(strategy);
   }
@@ -134,7 +158,7 @@ export function untimedArm(
         const strategy = create(seed, context);
         const world = context.copy(number, strategy);
         watch?.(world);
-        driftClocks(world, new Chance(~seed));
+        driftClocks(world, new Chance(~seed), context.scope.faults);
         const { events } = context.play(world);
         if (world.violation === null) world.finish();
         const { violation } = world;

@@ -1,5 +1,6 @@
 /** Clocks that run apart, as far as a protocol that leans on them allows. */
 import type { World } from '../engine/index.ts';
+import type { FaultModel } from '../faults/index.ts';
 import type { Chance } from './chance.ts';
 
 /** A world, or what it is made of. */
@@ -14,10 +15,10 @@ export function driftBoundOf({ protocol, options }: Leaning): number | null {
 }
 
 /** From now on each clock is fast or slow, by faults that have names. */
-export function driftClocks(world: World, chance: Chance): void {
+export function driftClocks(world: World, chance: Chance, model?: FaultModel): void {
   const bound = driftBoundOf(world) ?? 0;
   if (bound === 0) return;
-  for (const node of world.nodeIds) {
+  for (const node of model === undefined ? world.nodeIds : (model['clock-drift'] ?? [])) {
     const ppm = chance.below(2) === 0 ? bound : -bound;
     const drift = { kind: 'clock-drift', nodes: [node], ppm } as const;
     world.perform(world.scheduleFault(world.now, drift));

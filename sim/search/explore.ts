@@ -6,8 +6,9 @@
 import { assert, type Violation, type World } from '../engine/index.ts';
 import type { Step } from '../trace/index.ts';
 import { abstractState } from './abstract.ts';
-import { SearchContext, type Arm, type MakeWorld, type Played, type Runs } from './arm.ts';
-import { armOf, BLOCK, type Portfolio } from './portfolio.ts';
+import { SearchContext, SHARED_SEED } from './arm.ts';
+import type { Arm, MakeWorld, Played, Runs, RunTimeline } from './arm.ts';
+import { BLOCK, blockArmOf, drawnArm, type Portfolio } from './portfolio.ts';
 import { defaultProbes, type Probe } from './probes.ts';
 import type { Scope } from './scope.ts';
 import { StepNotes, TapeStrategy } from './record.ts';
@@ -18,6 +19,11 @@ export interface Search {
   readonly portfolio: Portfolio;
   readonly seed: string;
   readonly probes?: readonly Probe[];
+  /**
+   * The seed of the run with this number. With it a run depends on its own seed alone, not on
+   * `seed` or its number, except in the blocks of `Portfolio.blocks`.
+   */
+  readonly runSeedOf?: (number: number) => number;
 }
 
 /** What one arm did. */
@@ -41,6 +47,8 @@ export interface Found {
   readonly atEnd: boolean;
   /** The step from which on faults end, and then time alone goes on; absent: no such step. */
   readonly peaceFrom?: number;
+  /** Set when the world seed and this timeline alone give the same run. */
+  readonly timeline?: RunTimeline;
 }
 
 export interface Exploration {
@@ -67,7 +75,7 @@ export interface Progress {
 }
 
 /** Hears of each run; says whether its violation, if it has one, is what was looked for. */
-type IsWanted = (run: number, violation: Violation | null) => boolean;
+export type IsWanted = (run: number, violation: Violation | null) => boolean;
 
 /**
  * The runs from..to, `to` not included, or fewer when one fails that is wanted. `from` is the first
@@ -86,8 +94,8 @@ export function exploreBatch(
 type Playing = Generator<void, Exploration, boolean>;
 
 /** `exploreBatch` for a caller that has to hear signals, or may have no time for all runs. */
-export function playBatch(search: Search, from: number, to: number): Playing {
-  return new Batches(search).play(from, to);
+export function playBatch(search: Search, from: number, to: number, isWanted?: IsWanted): Playing {
+  return new Batches(search).play(from, to, isWanted);
 }
 
 /** Blocks in order until a run fails or the budget is used up. */
@@ -153,12 +161,14 @@ function accountOf(arms: Map<string, Account>, name: string): Account {
 /** Plays blocks. Worlds to copy are kept from one to the next; nothing else is. */
 class Batches {
   private readonly search: Search;
+  private readonly seed: string;
   private readonly context: SearchContext;
   private readonly probes: readonly Probe[];
 
   constructor(search: Search) {
     this.search = search;
-    this.context = new SearchContext(search.makeWorld, search.scope, search.seed);
+    this.seed = search.runSeedOf === undefined ? search.seed : SHARED_SEED;
+    this.context = new SearchContext(search.makeWorld, search.scope, this.seed);
     this.probes = search.probes ?? defaultProbes;
   }
 
@@ -183,7 +193,8 @@ class Batches {
       if (number > from && !(yield)) break;
       if (number % BLOCK === 0) playing = new Map();
       const arm = this.armOf(number);
-      const played = this.runsOf(playing, arm).run(number);
+      const played = yield* playRun(this.runsOf(playing, arm), this.runSeedOf(number));
+      if (played === null) break;
       const account = accountOf(arms, arm.name);
       account.runs++;
       account.events += played.events;
@@ -203,7 +214,12 @@ class Batches {
   }
 
   private armOf(number: number): Arm {
-    return armOf(this.search.portfolio, this.search.seed, number);
+    const { portfolio } = this.search;
+    return blockArmOf(portfolio, number) ?? drawnArm(portfolio, this.seed, this.runSeedOf(number));
+  }
+
+  private runSeedOf(number: number): number {
+    return this.search.runSeedOf?.(number) ?? number;
   }
 
   private runsOf(playing: Map<Arm, Runs>, arm: Arm): Runs {
@@ -223,7 +239,7 @@ class Batches {
     let again: Violation | null;
     if (tape === undefined) {
       // It knows nothing of other runs: played alone it is the same.
-      again = arm.begin(context).run(run, (fresh) => notes.watch(fresh)).violation;
+      again = arm.begin(context).run(this.runSeedOf(run), (fresh) => notes.watch(fresh)).violation;
     } else {
       const world = context.make(worldSeed).fork(new TapeStrategy(tape));
       notes.watch(world);
@@ -231,8 +247,20 @@ class Batches {
       again = world.violation ?? world.finish();
     }
     assert(again?.message === violation.message, 'a run fails the same when it is recorded');
-    const { peaceFrom } = played;
+    const { peaceFrom, timeline } = played;
     const found = { run, arm: arm.name, worldSeed, violation, steps: notes.steps };
-    return { ...found, atEnd: notes.isOver, ...(peaceFrom === undefined ? {} : { peaceFrom }) };
+    const faultFree = peaceFrom === undefined ? {} : { peaceFrom };
+    return { ...found, atEnd: notes.isOver, ...faultFree, ...(timeline && { timeline }) };
+  }
+}
+
+/** Null when the caller ends a long run early. */
+function* playRun(runs: Runs, number: number): Generator<void, Played | null, boolean> {
+  if (runs.inSlices === undefined) return runs.run(number);
+  const slices = runs.inSlices(number);
+  for (;;) {
+    const { done, value } = slices.next();
+    if (done === true) return value;
+    if (!(yield)) return null;
   }
 }

@@ -1,11 +1,12 @@
 /** Searching: many runs, each another schedule, until one breaks the protocol. */
 export { abstractState } from './abstract.ts';
-export { forever, SearchContext, UnderSearch, untimedArm } from './arm.ts';
-export type { Arm, MakeWorld, Played, Runs } from './arm.ts';
+export { forever, SearchContext, SHARED_SEED, UnderSearch, untimedArm } from './arm.ts';
+export type { Arm, MakeWorld, Played, Runs, RunTimeline } from './arm.ts';
+export { ScopedBounds } from './bounds.ts';
 export { Chance, entryAt } from './chance.ts';
 export { driftBoundOf } from './clocks.ts';
 export { explore, exploreBatch, merge, playBatch, worldOf } from './explore.ts';
-export type { Account, Budget, Exploration, Found, Progress, Search } from './explore.ts';
+export type { Account, Budget, Exploration, Found, IsWanted, Progress, Search } from './explore.ts';
 export {
   armOf,
   arms,
@@ -23,11 +24,14 @@ export {
   rounds,
   staleLeader,
   swarmWalks,
+  unlimitedArms,
+  blockArmOf,
+  drawnArm,
 } from './portfolio.ts';
 export type { AboutWorld, Portfolio } from './portfolio.ts';
 export { defaultProbes, type Probe } from './probes.ts';
 export { StepNotes, TapeStrategy } from './record.ts';
-export { defaultScope, faultless, ScopedBounds, scopeFor, type Scope } from './scope.ts';
+export { defaultScope, faultless, scopeFor, type Scope } from './scope.ts';
 export { branch } from './strategies/branch.ts';
 export { coverageGuided } from './strategies/coverage-guided.ts';
 export { CrashPoints } from './strategies/crash-points.ts';
@@ -47,5 +51,6 @@ export { Quorums } from './strategies/quorums.ts';
 export { RandomWalk } from './strategies/random-walk.ts';
 export { Rounds } from './strategies/rounds.ts';
 export { StaleLeader } from './strategies/stale-leader.ts';
-export { HEAL_AT_US, swarm, swarmPlan } from './strategies/swarm.ts';
+export { drain } from './strategies/timed.ts';
+export { HEAL_AT_US, swarm, SWARM_US, swarmPlan } from './strategies/swarm.ts';
 export { faultWeights, ordinaryWeights, weighted, weightsOf, type Weights } from './weights.ts';

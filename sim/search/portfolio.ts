@@ -4,7 +4,9 @@
  * what was found: any number of workers plays the same runs.
  */
 import { finish, mix, mixString } from '../engine/index.ts';
+import type { FaultModel } from '../faults/index.ts';
 import { untimedArm, type Arm } from './arm.ts';
+import { aimed } from './strategies/aimed.ts';
 import { branch } from './strategies/branch.ts';
 import { ByzantineRounds } from './strategies/byzantine-rounds.ts';
 import { coverageGuided } from './strategies/coverage-guided.ts';
@@ -21,6 +23,7 @@ import { RandomWalk, swarmWalk } from './strategies/random-walk.ts';
 import { Rounds } from './strategies/rounds.ts';
 import { StaleLeader } from './strategies/stale-leader.ts';
 import { swarm } from './strategies/swarm.ts';
+import { timelines } from './strategies/timelines.ts';
 
 /** Runs in a block: the unit of learning, and of work that is handed to a worker. */
 export const BLOCK = 1024;
@@ -125,6 +128,10 @@ export interface AboutWorld {
   /** Its nodes are ordinary programs: they read clocks, and may stand still. */
   readonly runsPrograms?: boolean;
   readonly hasClients?: boolean;
+  /** Its runs last longer than those of `swarm`. */
+  readonly isLong?: boolean;
+  /** The faults that the user allows; left out: the fully asynchronous model. */
+  readonly faults?: FaultModel;
 }
 
 /**
@@ -137,13 +144,15 @@ export interface AboutWorld {
  */
 export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio {
   const { mayLie, leansOnClocks, writesTakeTime, promisesProgress, assumesSynchrony } = about;
-  const { runsPrograms = false, hasClients = false } = about;
+  const { runsPrograms = false, hasClients = false, isLong = false, faults } = about;
   if (portfolio !== defaultPortfolio) return portfolio;
+  if (faults !== undefined) return withinModel(faults, about);
   if (assumesSynchrony) return { ...only(crashes), name: portfolio.name };
   // A core in which somebody lies owes nothing.
   const usual = [
     ...portfolio.arms,
-    runsPrograms ? { arm: swarm, weight: 100 } : { arm: phases, weight: 400 },
+    ...(runsPrograms ? timedForPrograms : [{ arm: phases, weight: 400 }]),
+    ...(isLong && !runsPrograms ? [{ arm: timelines, weight: 1 }] : []),
   ];
   const always = promisesProgress && !mayLie ? demandingProgress(usual, hasClients) : usual;
   const ordinary = leansOnClocks ? [...always, { arm: staleLeader, weight: 1500 }] : always;
@@ -154,6 +163,33 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
       ? [...portfolio.blocks, { arm: crashPoints, first: 5, every: 2 }]
       : portfolio.blocks,
   };
+}
+
+const timedForPrograms = [
+  { arm: aimed, weight: 60 },
+  { arm: timelines, weight: 20 },
+  { arm: swarm, weight: 30 },
+];
+
+/** These inject faults of their own choice, so no fault model can limit them. */
+export const unlimitedArms: readonly Arm[] = [swarm, crashes, liveness, phasesLiveness];
+
+/**
+ * Under a fault model the timed strategies do most of the work. An untimed one can hold events
+ * back only at nodes that may be paused, so it has a share only where there are any.
+ */
+function withinModel(faults: FaultModel, about: AboutWorld): Portfolio {
+  const { name } = defaultPortfolio;
+  const timed = [
+    { arm: aimed, weight: 15 },
+    { arm: timelines, weight: 5 },
+  ];
+  const mayReorder = faults.pause !== undefined || about.mayLie;
+  if (about.runsPrograms === true || !mayReorder) return { name, arms: timed, blocks: [] };
+  const { faults: _, ...asynchronous } = about;
+  const { arms, blocks } = portfolioFor(defaultPortfolio, { ...asynchronous, isLong: false });
+  const untimed = arms.filter(({ arm }) => !unlimitedArms.includes(arm));
+  return { name, arms: [...untimed, ...timed], blocks };
 }
 
 /**
@@ -193,6 +229,8 @@ export const arms: readonly Arm[] = [
   liveness,
   phases,
   phasesLiveness,
+  timelines,
+  aimed,
 ];
 
 /** All runs of one arm. */
@@ -201,10 +239,17 @@ export function only(arm: Arm): Portfolio {
 }
 
 /** The arm of the run with this number. */
-export function armOf({ arms, blocks }: Portfolio, seed: string, number: number): Arm {
+export function armOf(portfolio: Portfolio, seed: string, number: number): Arm {
+  return blockArmOf(portfolio, number) ?? drawnArm(portfolio, seed, number);
+}
+
+/** The arm that has the whole block of this run, if any. */
+export function blockArmOf({ blocks }: Portfolio, number: number): Arm | undefined {
   const block = Math.floor(number / BLOCK);
-  const whole = blocks.find(({ first, every }) => block >= first && (block - first) % every === 0);
-  if (whole !== undefined) return whole.arm;
+  return blocks.find(({ first, every }) => block >= first && (block - first) % every === 0)?.arm;
+}
+
+export function drawnArm({ arms }: Portfolio, seed: string, number: number): Arm {
   const weights = arms.map(({ weight }) => weight);
   const sum = weights.reduce((total, weight) => total + weight, 0);
   const ticket = (finish(mix(mixString(0x61726d, seed), number)) >>> 0) % sum;

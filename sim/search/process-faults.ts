@@ -15,6 +15,12 @@ export class ProcessFaults {
   /** With whom each node has connections. */
   private peers: (readonly string[])[] = [];
 
+  private readonly permits: (fault: Fault) => boolean;
+
+  constructor(permits: (fault: Fault) => boolean) {
+    this.permits = permits;
+  }
+
   /** How many connections may break. */
   get breaks(): number {
     return this.links.length;
@@ -38,7 +44,7 @@ export class ProcessFaults {
     this.ends = [
       ...kills.map(({ index }): End => ({ kind: 'kill', node: index })),
       ...upgrades.map(({ index }): End => ({ kind: 'upgrade', node: index })),
-    ];
+    ].filter(({ kind, node }) => this.permits({ kind, nodes: [world.nodeIds[node] as string] }));
     this.peers = nodes.map(() => []);
     for (const { index } of nodes) this.lookAt(world, index);
   }
@@ -55,6 +61,7 @@ export class ProcessFaults {
       up
         .slice(i + 1)
         .filter((other) => isLinked(one, other) || isLinked(other, one))
+        .filter((other) => this.permits({ kind: 'break', nodes: [one, other] }))
         .map((other) => [one, other] as const),
     );
   }

@@ -11,8 +11,13 @@ export class StepNotes implements Observer {
   private world: World | null = null;
 
   watch(world: World): void {
-    this.world = world;
+    this.follow(world);
     world.observer = this;
+  }
+
+  /** For a caller that passes on the events itself. */
+  follow(world: World): void {
+    this.world = world;
   }
 
   beforeEvent(event: PendingEvent): void {

@@ -2,8 +2,8 @@
  * The state of one shrink: the shortest violating list of moves so far, with snapshots along it, so
  * that a candidate begins where it first differs and not at the beginning of the run.
  */
-import { EndlessError, ModuleError, takeSteps } from '../engine/index.ts';
-import type { PendingEvent, Violation, World } from '../engine/index.ts';
+import { EndlessError, EventKind, ModuleError, takeSteps } from '../engine/index.ts';
+import type { FaultAction, PendingEvent, Violation, World } from '../engine/index.ts';
 import { findMove, isExactly, moveOf, type Move } from './move.ts';
 import { performNoted } from './note.ts';
 import type { MakeWorld, Variant } from './variant.ts';
@@ -16,6 +16,7 @@ export interface SessionOptions {
   readonly violation: Violation;
   /** Continues a run whose steps have all happened, for what is only seen then (liveness). */
   readonly settle: (world: World) => Violation | null;
+  readonly allows?: ((fault: FaultAction) => boolean) | undefined;
   /** Events that all candidates together may perform. */
   readonly budget: number;
   /** The most events that were pending at a time in the run that was given. */
@@ -205,6 +206,8 @@ export class Session {
     takeSteps(world.protocol, () => {
       const move = moves[next++];
       if (move === undefined || world.violation !== null) return false;
+      const isFault = move.kind === EventKind.fault;
+      if (isFault && this.options.allows?.(move.payload as FaultAction) === false) return true;
       const event: PendingEvent | null = findMove(world, move, byLabel);
       if (event === null) return true;
       performed.push(isExactly(world, event, move) ? move : moveOf(world, event));

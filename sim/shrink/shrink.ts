@@ -21,6 +21,8 @@ export interface ShrinkRequest {
    * happened and asks the monitors. It owns the world.
    */
   readonly settle?: (world: World) => Violation | null;
+  /** Whether a candidate may have this fault; left out: it may have any. */
+  readonly allows?: (fault: FaultAction) => boolean;
   /** Events that all candidates together may perform. Default 50 million. */
   readonly budget?: number;
   readonly onProgress?: (progress: Progress) => void;
@@ -81,7 +83,7 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
   if (given === null) return null;
   const { mostPending } = given;
   const options = { makeWorld, violation, settle, budget, mostPending, interrupted, accepted };
-  const session = new Session(options, variant, request.verdicts);
+  const session = new Session({ ...options, allows: request.allows }, variant, request.verdicts);
   // Taken out of `given`: the moves of a long run are not held for the whole shrink.
   if (!begin(session, given.moves.splice(0))) return null;
   const removed = new Map<string, number>();

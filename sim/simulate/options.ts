@@ -2,6 +2,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
 import { z } from 'zod';
+import type { FaultName } from '../faults/index.ts';
+import { strategiesWithinModel } from '../pipeline/index.ts';
 import type { Rule, Shown } from '../programs/index.ts';
 import { standIns, type StandIn } from '../programs/stand-ins/index.ts';
 import {
@@ -9,12 +11,13 @@ import {
   nearest,
   programConfig,
   programs,
+  resolveFaults,
   shapeProblems,
+  statedFaults,
 } from '../scenario/index.ts';
-import type { ProgramsConfig, ScenarioInput } from '../scenario/index.ts';
+import type { Located, ProgramsConfig, ScenarioInput, StatedFaults } from '../scenario/index.ts';
 import { duration } from '../values/index.ts';
-import { faultNames, whyImpossible, type FaultName } from './faults.ts';
-import { Told } from './told.ts';
+import { SimulationError } from './error.ts';
 
 export interface ProgramOptions {
   /** A file, seen from the test (`./worker.ts`), or a stand-in: `redis()`. */
@@ -38,11 +41,19 @@ type RuleOf<Name extends string> = (
   programs: Readonly<Record<Name, readonly Shown[]>>,
 ) => boolean | string;
 
+/** `true`: the kind may hit any program. A host such as `worker-2` can be named too. */
+export type Faults<Name extends string = string> =
+  | readonly FaultName[]
+  | { readonly [Kind in FaultName]?: boolean | readonly (Name | `${Name}-${number}`)[] };
+
 export interface SimulateOptions<Name extends string = string> {
   /** By their host names. */
   readonly programs: Readonly<Record<Name, ProgramOptions>>;
-  /** What may go wrong; default crashes, partitions, pauses and clocks. */
-  readonly faults?: readonly FaultName[];
+  /**
+   * The only faults that are injected: kinds, `['kill', 'pause']`, or kinds with the programs that
+   * they may hit, `{ kill: ['worker'], pause: true }`. Default: crash, partition, pause and clock.
+   */
+  readonly faults?: Faults<NoInfer<Name>>;
   /** What has to be so at every moment, by the sentence that says it. */
   readonly always?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
   /** What has to come true after the last fault. */
@@ -50,7 +61,8 @@ export interface SimulateOptions<Name extends string = string> {
   /** What the history that programs record by `operation` is held to; default linearizable. */
   readonly consistency?: ScenarioInput['consistency_requirement'];
   /**
-   * How long it may take, in real time. Left out: SCHISM_TIME, or 4s: vitest stops a test after 5.
+   * How long it may search and shrink, in real time; loading does not count. Left out:
+   * SCHISM_TIME, or up to 4s, because Vitest stops a test after 5.
    */
   readonly time?: string;
   /** How many runs at most; default: as many as there is time for. */
@@ -61,21 +73,28 @@ export interface SimulateOptions<Name extends string = string> {
    * The seed of the first run; the next ones follow. Left out: SCHISM_SEED, or another each time.
    */
   readonly seed?: number;
+  /** One strategy in place of the portfolio, such as `'timelines'`. */
+  readonly strategy?: string;
+  /** Ends the search or the shrink early. What was found by then is reported. */
+  readonly signal?: AbortSignal;
 }
 
 /** The same, checked, with everything filled in. */
-export interface Order {
+export interface CheckedOptions {
   /** As a scenario has them: as text, and as it is read. */
   readonly written: NonNullable<ScenarioInput['programs']>;
   readonly programs: ProgramsConfig;
-  readonly faults: readonly FaultName[];
+  readonly faults: StatedFaults;
   readonly always: Readonly<Record<string, Rule>>;
   readonly eventually: Readonly<Record<string, Rule>>;
   readonly consistency: z.output<typeof consistencyRequirement>;
-  readonly timeMs: number;
+  /** Null: the default. */
+  readonly timeMs: number | null;
   readonly runs: number;
-  readonly durationMs: number;
+  readonly durationUs: number;
   readonly seed: number | undefined;
+  readonly strategy: string;
+  readonly signal: AbortSignal | undefined;
 }
 
 const usual: readonly FaultName[] = ['crash', 'partition', 'pause', 'clock'];
@@ -91,46 +110,52 @@ const schema = z.strictObject({
   programs: z
     .record(programs.keyType, programConfig.extend({ run: z.union([z.string(), service]) }))
     .refine((all) => Object.keys(all).length > 0, { error: 'expected at least one program' }),
-  faults: z.array(z.enum(faultNames)).default([...usual]),
+  faults: statedFaults.default([...usual]),
   always: rules,
   eventually: rules,
   consistency: consistencyRequirement.default('linearizable'),
-  time: duration.default(4_000_000),
+  time: duration.optional(),
   runs: z.int().min(1).default(Number.MAX_SAFE_INTEGER),
   duration: duration.default(10_000_000),
   seed: z.int().min(0).max(Number.MAX_SAFE_INTEGER).optional(),
+  strategy: z.enum(strategiesWithinModel).default('portfolio'),
+  signal: z.instanceof(AbortSignal).optional(),
 });
 
 /** `folder`: from where files are named. Throws with all that is wrong, each with its place. */
-export function readOptions(options: unknown, folder: string): Order {
+export function readOptions(options: unknown, folder: string): CheckedOptions {
   const read = schema.safeParse(options);
   const problems = [
-    ...shapeProblems(schema, options).map(({ path, message }) => `${placeOf(path)}${message}`),
+    ...[...shapeProblems(schema, options), ...faultProblems(options)].map(
+      ({ path, message }) => `${placeOf(path)}${message}`,
+    ),
     ...missingFiles(options, folder),
   ];
   if (!read.success || problems.length > 0) throw mistakes(problems);
-  const { time, duration: durationUs, faults: asked, ...rest } = read.data;
-  const programs = eachProgram(read.data.programs, withWord);
-  const faults = asked.filter((kind) => whyImpossible(kind, programs) === null);
-  // A test whose faults cannot happen would pass for ever.
-  if (faults.length === 0 && asked.length > 0) {
-    throw mistakes(asked.map((kind) => `faults: ${kind} ${whyImpossible(kind, programs)}`));
-  }
+  const { time, duration: durationUs, seed, signal, ...rest } = read.data;
   const { programs: asWritten } = options as SimulateOptions;
   return {
     ...rest,
-    written: eachProgram(asWritten, withWord) as Order['written'],
-    programs,
-    faults,
-    seed: read.data.seed,
-    timeMs: time / 1000,
-    durationMs: durationUs / 1000,
+    written: eachProgram(asWritten, withWord) as CheckedOptions['written'],
+    programs: eachProgram(read.data.programs, withWord),
+    timeMs: time === undefined ? null : time / 1000,
+    durationUs,
+    seed,
+    signal,
   };
 }
 
-function mistakes(problems: readonly string[]): Told {
+/** Checked even when the programs have mistakes, as far as their names can be read. */
+function faultProblems(options: unknown): Located[] {
+  const program = z.object({ count: programConfig.shape.count, next: programConfig.shape.next });
+  const named = z.record(z.string(), program.catch({ count: 1, next: [] }));
+  const { data } = z.object({ programs: named, faults: schema.shape.faults }).safeParse(options);
+  return data ? resolveFaults(data.faults, { ...data, nodes: 0 }, ['faults']).problems : [];
+}
+
+function mistakes(problems: readonly string[]): SimulationError {
   const count = problems.length === 1 ? 'a mistake' : `${problems.length} mistakes`;
-  return new Told(`simulate was given ${count}:\n  ${problems.join('\n  ')}`);
+  return new SimulationError(`simulate was given ${count}:\n  ${problems.join('\n  ')}`);
 }
 
 function eachProgram<From, To>(all: Readonly<Record<string, From>>, change: (one: From) => To) {

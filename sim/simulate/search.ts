@@ -12,7 +12,5 @@ export async function search(scenario: string, options: SearchOptions = {}): Pro
   const file = relative('.', resolve(dirname(callerOf(search) ?? '.'), scenario));
   // Loaded only now: whoever imports the package for something else does not wait for it.
   const { searched } = await import('./searched.ts');
-  const result = await searched(file, options);
-  if (typeof result === 'string') throw new Error(result);
-  return result;
+  return searched(file, options);
 }

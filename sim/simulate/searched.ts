@@ -1,46 +1,86 @@
-/** Runs the search command without a terminal, and words its outcome for a test. */
-import { existsSync, readFileSync } from 'node:fs';
-import { ExitCode, silentSession, UsageError, type Session } from '../cli/terminal/index.ts';
-import { keptText } from '../cli/searching/index.ts';
-import { catalogueOf, retold, taleText } from '../report/index.ts';
-import { searchCommand } from '../cli/search/command.ts';
-import { hint } from '../scenario/index.ts';
+/** The work of `search()`: gives a scenario file to the pipeline, and words the outcome. */
+import { z } from 'zod';
+import { chooseSeed, decodeText, plainStyle, readBytes, UsageError } from '../io/index.ts';
+import {
+  checkPlace,
+  DEFAULT_RUNS,
+  expectsViolation,
+  find,
+  placeOf,
+  save,
+  summaryOf,
+  unsearchable,
+  withFaultModel,
+} from '../pipeline/index.ts';
+import { catalogue } from '../registry/index.ts';
+import { causeText, keptText, shrinkText } from '../report/index.ts';
+import { missingRules, openScenario, type Subject } from '../run/index.ts';
+import { formatProblems, shapeProblems, statedFaults } from '../scenario/index.ts';
+import { MOST_JOBS } from '../threads/index.ts';
+import { duration } from '../values/index.ts';
+import { SimulationError } from './error.ts';
+import type { Faults } from './options.ts';
 
-const known: readonly string[] = ['runs', 'time', 'seed', 'jobs', 'out'];
+const schema = z.strictObject({
+  runs: z.coerce.number().pipe(z.int().min(1)).optional(),
+  time: duration.optional(),
+  seed: z.union([z.number(), z.string().min(1).max(100)]).optional(),
+  jobs: z.coerce.number().pipe(z.int().min(1).max(MOST_JOBS)).optional(),
+  out: z.string().optional(),
+  faults: statedFaults.optional(),
+  signal: z.instanceof(AbortSignal).optional(),
+});
 
-/** The result; a text where the test has to fail. */
-export async function searched(file: string, options: SearchOptions): Promise<Searched | string> {
-  const given = Object.entries(options).filter(([, value]) => value !== undefined);
-  const unknown = given.map(([name]) => name).filter((name) => !known.includes(name));
-  if (unknown.length > 0) {
-    return unknown.map((name) => `search has no option "${name}"${hint(name, known)}`).join('\n');
+/** Throws a `SimulationError` or a `UsageError` where the test has to fail. */
+export async function searched(file: string, options: SearchOptions): Promise<Searched> {
+  const mistakes = shapeProblems(schema, options);
+  if (mistakes.length > 0) {
+    const lines = mistakes.map(({ path, message }) => `search: ${path.join('.')}: ${message}`);
+    throw new UsageError(lines.join('\n'));
   }
-  const asked = Object.fromEntries(given.map(([name, value]) => [name, String(value)]));
-  const flags = { jobs: '1', strategy: 'portfolio', polish: '1', json: true, ...asked };
+  const { runs, time, jobs, out, faults, signal, ...given } = schema.parse(options);
+  const written = await open(file);
+  const subject = faults === undefined ? written : withFaultModel(written, faults, 'faults');
+  const seed = chooseSeed(
+    given.seed?.toString(),
+    subject.scenario.seed,
+    process.env['SCHISM_SEED'],
+  );
+  const problems = unsearchable(subject, seed);
+  if (problems.length > 0) throw new UsageError(`${file}: ${problems.join('\n')}`);
+  const place = placeOf(file, seed, out);
+  checkPlace(place, file);
+  const target = { file, subject, seed };
+  const until = time === undefined ? Infinity : performance.now() + time / 1000;
+  const { ledger, shortest } = await find(target, {
+    runs: runs ?? (time === undefined ? DEFAULT_RUNS : Infinity),
+    jobs: { threads: jobs ?? 1, isLazy: false },
+    isOutOfTime: () => performance.now() >= until,
+    ...(signal && { signal }),
+  });
   const notes: string[] = [];
-  const printed: string[] = [];
-  const session = silentSession(notes, printed);
-  try {
-    const code = await searchCommand(file, flags, session);
-    const result = JSON.parse(printed.join('')) as Searched;
-    if (code === ExitCode.ok) return result;
-    return `${file}: ${await failureOf(result, session)}${notes.join('')}`;
-  } catch (error) {
-    if (error instanceof UsageError) return error.message;
-    throw error;
+  const style = plainStyle(notes);
+  const saved = shortest && save(shortest, subject, place, style);
+  if (saved === null) {
+    signal?.throwIfAborted();
+    const unmet = `what it expects was not shown in ${ledger.runs} runs of seed ${seed}`;
+    const open = expectsViolation(target) ? unmet : missingRules(subject.scenario);
+    if (open !== null) throw new SimulationError(`${file}: ${open}`);
+  } else if (!saved.isExpected) {
+    const { invariant, message } = saved.violation;
+    const files = saved.paths === null ? notes.join('') : keptText(saved.paths, style);
+    const report = `${causeText(saved, style)}${shrinkText(saved)}\n${files}`;
+    const head = `${file}: ${invariant} is violated (seed ${seed}): ${message}`;
+    throw new SimulationError(`${head}\n\n${report}`);
   }
+  return summaryOf(target, { ledger, saved, isInterrupted: false });
 }
 
-async function failureOf({ found, runs, seed }: Searched, session: Session): Promise<string> {
-  if (found === null) return `what it expects was not shown in ${runs} runs of seed ${seed}\n`;
-  const { invariant, message, trace } = found;
-  const head = `${invariant} is violated (seed ${seed}): ${message}\n`;
-  if (trace === null) return head;
-  const bytes = readFileSync(trace);
-  const tale = retold(bytes, await catalogueOf(bytes));
-  const page = trace.replace(/msgpack$/, 'html');
-  const kept = keptText({ trace, scenario: null, page: existsSync(page) ? page : null }, session);
-  return [head, ...(tale === null ? [] : [taleText(tale, session)]), kept].join('\n');
+async function open(file: string): Promise<Subject> {
+  const noInput = { readInput: () => new Uint8Array() };
+  const opened = await openScenario(decodeText(readBytes(file, noInput, '.yaml')), file, catalogue);
+  if (opened.ok) return opened.open;
+  throw new UsageError(formatProblems(opened.problems).trimEnd());
 }
 
 /** The budget of a search; each field is the flag of `schism search` with the same name. */
@@ -55,6 +95,10 @@ export interface SearchOptions {
   readonly jobs?: number;
   /** Where trace, scenario and page of a violation go. Default `out/`. */
   readonly out?: string;
+  /** The fault model, in place of the scenario's: `{ kill: ['worker'], partition: true }`. */
+  readonly faults?: Faults;
+  /** Ends the search or the shrink early. What was found by then is reported. */
+  readonly signal?: AbortSignal;
 }
 
 /** A search that ended as its scenario expects. */

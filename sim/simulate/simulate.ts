@@ -3,7 +3,7 @@ import { callerOf } from './caller.ts';
 import type { SimulateOptions } from './options.ts';
 // Loaded with the test's file, not within the few seconds that a runner gives to the test.
 import { simulated, type Simulated } from './simulated.ts';
-import { Told } from './told.ts';
+import { SimulationError } from './error.ts';
 
 /**
  * Plays many runs of the programs, each with other faults at other times, until a rule is broken or
@@ -13,14 +13,13 @@ import { Told } from './told.ts';
 export async function simulate<const Name extends string>(
   options: SimulateOptions<Name>,
 ): Promise<Simulated> {
-  const since = performance.now();
   const caller = callerOf(simulate);
   const asked: { stack?: string } = {};
   Error.captureStackTrace(asked, simulate);
   try {
-    return await simulated(options, caller, since);
+    return await simulated(options, caller);
   } catch (error) {
-    if (error instanceof Told) {
+    if (error instanceof SimulationError) {
       // It points to the line of the test.
       const calls = (asked.stack ?? '').split('\n').filter((line) => /^ +at /.test(line));
       error.stack = [`Error: ${error.message}`, ...calls].join('\n');

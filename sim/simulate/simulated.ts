@@ -1,16 +1,19 @@
-/** The work of `simulate`: reads its options, plays the runs, and tells what was found. */
+/** The work of `simulate`: turns its options into a scenario, and gives that to the pipeline. */
 import { randomInt } from 'node:crypto';
 import { dirname, relative } from 'node:path';
-import { checkSeed } from '../property/index.ts';
-import { openRepeatable, subjectOf, type Subject } from '../run/index.ts';
 import { recordedHistory } from '../../invariants/history/index.ts';
+import { EndlessError, ModuleError } from '../engine/index.ts';
+import { RunError } from '../io/index.ts';
+import { find, integerSeed } from '../pipeline/index.ts';
 import { catalogue, movedText, withCluster } from '../registry/index.ts';
-import { writeYaml, type Catalogue } from '../scenario/index.ts';
-import { timelineOf, type Plan } from './faults.ts';
-import { hunt } from './hunt.ts';
-import { readOptions, type Order } from './options.ts';
-import { failureOf, fewRunsText } from './report.ts';
-import { Told } from './told.ts';
+import { openRepeatable, subjectOf, type Subject } from '../run/index.ts';
+import { writeYaml } from '../scenario/index.ts';
+import { count } from '../story/index.ts';
+import { formatDuration } from '../values/index.ts';
+import { SimulationError } from './error.ts';
+import { againText, failureError, MORE_TIME } from './failure.ts';
+import { Conclusiveness } from './inconclusive.ts';
+import { readOptions, type CheckedOptions } from './options.ts';
 
 /** What was done while nothing was found. */
 export interface Simulated {
@@ -24,25 +27,62 @@ const FOR_FILES_MS = 300;
 /** A test that passes with fewer runs is told that it has not looked far. */
 const FEW_RUNS = 20;
 
-/** `since`: when the test asked, by `performance.now()`. */
-export async function simulated(
-  options: unknown,
-  caller: string | null,
-  since: number,
-): Promise<Simulated> {
+export async function simulated(given: unknown, caller: string | null): Promise<Simulated> {
+  const called = performance.now();
   const folder = caller === null ? process.cwd() : dirname(caller);
   const { SCHISM_SEED, SCHISM_TIME } = process.env;
-  const order = readOptions(SCHISM_TIME ? withTime(options, SCHISM_TIME) : options, folder);
-  const { eventually, timeMs } = order;
-  const seed = order.seed ?? seedOf(SCHISM_SEED);
-  const ofPlan = await scenarioOf(order, folder, caller);
-  const isLate = () => performance.now() - since > timeMs - FOR_FILES_MS;
-  const needsEnd = Object.keys(eventually).length > 0;
-  const hunted = await hunt({ ...order, subjectOf: ofPlan, needsEnd, seed, isLate });
-  if (hunted.doubt !== null) throw new Told(`inconclusive: ${hunted.doubt}`);
-  if (hunted.found !== null) throw failureOf(hunted.found, hunted.runs, caller);
-  if (hunted.runs < Math.min(FEW_RUNS, order.runs)) console.warn(fewRunsText(hunted.runs));
-  return { runs: hunted.runs, seed };
+  const options = readOptions(SCHISM_TIME ? withTime(given, SCHISM_TIME) : given, folder);
+  const { runs, strategy, signal } = options;
+  const seed = options.seed ?? seedOf(SCHISM_SEED);
+  const subject = await scenarioOf(options, folder, caller);
+  const [loaded, cpu] = [performance.now(), process.cpuUsage()];
+  const until = loaded + (options.timeMs ?? defaultTimeMs(loaded - called)) - FOR_FILES_MS;
+  const isOutOfTime = () => performance.now() > until;
+  const conclusiveness = new Conclusiveness(subject);
+  let cpuMs = 0;
+  const { ledger, shortest } = await find(
+    { subject, seed: String(seed), strategy, hasConsecutiveSeeds: true },
+    {
+      runs,
+      isOutOfTime,
+      ...(signal && { signal }),
+      probes: [conclusiveness],
+      shrink: { isOutOfTime },
+      onSearched() {
+        const { user, system } = process.cpuUsage(cpu);
+        cpuMs = (user + system) / 1000;
+      },
+    },
+  ).catch(withSeed);
+  if (shortest !== null) {
+    const runSeed = seed + (ledger.found?.run ?? 0);
+    throw await failureError(shortest, { options, caller, runSeed, runs: ledger.runs, cpuMs });
+  }
+  signal?.throwIfAborted();
+  const { doubt } = conclusiveness;
+  if (doubt !== null) throw new SimulationError(`inconclusive: ${doubt}`);
+  if (ledger.runs < Math.min(FEW_RUNS, runs)) {
+    console.warn(`simulate had time for ${count(ledger.runs, 'run')} only. ${MORE_TIME}`);
+  }
+  return { runs: ledger.runs, seed };
+}
+
+/**
+ * Vitest ends a test after 5 s. The default leaves room for the loading, unless that took so long
+ * that the test must have a longer timeout.
+ */
+function defaultTimeMs(loadingMs: number): number {
+  return loadingMs < 3500 ? Math.min(4000, 4500 - loadingMs) : 4000;
+}
+
+/** A rule that throws, or a program that never returns, fails the test with the run's seed. */
+function withSeed(error: unknown): never {
+  if (!(error instanceof RunError)) throw error;
+  const { cause, message } = error;
+  if (!(cause instanceof ModuleError || cause instanceof EndlessError)) throw error;
+  const seed = /\(seed (\d+)\)$/.exec(message)?.[1] ?? '';
+  const failed = `${cause.message}\n\n${againText(seed)}`;
+  throw new SimulationError(failed, { cause: cause.cause });
 }
 
 /** The environment decides where the test says nothing: a night may search longer than a day. */
@@ -50,46 +90,40 @@ function withTime(options: unknown, time: string): unknown {
   return typeof options === 'object' && options !== null ? { time, ...options } : options;
 }
 
-/** As on the command line; what nobody has chosen differs from run to run. */
+/** As on the command line; a seed that was not chosen differs from run to run. */
 function seedOf(word: string | undefined): number {
-  return word === undefined || word === '' ? randomInt(2 ** 31) : checkSeed(word) >>> 0;
+  return word === undefined || word === '' ? randomInt(2 ** 31) : integerSeed(word) >>> 0;
 }
 
-/** The programs as a scenario, to which faults are added. Files are named from where tests run. */
+/** The programs as a scenario. Files are named from where tests run. */
 async function scenarioOf(
-  order: Order,
+  options: CheckedOptions,
   folder: string,
   caller: string | null,
-): Promise<(plan: Plan) => Subject> {
-  const { written, programs, always, eventually, consistency } = order;
-  const histories = recordedHistory(consistency);
-  const bundled = () =>
-    withCluster({ programs, folder, always, eventually, histories }, catalogue).catch(refused);
-  const test = caller === null ? 'a test' : relative('.', caller);
-  const name = `the programs of ${test}`;
-  const hasRules = Object.keys({ ...always, ...eventually }).length > 0;
-  const common = {
-    name: hasRules ? `${name} (its rules are judged by the test only)` : name,
+): Promise<Subject> {
+  const { written, programs, always, eventually, consistency, faults, durationUs } = options;
+  const cluster = { programs, folder, always, eventually, histories: recordedHistory(consistency) };
+  const scenario = {
+    name: `the programs of ${caller === null ? 'a test' : relative('.', caller)}`,
     programs: written,
     consistency_requirement: consistency,
+    duration: formatDuration(durationUs),
+    allowed_faults: faults,
   };
-  const head = movedText(writeYaml({ ...common, beyond_tolerance: true }), folder, '.');
-  const subjectWith = (known: Catalogue, { drafts, durationMs }: Plan): Subject => {
-    const faults = drafts.length === 0 ? {} : { faults: timelineOf(drafts, programs) };
-    const text = head + writeYaml({ duration: `${durationMs}ms`, ...faults });
-    return subjectOf(text, 'scenario.yaml', known);
-  };
-  const plain = async () => ({
-    ...subjectWith(await bundled(), { drafts: [], durationMs: order.durationMs }),
-    remarks: [],
-  });
+  const text = movedText(writeYaml(scenario), folder, '.');
+  const open = async () =>
+    subjectOf(text, 'scenario.yaml', await withCluster(cluster, catalogue).catch(refused));
   // A seed is worth something only if programs do the same when they are given the same.
-  const opened = await openRepeatable(await plain(), plain);
-  if (!opened.ok) throw new Told(opened.problems.map(({ message }) => message).join('\n'));
-  return (plan) => subjectWith(opened.open.catalogue, plan);
+  const opened = await openRepeatable(await open(), open).catch((error: unknown) => {
+    if (!(error instanceof ModuleError)) throw error;
+    // This rule throws before any fault. The search meets that too, and has a seed to report.
+    return open().then((subject) => ({ ok: true, open: subject }) as const);
+  });
+  if (opened.ok) return opened.open;
+  throw new SimulationError(opened.problems.map(({ message }) => message).join('\n'));
 }
 
 function refused(error: unknown): never {
   if (!(error instanceof Error) || error.name !== 'BundleError') throw error;
-  throw new Told(`the programs cannot be run: ${error.message}`);
+  throw new SimulationError(`the programs cannot be run: ${error.message}`);
 }

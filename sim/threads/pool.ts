@@ -67,11 +67,15 @@ export class Pool<Input, Result> {
   }
 }
 
-/** Gives each of `count` workers one part, and leaves this thread free. Null: all have failed. */
+/**
+ * Gives each of `count` workers one part, and leaves this thread free. Null: all have failed, or
+ * `signal` has ended the wait.
+ */
 export async function firstResult<Input, Result>(
   task: Task<Input, Result>,
   input: Input,
   count: number,
+  signal?: AbortSignal,
 ): Promise<{ readonly result: Result } | null> {
   let pool: Pool<Input, Result> | undefined;
   let failures = 0;
@@ -81,6 +85,7 @@ export async function firstResult<Input, Result>(
         if ('result' in reply) resolve(reply);
         else if (++failures === count) resolve(null);
       };
+      signal?.addEventListener('abort', () => resolve(null));
       pool = new Pool(task, input, count, { onReply });
       while (pool.left > 0) pool.start(pool.take());
     });

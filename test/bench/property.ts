@@ -1,6 +1,6 @@
 /** What fast-check costs: schedules as values of a property against the runs alone. */
 import * as fc from 'fast-check';
-import { searchOf } from '../../sim/pipeline/target.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import { schedules } from '../../sim/property/index.ts';
 import { subject } from '../../sim/run/subject.ts';
 import { armOf, defaultPortfolio, SearchContext, type Portfolio } from '../../sim/search/index.ts';

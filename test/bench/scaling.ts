@@ -1,9 +1,10 @@
 /** What a second thread adds: to a search that has warmed up, and to whole commands. */
 import { execFile, execSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { promisify } from 'node:util';
-import { planSearch } from '../../sim/cli/searching/index.ts';
-import { silentSession } from '../../sim/cli/terminal/index.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
+import { subject } from '../../sim/run/index.ts';
 import { BLOCK, exploreBatch } from '../../sim/search/index.ts';
 import { inOrder, type Task } from '../../sim/threads/index.ts';
 import { BUILT, costOf } from './process.ts';
@@ -26,9 +27,8 @@ const commands = {
 /** @public Every part is the same runs, so that one thread and two are given equal work. */
 export const task: Task<null, number> = {
   module: 'test/bench/scaling.ts',
-  async open() {
-    const flags = { seed: '1', strategy: 'portfolio', polish: '1' };
-    const { search } = await planSearch(CLEAN, flags, silentSession([]));
+  open() {
+    const search = searchOf(subject(readFileSync(CLEAN, 'utf8')), { seed: '1' });
     return () => exploreBatch(search, BLOCK, BLOCK + PART).runs;
   },
 };

@@ -1,6 +1,6 @@
 /** How fast the search is: each strategy beside the bare loop, and whole arms. */
 import { run, timed, type Strategy } from '../../sim/engine/index.ts';
-import { searchOf } from '../../sim/property/index.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import {
   arms,
   BLOCK,

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { historyInvariants } from '../../invariants/history/monitor.ts';
-import { searchOf } from '../../sim/pipeline/target.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/run/subject.ts';
 import { explore } from '../../sim/search/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';

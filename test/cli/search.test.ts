@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { Ledger } from '../../sim/cli/search/ledger.ts';
+import { Ledger } from '../../sim/pipeline/index.ts';
 import { progressText } from '../../sim/cli/search/progress.ts';
 import { cli, temporaryFolder } from './harness.ts';
 

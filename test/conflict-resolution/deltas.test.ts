@@ -1,6 +1,6 @@
 /** Gossip by deltas across restarts. */
 import { expect, test } from 'vitest';
-import { searchOf } from '../../sim/property/index.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/run/index.ts';
 import { exploreBatch } from '../../sim/search/index.ts';
 

@@ -1,5 +1,5 @@
 /** The search of `schism mutants` without its shrinking, for trials of every mutant. */
-import { searchOf } from '../../sim/property/index.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import { catalogue, mutants, mutantScenario } from '../../sim/registry/index.ts';
 import { subject, type Subject } from '../../sim/run/index.ts';
 import type { MutantEntry, ProtocolEntry } from '../../sim/scenario/index.ts';

@@ -1,7 +1,7 @@
 /** Stricter invariants see most errors earlier; agreement, when it watches alone, sees them too. */
 import { expect, test } from 'vitest';
 import { agreement } from '../../protocols/multi-paxos/invariants/agreement.ts';
-import { searchOf } from '../../sim/pipeline/target.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
 import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';

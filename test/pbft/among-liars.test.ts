@@ -1,7 +1,7 @@
 /** PBFT among liars and bad networks; what colluding ones do is found by a search. */
 import { describe, expect, test } from 'vitest';
 import { run, timed, World } from '../../sim/engine/index.ts';
-import { catchOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/target.ts';
+import { failureOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/index.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
 import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
 import { catalogue, mutants } from '../../sim/registry/catalogue.ts';
@@ -91,7 +91,7 @@ test('with f + 1 liars a search finds two correct replicas that prepare differen
   const { found } = explore(searchOf(subject, { seed: '1', scope: { lies: 8 } }), { runs: 4096 });
   expect(found).not.toBe(null);
   if (found === null) return;
-  const shrunk = shrink(shrinkRequestOf(catchOf(subject, found)));
+  const shrunk = shrink(shrinkRequestOf(failureOf(subject, found)));
   const kinds = shrunk?.steps.flatMap(({ fault }) => (fault === undefined ? [] : [fault.kind]));
   const byzantine = kinds?.filter((kind) => ['lie', 'twin', 'amnesia'].includes(kind));
   expect(byzantine?.length).toBeGreaterThan(0);

@@ -1,7 +1,7 @@
 /** What is kept of a violating run. */
 import { expect, test } from 'vitest';
 import { timed, World } from '../../sim/engine/index.ts';
-import { shrinkRequestOf } from '../../sim/pipeline/target.ts';
+import { shrinkRequestOf } from '../../sim/pipeline/index.ts';
 import { keep } from '../../sim/pipeline/record.ts';
 import { begin } from '../../sim/pipeline/notes.ts';
 import { subject } from '../../sim/run/subject.ts';

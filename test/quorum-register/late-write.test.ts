@@ -1,6 +1,6 @@
 /** A write that its client has given up, and that ends behind the next one. */
 import { expect, test } from 'vitest';
-import { searchOf } from '../../sim/property/index.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/run/index.ts';
 import { exploreBatch } from '../../sim/search/index.ts';
 

@@ -1,6 +1,6 @@
 /** Makes regression traces: finds violations of each mutant, shrinks them, keeps the shortest. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { catchOf, searchOf, shrinkRequestOf, type Catch } from '../../sim/pipeline/target.ts';
+import { failureOf, searchOf, shrinkRequestOf, type Failure } from '../../sim/pipeline/index.ts';
 import { keep, type Kept } from '../../sim/pipeline/record.ts';
 import { begin } from '../../sim/pipeline/notes.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
@@ -58,7 +58,7 @@ function make(one: Case, args: readonly string[]): void {
 }
 
 /** What the script that the mutant brings along leads to. */
-function told(one: Case): Catch[] {
+function told(one: Case): Failure[] {
   const whole = scripted(one);
   if (whole === null) return [];
   const seed = String(whole.scenario.seed);
@@ -73,13 +73,13 @@ function told(one: Case): Catch[] {
   return [{ subject, seed, steps, violation, atEnd: false, inTime: false }];
 }
 
-function* found(one: Case): Generator<Catch> {
+function* found(one: Case): Generator<Failure> {
   const subject = searched(one);
   for (let number = 1; number <= STARTS; number++) {
     const search = searchOf(subject, { seed: `regression ${number}` });
     const { found: hit } = explore(search, { runs: RUNS });
     if (hit === null) return;
-    if (safetyOf(one.mutant).includes(hit.violation.invariant)) yield catchOf(subject, hit);
+    if (safetyOf(one.mutant).includes(hit.violation.invariant)) yield failureOf(subject, hit);
   }
 }
 

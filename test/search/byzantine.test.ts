@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 import { ChoiceClass, Choices, timed, valueOf, type Enabled } from '../../sim/engine/index.ts';
-import { catchOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/target.ts';
+import { failureOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/index.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
 import { shrink } from '../../sim/shrink/index.ts';
 import {
@@ -122,7 +122,7 @@ test('of a run full of lies the shrinker keeps those that are needed, made small
     runs: 1024,
   });
   if (found === null) throw new Error('nothing found');
-  const shrunk = shrink(shrinkRequestOf(catchOf(hunted, found)));
+  const shrunk = shrink(shrinkRequestOf(failureOf(hunted, found)));
   const lies = (shrunk?.steps ?? []).filter(({ fault }) => fault?.kind === 'lie');
   expect(shrunk?.isMinimal).toBe(true);
   expect(lies.length).toBeGreaterThan(0);

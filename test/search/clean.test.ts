@@ -1,6 +1,6 @@
 /** No false alarm: the default search accuses no protocol that is as its paper has it. */
 import { expect, test } from 'vitest';
-import { searchOf } from '../../sim/pipeline/target.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import { explore } from '../../sim/search/index.ts';
 import { cleanProtocol, protocols } from '../helpers/clean-protocols.ts';
 

@@ -1,6 +1,6 @@
 /** Schedules in which an invariant once accused a protocol that had done nothing wrong. */
 import { expect, test } from 'vitest';
-import { searchOf } from '../../sim/pipeline/target.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/run/subject.ts';
 import { explore, only, quorums } from '../../sim/search/index.ts';
 import { runText } from '../helpers/scenario-run.ts';

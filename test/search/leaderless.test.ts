@@ -1,6 +1,6 @@
 /** Protocols in which nobody leads: what starts them is a request, and anyone takes it. */
 import { expect, test } from 'vitest';
-import { searchOf } from '../../sim/pipeline/target.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/run/subject.ts';
 import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
 import { catalogue, mutants } from '../../sim/registry/catalogue.ts';

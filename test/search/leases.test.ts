@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { historyInvariants } from '../../invariants/history/monitor.ts';
 import { Choices, run, World, type Enabled, type Violation } from '../../sim/engine/index.ts';
-import { searchOf } from '../../sim/pipeline/target.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
 import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';

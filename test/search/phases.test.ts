@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { EventKind, type Observer, type Request, type World } from '../../sim/engine/index.ts';
 import { historyOf } from '../../sim/history/index.ts';
-import { searchOf } from '../../sim/property/index.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import type { MutantEntry } from '../../sim/scenario/index.ts';
 import { explore, faultless, only, SearchContext, StepNotes } from '../../sim/search/index.ts';
 import { demandProgress, worldOf, type Found } from '../../sim/search/index.ts';

@@ -1,6 +1,6 @@
 /** Errors of time: leases, clocks that run apart, and leaders that are the last to know. */
 import { expect, test } from 'vitest';
-import { searchOf } from '../../sim/pipeline/target.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
 import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
 import { catalogue, mutants } from '../../sim/registry/catalogue.ts';

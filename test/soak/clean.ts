@@ -2,7 +2,7 @@
  * No false alarm, at length. A part is one world of one protocol under a seed of its own: first
  * runs of the default search, then long runs in the order of time under random faults.
  */
-import { searchOf } from '../../sim/property/index.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import type { Subject } from '../../sim/run/index.ts';
 import { armOf, BLOCK, SearchContext, swarm, type Arm, type Runs } from '../../sim/search/index.ts';
 import { protocols } from '../helpers/clean-protocols.ts';

@@ -106,10 +106,18 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/cli',
     may: everything,
-    packages: ['commander', 'fast-check', 'fastest-levenshtein', 'tsx', 'yaml', 'zod'],
+    packages: ['commander', 'fastest-levenshtein', 'tsx', 'yaml', 'zod'],
   },
   { folder: 'sim/action', may: ['sim/cli'] },
-  { folder: 'sim/simulate', may: everything, packages: ['zod'] },
+  {
+    folder: 'sim/simulate',
+    may: [
+      ...sim('pipeline report story programs run registry scenario search faults'),
+      ...sim('values engine threads io'),
+      'invariants',
+    ],
+    packages: ['zod'],
+  },
   // What the package exports under its own name.
   { folder: 'sim/api', may: everything },
   { folder: 'sim/index.ts', may: [...sim('simulate programs'), 'invariants'] },
@@ -165,6 +173,9 @@ function checkOwn(
   values: readonly string[],
 ): string | null {
   if (!/\.tsx?$/.test(target)) return `imports ${target}: name the file with its extension .ts`;
+  if (isIn(target, 'sim/cli') && !['sim/cli', 'sim/action'].some((user) => isIn(path, user))) {
+    return 'only sim/action may import sim/cli; move what is shared into sim/pipeline or sim/report';
+  }
   if (isIn(target, layer.folder) && !isOtherProtocol(path, target)) return null;
   if (layer.may.some((place) => isIn(target, place))) return null;
   if (layer === ownInvariants && layerOf(target) === layer) return null;

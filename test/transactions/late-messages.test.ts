@@ -1,6 +1,6 @@
 /** Messages that arrive when the coordinator has gone on to something else. */
 import { expect, test } from 'vitest';
-import { searchOf } from '../../sim/property/index.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import { SearchContext, StepNotes, swarm } from '../../sim/search/index.ts';
 import { phases } from '../../sim/search/phases/index.ts';
 import { cleanProtocol } from '../helpers/clean-protocols.ts';

@@ -1,7 +1,7 @@
 /** A search of the clean protocol: late messages of a shard's former life change nothing. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { searchOf } from '../../sim/pipeline/target.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 import { crashes, explore, exploreBatch, only } from '../../sim/search/index.ts';

@@ -1,5 +1,10 @@
 /** The flags of `schism campaign`. */
-import type { ExitCode, GlobalOptions, Session } from '../terminal/index.ts';
+import {
+  faultsOption,
+  type ExitCode,
+  type GlobalOptions,
+  type Session,
+} from '../terminal/index.ts';
 
 export type CampaignFlags = GlobalOptions & {
   readonly [Name in OptionName]?: Name extends 'json' | 'once' ? boolean : string;
@@ -15,6 +20,7 @@ export const options = {
   runs: ['-n, --runs <number>', 'runs of all scenarios together; the findings are repeatable'],
   time: ['-t, --time <duration>', 'how long to search, such as 8h; the findings may vary then'],
   seed: ['-s, --seed <seed>', 'a number or any word (default: SCHISM_SEED, else by chance)'],
+  faults: faultsOption,
   shard: ['--shard <i/n>', 'do part i of n, from 1; merge joins the parts'],
   round: ['--round <number>', 'batches in a round; at least as many as workers (default: 64)'],
   jobs: ['-j, --jobs <number>', 'workers on this machine (default: one for each core)'],

@@ -24,7 +24,7 @@ export function registerCampaign(program: Command, io: Io): void {
       io.exit(await campaignCommand(name, command.args, flags, sessionOf(io, flags)));
     });
   };
-  const starting = ['runs', 'seed', 'shard', 'round', ...running] as const;
+  const starting = ['runs', 'seed', 'faults', 'shard', 'round', ...running] as const;
   const start = add('start', 'search until --runs, --time or Ctrl-C', starting);
   start.argument('<scenarios...>', 'scenario files, and folders of them');
   add('resume', 'go on where a campaign stopped', running).argument(...which);

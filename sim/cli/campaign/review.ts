@@ -4,7 +4,8 @@ import { basename, join } from 'node:path';
 import { goneOf, holderOf, noveltyOf } from '../../campaign/index.ts';
 import type { Coverage, Finding, Job, Novelty, Summary } from '../../campaign/index.ts';
 import { ExitCode, quoted, type Session } from '../terminal/index.ts';
-import { writeKept, type KeptPaths } from '../searching/index.ts';
+import { writeKept } from '../../pipeline/index.ts';
+import type { KeptPaths } from '../../report/index.ts';
 import { count } from '../../story/index.ts';
 import type { Baseline } from './history.ts';
 
@@ -112,7 +113,7 @@ export class Review {
   private reviewed(finding: Finding): Reviewed {
     const paths = this.pathsOf(finding);
     const { job } = finding;
-    const search = `search ${quoted(job.file)} ${flagsOf(job)}`;
+    const search = `search ${quoted(job.file)} ${flagsOf(job, this.summary.manifest.faults)}`;
     const replay = `${this.session.call} ${paths ? `replay ${quoted(paths.trace)}` : search}`;
     return { ...finding, novelty: noveltyOf(finding, this.before), paths, replay };
   }
@@ -144,8 +145,9 @@ export function lostText({ job, why, isOurs }: Summary['lost'][number]): string 
   return `gave up ${what} of search ${flagsOf(job)}: ${why}${blame}`;
 }
 
-function flagsOf({ arm, seed }: Job): string {
-  return `--strategy ${arm} --seed ${quoted(seed)}`;
+function flagsOf({ arm, seed }: Job, faults?: string): string {
+  const model = faults === undefined ? '' : ` --faults ${quoted(faults)}`;
+  return `--strategy ${arm} --seed ${quoted(seed)}${model}`;
 }
 
 function doubtOf({ isRetired, runs, target }: Coverage, isMet: boolean): string | null {

@@ -75,12 +75,10 @@ export const work: Run = async (_none, flags, { io }) => {
   if (pool.size === 0) problems.push('--jobs: a machine that works needs at least 1');
   if (queue === undefined || problems.length > 0) throw new Mistakes([], problems);
   const server = await connect(queue, (text) => io.note(`${text}\n`));
-  const leaving = new AbortController();
   const interruption = new Interruption(io, 'what is under way goes to other machines');
-  interruption.passOn(() => leaving.abort());
   try {
     io.note(`${count(pool.size, 'worker')} ready for campaigns\n`);
-    await serve(server, { pool, isOnce: once, signal: leaving.signal });
+    await serve(server, { pool, isOnce: once, signal: interruption.signal });
     return interruption.isOn ? ExitCode.interrupted : ExitCode.ok;
   } finally {
     interruption.ignore();
@@ -104,7 +102,7 @@ export async function manifestOf(
     engine: engineCode(),
     ...plan,
     timeMs: null,
-    ...(await targetsOf(paths, plan.seed, session, mistakes)),
+    ...(await targetsOf(paths, plan, session, mistakes)),
     merged: null,
   };
 }
@@ -141,7 +139,8 @@ async function sit(order: Order, flags: CampaignFlags, session: Session): Promis
     if (isJson) printLine('started', { id: manifest.id, seed: manifest.seed, folder }, session);
     remarksOn(sitting, order).forEach(note);
     const running = sitting.run().finally(() => line.clear());
-    interruption.passOn(() => sitting.interrupt());
+    if (interruption.isOn) sitting.interrupt();
+    interruption.signal.addEventListener('abort', () => sitting.interrupt());
     const ending = await running.catch((error: NodeJS.ErrnoException) => {
       if (error.syscall === undefined) throw error;
       const advice = `What was reported is kept. To go on: ${resumeCall(manifest, flags, session)}`;

@@ -2,8 +2,7 @@
 import { availableParallelism } from 'node:os';
 import type { Manifest, PoolOptions } from '../../campaign/index.ts';
 import { attempts, chooseSeed, UsageError, type Session } from '../terminal/index.ts';
-import { milliseconds, wholeNumber } from '../input/index.ts';
-import { MOST_RUNS } from '../searching/index.ts';
+import { milliseconds, MOST_RUNS, wholeNumber } from '../input/index.ts';
 import type { CampaignFlags } from './flags.ts';
 import { MOST_JOBS } from '../../threads/index.ts';
 
@@ -47,16 +46,17 @@ export function settingsOf(flags: CampaignFlags, problems: string[]): Settings {
 
 /** What decides, beside the scenarios, which runs a campaign has. */
 export function planOf(
-  { runs, seed, shard: part, round = '64' }: CampaignFlags,
+  { runs, seed, faults, shard: part, round = '64' }: CampaignFlags,
   { io }: Session,
   problems: string[],
-): Pick<Manifest, 'seed' | 'shard' | 'runs' | 'roundBatches'> {
+): Pick<Manifest, 'seed' | 'faults' | 'shard' | 'runs' | 'roundBatches'> {
   const attempt = attempts(problems);
   const all = runs === undefined ? null : attempt(() => wholeNumber('--runs', runs, MOST_RUNS));
   const shard = part === undefined ? null : attempt(() => shardOf(part));
   const { index, count } = shard ?? { index: 1, count: 1 };
   return {
     seed: attempt(() => chooseSeed(seed, undefined, io.env['SCHISM_SEED'])) ?? '1',
+    ...(faults !== undefined && { faults }),
     shard,
     runs: all === null ? null : Math.floor(all / count) + (index <= all % count ? 1 : 0),
     roundBatches: attempt(() => wholeNumber('--round', round, MOST_ROUND)) ?? 1,

@@ -2,19 +2,17 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { scenarioCode, type Manifest, type Target } from '../../campaign/index.ts';
-import { searchOf } from '../../property/index.ts';
-import type { Subject } from '../../run/index.ts';
-import type { Problem } from '../../scenario/index.ts';
-import { attempts, isFolder, type Session } from '../terminal/index.ts';
-import { scenarioText } from '../input/index.ts';
 import {
   boundsText,
   expectsViolation,
   hasPrograms,
-  openSubject,
-  probesOf,
+  searchFor,
   unsearchable,
-} from '../searching/index.ts';
+} from '../../pipeline/index.ts';
+import type { Subject } from '../../run/index.ts';
+import type { Problem } from '../../scenario/index.ts';
+import { attempts, isFolder, type Session } from '../terminal/index.ts';
+import { openSubject, scenarioText, withFaultsFlag } from '../input/index.ts';
 
 /** Some tenths of a second of a core. */
 const BATCH_EVENTS = { protocol: 60_000, programs: 4000 };
@@ -22,13 +20,14 @@ const BATCH_EVENTS = { protocol: 60_000, programs: 4000 };
 const LEAST_WEIGHT = 25;
 /** So many times as long as others is a timed run, about. */
 const TIMED = 20;
+const timedArms = ['swarm', 'crashes', 'timelines', 'aimed'];
 
 const SCENARIO = /(?:^|^\{.*\b|")(?:protocol|programs?|cluster_config)"?\s*:/m;
 
 /** What cannot be searched is a problem when it is named, and skipped when it lies in a folder. */
 export async function targetsOf(
   paths: readonly string[],
-  seed: string,
+  { seed, faults }: Pick<Manifest, 'seed' | 'faults'>,
   session: Session,
   { problems, places }: { readonly problems: string[]; readonly places: Problem[] },
 ): Promise<Pick<Manifest, 'targets' | 'skipped'>> {
@@ -44,7 +43,10 @@ export async function targetsOf(
       skipped.push({ file, why: 'it is no scenario: it names neither protocol nor programs' });
       continue;
     }
-    const subject = await openSubject(file, session, problems, places);
+    const written = await openSubject(file, session, problems, places);
+    const mistakes: string[] = [];
+    const subject = written && attempts(mistakes)(() => withFaultsFlag(written, faults));
+    problems.push(...mistakes.map((mistake) => `${file}: ${mistake}`));
     if (subject === null) continue;
     // Its schedule may count on the draws of its own seed.
     const [why] = unsearchable(subject, String(subject.scenario.seed ?? seed));
@@ -62,7 +64,7 @@ export async function targetsOf(
 }
 
 async function targetOf(file: string, subject: Subject, seed: string): Promise<Target> {
-  const search = searchOf(subject, { seed });
+  const search = searchFor({ subject, seed });
   const { arms, blocks } = search.portfolio;
   return {
     file,
@@ -73,10 +75,10 @@ async function targetOf(file: string, subject: Subject, seed: string): Promise<T
     arms: [...arms, ...blocks.map(({ arm }) => ({ arm, weight: 0 }))].map(({ arm, weight }) => ({
       name: arm.name,
       weight: Math.max(LEAST_WEIGHT, weight),
-      runEvents: search.scope.horizon * (['swarm', 'crashes'].includes(arm.name) ? TIMED : 1),
+      runEvents: search.scope.horizon * (timedArms.includes(arm.name) ? TIMED : 1),
     })),
-    probes: probesOf(subject, search).map(({ id, title }) => ({ id, title })),
-    bounds: boundsText({ search, subject }),
+    probes: (search.probes ?? []).map(({ id, title }) => ({ id, title })),
+    bounds: boundsText(subject, search),
   };
 }
 

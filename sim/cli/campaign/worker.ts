@@ -7,6 +7,8 @@ import { EndlessError, ModuleError } from '../../engine/index.ts';
 import { openScenario, type Subject } from '../../run/index.ts';
 import { catalogue } from '../../registry/index.ts';
 import { formatProblems } from '../../scenario/index.ts';
+import { withFaultsFlag } from '../input/index.ts';
+import { RunError } from '../terminal/index.ts';
 import { perform } from './perform.ts';
 
 const ALIVE_MS = 250;
@@ -39,7 +41,8 @@ async function answer(manifest: Manifest, job: Job): Promise<WorkerReply> {
     return await perform(job, target, subject, () => {
       if (performance.now() - heardAt >= ALIVE_MS) send({ type: 'alive' });
     });
-  } catch (error) {
+  } catch (thrown) {
+    const error = thrown instanceof RunError ? thrown.cause : thrown;
     const why = error instanceof Error ? error.message : String(error);
     if (error instanceof CampaignError) return { type: 'refused', why };
     const isTheirs = error instanceof ModuleError || error instanceof EndlessError;
@@ -52,6 +55,6 @@ async function open(manifest: Manifest, target: Target): Promise<Subject> {
   await checkCode(manifest, [target]);
   const text = new TextDecoder().decode(readFileSync(target.file));
   const opened = await openScenario(text, target.file, catalogue);
-  if (opened.ok) return opened.open;
+  if (opened.ok) return withFaultsFlag(opened.open, manifest.faults);
   throw new CampaignError(formatProblems(opened.problems).trimEnd());
 }

@@ -3,6 +3,8 @@ import { durationAdvice, parseDuration } from '../../values/index.ts';
 import { UsageError } from '../terminal/index.ts';
 import { defaultJobs, MOST_JOBS, type Jobs } from '../../threads/index.ts';
 
+export const MOST_RUNS = 1e12;
+
 /** A whole number from 1 on, or from `least`. */
 export function wholeNumber(flag: string, text: string, most: number, least = 1): number {
   const number = /^\d+(?:_?\d+)*$/.test(text) ? Number(text.replaceAll('_', '')) : NaN;

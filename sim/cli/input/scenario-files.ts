@@ -2,7 +2,14 @@
 import { catalogue } from '../../registry/index.ts';
 import { openScenario, type Subject } from '../../run/index.ts';
 import { LONGEST_TEXT, type Problem } from '../../scenario/index.ts';
-import { decodeText, peek, readBytes, UsageError, type Session } from '../terminal/index.ts';
+import {
+  attempts,
+  decodeText,
+  peek,
+  readBytes,
+  UsageError,
+  type Session,
+} from '../terminal/index.ts';
 import { Mistakes } from './mistakes.ts';
 
 /** A scenario, or what is wrong with it, or why it cannot even be read. */
@@ -52,4 +59,19 @@ export function scenarioText(file: string, { io, call }: Session): string {
 export interface Usable {
   readonly file: string;
   readonly open: Subject;
+}
+
+/** The scenario, ready to be searched; null: the lists have what is wrong with it, and where. */
+export async function openSubject(
+  file: string,
+  session: Session,
+  problems: string[],
+  places: Problem[],
+): Promise<Subject | null> {
+  const text = attempts(problems)(() => scenarioText(file, session));
+  if (text === null) return null;
+  const opened = await openScenario(text, file, catalogue);
+  if (opened.ok) return opened.open;
+  places.push(...opened.problems);
+  return null;
 }

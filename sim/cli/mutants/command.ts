@@ -13,7 +13,7 @@ import {
 import { searchMutants, type MutantPlan, type MutantRow, type Wanted } from './search.ts';
 import type { MutantsFlags } from './flags.ts';
 import { jobsOf, milliseconds, wholeNumber } from '../input/index.ts';
-import { portfolioNamed } from '../searching/index.ts';
+import { portfolioNamed } from '../../pipeline/index.ts';
 
 /** Beyond that a search sees next to nothing of what can happen. */
 const MOST_NODES = 100;

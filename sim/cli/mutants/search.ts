@@ -1,23 +1,14 @@
 /** Searches mutants with several seeds each, and measures. */
 import { existsSync, readFileSync } from 'node:fs';
-import {
-  blockRange,
-  catchOf,
-  caughtFaultFree,
-  caughtInTime,
-  searchOf,
-  shrinkRequestOf,
-} from '../../property/index.ts';
+import { failureOf, minimize, search } from '../../pipeline/index.ts';
 import { subjectOf, trySubject, type Subject } from '../../run/index.ts';
 import { catalogue, mutants, mutantScenario } from '../../registry/index.ts';
 import { packageRoot } from '../../package/index.ts';
 import { editScenario, writeYaml } from '../../scenario/index.ts';
 import type { MutantEntry, ProtocolEntry } from '../../scenario/index.ts';
-import { exploreBatch, type Found } from '../../search/index.ts';
-import { shrink } from '../../shrink/index.ts';
+import type { Found } from '../../search/index.ts';
 import { readTrace } from '../../trace/index.ts';
 import { inOrder, threadTimeMs, type Jobs, type Perform, type Task } from '../../threads/index.ts';
-import { portfolioNamed } from '../searching/index.ts';
 import { noteDeath, type Io } from '../terminal/index.ts';
 
 /** What the searches for one mutant came to. */
@@ -65,7 +56,6 @@ export interface MutantPlan {
 }
 
 interface MutantBudget extends Pick<MutantPlan, 'cpuMs' | 'strategy'> {
-  /** Asked after each block. */
   readonly interrupted: () => boolean;
 }
 
@@ -78,6 +68,7 @@ interface Searched {
 
 interface Measured extends Searched {
   readonly shrunkEvents: number | null;
+  readonly budgetMs: number;
 }
 
 /** A row for each mutant all of whose searches have ended before an interruption. */
@@ -92,12 +83,13 @@ export async function* searchMutants(
     jobs,
     perform: searcherOf(plan, interrupted),
     isOver: interrupted,
-    onDeath: noteDeath(io, (index) => wantedAt(plan, index).id),
+    onDeath: noteDeath(io, (index: number) => wantedAt(plan, index).id),
   });
   const searched: Measured[] = [];
   let index = 0;
   for await (const one of searches) {
-    if (interrupted()) return;
+    // A search that was cut short would count as a miss.
+    if (one.found === null && one.cpuMs < one.budgetMs) return;
     if (searched.push(one) === seeds) {
       yield await rowOf(wantedAt(plan, index), searched.splice(0), { ...plan, interrupted });
     }
@@ -121,7 +113,10 @@ function searcherOf(plan: MutantPlan, isOver: () => boolean): Perform<Measured> 
     };
     const budget = { strategy, cpuMs: plan.cpuMs / (mutant.control ? seeds : 1), interrupted };
     const searched = await searchOnce(subject, String(1 + (index % seeds)), budget);
-    return { ...searched, shrunkEvents: searched.found && shrunkLength(subject, searched.found) };
+    const failure = searched.found && failureOf(subject, searched.found);
+    const minimized = failure && (await minimize(failure, { budget: SHRINK, isOutOfTime: isOver }));
+    const shrunkEvents = minimized?.shrunk?.steps.length ?? null;
+    return { ...searched, shrunkEvents, budgetMs: budget.cpuMs };
   };
 }
 
@@ -197,33 +192,14 @@ async function searchOnce(
   seed: string,
   { strategy, cpuMs, interrupted }: MutantBudget,
 ): Promise<Searched> {
-  const search = searchOf(subject, { seed, portfolio: portfolioNamed(strategy) });
   const since = threadTimeMs();
-  let [runs, events, passed] = [0, 0, 0];
-  for (let block = 0; passed < cpuMs && !interrupted(); block++) {
-    const [from, to] = blockRange(block, Infinity);
-    const exploration = exploreBatch(search, from, to);
-    runs += exploration.runs;
-    events += exploration.events;
-    passed = threadTimeMs() - since;
-    if (exploration.found !== null) {
-      return { runs, events, cpuMs: passed, found: exploration.found };
-    }
-    // Signals are heard only between turns of the event loop.
-    await new Promise((resume) => setImmediate(resume));
-  }
-  return { runs, events, cpuMs: passed, found: null };
-}
-
-/** Null when its events alone do not lead to the violation. */
-function shrunkLength(subject: Subject, found: Found): number | null {
-  const caught = catchOf(subject, found);
-  for (const attempt of [caught, caughtFaultFree(caught), caughtInTime(caught)]) {
-    const shrunk =
-      attempt === null ? null : shrink({ ...shrinkRequestOf(attempt), budget: SHRINK });
-    if (shrunk !== null) return shrunk.steps.length;
-  }
-  return null;
+  let [asked, isSpent] = [0, false];
+  // To read the thread's time costs more than a short run.
+  const isOutOfTime = () =>
+    (isSpent ||= asked++ % 32 === 0 && (threadTimeMs() - since >= cpuMs || interrupted()));
+  const ledger = await search({ subject, seed, strategy }, { runs: Infinity, isOutOfTime });
+  const { runs, events, found } = ledger;
+  return { runs, events, cpuMs: threadTimeMs() - since, found };
 }
 
 /** Events of one shrink: a second or two. */

@@ -1,5 +1,6 @@
 /** Runs a trace again, strictly or leniently. */
 import type { Observer, Violation } from '../../engine/index.ts';
+import { missingRules } from '../../run/index.ts';
 import { moduleNamedIn, type Prepared } from '../../scenario/index.ts';
 import { followPrepared, momentOf, replayPrepared, whenText } from '../../trace/index.ts';
 import type { Divergence, Moment, Trace } from '../../trace/index.ts';
@@ -7,7 +8,7 @@ import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import { inspect } from './inspect.ts';
 import type { ReplayFlags } from './flags.ts';
 import { count } from '../../story/index.ts';
-import { openTrace } from '../searching/index.ts';
+import { openTrace } from '../../pipeline/index.ts';
 import { readTraceFile } from '../input/index.ts';
 import { packageVersion } from '../../package/index.ts';
 
@@ -52,7 +53,8 @@ function strict(
   const { seed } = trace.header;
   if (flags.json === true) {
     const result = { trace: path, outcome, seed, events, hash, violation, divergence };
-    io.print(`${JSON.stringify(result)}\n`);
+    const open = notAsked === null ? {} : { notEvaluated: notAsked };
+    io.print(`${JSON.stringify({ ...result, ...open })}\n`);
   } else if (divergence !== null) {
     io.print(`${paint.bad(`${paint.no} diverged`)} ${divergedText(divergence)}\n`);
     io.print(`seed ${seed} · the first ${count(events, 'event')} are the same\n`);
@@ -60,17 +62,18 @@ function strict(
     if (moduleNamedIn(trace.header.scenario.text)?.endsWith('.wasm') === false) io.print(unsteady);
   } else {
     const all = isWhole ? 'the same run' : 'the part that is left is the same run';
-    const sign = isWhole ? paint.good(paint.yes) : paint.warn(paint.open);
+    const sign = isWhole && notAsked === null ? paint.good(paint.yes) : paint.warn(paint.open);
     io.print(`${sign} ${all}: times, messages, faults and states\n`);
     if (violation !== null) io.print(`  ${violationText(violation, momentOf(trace, violation))}\n`);
     if (notAsked !== null) {
       io.print(`  ${notAsked} was violated: ${trace.footer?.violation?.message}\n`);
-      io.print('  (its rule is a function in a test: run that test to ask it again)\n');
+      io.print(`  ${missingRules(prepared.scenario) ?? 'the scenario no longer has that rule'}\n`);
     }
     io.print(`seed ${seed} · ${count(events, 'event')} · hash ${hash}\n`);
   }
   if (divergence !== null) return ExitCode.diverged;
-  return isWhole ? ExitCode.ok : ExitCode.usage;
+  if (!isWhole) return ExitCode.usage;
+  return notAsked === null ? ExitCode.ok : ExitCode.inconclusive;
 }
 
 /** Why a protocol of one's own may part from its trace. */
@@ -93,6 +96,8 @@ function lenient(
   const inexact = followed.inexact.length;
   const skipped = followed.skipped.length;
   const { seed } = trace.header;
+  const missing = violation === null ? missingRules(prepared.scenario) : null;
+  if (missing !== null) io.note(`inconclusive: ${missing}\n`);
   if (flags.json === true) {
     const counts = { performed, inexact, skipped };
     const result = { trace: path, outcome: 'followed', seed, events: performed, hash, violation };
@@ -101,10 +106,12 @@ function lenient(
     const events = trace.events.length;
     io.print(`followed ${performed} of ${count(events, 'event')}: ${skipped} skipped, `);
     io.print(`${inexact} with another content\n`);
-    if (violation === null) io.print(`${paint.good(paint.yes)} no invariant is violated\n`);
-    else io.print(`${paint.bad(paint.no)} ${violationText(violation, moment)}\n`);
+    if (violation !== null)
+      io.print(`${paint.bad(paint.no)} ${violationText(violation, moment)}\n`);
+    else if (missing === null) io.print(`${paint.good(paint.yes)} no invariant is violated\n`);
     io.print(`seed ${seed} · ${count(performed, 'event')} · hash ${hash}\n`);
   }
+  if (missing !== null) return ExitCode.inconclusive;
   return violation === null ? ExitCode.ok : ExitCode.violated;
 }
 

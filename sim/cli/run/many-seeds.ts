@@ -16,7 +16,7 @@ import type { RunFlags } from './flags.ts';
 import { scriptText } from './report.ts';
 import { count, some } from '../../story/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../../threads/index.ts';
-import { reopen, sourceOf, type SubjectSource } from '../input/index.ts';
+import { reopen, sourceOf, type SubjectSource } from '../../pipeline/index.ts';
 
 export const MOST_RUNS = 10_000_000;
 
@@ -57,7 +57,7 @@ export async function runMany(
     jobs,
     perform: runnerOf(open, input),
     isOver: () => interruption.isOn,
-    onDeath: noteDeath(io, (index) => `seed ${seedAfter(first, index)}`),
+    onDeath: noteDeath(io, (index: number) => `seed ${seedAfter(first, index)}`),
   });
   let done = 0;
   for await (const { invariant, isOpen } of endings) {

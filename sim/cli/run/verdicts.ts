@@ -1,6 +1,6 @@
 /** The verdict of every invariant, and the one sentence that sums them up. */
 import { handlersDoNotThrow } from '../../engine/index.ts';
-import { mayViolate, openIn } from '../../run/index.ts';
+import { mayViolate, missingRules, openIn } from '../../run/index.ts';
 import type { RunReport } from './run-one.ts';
 import type { Verdict } from '../../trace/index.ts';
 import { wrapper, type Session } from '../terminal/index.ts';
@@ -86,7 +86,7 @@ export function whyOf({ outcome, run, prepared }: RunReport): string {
       return `the scenario expects ${expected(prepared.expectation)} to be violated, and it is not`;
     }
     case 'inconclusive':
-      return openText(run, prepared);
+      return missingRules(prepared.scenario) ?? openText(run, prepared);
     case 'interrupted':
       return `after ${count(events, 'event')}, at ${ms(virtualUs)}; nothing of this is final`;
     case 'unusable':

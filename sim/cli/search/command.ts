@@ -1,23 +1,19 @@
-/** Searches one scenario, shrinks what it finds, keeps it and reports. */
-import { checkBlocks, type Blocks, type Checked } from '../../property/index.ts';
-import { BLOCK, type Found } from '../../search/index.ts';
+/** `schism search`: gives the pipeline its flags, and prints the result. */
 import {
   checkPlace,
   expectsViolation,
-  explorations,
-  keepHit,
-  lengthOf,
+  find,
   placeOf,
-  planSearch,
-  shrinkFound,
-} from '../searching/index.ts';
-import type { Hit, SearchFlags, SearchPlan } from '../searching/index.ts';
-import { ExitCode, Interruption, LiveLine, RunError, UsageError } from '../terminal/index.ts';
-import type { Session } from '../terminal/index.ts';
-import { searchJson } from './json.ts';
-import { Ledger, type SearchResult } from './ledger.ts';
-import { SearchProgress } from './progress.ts';
-import { printSearch, printSearchHead } from './report.ts';
+  save,
+  summaryOf,
+} from '../../pipeline/index.ts';
+import { ExitCode, Interruption, LiveLine, noteDeath, type Session } from '../terminal/index.ts';
+import { shrinkProgressText } from '../../report/index.ts';
+import { missingRules } from '../../run/index.ts';
+import type { SearchFlags } from './flags.ts';
+import { planSearch } from './plan.ts';
+import { progressText } from './progress.ts';
+import { printSearch, printSearchHead, type SearchResult } from './report.ts';
 
 /** Returns the exit code. */
 export async function searchCommand(
@@ -25,102 +21,39 @@ export async function searchCommand(
   flags: SearchFlags,
   session: Session,
 ): Promise<ExitCode> {
+  const { io } = session;
   const plan = await planSearch(file, flags, session);
-  checkPlace(placeOf(plan, flags.out), file);
+  const place = placeOf(file, plan.seed, flags.out);
+  checkPlace(place, file);
   printSearchHead(plan, flags, session);
-  const result = await new Searching(plan, flags, session).run();
-  if (flags.json === true) session.io.print(`${JSON.stringify(searchJson(result))}\n`);
+  const since = io.clock();
+  const line = new LiveLine(io, flags.json === true);
+  const interruption = new Interruption(io, 'what was found is kept');
+  const isOutOfTime = () => io.clock() - since >= plan.timeMs;
+  const { ledger, shortest } = await find(plan, {
+    runs: plan.runs,
+    jobs: plan.jobs,
+    attempts: plan.polish,
+    signal: interruption.signal,
+    isOutOfTime,
+    onProgress: (seen) => line.show(() => progressText(plan, seen, io.clock() - since)),
+    onDeath: noteDeath<string>(io, String),
+    shrink: { onShrink: (progress) => line.show(() => shrinkProgressText(progress)) },
+  }).finally(() => {
+    line.clear();
+    interruption.ignore();
+  });
+  const saved = shortest && save(shortest, plan.subject, place, session);
+  const ending = { isInterrupted: interruption.isOn, isOutOfTime: isOutOfTime() };
+  const result = { plan, ledger, saved, ...ending };
+  if (flags.json === true) io.print(`${JSON.stringify(summaryOf(plan, result))}\n`);
   else printSearch(result, flags, session);
   return exitCodeOf(result);
 }
 
-/** One search, from its first block to what is kept of it. */
-class Searching {
-  private readonly plan: SearchPlan;
-  private readonly flags: SearchFlags;
-  private readonly session: Session;
-  private readonly since: number;
-  private readonly interruption: Interruption;
-
-  constructor(plan: SearchPlan, flags: SearchFlags, session: Session) {
-    this.plan = plan;
-    this.flags = flags;
-    this.session = session;
-    this.since = session.io.clock();
-    this.interruption = new Interruption(session.io, 'what was found is kept');
-  }
-
-  async run(): Promise<SearchResult> {
-    const { plan, interruption } = this;
-    const ledger = new Ledger();
-    try {
-      const fastCheck = await this.explore(ledger, { first: 0, runs: plan.runs });
-      const isOutOfTime = this.isOutOfTime();
-      const search = this.seconds();
-      const { found } = ledger;
-      const hit = found === null ? null : await this.keepBest(found);
-      const seconds = { search, shrink: this.seconds() - search };
-      const { isOn: isInterrupted } = interruption;
-      return { plan, ledger, fastCheck, isInterrupted, isOutOfTime, seconds, hit };
-    } catch (error) {
-      if (error instanceof UsageError) throw error;
-      throw new RunError(error, `${plan.file}, seed ${plan.seed}, after run ${ledger.runs}`);
-    } finally {
-      interruption.ignore();
-    }
-  }
-
-  private explore(ledger: Ledger, blocks: Blocks): Promise<Checked> {
-    const { plan, session } = this;
-    const progress = new SearchProgress(session.io, plan, ledger, this.flags.json === true);
-    const isOver = () => this.interruption.isOn || this.isOutOfTime();
-    const played = explorations(plan, blocks, session.io, isOver);
-    const explored = checkBlocks(plan.seed, played, (exploration) => {
-      ledger.take(exploration);
-      progress.show();
-    });
-    return explored.finally(() => progress.clear());
-  }
-
-  /** Shrinks what was found, and as many others as are wanted; keeps the shortest. */
-  private async keepBest(found: Found): Promise<Hit> {
-    const { plan } = this;
-    let best = await this.shrink(found);
-    const lengths = [lengthOf(best)];
-    let next = Math.floor(found.run / BLOCK) + 1;
-    // Where one was found others are: a few times as far as to the first is far enough.
-    const last = next + Math.max(8, 4 * next) * (plan.polish - 1);
-    while (lengths.length < plan.polish && next < last && !this.interruption.isOn) {
-      const ledger = new Ledger();
-      await this.explore(ledger, { first: next, runs: last * BLOCK });
-      const other = ledger.found;
-      if (other === null) break;
-      next = Math.floor(other.run / BLOCK) + 1;
-      if (other.violation.invariant !== found.violation.invariant) continue;
-      const attempt = await this.shrink(other);
-      lengths.push(lengthOf(attempt));
-      if (lengthOf(attempt) < lengthOf(best)) best = attempt;
-    }
-    return keepHit(plan, best, lengths, { out: this.flags.out, session: this.session });
-  }
-
-  private shrink(found: Found) {
-    const { io } = this.session;
-    const line = new LiveLine(io, this.flags.json === true);
-    return shrinkFound(this.plan, found, line, this.interruption.passOn);
-  }
-
-  private isOutOfTime(): boolean {
-    return this.session.io.clock() - this.since >= this.plan.timeMs;
-  }
-
-  private seconds(): number {
-    return (this.session.io.clock() - this.since) / 1000;
-  }
-}
-
-function exitCodeOf({ hit, isInterrupted, plan }: SearchResult): ExitCode {
+function exitCodeOf({ saved, isInterrupted, plan }: SearchResult): ExitCode {
   if (isInterrupted) return ExitCode.interrupted;
-  if (hit !== null) return hit.isExpected ? ExitCode.ok : ExitCode.violated;
-  return expectsViolation(plan) ? ExitCode.inconclusive : ExitCode.ok;
+  if (saved !== null) return saved.isExpected ? ExitCode.ok : ExitCode.violated;
+  const isOpen = expectsViolation(plan) || missingRules(plan.subject.scenario) !== null;
+  return isOpen ? ExitCode.inconclusive : ExitCode.ok;
 }

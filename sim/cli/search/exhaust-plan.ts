@@ -1,21 +1,15 @@
 /** What an exhaustive search is told to do, checked: its scenario and its bounds. */
 import { endingIn, isEventual, type Invariant } from '../../engine/index.ts';
-import { begin } from '../../property/index.ts';
+import { begin, type ExhaustTarget } from '../../pipeline/index.ts';
 import type { Subject } from '../../run/index.ts';
 import { nearest, type Problem } from '../../scenario/index.ts';
 import { WorldModel } from '../../model-checker/index.ts';
 import { attempts, chooseSeed, UsageError, type Session } from '../terminal/index.ts';
-import { milliseconds, Mistakes, wholeNumber } from '../input/index.ts';
-import { openSubject, type SearchFlags } from '../searching/index.ts';
+import { milliseconds, Mistakes, openSubject, wholeNumber } from '../input/index.ts';
+import type { SearchFlags } from './flags.ts';
 
-export interface ExhaustPlan {
+export interface ExhaustPlan extends ExhaustTarget {
   readonly file: string;
-  readonly subject: Subject;
-  /** Of the world that a path is written down for; what is explored has no chance in it. */
-  readonly seed: string;
-  /** A fresh model; `forgetful` takes the protocol's word for messages that can do nothing. */
-  makeModel(forgetful: boolean): WorldModel;
-  readonly maxStates: number;
   /** Wall-clock milliseconds; Infinity: however long it takes. */
   readonly timeMs: number;
   /** Invariants that a world in which time stands still says nothing of. */
@@ -69,6 +63,7 @@ function superfluous(flags: SearchFlags): string[] {
     '--jobs': jobs !== '1',
     '--polish': polish !== '1',
     '--coverage': coverage === true,
+    '--faults': flags.faults !== undefined,
   };
   return Object.entries(given).flatMap(([flag, isGiven]) =>
     isGiven
@@ -93,6 +88,9 @@ function inexhaustible({ scenario, catalogue }: Subject): string[] {
   }
   if ((scenario.schedule ?? []).length > 0) {
     problems.push(`exhaustive search begins at the beginning: leave \`schedule\` out`);
+  }
+  if (scenario.allowed_faults !== undefined) {
+    problems.push('exhaustive search has no time and cannot keep to a fault model: use --bounds');
   }
   if (scenario.network_assumptions.fifo) {
     problems.push(`in exhaustive search links reorder: set \`fifo: false\``);

@@ -1,11 +1,11 @@
 /** The result of an exhaustive search, for people and for machines. */
 import { PROGRAMS } from '../../scenario/index.ts';
 import { mayViolate } from '../../run/index.ts';
-import { failureText } from '../../report/index.ts';
-import { expectsViolation, keptText, type Hit, type SearchFlags } from '../searching/index.ts';
+import { expectsViolation, type Exhausted, type Saved } from '../../pipeline/index.ts';
+import { failureText, keptText } from '../../report/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 import { count } from '../../story/index.ts';
-import type { Exploration, WorldState } from '../../model-checker/index.ts';
+import type { SearchFlags } from './flags.ts';
 import type { ExhaustPlan } from './exhaust-plan.ts';
 
 export function printExhaustion(result: ExhaustResult, flags: SearchFlags, session: Session): void {
@@ -16,7 +16,7 @@ export function printExhaustion(result: ExhaustResult, flags: SearchFlags, sessi
   }
   io.print(violationText(result, session));
   io.print(`${verdict(result, session)}\n\n${explored(result)}`);
-  if (result.hit?.paths) io.print(`\n${keptText(result.hit.paths, session)}`);
+  if (result.saved?.paths) io.print(`\n${keptText(result.saved.paths, session)}`);
 }
 
 /** Whether the beginning was all there was, as where only signed requests are taken. */
@@ -25,7 +25,7 @@ export function isIdle({ distinct }: ExhaustResult['exploration']): boolean {
 }
 
 /** See the help of `schism search`. */
-function exhaustionJson({ plan, exploration, violated, hit, falseClaim }: ExhaustResult): object {
+function exhaustionJson({ plan, exploration, violated, saved, falseClaim }: ExhaustResult): object {
   const { bounds, reason, distinct, generated, depth, violation } = exploration;
   const outcome = violated !== null ? 'violated' : reason === 'complete' ? 'none' : reason;
   return {
@@ -45,8 +45,8 @@ function exhaustionJson({ plan, exploration, violated, hit, falseClaim }: Exhaus
             expected: isExpected(plan, violated),
             actions: violation?.path.length ?? 0,
             steps: violation?.steps ?? [],
-            scenario: hit?.paths?.scenario ?? null,
-            trace: hit?.paths?.trace ?? null,
+            scenario: saved?.paths?.scenario ?? null,
+            trace: saved?.paths?.trace ?? null,
           },
   };
 }
@@ -56,14 +56,14 @@ function isExpected({ subject, seed }: ExhaustResult['plan'], violated: string):
 }
 
 function violationText(result: ExhaustResult, session: Session): string {
-  const { plan, exploration, violated, hit } = result;
+  const { plan, exploration, violated, saved } = result;
   const { violation } = exploration;
   if (violated === null || violation === null) return '';
   const least =
     `  A shortest path: ${count(violation.path.length, 'action')}; ` +
     'none with fewer leads to a violation\n\n';
-  if (hit?.kept !== null && hit !== null) {
-    return `${failureText(hit.kept.trace, isExpected(plan, violated), session)}\n${least}`;
+  if (saved?.kept !== null && saved !== null) {
+    return `${failureText(saved.kept.trace, isExpected(plan, violated), session)}\n${least}`;
   }
   const steps = violation.steps.map((step) => `    ${step}\n`).join('');
   const why = '  No trace: the draws of the protocol in a run of its own are others\n';
@@ -121,13 +121,8 @@ function explored({ plan, exploration, falseClaim }: ExhaustResult): string {
   return table(rows);
 }
 
-export interface ExhaustResult {
+export interface ExhaustResult extends Omit<Exhausted, 'shortest'> {
   readonly plan: ExhaustPlan;
-  readonly exploration: Exploration<WorldState, number>;
-  /** What the protocol claims to do nothing and does something; null: nothing. */
-  readonly falseClaim: string | null;
-  /** The invariant that is violated at the end of the path; null: none is. */
-  readonly violated: string | null;
-  /** Null too when a path needs more than names: it is then told in words only. */
-  readonly hit: Hit | null;
+  /** Null too when a schedule cannot repeat the path: it is then told in words only. */
+  readonly saved: Saved | null;
 }

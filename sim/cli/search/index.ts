@@ -1,7 +1,7 @@
 /** `schism search`: its options. */
 import type { Command } from 'commander';
-import { jobsOption, sessionOf, type Io } from '../terminal/index.ts';
-import type { SearchFlags } from '../searching/index.ts';
+import { faultsOption, jobsOption, sessionOf, type Io } from '../terminal/index.ts';
+import type { SearchFlags } from './flags.ts';
 
 export function registerSearch(program: Command, io: Io): void {
   program
@@ -16,6 +16,7 @@ export function registerSearch(program: Command, io: Io): void {
     .option('-t, --time <duration>', 'how long at most, such as 60s; what is found may vary then')
     .option('--until-fail', 'no limit: search until something is violated')
     .option(...jobsOption)
+    .option(...faultsOption)
     .option('--strategy <name>', 'one strategy in place of the portfolio', 'portfolio')
     .option('--bounds <list>', 'how far --strategy exhaustive goes: epochs=2,requests=1,crashes=1')
     .option('-s, --seed <seed>', "a number (42, 0x2a) or any word; overrides the scenario's own")
@@ -43,6 +44,10 @@ repeated messages and client operations; its schedule (if the scenario has one) 
 lowest failing run wins. What the scenario leaves open differs from world to world: most have disks
 that sync at once, and options with which errors show sooner (small batches, early snapshots).
 
+--faults states the only faults that a run may have, and what each may hit: kill,pause or
+kill:worker,partition or none. Every failure is then a timed run with those faults. Without it, and
+without a fault model in the scenario, any message or timer may be late by any amount.
+
 --strategy exhaustive explores every order of events within --bounds, and finds a shortest path or
 says that there is none: the highest epoch (term, ballot, view), requests, crashes, repeats (of
 messages), states (at most so many), and how often timers fire, by their names. Left out, they are
@@ -50,7 +55,7 @@ epochs=2,requests=1,crashes=0,repeats=0,states=2000000.
 
 --json prints { "scenario", "outcome": "violated" | "none" | "interrupted", "seed", "runs",
   "events", "states", "arms": { name: { "runs", "events", "hits" } }, "probes": { id: runs },
-  "fastCheck": { "seed", "path": the block of runs that fails }, "lost": [],
+  "fastCheck": { "seed", "path": for fc.assert over schedules() }, "lost": [],
   "found": null or { "run", "strategy", "invariant", "message", "expected", "events",
     "shrunkEvents", "minimal", "replays", "scenario": path, "trace": path } }
 and of an exhaustive search { "scenario", "outcome": "violated" | "none" | "states" | "interrupted",
@@ -63,5 +68,6 @@ nothing could happen at all) · 70 our own fault · 130 interrupted
 
 Examples:
   schism search scenarios/split-brain.yaml --runs 100000
+  schism search service.yaml --faults kill:worker,partition
   schism search my-protocol.yaml --until-fail --polish 5
   schism search scenarios/raft/... --strategy exhaustive --bounds crashes=1`;

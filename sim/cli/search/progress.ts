@@ -1,31 +1,6 @@
 /** How far a search is, for people who wait for it. */
-import { LiveLine, type Io } from '../terminal/index.ts';
-import type { Ledger } from './ledger.ts';
-import type { SearchPlan } from '../searching/index.ts';
-
-export class SearchProgress {
-  private readonly io: Io;
-  private readonly plan: SearchPlan;
-  private readonly ledger: Ledger;
-  private readonly line: LiveLine;
-  private readonly since: number;
-
-  constructor(io: Io, plan: SearchPlan, ledger: Ledger, isQuiet: boolean) {
-    this.io = io;
-    this.plan = plan;
-    this.ledger = ledger;
-    this.line = new LiveLine(io, isQuiet);
-    this.since = io.clock();
-  }
-
-  show(): void {
-    this.line.show(() => progressText(this.plan, this.ledger, this.io.clock() - this.since));
-  }
-
-  clear(): void {
-    this.line.clear();
-  }
-}
+import type { Ledger } from '../../pipeline/index.ts';
+import type { SearchPlan } from './plan.ts';
 
 /** `12,288 of 20,000 runs  9,012 runs/s  0.88 M events/s  40,211 states  no violation  1 s left` */
 export function progressText(

@@ -1,29 +1,16 @@
-/** Shrinks the run of a trace. */
+/** `schism shrink`: gives the pipeline the run of a trace, and prints the result. */
 import { basename } from 'node:path';
-import { catchOf, keep, searchOf, type Catch, type Kept } from '../../property/index.ts';
-import { trySubject, type Subject } from '../../run/index.ts';
+import { checkPlace, failureIn, improve, lengthOf, minimize, save } from '../../pipeline/index.ts';
+import type { Failure, Saved, Target } from '../../pipeline/index.ts';
+import { causeText, keptText, shrinkProgressText, shrinkText } from '../../report/index.ts';
+import type { ShrinkProgress } from '../../report/index.ts';
+import { missingRules, trySubject } from '../../run/index.ts';
 import { editScenario } from '../../scenario/index.ts';
-import { BLOCK, defaultPortfolio, type Found } from '../../search/index.ts';
 import { storyOf, storyText, type Shrunk } from '../../shrink/index.ts';
 import { attempts, ExitCode, Interruption, LiveLine, UsageError } from '../terminal/index.ts';
-import type { Io, Session } from '../terminal/index.ts';
-import { failureText } from '../../report/index.ts';
-import {
-  caughtIn,
-  checkPlace,
-  explorations,
-  keptText,
-  shrinkEither,
-  shrunkText,
-  writeKept,
-} from '../searching/index.ts';
-import type { ShrunkTrace, KeptPaths, Place } from '../searching/index.ts';
+import type { Session } from '../terminal/index.ts';
 import { jobsOf, readTraceFile, wholeNumber } from '../input/index.ts';
 import type { ShrinkFlags } from './flags.ts';
-import type { Jobs } from '../../threads/index.ts';
-
-/** Blocks that are searched for each further violation, at most. */
-const BLOCKS = 32;
 
 /** A longer run is not told step by step: `schism explain` shows it. */
 const TOLD = 40;
@@ -39,116 +26,87 @@ export async function shrinkCommand(
   const wanted = attempts(problems)(() => wholeNumber('--polish', flags.polish, 1000));
   const jobs = attempts(problems)(() => jobsOf(flags.jobs));
   if (wanted === null || jobs === null) throw new UsageError(problems.join('\n'));
-  const { trace } = readTraceFile(path, session);
-  const caught = await caughtIn(trace);
-  if (caught === null) {
+  const failure = await failureIn(readTraceFile(path, session).trace);
+  if (failure === null) {
     throw new UsageError(`${path}: no invariant is violated in this trace: nothing to shrink`);
   }
-  checkPlace(placeOf(path, flags), path);
-  if (flags.json !== true) io.print(`${path} · ${caught.violation.invariant}\n\n`);
-  const since = io.clock();
+  const { invariant } = failure.violation;
+  const giveUp = (code: ExitCode, outcome: string, message: string) => {
+    if (flags.json === true) io.print(`${JSON.stringify({ trace: path, outcome, invariant })}\n`);
+    io.note(`${path}: ${message}\n`);
+    return code;
+  };
+  const missing = missingRules(failure.subject.scenario);
+  const { invariants } = failure.subject.prepare(failure.seed).world;
+  if (missing !== null && invariants.every(({ id }) => id !== invariant)) {
+    return giveUp(ExitCode.inconclusive, 'inconclusive', `${invariant} was violated; ${missing}`);
+  }
+  const place = { name: `${basename(path).replace(/\.msgpack$/, '')}-shrunk`, out: flags.out };
+  checkPlace(place, path);
+  if (flags.json !== true) io.print(`${path} · ${invariant}\n\n`);
   const interruption = new Interruption(io, 'the best so far is kept');
+  const { signal } = interruption;
   const line = new LiveLine(io, flags.json === true);
-  const attempt = (other: Catch) =>
-    shrinkEither(other, { jobs, line, onStart: interruption.passOn });
+  const onShrink = (progress: ShrinkProgress) => line.show(() => shrinkProgressText(progress));
   try {
-    let best = await attempt(caught);
-    if (best === null) {
-      io.note(`${path}: its events do not lead to ${caught.violation.invariant} here\n`);
-      return ExitCode.diverged;
+    const first = await minimize(failure, { jobs, signal, onShrink });
+    if (first.shrunk === null) {
+      return interruption.isOn
+        ? giveUp(ExitCode.interrupted, 'interrupted', 'interrupted before it was shorter')
+        : giveUp(ExitCode.diverged, 'diverged', `its events do not lead to ${invariant} here`);
     }
-    const lengths = [best.shrunk.steps.length];
-    for (let block = 0; lengths.length < wanted && !interruption.isOn;) {
-      const found = await findAnother(caught, block, jobs, io, interruption);
-      if (found === null) break;
-      block = Math.floor(found.run / BLOCK) + 1;
-      const other = await attempt(catchOf(searchable(caught.subject), found));
-      if (other === null) continue;
-      lengths.push(other.shrunk.steps.length);
-      if (other.shrunk.steps.length < best.shrunk.steps.length) best = other;
-    }
-    const seconds = (io.clock() - since) / 1000;
-    report(path, best, lengths, seconds, flags, session);
+    const shortest = await improve(
+      { ...first, found: null, lengths: [lengthOf(first)] },
+      searchable(failure),
+      0,
+      { attempts: wanted, jobs, signal, shrink: { onShrink } },
+    );
+    line.clear();
+    const saved = save({ ...shortest, found: null }, failure.subject, place, session);
+    report(path, saved, shortest.shrunk ?? first.shrunk, flags, session);
     return interruption.isOn ? ExitCode.interrupted : ExitCode.ok;
   } finally {
+    line.clear();
     interruption.ignore();
   }
 }
 
-/** Another violation of the same invariant, from this block of the search on. */
-async function findAnother(
-  { subject: scripted, seed, violation }: Catch,
-  first: number,
-  jobs: Jobs,
-  io: Io,
-  interruption: Interruption,
-): Promise<Found | null> {
-  const subject = searchable(scripted);
-  const search = searchOf(subject, { seed });
-  const plan = { subject, search, strategy: defaultPortfolio.name, jobs };
-  const blocks = { first, runs: (first + BLOCKS) * BLOCK };
-  for await (const { found } of explorations(plan, blocks, io, () => interruption.isOn)) {
-    if (found?.violation.invariant === violation.invariant) return found;
-  }
-  return null;
-}
-
-/** The scenario without its script, which leads to the violation that is known. */
-function searchable(subject: Subject): Subject {
+/** The scenario without its schedule, which leads to the violation that is known. */
+function searchable({ subject, seed }: Failure): Target {
   const text = editScenario(subject.text, [
     { path: ['schedule'], value: undefined },
     { path: ['after_schedule'], value: undefined },
   ]);
   const found = trySubject(text, subject.file, subject.catalogue);
-  return typeof found === 'string' ? subject : found;
-}
-
-function placeOf(path: string, { out }: ShrinkFlags): Place {
-  return { name: `${basename(path).replace(/\.msgpack$/, '')}-shrunk`, out };
+  return { subject: typeof found === 'string' ? subject : found, seed };
 }
 
 function report(
   path: string,
-  { caught, shrunk }: ShrunkTrace,
-  lengths: readonly number[],
-  seconds: number,
+  saved: Saved,
+  shrunk: Shrunk,
   flags: ShrinkFlags,
   session: Session,
 ): void {
   const { io } = session;
-  const kept: Kept | null = keep(caught.subject, shrunk, caught.seed);
-  const { catalogue } = caught.subject;
-  const paths = kept && writeKept({ ...kept, catalogue }, placeOf(path, flags), session);
+  const { lengths, paths, faults, hasPrograms } = saved;
   if (flags.json === true) {
-    io.print(`${JSON.stringify(jsonOf(path, shrunk, lengths, paths))}\n`);
+    const result = {
+      trace: path,
+      outcome: shrunk.isMinimal ? 'minimal' : 'interrupted',
+      invariant: shrunk.violation.invariant,
+      before: shrunk.before,
+      after: shrunk.steps.length,
+      replays: shrunk.replays,
+      lengths,
+      steps: storyOf(shrunk).lines.map(({ label, without }) => ({ label, needed: without })),
+      shrunk: paths?.trace ?? null,
+      scenario: paths?.scenario ?? null,
+    };
+    io.print(`${JSON.stringify(result)}\n`);
     return;
   }
-  const isShort = shrunk.steps.length <= TOLD;
-  const block = kept === null ? '' : failureText(kept.trace, false, session);
-  io.print(`${isShort ? storyText(shrunk) : block}\n${shrunkText(shrunk, seconds)}\n`);
-  if (lengths.length > 1) {
-    io.print(`  Lengths of ${lengths.length} violations: ${lengths.join(' ')}\n`);
-  }
+  const byStep = faults === undefined && !hasPrograms && shrunk.steps.length <= TOLD;
+  io.print(`${byStep ? `${storyText(shrunk)}\n` : causeText(saved, session)}${shrinkText(saved)}`);
   if (paths !== null) io.print(`\n${keptText(paths, session)}`);
-}
-
-/** See the help of `schism shrink`. */
-function jsonOf(
-  path: string,
-  shrunk: Shrunk,
-  lengths: readonly number[],
-  paths: KeptPaths | null,
-): object {
-  return {
-    trace: path,
-    outcome: shrunk.isMinimal ? 'minimal' : 'interrupted',
-    invariant: shrunk.violation.invariant,
-    before: shrunk.before,
-    after: shrunk.steps.length,
-    replays: shrunk.replays,
-    lengths,
-    steps: storyOf(shrunk).lines.map(({ label, without }) => ({ label, needed: without })),
-    shrunk: paths?.trace ?? null,
-    scenario: paths?.scenario ?? null,
-  };
 }

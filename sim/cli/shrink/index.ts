@@ -32,7 +32,8 @@ Ctrl-C keeps the best so far.
   "shrunk": path, "scenario": path }
 
 Exit codes: 0 shrunk · 2 the file cannot be used, or nothing is violated in it ·
-4 its steps do not lead to the violation here · 130 interrupted
+3 the violated rule is a function in a test · 4 its steps do not lead to the violation here ·
+130 interrupted
 
 Example:
   schism shrink out/split-brain-42.msgpack --polish 5`;

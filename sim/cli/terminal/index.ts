@@ -1,7 +1,9 @@
 /** What every command has: streams, colours, files, exit codes. Loads no engine. */
 export {
   attempts,
+  chooseSeed,
   codeOf,
+  parseSeed,
   decodeText,
   discard,
   ExitCode,
@@ -26,10 +28,9 @@ export type { Output, UserProblem } from '../../io/index.ts';
 export { annotate } from './annotations.ts';
 export { Interruption } from './interruption.ts';
 export type { Io } from './io.ts';
-export { jobsOption, noteDeath } from './jobs.ts';
+export { faultsOption, jobsOption, noteDeath } from './jobs.ts';
 export { LiveLine } from './live-line.ts';
 export { processIo } from './process-io.ts';
-export { chooseSeed, parseSeed } from './seed.ts';
-export { sessionOf, silentSession, type GlobalOptions, type Session } from './session.ts';
+export { sessionOf, type GlobalOptions, type Session } from './session.ts';
 export { isInOurs, ModuleMistake, thrownText } from './thrown.ts';
 export { wrapper } from './wrap.ts';

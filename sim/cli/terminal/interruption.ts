@@ -1,25 +1,22 @@
-/** Ctrl-C: the first one ends things with what there is, the second one the process. */
+/** Ctrl-C: the first one ends the work and keeps what there is, the second one ends the process. */
 import type { Io } from './io.ts';
 
 export class Interruption {
-  /** Whether somebody has interrupted. */
-  isOn = false;
+  readonly signal: AbortSignal;
   /** Ends the listening. */
   readonly ignore: () => void;
-  private end: () => void = () => {};
 
-  /** `kept`: what becomes of things, as a sentence. */
+  /** `kept`: what becomes of the work, as a sentence. */
   constructor(io: Io, kept: string) {
+    const controller = new AbortController();
+    this.signal = controller.signal;
     this.ignore = io.onInterrupt(() => {
-      this.isOn = true;
-      this.end();
+      controller.abort();
       io.note(`interrupted: ${kept}; once more to stop at once\n`);
     });
   }
 
-  /** What ends the thing that is under way, if that does not look itself. */
-  passOn = (end: () => void): void => {
-    this.end = end;
-    if (this.isOn) end();
-  };
+  get isOn(): boolean {
+    return this.signal.aborted;
+  }
 }

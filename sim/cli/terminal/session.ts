@@ -29,19 +29,3 @@ export function sessionOf(io: Io, { color }: GlobalOptions): Session {
     call: callName(io, process.argv[1] ?? ''),
   };
 }
-
-/** Nobody looks while a test runs: complaints go to `notes`, the rest to `printed`. */
-export function silentSession(notes: string[], printed: string[] = []): Session {
-  const io: Io = {
-    env: { SCHISM_SEED: process.env['SCHISM_SEED'] },
-    out: { isTty: false, columns: 100 },
-    err: { isTty: false },
-    print: (text) => void printed.push(text),
-    note: (text) => void notes.push(text),
-    readInput: () => new Uint8Array(),
-    clock: () => performance.now(),
-    onInterrupt: () => () => {},
-    exit: () => {},
-  };
-  return { io, exact: io, paint: paintFor(io, false), call: 'npx --no schism' };
-}

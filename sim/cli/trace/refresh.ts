@@ -1,12 +1,11 @@
 /** Brings stored traces up to date after a change of a protocol: followed by name, shrunk, kept. */
-import { keep } from '../../property/index.ts';
+import { failureIn, keepFailure, minimize, openTrace } from '../../pipeline/index.ts';
 import type { Subject } from '../../run/index.ts';
 import { packageVersion } from '../../package/index.ts';
 import { joinParts, replayPrepared, runScenario, type Trace } from '../../trace/index.ts';
-import { ExitCode, Interruption, LiveLine, UsageError, writeWhole } from '../terminal/index.ts';
+import { ExitCode, Interruption, UsageError, writeWhole } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
 import type { RefreshFlags } from './flags.ts';
-import { caughtIn, openTrace, shrinkEither } from '../searching/index.ts';
 import { readTraceFile } from '../input/index.ts';
 import { defaultJobs } from '../../threads/index.ts';
 
@@ -36,8 +35,7 @@ export async function refreshCommand(
   try {
     for (const { path, trace } of traces) {
       if (interruption.isOn) return ExitCode.interrupted;
-      const line = new LiveLine(io, false);
-      const { outcome, text, bytes } = await refreshed(trace, line, interruption.passOn);
+      const { outcome, text, bytes } = await refreshed(trace, interruption.signal);
       counts[outcome]++;
       if (bytes !== null && flags.dryRun !== true) writeWhole(path, bytes);
       io.print(`${signs[outcome]} ${path}: ${text}\n`);
@@ -59,24 +57,20 @@ function wholeTrace(path: string, session: Session): Trace {
   return trace;
 }
 
-async function refreshed(
-  trace: Trace,
-  line: LiveLine,
-  onStart: (interrupt: () => void) => void,
-): Promise<Refreshed> {
+async function refreshed(trace: Trace, signal: AbortSignal): Promise<Refreshed> {
   const { seed } = trace.header;
   const subject = await openTrace(trace);
   const { divergence } = replayPrepared(trace, subject.prepare(seed));
   if (divergence === null) return { outcome: 'same', text: 'the same run', bytes: null };
-  const caught = await caughtIn(trace);
-  if (caught === null) return ranAgain(trace, subject);
-  const attempt = await shrinkEither(caught, { jobs: defaultJobs(), line, onStart });
-  const { invariant } = caught.violation;
-  if (attempt === null) {
+  const failure = await failureIn(trace);
+  if (failure === null) return ranAgain(trace, subject);
+  const minimized = await minimize(failure, { jobs: defaultJobs(), signal });
+  const { invariant } = failure.violation;
+  if (minimized.shrunk === null) {
     const text = `its events do not lead to ${invariant} any more: ${divergence.message}`;
     return { outcome: 'lost', text, bytes: null };
   }
-  const kept = keep(attempt.caught.subject, attempt.shrunk, attempt.caught.seed);
+  const kept = keepFailure(minimized);
   if (kept === null)
     return { outcome: 'lost', text: `no scenario leads to ${invariant}`, bytes: null };
   const text = `${invariant}, ${trace.events.length} → ${kept.trace.events.length} events`;

@@ -4,7 +4,7 @@ import { isCore } from '../../compiled/index.ts';
 import { editScenario, moduleNamedIn, PROGRAMS } from '../../scenario/index.ts';
 import { runScenario, type Trace } from '../../trace/index.ts';
 import { UsageError } from '../terminal/index.ts';
-import { openTrace } from '../searching/index.ts';
+import { openTrace } from '../../pipeline/index.ts';
 
 /**
  * The scenario goes into the test as it is. Throws when it alone does not lead to the violation,

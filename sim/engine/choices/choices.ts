@@ -82,8 +82,9 @@ export class Choices implements Enabled {
     // A client that loses patience goes on with the operation that it has.
     if (pending?.kind !== EventKind.clientTimer) this.bounds?.taken(choiceClass);
     const event = pending ?? this.makeFault(choiceClass, this.takenAt);
-    this.takenActor = event.actor;
-    return overdueBefore(this.world, event) ?? event;
+    const next = overdueBefore(this.world, event) ?? event;
+    this.takenActor = next.actor;
+    return next;
   }
 
   at(index: number): PendingEvent | null {

@@ -6,6 +6,7 @@
 import type { PendingEvent } from '../event.ts';
 import { sentBefore } from '../network/link-order.ts';
 import type { TimerRecord } from '../nodes/node.ts';
+import { firstInTime } from './in-time.ts';
 import type { World } from '../world-interface.ts';
 
 /**
@@ -16,6 +17,7 @@ import type { World } from '../world-interface.ts';
 export function overdueBefore(world: World, event: PendingEvent): PendingEvent | null {
   const oldest = world.keepsOrder ? sentBefore(world.schedule, event)[0] : undefined;
   if (oldest !== undefined) return overdueBefore(world, oldest) ?? oldest;
+  if (world.config.pausable !== undefined) return firstInTime(world, event);
   const { leaseTimers } = world.protocol;
   const node = world.nodes[event.actor];
   if (leaseTimers === undefined || node === undefined) return null;

@@ -41,7 +41,18 @@ export function performStop(world: World, fault: Kind<'stop'>): Performed {
     const end = { kind: 'kill', nodes: namesOf(world, left), lives };
     world.scheduleFault(world.now + fault.graceUs, end);
   }
+  if (fault.restartUs !== undefined) restartOnExit(world, nodes, fault.restartUs);
   return stopped(world, fault, nodes, 'restart');
+}
+
+/** How often a supervisor checks whether a process that it has stopped has exited. */
+const POLL_US = 250_000;
+
+function restartOnExit(world: World, nodes: readonly number[], afterUs: number): void {
+  if (nodes.length === 0) return;
+  const lives = nodes.map((node) => world.own(node).incarnation);
+  const restart = { kind: 'restart', nodes: namesOf(world, nodes), lives };
+  world.scheduleFault(world.now + afterUs, restart);
 }
 
 export function performUpgrade(world: World, fault: Kind<'upgrade'>): Performed {
@@ -60,9 +71,15 @@ export function performUpgrade(world: World, fault: Kind<'upgrade'>): Performed 
 }
 
 export function performRestart(world: World, fault: Kind<'restart'>): Performed {
+  const { lives, ...done } = fault;
+  if (lives !== undefined) {
+    const isStopping = (node: NodeRuntime) =>
+      isRunning(node) && lives[fault.nodes.indexOf(node.id)] === node.incarnation;
+    restartOnExit(world, resolveNodes(world, fault.nodes, isStopping), POLL_US);
+  }
   const nodes = resolveNodes(world, fault.nodes, isDown);
   for (const node of nodes) world.start(node);
-  return { done: { ...fault, nodes: namesOf(world, nodes) }, undo: null };
+  return { done: { ...done, nodes: namesOf(world, nodes) }, undo: null };
 }
 
 /** A node that is down already loses its disk all the same. */

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { formatDuration, nodeRefs, signedDuration } from '../../values/index.ts';
 import { endClockStep, performClockDrift, performClockStep } from '../effects/clocks.ts';
 import { list, ms, percent, verb } from '../words.ts';
-import { anyNode, form, lasting, type Rows } from './row.ts';
+import { anyNode, during, form, lasting, type Rows } from './row.ts';
 
 export const clockKinds = {
   'clock-step': {
@@ -25,6 +25,12 @@ export const clockKinds = {
     text: (fault) => `${clocks(fault.nodes)} by ${fault.byUs < 0 ? '' : '+'}${ms(fault.byUs)}`,
     end: { perform: endClockStep, text: ({ nodes }) => trueTime(nodes) },
     need: 'a wrong clock',
+    aimed: {
+      clock: (aim) => {
+        const byUs = (aim.variant & 1 ? 250_000 : -250_000) * (1 + ((aim.variant >> 1) % 20));
+        return during(aim, { kind: 'clock-step', nodes: [aim.node], byUs });
+      },
+    },
     random: {
       part: 'clocks',
       faults: () => [

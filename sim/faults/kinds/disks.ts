@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { duration, formatDuration, nodeRefs } from '../../values/index.ts';
 import { endDiskProblems, performDisk } from '../effects/disks.ts';
 import { list, ms } from '../words.ts';
-import { anyNode, form, lasting, type Rows } from './row.ts';
+import { anyNode, during, form, lasting, type Aim, type Rows, type TimedFault } from './row.ts';
 
 export const diskKinds = {
   disk: {
@@ -46,6 +46,13 @@ export const diskKinds = {
     text: (fault) => diskText(fault.problem, list(fault.nodes), fault.byUs ?? 0),
     end: { perform: endDiskProblems, text: () => 'the disk is healthy again' },
     need: 'a faulty disk',
+    aimed: {
+      disk: (aim) => {
+        const problem = aim.variant & 1 ? 'full' : 'failing';
+        return during(aim, { kind: 'disk', nodes: [aim.node], problem });
+      },
+      'torn-write': tornWrite,
+    },
     random: {
       part: 'disks',
       faults: (limit) => [
@@ -56,6 +63,19 @@ export const diskKinds = {
     },
   },
 } satisfies Partial<Rows>;
+
+/** A sync is so short that a random crash seldom meets it, so half of them follow a slow disk. */
+function tornWrite(aim: Aim): TimedFault[] {
+  const { atUs, variant } = aim;
+  const nodes = [aim.node];
+  const byUs = variant & 1 ? Math.min(atUs, 500_000) : 0;
+  const slow = { kind: 'disk', nodes, problem: 'slow', byUs } as const;
+  return [
+    ...(byUs === 0 ? [] : [{ atUs: atUs - byUs, forUs: byUs, fault: slow }]),
+    { atUs, fault: { kind: 'disk', nodes, problem: 'torn-write' } },
+    ...during(aim, { kind: 'crash', nodes }),
+  ];
+}
 
 function diskText(problem: string, nodes: string, byUs: number): string {
   switch (problem) {

@@ -11,7 +11,7 @@ import {
 import type { MessageFault } from '../fault.ts';
 import { endLinkFaults, performLinkFault } from '../effects/links.ts';
 import { linksFair, list, ms, percent } from '../words.ts';
-import { form, lasting, type Rows, type WrittenStep } from './row.ts';
+import { during, form, lasting, type Rows, type WrittenStep } from './row.ts';
 
 const between = nodeRefs
   .optional()
@@ -53,6 +53,10 @@ export const linkKinds = {
     ),
     write: writeShare,
     text: (fault) => `${percent(fault.ppm)} of the messages${betweenText(fault)} are lost`,
+    aimed: {
+      loss: (aim) =>
+        during(aim, { kind: 'loss', ppm: ((aim.variant % 9) + 1) * 100_000, between: [aim.node] }),
+    },
     random: {
       part: 'messages',
       faults: () => [lasting({ kind: 'loss', ppm: 100_000 }, 500_000, 3_000_000)],
@@ -104,6 +108,12 @@ export const linkKinds = {
       return { delay: { median: formatDuration(medianUs), shape, ...where(fault) } };
     },
     text: (fault) => `messages${betweenText(fault)} take some ${ms(fault.medianUs)} longer`,
+    aimed: {
+      delay: (aim) => {
+        const medianUs = ((aim.variant % 200) + 1) * 1000;
+        return during(aim, { kind: 'delay', medianUs, shape: 'uniform', between: [aim.node] });
+      },
+    },
     random: {
       part: 'messages',
       faults: () => [

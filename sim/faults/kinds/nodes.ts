@@ -1,7 +1,7 @@
 /** The kinds of faults of machines, processes and their connections. */
 import { z } from 'zod';
 import { LONGEST_US } from '../../engine/index.ts';
-import { nodeRefs } from '../../values/index.ts';
+import { duration, formatDuration, nodeRefs } from '../../values/index.ts';
 import { performBreak } from '../effects/connections.ts';
 import {
   performCrash,
@@ -70,6 +70,12 @@ export const nodeKinds = {
               .max(LONGEST_US / 1000)
               .default(GRACE_MS)
               .describe('So many milliseconds they have; then they are killed. Default 10000.'),
+            restart_after: duration
+              .optional()
+              .describe(
+                'They restart after this time, or later once they have exited. Unlike `for`, ' +
+                  'this does not shorten the grace period.',
+              ),
           }),
         ])
         .describe(
@@ -77,12 +83,21 @@ export const nodeKinds = {
         ),
       'nodes',
       (value) => {
-        const { nodes, grace_ms: graceMs } =
-          'nodes' in value ? value : { nodes: value, grace_ms: GRACE_MS };
-        return { kind: 'stop', nodes, graceUs: graceMs * 1000 };
+        if (!('nodes' in value)) return { kind: 'stop', nodes: value, graceUs: GRACE_MS * 1000 };
+        const { nodes, grace_ms: graceMs, restart_after: restartUs } = value;
+        return { kind: 'stop', nodes, graceUs: graceMs * 1000, ...(restartUs && { restartUs }) };
       },
     ),
-    write: (fault) => ({ stop: { nodes: fault.nodes, grace_ms: fault.graceUs / 1000 } }),
+    write: ({ nodes, graceUs, restartUs }) => {
+      const restart = restartUs === undefined ? {} : { restart_after: formatDuration(restartUs) };
+      return { stop: { nodes, grace_ms: graceUs / 1000, ...restart } };
+    },
+    aimed: {
+      // With `for`, an early restart would kill the process, which the model may not allow.
+      stop: ({ node, atUs, forUs: restartUs }) => [
+        { atUs, fault: { kind: 'stop', nodes: [node], graceUs: GRACE_MS * 1000, restartUs } },
+      ],
+    },
     perform: performStop,
     text: ofNodes('is asked to end', 'are asked to end'),
     endedBy: 'restart',

@@ -6,7 +6,7 @@ import type { PartitionFault } from '../fault.ts';
 import { endPartitions, performPartition } from '../effects/partitions.ts';
 import type { Concrete } from '../shapes.ts';
 import { list, ms, networkHeals, verb } from '../words.ts';
-import { asVerb, form, type Rows } from './row.ts';
+import { asVerb, during, form, type Rows } from './row.ts';
 
 const sides = z
   .array(z.array(nodeRef).min(1).describe('The nodes of one side.'))
@@ -39,6 +39,15 @@ export const partitionKinds = {
     ),
     write: (fault) => `partition ${fault.sides.map((side) => side.join(' ')).join(' | ')}`,
     text: (fault) => `the network splits: ${sidesText(fault.sides)}`,
+    aimed: {
+      partition: (aim) => {
+        const { node, others, peers, variant } = aim;
+        const drawn = peers.filter((_, i) => ((variant >> (i % 16)) & 1) === 1);
+        const beside = drawn.length === others.length ? [] : drawn;
+        const rest = others.filter((other) => !beside.includes(other));
+        return during(aim, { kind: 'partition', sides: [[node, ...beside], rest] });
+      },
+    },
   },
   isolate: {
     ...cut,
@@ -69,6 +78,12 @@ export const partitionKinds = {
     ),
     write: ({ kind, ...value }) => ({ [kind]: value }),
     text: (fault, nodes) => oneWayText(fault.from, fault.to, nodes),
+    aimed: {
+      'one-way': (aim) => {
+        const [from, to] = aim.variant & 1 ? [[aim.node], aim.others] : [aim.others, [aim.node]];
+        return during(aim, { kind: 'one-way', from, to });
+      },
+    },
   },
   bridge: {
     ...cut,

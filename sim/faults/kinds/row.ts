@@ -29,6 +29,36 @@ export interface Row<F extends Fault = Fault> {
   readonly need?: Need;
   /** Its place in random plans, and so in searches; `limit` nodes may be stopped at one time. */
   readonly random?: { readonly part: PlanPart; faults(limit: number): readonly Lasting[] };
+  /**
+   * The names under which a fault model allows it, each with the way it hits one node. Left out: a
+   * row with `random` goes by its kind, and one of its random faults is aimed at the node.
+   */
+  readonly aimed?: Readonly<Record<string, (aim: Aim) => readonly TimedFault[]>>;
+}
+
+/** An entry of a timeline with a fixed time. Without `forUs` nothing undoes it. */
+export interface TimedFault {
+  readonly atUs: number;
+  readonly forUs?: number;
+  readonly fault: Fault;
+}
+
+/** Where and when a drawn fault hits. */
+export interface Aim {
+  readonly node: string;
+  /** All other nodes. */
+  readonly others: readonly string[];
+  /** Those of the others that this kind of fault may hit too. */
+  readonly peers: readonly string[];
+  /** A random 16-bit number that selects among the variants of the fault. */
+  readonly variant: number;
+  readonly atUs: number;
+  readonly forUs: number;
+}
+
+/** The fault for as long as the aim says. */
+export function during({ atUs, forUs }: Aim, fault: Fault): TimedFault[] {
+  return [{ atUs, forUs, fault }];
 }
 
 export type Rows = { readonly [K in FaultKind]: Row<Extract<Fault, { readonly kind: K }>> };

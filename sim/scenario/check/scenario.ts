@@ -3,6 +3,7 @@ import type { Catalogue, ProtocolEntry } from '../catalogue.ts';
 import { checkFaults, checkRequests, checkSteps, checkUpgrades } from './faults.ts';
 import { brokenRules } from './cluster-rules.ts';
 import { shapeProblems, type Located, type Path } from './issues.ts';
+import { resolveFaults } from '../fault-model.ts';
 import { checkLiars, mayLie } from '../liars.ts';
 import { checkInitial, checkLesson } from './parts.ts';
 import { regionProblem, type Names } from '../schema/nodes.ts';
@@ -50,11 +51,19 @@ export function checkMeaning(
     checkRegions(sections, names),
     checkInitial(parts.initial, names),
     checkFaults(raw, parts.faults, names, sections.duration),
+    checkFaultModel(sections, cluster.nodes, entry),
     checkSteps(raw, parts.schedule, names),
     checkRequests(parts, entry, names),
     checkUpgrades(parts, entry, sections.random_faults?.kinds ?? []),
     checkLesson(raw['lesson'], parts.beats, names),
   );
+}
+
+function checkFaultModel(sections: Sections, nodes: number, entry?: ProtocolEntry): Located[] {
+  const { allowed_faults: stated, programs } = sections;
+  if (stated === undefined) return [];
+  const cluster = { programs, nodes, versions: entry?.create([]).versions };
+  return resolveFaults(stated, cluster, ['allowed_faults']).problems;
 }
 
 function checkCluster(raw: Record<string, unknown>, sections: Sections): Located[] {

@@ -1,6 +1,5 @@
 /** From a checked scenario to a world that can run: pure, and the same for the same input. */
 import {
-  type Director,
   type HistorySink,
   type Invariant,
   type Limits,
@@ -9,7 +8,7 @@ import {
   type PrefixStep,
   type WorldConfig,
 } from '../../engine/index.ts';
-import { makeLiars, performFault } from '../../faults/index.ts';
+import { makeLiars, performFault, withTimeline } from '../../faults/index.ts';
 import { Recorder } from '../../history/index.ts';
 import type { Catalogue, ClusterFacts, InitialNode, ProtocolEntry } from '../catalogue.ts';
 import { clientsOf, largestLatencyMs } from './clients.ts';
@@ -21,7 +20,7 @@ import type { InitialNodeConfig } from '../schema/schedule.ts';
 import { chosenIds, knownInvariants } from '../requirements.ts';
 import { parseStep, type ScriptStep } from '../schema/script-grammar.ts';
 import { scriptSteps } from './script.ts';
-import { directorOf, faultOf } from './timeline.ts';
+import { directorOf, drawnTimeline, faultModelOf, faultOf } from './timeline.ts';
 
 /** One word that counts for every invariant, or one for each that is named. */
 export type Expectation =
@@ -63,7 +62,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
   const protocolOptions = entry.options(scenario.options, factsOf(scenario), scenario.mutants);
   const client =
     entry.client?.(protocolOptions, scenario.mutants) ?? protocol.client ?? catalogue.defaultClient;
-  const director: Director | null = directorOf(scenario);
+  const director = withTimeline(directorOf(scenario), drawnTimeline(scenario, seed));
   const steps = stepsOf(scenario, entry);
   return {
     scenario,
@@ -79,6 +78,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       disk: { syncUs: Math.round(scenario.disk.sync_ms * 1000) },
       invariants: invariantsOf(scenario, entry, catalogue),
       lastsUs: scenario.duration,
+      ...pausableIn(scenario, entry),
       performFault,
       director,
       adversary: mayLie(scenario.network_assumptions)
@@ -94,6 +94,14 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
     expectation: expectationOf(scenario),
     named: namedIn(scenario),
   };
+}
+
+function pausableIn(scenario: Scenario, { hosts }: ProtocolEntry): Pick<WorldConfig, 'pausable'> {
+  const model = faultModelOf(scenario);
+  if (model === null) return {};
+  const isPausable = (_: unknown, i: number) =>
+    model.pause?.includes(hosts?.[i] ?? nodeName(i)) === true;
+  return { pausable: Array.from({ length: scenario.cluster_config.nodes }, isPausable) };
 }
 
 /** What default options are derived from. */

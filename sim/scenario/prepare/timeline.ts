@@ -1,6 +1,8 @@
 /** From a scenario's faults, as written, to what the fault engine takes. */
 import {
   combine,
+  drawTimeline,
+  FAULTY_SHARE,
   faultKinds,
   ordinaryFaults,
   Plan,
@@ -10,8 +12,10 @@ import {
   randomPartitions,
   Timeline,
 } from '../../faults/index.ts';
-import type { Fault, PlannedFault, TimelineEntry, WritableKind } from '../../faults/index.ts';
-import type { Director } from '../../engine/index.ts';
+import type { Fault, FaultModel, PlannedFault, TimedFault } from '../../faults/index.ts';
+import type { TimelineEntry, WritableKind } from '../../faults/index.ts';
+import { mix, mixString, valueOf, type Director } from '../../engine/index.ts';
+import { nodesOf, resolveFaults, type Cluster } from '../fault-model.ts';
 import { kindsOf } from '../check/faults.ts';
 import { parseCondition } from '../schema/condition.ts';
 import { liesByChance } from '../liars.ts';
@@ -48,6 +52,27 @@ export function directorOf(scenario: Scenario): Director | null {
   const healAtUs = random?.until ?? Math.floor((scenario.duration * 3) / 4);
   const plan = new Plan({ faults: planned, healAtUs });
   return timeline === null ? plan : combine(timeline, plan);
+}
+
+/** The scenario's fault model by node names; null when it states none. */
+export function faultModelOf(scenario: Scenario): FaultModel | null {
+  const { allowed_faults: stated } = scenario;
+  return stated === undefined ? null : resolveFaults(stated, clusterOf(scenario)).model;
+}
+
+/** That a protocol has versions to upgrade to is checked elsewhere. */
+function clusterOf({ programs, cluster_config: { nodes } }: Scenario): Cluster {
+  return { programs, nodes, versions: 2 };
+}
+
+/** The faults of a single run of a scenario whose `faults` is a fault model. */
+export function drawnTimeline(scenario: Scenario, seed: string): TimedFault[] {
+  const model = scenario.drawsFaults ? faultModelOf(scenario) : null;
+  if (model === null) return [];
+  const stream = mixString(0x66_6c74, seed);
+  let count = 0;
+  const draw = (bound: number) => valueOf(mix(stream, count++), bound);
+  return drawTimeline(model, nodesOf(clusterOf(scenario)), scenario.duration * FAULTY_SHARE, draw);
 }
 
 /** As `random_faults.every` has it. */

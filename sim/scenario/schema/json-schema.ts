@@ -21,6 +21,11 @@ export function jsonSchema(catalogue: Catalogue): Json {
     items(properties['invariants']),
     ids([...protocols.map(({ invariants }) => invariants), catalogue.historyInvariants]),
   );
+  // The loader moves a fault model from `faults` to `allowed_faults` before it checks the shape.
+  properties['faults'] = {
+    description: 'A timeline of faults, or a fault model from which runs draw their faults.',
+    anyOf: [properties['faults'], properties['allowed_faults']],
+  };
   const required = (schema['required'] as string[]).filter((key) => !ofProtocols.includes(key));
   return {
     ...schema,

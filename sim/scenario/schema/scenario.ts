@@ -9,6 +9,7 @@ import {
 } from './cluster.ts';
 import { workloadConfig } from './clients.ts';
 import { duration, prose } from '../../values/index.ts';
+import { statedFaults } from '../fault-model.ts';
 import { timelineEntry } from './faults.ts';
 import { lesson } from './lesson.ts';
 import { randomFaults } from './random-faults.ts';
@@ -39,6 +40,18 @@ export const scenarioSchema = z
     eventually: rulesModule
       .optional()
       .describe('A module whose `eventually` says what must come true after the last fault.'),
+    test: z
+      .strictObject({
+        file: z.string().describe('The test file.'),
+        rules: z
+          .array(z.string().describe('The title of a rule.'))
+          .default([])
+          .describe(
+            'Rules that only the test can evaluate. With any, no run is reported as passed.',
+          ),
+      })
+      .optional()
+      .describe('Written by `simulate`: the test whose failure this scenario repeats.'),
     options: z
       .record(z.string(), z.unknown())
       .default({})
@@ -72,6 +85,12 @@ export const scenarioSchema = z
       .default('continue')
       .describe('Whether the run goes on freely when the schedule has been performed.'),
     faults: z.array(timelineEntry).default([]).describe('The timeline of faults, in any order.'),
+    allowed_faults: statedFaults
+      .optional()
+      .describe(
+        'The fault model of a scenario whose `faults` is a timeline. It limits what a search or ' +
+          'a shrink may add; a single run injects the timeline only.',
+      ),
     random_faults: randomFaults.optional(),
     mutants: z
       .array(z.string())
@@ -103,7 +122,9 @@ export const scenarioSchema = z
   .describe('A scenario of Schism: a cluster, its network, its faults, and what must hold.');
 
 /** A scenario as read and checked: defaults filled in, durations in microseconds. Plain data. */
-export type Scenario = z.output<typeof scenarioSchema>;
+export type Scenario = z.output<typeof scenarioSchema> & {
+  /** Its `faults` is a fault model, now in `allowed_faults`: a single run draws its timeline. */
+  readonly drawsFaults?: true;
+};
 /** A scenario as written. */
 export type ScenarioInput = z.input<typeof scenarioSchema>;
-/** Its sections, whose parts are checked even when other sections are wrong. */

@@ -1,25 +1,24 @@
-/** Faults that end a search's faults, as entries of a scenario's timeline. */
+/** A fault as an entry of a scenario's timeline. */
 import type { FaultAction } from '../../engine/index.ts';
-import type { Fault } from '../../faults/index.ts';
+import { rowOf, type Fault } from '../../faults/index.ts';
 import { formatDuration } from '../../values/index.ts';
 
-/** At `atUs`, in microseconds; null for a kind of fault that no search ends a run's faults with. */
-export function writeEntry(action: FaultAction, atUs: number): object | null {
+/** Times are in microseconds. Null for a kind that a timeline cannot have. */
+export function writeEntry(action: FaultAction, atUs: number, forUs?: number): object | null {
   const fault = action as Fault;
-  const at = formatDuration(atUs);
+  const row = rowOf(fault.kind);
+  if (row === undefined || row.form === null) return null;
+  const when = { at: formatDuration(atUs), ...(forUs && { for: formatDuration(forUs) }) };
   switch (fault.kind) {
-    case 'crash':
-    case 'kill':
-    case 'break':
-    case 'upgrade':
-    case 'restart':
-    case 'resume':
-      return { at, [fault.kind]: fault.nodes };
+    case 'partition':
+      return { ...when, partition: fault.sides };
     case 'heal':
-      return { at, heal: fault.what };
+      return { ...when, heal: fault.what };
     case 'request':
-      return { at, request: { node: fault.node, ...fault.command } };
-    default:
-      return null;
+      return { ...when, request: { node: fault.node, ...fault.command } };
+    default: {
+      const step = row.write(fault);
+      return { ...when, ...(typeof step === 'string' ? { [fault.kind]: action['nodes'] } : step) };
+    }
   }
 }

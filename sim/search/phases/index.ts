@@ -5,7 +5,8 @@ import { forever, type Arm, type SearchContext, type Watch } from '../arm.ts';
 import { Chance } from '../chance.ts';
 import { driftClocks } from '../clocks.ts';
 import { withDemand } from '../strategies/liveness.ts';
-import { ScopedBounds, type Scope } from '../scope.ts';
+import { ScopedBounds } from '../bounds.ts';
+import type { Scope } from '../scope.ts';
 import { Chooser } from './chooser.ts';
 import { Phases } from './phases.ts';
 
@@ -60,7 +61,7 @@ function playerOf(context: SearchContext) {
     const { world } = new Phases(chooser, context.quorum, (by) => context.copy(number, by));
     const before = world.counters.events;
     watch?.(world);
-    driftClocks(world, new Chance(~seed));
+    driftClocks(world, new Chance(~seed), context.scope.faults);
     // Faults up to the last moment of a scenario would leave no time for what must hold in the end.
     const longest = endingIn(world).length > 0 ? 100 : Infinity;
     const maxEvents = Math.ceil((horizon * Math.min(chooser.settings.length, longest)) / 100);

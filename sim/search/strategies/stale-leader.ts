@@ -9,7 +9,7 @@ import { ChoiceClass, EventKind, mix, valueOf } from '../../engine/index.ts';
 import type { Enabled, PendingEvent, RunInfo, Strategy } from '../../engine/index.ts';
 import { Chance } from '../chance.ts';
 import { swarmWeights } from './random-walk.ts';
-import type { ScopedBounds } from '../scope.ts';
+import type { ScopedBounds } from '../bounds.ts';
 import { weighted, weightsOf, type Weights } from '../weights.ts';
 
 /** What does not wait until it is due. A timer that fires early lets that much time pass. */

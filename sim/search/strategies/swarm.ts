@@ -21,7 +21,7 @@ import { driftBoundOf } from '../clocks.ts';
 /** When all faults of a run are over. */
 export const HEAL_AT_US = 4_000_000;
 /** Long enough after the last fault for bounded liveness to be judged; else the run's own time. */
-const UNTIL_US = 9_000_000;
+export const SWARM_US = 9_000_000;
 const MOST_EVENTS = 20_000;
 /** One fault of each kind in at most so many seconds. */
 const SLOWEST = 4;
@@ -44,7 +44,7 @@ export const swarm: Arm = {
       world.director = (world.director as UnderSearch).replacedBy(plan);
       watch?.(world);
       const lastsUs = endingIn(world).length === 0 ? 0 : (world.config.lastsUs ?? 0);
-      const untilUs = Math.max(UNTIL_US, lastsUs);
+      const untilUs = Math.max(SWARM_US, lastsUs);
       const { events, violation } = run(world, { untilUs, maxEvents: MOST_EVENTS });
       return { events, violation, world, worldSeed };
     },

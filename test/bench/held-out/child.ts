@@ -1,8 +1,8 @@
 /** One default search, bundled with a patched protocol. Arguments: scenario, seed, milliseconds. */
 import { writeSync } from 'node:fs';
-import { blockRange, searchOf } from '../../../sim/property/index.ts';
+import { searchOf } from '../../../sim/pipeline/index.ts';
 import { subject } from '../../../sim/run/index.ts';
-import { exploreBatch } from '../../../sim/search/index.ts';
+import { BLOCK, exploreBatch } from '../../../sim/search/index.ts';
 
 export interface Searched {
   /** Null: none was violated. */
@@ -20,7 +20,7 @@ let runs = 0;
 
 // A block of runs takes seconds and cannot be interrupted, so the process ends from within it.
 for (let block = 0; ; block++) {
-  exploreBatch(search, ...blockRange(block, Infinity), (_run, violation) => {
+  exploreBatch(search, block * BLOCK, (block + 1) * BLOCK, (_run, violation) => {
     runs++;
     const { user, system } = process.cpuUsage(since);
     const cpuMs = Math.round((user + system) / 1000);

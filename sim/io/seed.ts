@@ -1,5 +1,5 @@
 /** Seeds as people write them. */
-import { UsageError } from '../../io/index.ts';
+import { UsageError } from './exit.ts';
 
 /** One number has one name, however it is written; any word is a seed, too. */
 export function parseSeed(text: string, source = '--seed'): string {

@@ -7,6 +7,7 @@ export interface SearchFlags extends GlobalOptions {
   readonly untilFail?: boolean;
   readonly jobs?: string;
   readonly strategy: string;
+  readonly faults?: string;
   readonly bounds?: string;
   readonly seed?: string;
   readonly polish: string;

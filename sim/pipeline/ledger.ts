@@ -1,7 +1,5 @@
 /** What a search has seen so far, block by block. */
-import type { Account, Exploration, Found } from '../../search/index.ts';
-import type { Checked } from '../../property/index.ts';
-import type { Hit, SearchPlan } from '../searching/index.ts';
+import type { Account, Exploration, Found } from '../search/index.ts';
 
 export class Ledger {
   runs = 0;
@@ -28,16 +26,4 @@ export class Ledger {
     for (const state of states) this.states.add(state);
     for (const [id, held] of probes) this.probes.set(id, (this.probes.get(id) ?? 0) + held);
   }
-}
-
-/** What came of a search. */
-export interface SearchResult {
-  readonly plan: SearchPlan;
-  readonly ledger: Ledger;
-  readonly fastCheck: Checked;
-  readonly isInterrupted: boolean;
-  readonly isOutOfTime: boolean;
-  /** Wall-clock seconds of the search, and of what came after it. */
-  readonly seconds: { readonly search: number; readonly shrink: number };
-  readonly hit: Hit | null;
 }

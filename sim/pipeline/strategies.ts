@@ -1,13 +1,19 @@
 /** The strategies that a search may be told to use, by their names. */
-import { nearest } from '../../scenario/index.ts';
-import { arms, defaultPortfolio, only, type Portfolio } from '../../search/index.ts';
-import { UsageError } from '../terminal/index.ts';
+import type { Subject } from '../run/index.ts';
+import { nearest } from '../scenario/index.ts';
+import { arms, defaultPortfolio, only, unlimitedArms, type Portfolio } from '../search/index.ts';
+import { UsageError } from '../io/index.ts';
 
 /** Not by chance: a command of its own behind `schism search`. */
 export const EXHAUSTIVE = 'exhaustive';
 
 /** The default first. */
 const byChance: readonly string[] = [defaultPortfolio.name, ...arms.map((arm) => arm.name)];
+
+/** Those that keep to a fault model. */
+export const strategiesWithinModel = byChance.filter((name) =>
+  unlimitedArms.every((arm) => arm.name !== name),
+);
 
 /** `others`: what the command that asks knows besides, which is no portfolio. */
 export function portfolioNamed(name: string, others: readonly string[] = []): Portfolio {
@@ -22,5 +28,15 @@ export function portfolioNamed(name: string, others: readonly string[] = []): Po
   const hint = near === null ? '' : `; did you mean ${near}?`;
   throw new UsageError(
     `--strategy: there is no strategy "${name}"${hint} (there are: ${names.join(', ')})`,
+  );
+}
+
+/** Throws when the strategy would inject faults that the subject's fault model does not allow. */
+export function checkStrategy({ scenario }: Subject, name: string): void {
+  const isUnlimited = unlimitedArms.some((arm) => arm.name === name);
+  if (scenario.allowed_faults === undefined || !isUnlimited) return;
+  throw new UsageError(
+    `--strategy: ${name} chooses its own faults and cannot keep to a fault model; ` +
+      'use timelines or aimed, or state no fault model',
   );
 }

@@ -1,0 +1,31 @@
+/** `--faults`: the fault model on the command line. */
+import { withFaultModel } from '../../pipeline/index.ts';
+import type { Subject } from '../../run/index.ts';
+import { readSource } from '../../scenario/index.ts';
+import { UsageError } from '../terminal/index.ts';
+
+const FORMS = "kill,pause or kill:worker+api,pause or none, or YAML: '{kill: [worker]}'";
+
+/** The subject with the model that the flag states, in place of its own. */
+export function withFaultsFlag(subject: Subject, text: string | undefined): Subject {
+  return text === undefined ? subject : withFaultModel(subject, parseFaults(text), '--faults');
+}
+
+function parseFaults(text: string): unknown {
+  const mistake = new UsageError(`--faults: expected ${FORMS}, found "${text}"`);
+  if (text.trim() === 'none') return {};
+  if (/^\s*[[{]/.test(text)) {
+    const { data, problems } = readSource(text, '--faults');
+    if (problems.length > 0) throw mistake;
+    return data;
+  }
+  const model = new Map<string, true | string[]>();
+  for (const part of text.split(',')) {
+    const [kind = '', targets, ...more] = part.split(/[:=]/).map((word) => word.trim());
+    if (kind === '' || targets === '' || more.length > 0) throw mistake;
+    const before = model.get(kind) ?? [];
+    const names = targets?.split('+').map((name) => name.trim());
+    model.set(kind, names === undefined || before === true ? true : [...before, ...names]);
+  }
+  return Object.fromEntries(model);
+}

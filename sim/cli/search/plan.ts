@@ -1,0 +1,67 @@
+/** What a search is told to do, checked: its scenario, its budget, its strategies. */
+import {
+  checkStrategy,
+  DEFAULT_RUNS,
+  EXHAUSTIVE,
+  portfolioNamed,
+  unsearchable,
+} from '../../pipeline/index.ts';
+import type { Target } from '../../pipeline/index.ts';
+import type { Problem } from '../../scenario/index.ts';
+import type { Jobs } from '../../threads/index.ts';
+import { attempts, chooseSeed, UsageError, type Session } from '../terminal/index.ts';
+import { jobsOf, milliseconds, Mistakes, MOST_RUNS, openSubject } from '../input/index.ts';
+import { wholeNumber, withFaultsFlag } from '../input/index.ts';
+import type { SearchFlags } from './flags.ts';
+
+export interface SearchPlan extends Target {
+  readonly file: string;
+  readonly strategy: string;
+  /** Infinity: until something is violated, or the time is over. */
+  readonly runs: number;
+  /** Wall-clock milliseconds; Infinity: however long it takes. */
+  readonly timeMs: number;
+  readonly jobs: Jobs;
+  readonly polish: number;
+}
+
+const MOST_POLISH = 1000;
+
+/** Throws a UsageError that says all that is wrong with the flags, or with the scenario. */
+export async function planSearch(
+  file: string,
+  flags: SearchFlags,
+  session: Session,
+): Promise<SearchPlan> {
+  const problems: string[] = [];
+  const places: Problem[] = [];
+  const attempt = attempts(problems);
+  const budget = attempt(() => budgetOf(flags));
+  const jobs = attempt(() => jobsOf(flags.jobs));
+  const polish = attempt(() => wholeNumber('--polish', flags.polish, MOST_POLISH));
+  const portfolio = attempt(() => portfolioNamed(flags.strategy, [EXHAUSTIVE]));
+  const written = await openSubject(file, session, problems, places);
+  const subject = written && attempt(() => withFaultsFlag(written, flags.faults));
+  if (subject !== null) attempt(() => checkStrategy(subject, flags.strategy));
+  const own = written?.scenario.seed;
+  const seed = attempt(() => chooseSeed(flags.seed, own, session.io.env['SCHISM_SEED']));
+  if (flags.bounds !== undefined) problems.push('--bounds: is for --strategy exhaustive only');
+  if (subject !== null && seed !== null) {
+    problems.push(...unsearchable(subject, seed).map((why) => `${file}: ${why}`));
+  }
+  if (problems.length > 0 || !budget || !subject || !portfolio || !jobs || !polish || !seed) {
+    throw new Mistakes(places, problems);
+  }
+  return { file, subject, seed, strategy: flags.strategy, ...budget, jobs, polish };
+}
+
+function budgetOf(flags: SearchFlags): Pick<SearchPlan, 'runs' | 'timeMs'> {
+  const { runs, time, untilFail } = flags;
+  if (runs !== undefined && untilFail === true) {
+    throw new UsageError('--until-fail knows no limit: leave --runs out, or --until-fail');
+  }
+  const timeMs = time === undefined ? Infinity : milliseconds('--time', time);
+  if (runs !== undefined) return { runs: wholeNumber('--runs', runs, MOST_RUNS), timeMs };
+  const isOpen = untilFail === true || time !== undefined;
+  return { runs: isOpen ? Infinity : DEFAULT_RUNS, timeMs };
+}

@@ -1,0 +1,99 @@
+/** The fault model: which kinds of faults a search may inject, and which nodes each may hit. */
+import type { FaultAction } from '../engine/index.ts';
+import type { Fault, FaultKind } from './fault.ts';
+import type { Aim, Row, TimedFault } from './kinds/row.ts';
+import { faultKinds, rowOf } from './kinds/table.ts';
+
+type Kinds = typeof faultKinds;
+
+/** `'crash'`, `'partition'`, … */
+export type FaultName = {
+  [K in FaultKind]: Kinds[K] extends { readonly aimed: infer Names }
+    ? keyof Names
+    : Kinds[K] extends { readonly random: object }
+      ? K
+      : never;
+}[FaultKind];
+
+/** The nodes that each kind may hit. A kind that is absent is not allowed. */
+export type FaultModel = { readonly [Name in FaultName]?: readonly string[] };
+
+interface Modelled {
+  readonly row: Row;
+  readonly hit: (aim: Aim) => readonly TimedFault[];
+}
+
+const modelled = new Map(
+  Object.keys(faultKinds).flatMap((kind) => {
+    const row = rowOf(kind) as Row;
+    const byDefault = row.random === undefined ? {} : { [kind]: (aim: Aim) => aimRandom(row, aim) };
+    const named = Object.entries(row.aimed ?? byDefault);
+    return named.map(([name, hit]): [string, Modelled] => [name, { row, hit }]);
+  }),
+);
+
+export const faultNames = [...modelled.keys()] as readonly FaultName[];
+
+function aimRandom(row: Row, { node, variant, atUs, forUs }: Aim): TimedFault[] {
+  const choices = row.random?.faults(Infinity) ?? [];
+  const { limit: _, ...chosen } = choices[variant % choices.length]?.fault as FaultAction;
+  const fault = { ...chosen, ['nodes' in chosen ? 'nodes' : 'between']: [node] } as Fault;
+  return [row.ends === null ? { atUs, fault } : { atUs, forUs, fault }];
+}
+
+/** One drawn fault, before it is known how many nodes there are. */
+export interface FaultDraft {
+  readonly kind: FaultName;
+  /** Selects the node, and with what is left of it the variant of the fault. */
+  readonly who: number;
+  readonly atUs: number;
+  readonly forUs: number;
+}
+
+/** The timeline entries of a draft that hits one of `targets`, in a cluster of `nodes`. */
+export function entriesOf(
+  { kind, who, atUs, forUs }: FaultDraft,
+  targets: readonly string[],
+  nodes: readonly string[],
+): readonly TimedFault[] {
+  const node = targets[who % targets.length] as string;
+  const variant = Math.floor(who / targets.length);
+  const [peers, others] = [targets, nodes].map((all) => all.filter((one) => one !== node));
+  const aim = { node, peers: peers ?? [], others: others ?? [], variant, atUs, forUs };
+  return (modelled.get(kind) as Modelled).hit(aim);
+}
+
+/** Whether it acts on the network, and so needs two nodes. */
+export function isOnLinks(name: FaultName): boolean {
+  const family = modelled.get(name)?.row.family;
+  return family === 'partitions' || family === 'messages';
+}
+
+/** Whether it does its harm at once, and not by outlasting timeouts and leases. */
+export function endsProcess(name: FaultName): boolean {
+  return name === 'torn-write' || modelled.get(name)?.row.endedBy === 'restart';
+}
+
+/** Whether the model allows a fault that an untimed strategy or the shrinker has made. */
+export function permits(model: FaultModel, fault: Fault): boolean {
+  const hits = (name: string, nodes: readonly string[]) =>
+    nodes.every((node) => model[name as FaultName]?.includes(node) === true);
+  switch (fault.kind) {
+    case 'partition':
+      return fault.sides.filter((side) => !hits('partition', side)).length <= 1;
+    case 'isolate':
+      return hits('partition', fault.nodes);
+    case 'one-way':
+      return hits('one-way', fault.from) || hits('one-way', fault.to);
+    case 'break':
+      return fault.nodes.some((node) => hits('break', [node]));
+    case 'crash':
+    case 'kill':
+    case 'upgrade':
+    case 'pause':
+    case 'clock-drift':
+      return hits(fault.kind, fault.nodes);
+    default:
+      return true;
+  }
+}

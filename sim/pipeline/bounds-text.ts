@@ -1,0 +1,26 @@
+/** How far the runs of a search go, in words. */
+import type { Subject } from '../run/index.ts';
+import { mayLie } from '../scenario/index.ts';
+import type { Search } from '../search/index.ts';
+import { formatDuration } from '../values/index.ts';
+import { hasPrograms } from './target.ts';
+
+export function boundsText(subject: Subject, { scope, portfolio }: Search): string {
+  const { horizon, crashes, drops, duplicates, partitions, lies, operations, maxEpoch } = scope;
+  const { network_assumptions: network, duration, cluster_config: cluster } = subject.scenario;
+  if (scope.faults !== undefined) {
+    const kinds = Object.entries(scope.faults).map(([kind, nodes]) =>
+      nodes.length === cluster.nodes ? kind : `${kind} (${nodes.join(', ')})`,
+    );
+    const faults = kinds.length === 0 ? 'no faults' : `faults: ${kinds.join(', ')}`;
+    return `${formatDuration(duration)} a timed run; ${faults}`;
+  }
+  const told = mayLie(network) ? `, ${lies} lies` : '';
+  const hasPhases = portfolio.arms.some(({ arm }) => arm.name.startsWith('phases'));
+  return (
+    `${horizon} events a run; ${crashes} crashes, ${drops} lost and ${duplicates} repeated ` +
+    `messages, ${partitions} cuts${told}` +
+    (hasPrograms(subject) ? '' : `, ${operations} operations, epochs up to ${maxEpoch}`) +
+    (hasPhases ? '; phases go further' : '')
+  );
+}

@@ -1,0 +1,79 @@
+/** Explores a scenario's whole state space within bounds. */
+import { setImmediate } from 'node:timers/promises';
+import { BreadthFirst } from '../model-checker/index.ts';
+import type { Exploration, WorldModel, WorldState } from '../model-checker/index.ts';
+import { trySubject } from '../run/index.ts';
+import { editScenario } from '../scenario/index.ts';
+import type { Shortest } from './find.ts';
+import { begin } from './notes.ts';
+import type { Target } from './target.ts';
+
+export interface ExhaustTarget extends Target {
+  /** A fresh model; `forgetful` takes the protocol's word for messages that can do nothing. */
+  makeModel(forgetful: boolean): WorldModel;
+  readonly maxStates: number;
+}
+
+export interface Exhausted {
+  readonly exploration: Exploration<WorldState, number>;
+  /** A message that the protocol calls inert although it has an effect; null: there is none. */
+  readonly falseClaim: string | null;
+  /** The invariant that is violated at the end of the path; null: none is. */
+  readonly violated: string | null;
+  /** The path as an ordinary run. Null too when a schedule cannot repeat it. */
+  readonly shortest: Shortest | null;
+}
+
+export interface ExhaustOptions {
+  readonly isOver: () => boolean;
+  readonly onProgress: (states: number, depth: number) => void;
+}
+
+/** States between two looks at the clock and at signals. */
+const SLICE = 4096;
+
+/** With what the protocol claims to be inert; when that proves false, once more without. */
+export async function exhaust(
+  target: ExhaustTarget,
+  { isOver, onProgress }: ExhaustOptions,
+): Promise<Exhausted> {
+  let falseClaim: string | null = null;
+  for (const forgetful of [true, false]) {
+    const model = target.makeModel(forgetful);
+    const search = new BreadthFirst(model, { maxStates: target.maxStates });
+    let exploration: Exhausted['exploration'] | null = null;
+    while (exploration === null) {
+      exploration = isOver() ? search.stop() : search.advance(SLICE);
+      onProgress(search.distinct, search.levels);
+      // Signals are heard only between turns of the event loop.
+      await setImmediate();
+    }
+    const { violation } = exploration;
+    if (violation !== null) {
+      const violated = model.violationIn(violation.state)?.invariant ?? null;
+      const shortest = violated === null ? null : asRun(target, violation.steps);
+      return { exploration, falseClaim, violated, shortest };
+    }
+    const claim = forgetful ? model.auditInert() : null;
+    if (claim === null) return { exploration, falseClaim, violated: null, shortest: null };
+    falseClaim = claim;
+  }
+  throw new Error('a model without claims makes no false one');
+}
+
+function asRun({ subject, seed }: Target, schedule: readonly unknown[]): Shortest | null {
+  const text = editScenario(subject.text, [
+    { path: ['faults'], value: undefined },
+    { path: ['random_faults'], value: undefined },
+    { path: ['schedule'], value: schedule },
+    { path: ['after_schedule'], value: 'stop' },
+    { path: ['expect'], value: 'violates' },
+  ]);
+  const scheduled = trySubject(text, subject.file, subject.catalogue);
+  if (typeof scheduled === 'string') return null;
+  const { world, failure: refusal, steps } = begin(scheduled, seed);
+  const { violation } = world;
+  if (refusal !== null || violation === null) return null;
+  const failure = { subject, seed, steps, violation, atEnd: false, inTime: false };
+  return { failure, shrunk: null, found: null, lengths: [steps.length] };
+}

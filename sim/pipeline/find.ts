@@ -1,0 +1,74 @@
+/** The whole path up to a shrunk failure: search, shrink, and try further failures if asked. */
+import { BLOCK, type Found } from '../search/index.ts';
+import { failureOf } from './failure.ts';
+import type { Ledger } from './ledger.ts';
+import { lengthOf, minimize, type Minimized, type MinimizeOptions } from './minimize.ts';
+import { search, type SearchOptions } from './search.ts';
+import type { Target } from './target.ts';
+
+export interface FindOptions extends SearchOptions {
+  /** Shrink this many failures of the same invariant and keep the shortest; default 1. */
+  readonly attempts?: number;
+  /** Limits of the shrink; `isOutOfTime` of the search does not apply to it. */
+  readonly shrink?: Pick<MinimizeOptions, 'budget' | 'isOutOfTime' | 'onShrink'>;
+  /** Called when the search has ended and the shrink has not begun. */
+  readonly onSearched?: (ledger: Ledger) => void;
+}
+
+export interface Shortest extends Minimized {
+  /** The run that it was shrunk from; null when that came from a trace. */
+  readonly found: Found | null;
+  /** The lengths of all failures that were shrunk. */
+  readonly lengths: readonly number[];
+}
+
+export async function find(
+  target: Target,
+  options: FindOptions,
+): Promise<{ readonly ledger: Ledger; readonly shortest: Shortest | null }> {
+  const ledger = await search(target, options);
+  options.onSearched?.(ledger);
+  const { found } = ledger;
+  if (found === null) return { ledger, shortest: null };
+  const first = await minimizeFound(target, found, options);
+  const next = Math.floor(found.run / BLOCK) + 1;
+  return { ledger, shortest: await improve(first, target, next, options) };
+}
+
+/**
+ * Searches from `firstBlock` on for other failures of the same invariant, and keeps the shortest.
+ * Removing events cannot undo a detour that a run took; another run may not have taken it.
+ */
+export async function improve(
+  first: Shortest,
+  target: Target,
+  firstBlock: number,
+  options: Omit<FindOptions, 'runs'>,
+): Promise<Shortest> {
+  const { attempts = 1, signal } = options;
+  const { invariant } = first.failure.violation;
+  const lengths = [...first.lengths];
+  // Where one was found there are others: a few times the distance to the first is far enough.
+  const runs = (firstBlock + Math.max(32, 4 * firstBlock) * (attempts - 1)) * BLOCK;
+  let best = first;
+  for (let next = firstBlock; lengths.length < attempts && signal?.aborted !== true;) {
+    const { found } = await search(target, { ...options, firstBlock: next, runs });
+    if (found === null) break;
+    next = Math.floor(found.run / BLOCK) + 1;
+    if (found.violation.invariant !== invariant) continue;
+    const other = await minimizeFound(target, found, options);
+    if (other.shrunk === null) continue;
+    lengths.push(lengthOf(other));
+    if (lengthOf(other) < lengthOf(best)) best = other;
+  }
+  return { ...best, lengths };
+}
+
+async function minimizeFound(
+  { subject }: Target,
+  found: Found,
+  { jobs, signal, shrink }: Omit<FindOptions, 'runs'>,
+): Promise<Shortest> {
+  const minimized = await minimize(failureOf(subject, found), { jobs, signal, ...shrink });
+  return { ...minimized, found, lengths: [lengthOf(minimized)] };
+}

@@ -1,0 +1,55 @@
+/** The violating run of a trace, ready to be shrunk. */
+import type { Violation } from '../engine/index.ts';
+import type { TimedFault } from '../faults/index.ts';
+import { UsageError } from '../io/index.ts';
+import { catalogue } from '../registry/index.ts';
+import { openScenario, subjectOf, type Subject } from '../run/index.ts';
+import { drawnTimeline, editScenario, faultOf, formatProblems } from '../scenario/index.ts';
+import { stepOf, type Trace } from '../trace/index.ts';
+import type { Failure } from './failure.ts';
+import { withoutDrawnFaults } from './fault-model.ts';
+import { hasPrograms } from './target.ts';
+
+/** The scenario that a trace carries. Throws when it cannot be used any more. */
+export async function openTrace({ header }: Trace): Promise<Subject> {
+  const { file, text } = header.scenario;
+  const opened = await openScenario(text, file, catalogue);
+  if (opened.ok) return opened.open;
+  const problems = formatProblems(opened.problems).trimEnd();
+  throw new UsageError(`the scenario in the trace cannot be used here:\n${problems}`);
+}
+
+/** The violating run of a trace; null when nothing is violated in it. */
+export async function failureIn(trace: Trace): Promise<Failure | null> {
+  const { header, events } = trace;
+  const violation = violationOf(trace);
+  if (violation === null) return null;
+  const subject = await openTrace(trace);
+  const atEnd = events.at(-1)?.violation === undefined;
+  const steps = events.map(stepOf);
+  const { seed } = header;
+  return { seed, steps, violation, atEnd, inTime: false, ...withTimelineApart(subject, seed) };
+}
+
+function violationOf({ events, footer }: Trace): Violation | null {
+  // The format knows of a witness that it is plain.
+  return (footer?.violation ?? events.at(-1)?.violation ?? null) as Violation | null;
+}
+
+/** Takes the timeline out of a scenario whose runs are shrunk by their faults. */
+function withTimelineApart(written: Subject, seed: string): Pick<Failure, 'subject' | 'timeline'> {
+  const { faults: entries, allowed_faults: model, schedule, duration } = written.scenario;
+  const subject = withoutDrawnFaults(written);
+  if (schedule.length > 0 || (model === undefined && !hasPrograms(subject))) return { subject };
+  const fixed = entries.flatMap((entry): TimedFault[] => {
+    const { at: atUs, for: forUs } = entry;
+    return atUs === undefined ? [] : [{ atUs, fault: faultOf(entry), ...(forUs && { forUs }) }];
+  });
+  if (fixed.length < entries.length) return { subject };
+  const faults = [...fixed, ...drawnTimeline(written.scenario, seed)];
+  const text = editScenario(subject.text, [{ path: ['faults'], value: undefined }]);
+  return {
+    subject: subjectOf(text, subject.file, subject.catalogue),
+    timeline: { faults: faults.toSorted((a, b) => a.atUs - b.atUs), durationUs: duration },
+  };
+}

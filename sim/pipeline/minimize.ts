@@ -1,0 +1,108 @@
+/** Makes a failure as short as possible. Every entry point shrinks through this file. */
+import { faultModelOf } from '../scenario/index.ts';
+import type { Shrunk } from '../shrink/index.ts';
+import type { Jobs } from '../threads/index.ts';
+import { needsTime, shrinkRequestOf, type Failure } from './failure.ts';
+import { shrinkInThreads, shrinkUntil, type InThreads } from './shrink-threads.ts';
+import { shrinkTimeline } from './shrink-timeline.ts';
+import { caughtFaultFree, caughtInTime } from './standstill.ts';
+import { hasPrograms } from './target.ts';
+
+export interface Minimized {
+  /** With a `timeline`, that is the result; otherwise the steps of `shrunk` are. */
+  readonly failure: Failure;
+  /** Null when the run could not be repeated for shrinking. */
+  readonly shrunk: Shrunk | null;
+}
+
+export interface MinimizeOptions extends Omit<InThreads, 'jobs'> {
+  /** Left out: this thread only. Other threads load the scenario from its text. */
+  readonly jobs?: Jobs | undefined;
+  /** Events that all candidates together may perform in this thread. */
+  readonly budget?: number;
+  /** Asked before each candidate in this thread; true ends the shrink with the best so far. */
+  readonly isOutOfTime?: (() => boolean) | undefined;
+}
+
+/** Some ten seconds. */
+const TIMELINE_BUDGET = { programs: 400_000, protocol: 5_000_000 };
+
+/** Signals are heard only between turns of the event loop. */
+const TURN_MS = 100;
+
+export async function minimize(failure: Failure, options: MinimizeOptions): Promise<Minimized> {
+  const { jobs } = options;
+  const work = minimizing(failure, options);
+  let since = performance.now();
+  for (let next = work.next(); ;) {
+    if (next.done === true) return next.value;
+    if (performance.now() - since >= TURN_MS) {
+      await new Promise((resume) => setImmediate(resume));
+      since = performance.now();
+    }
+    const asked = next.value;
+    if (asked === undefined) next = work.next();
+    else if (jobs === undefined) next = work.next(shrinkHere(asked, options));
+    else next = work.next(await shrinkInThreads(asked, { ...options, jobs }));
+  }
+}
+
+/** The same in this thread and without a pause, for fast-check. */
+export function minimizeNow(failure: Failure, options: MinimizeOptions = {}): Minimized {
+  const work = minimizing(failure, options);
+  for (let next = work.next(); ;) {
+    if (next.done === true) return next.value;
+    next = work.next(next.value === undefined ? undefined : shrinkHere(next.value, options));
+  }
+}
+
+/** The events that are left, or all when nothing could be removed. */
+export function lengthOf({ shrunk, failure }: Minimized): number {
+  return (shrunk ?? failure).steps.length;
+}
+
+/** Yields nothing for a pause, and a failure to have it shrunk by its events. */
+type Work<Result> = Generator<Failure | void, Result, Shrunk | null | void>;
+
+function* minimizing(found: Failure, options: MinimizeOptions): Work<Minimized> {
+  const { subject, timeline } = found;
+  const kind = hasPrograms(subject) ? 'programs' : 'protocol';
+  const model = faultModelOf(subject.scenario);
+  const limits = { budget: options.budget ?? TIMELINE_BUDGET[kind], isOver: () => isOver(options) };
+  const timed = timeline === undefined ? null : yield* shrinkTimeline(found, timeline, limits);
+  if (timed !== null) {
+    // To remove an event is to let its node fall behind, and that is a pause. A report on programs
+    // would name such pauses as if the bug needed them.
+    const mayRemove = model === null || (kind === 'protocol' && model.pause !== undefined);
+    if (!mayRemove || isOver(options) || needsTime(found)) return timed;
+  }
+  const byEvents = yield* shrinkEvents(timed?.failure ?? found, options);
+  if (byEvents === null) return timed ?? { failure: found, shrunk: null };
+  const before = found.steps.length;
+  const replays = byEvents.shrunk.replays + (timed?.shrunk.replays ?? 0);
+  return { ...byEvents, shrunk: { ...byEvents.shrunk, before, replays } };
+}
+
+/** By its events alone, else with the end of all faults, else in time. */
+function* shrinkEvents(
+  { timeline: _, ...found }: Failure,
+  { signal }: MinimizeOptions,
+): Work<{ readonly failure: Failure; readonly shrunk: Shrunk } | null> {
+  for (const failure of [found, caughtFaultFree(found), caughtInTime(found)]) {
+    const shrunk = failure && (yield failure);
+    if (failure && shrunk) return { failure, shrunk };
+    if (signal?.aborted === true) break;
+  }
+  return null;
+}
+
+function shrinkHere(failure: Failure, options: MinimizeOptions): Shrunk | null {
+  const { budget } = options;
+  return shrinkUntil({ ...shrinkRequestOf(failure), ...(budget && { budget }) }, () =>
+    isOver(options),
+  );
+}
+
+function isOver({ signal, isOutOfTime }: MinimizeOptions): boolean {
+  return isOutOfTime?.() === true || signal?.aborted === true;
+}

@@ -1,0 +1,36 @@
+/** Under a fault model a saved run shows every fault: a node that falls behind is paused. */
+import { dueAt, dueBefore, timed, World } from '../engine/index.ts';
+import type { FaultAction, WorldConfig } from '../engine/index.ts';
+import { findOldest, followSteps, wantedOf, type Step } from '../trace/index.ts';
+
+/** The steps with the pauses and resumes that make them a run in timed order. */
+export function withPauses(config: WorldConfig, steps: readonly Step[]): readonly Step[] {
+  if (config.pausable === undefined) return steps;
+  const world = new World(config, timed);
+  const all: Step[] = [];
+  const paused = new Set<number>();
+  const perform = (step: Step) => {
+    all.push(step);
+    followSteps(world, [step]);
+  };
+  const inject = (kind: 'pause' | 'resume', node: number) => {
+    const fault: FaultAction = { kind, nodes: [world.nodeIds[node] as string] };
+    perform({ identity: '', fault });
+  };
+  for (const step of steps) {
+    const wanted = step.fault === undefined ? wantedOf(world, step.identity) : null;
+    if (wanted !== null && paused.delete(wanted.actor)) {
+      if (world.nodes[wanted.actor]?.status === 'paused') inject('resume', wanted.actor);
+    }
+    const event = wanted === null ? null : findOldest(world, wanted, step.nth);
+    const atUs = event === null ? (step.at ?? 0) : dueAt(world, event);
+    const late = atUs > world.now ? dueBefore(world, atUs).map(({ actor }) => actor) : [];
+    for (const node of new Set(late)) {
+      if (node === event?.actor || config.pausable?.[node] !== true) continue;
+      paused.add(node);
+      inject('pause', node);
+    }
+    perform(step);
+  }
+  return all;
+}

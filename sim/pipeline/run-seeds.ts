@@ -1,0 +1,60 @@
+/**
+ * The seeds of a search's runs come from fast-check. The `schedules` arbitrary draws the same ones,
+ * so a seed and a path of fast-check name the same run in a property and on the command line.
+ */
+import * as fc from 'fast-check';
+import { finish, mix, mixString } from '../engine/index.ts';
+import { BLOCK } from '../search/index.ts';
+
+/** What `fc.assert` needs to begin at a run. */
+export interface FastCheckPlace {
+  readonly seed: number;
+  /** Null when there is no such run. */
+  readonly path: string | null;
+}
+
+export function drawRunSeed(random: fc.Random): number {
+  return random.nextInt(0, 0x7fff_ffff);
+}
+
+/** fast-check takes 32-bit integers only. */
+export function integerSeed(seed: string): number {
+  const number = Number(seed);
+  return Number.isInteger(number) && Math.abs(number) < 0x8000_0000
+    ? number
+    : finish(mixString(0x6663, seed));
+}
+
+/** Each block is a check of its own, because fast-check needs n steps to skip to its nth value. */
+export function fastCheckPlace(searchSeed: string, run: number): FastCheckPlace {
+  const block = Math.floor(run / BLOCK);
+  const first = integerSeed(searchSeed);
+  return { seed: block === 0 ? first : finish(mix(first, block)), path: String(run % BLOCK) };
+}
+
+export function drawnRunSeeds(searchSeed: string): (run: number) => number {
+  let [block, seeds] = [-1, [] as number[]];
+  return (run) => {
+    if (Math.floor(run / BLOCK) !== block) {
+      block = Math.floor(run / BLOCK);
+      seeds = fc.sample(runSeeds, { seed: fastCheckPlace(searchSeed, run).seed, numRuns: BLOCK });
+    }
+    return seeds[run % BLOCK] as number;
+  };
+}
+
+class RunSeeds extends fc.Arbitrary<number> {
+  generate(random: fc.Random): fc.Value<number> {
+    return new fc.Value(drawRunSeed(random), undefined);
+  }
+
+  canShrinkWithoutContext(_value: unknown): _value is number {
+    return false;
+  }
+
+  shrink(): fc.Stream<fc.Value<number>> {
+    return fc.Stream.nil();
+  }
+}
+
+const runSeeds = new RunSeeds();

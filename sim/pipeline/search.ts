@@ -1,0 +1,117 @@
+/** Runs the blocks of a search, on several threads if asked, until a run fails. */
+import { RunError, UsageError } from '../io/index.ts';
+import { BLOCK, playBatch } from '../search/index.ts';
+import type { Exploration, IsWanted, Probe, Search } from '../search/index.ts';
+import { inOrder, type Jobs, type Perform, type Task } from '../threads/index.ts';
+import { Ledger } from './ledger.ts';
+import { reopen, sourceOf, type SubjectSource } from './reopen.ts';
+import { searchFor, type Target } from './target.ts';
+
+export interface SearchOptions {
+  /** The number of the run before which the search ends; it may be Infinity. */
+  readonly runs: number;
+  /** The first block to run; default 0. */
+  readonly firstBlock?: number;
+  /** Left out: this thread only. Other threads load the scenario from its text. */
+  readonly jobs?: Jobs;
+  readonly signal?: AbortSignal;
+  /** Whether the time for the search is used up. The first run is completed regardless. */
+  readonly isOutOfTime?: () => boolean;
+  /** Called after each block. */
+  readonly onProgress?: (ledger: Ledger) => void;
+  /** `part`: the runs that the dead worker had taken, which this thread repeats. */
+  readonly onDeath?: (why: string, part: string | null) => void;
+  /** Hears of each run in this thread, and says whether its violation ends the search. */
+  readonly isWanted?: IsWanted;
+  /** More probes for the runs in this thread. */
+  readonly probes?: readonly Probe[];
+}
+
+interface Input extends Omit<Target, 'subject'> {
+  readonly subject: SubjectSource;
+  readonly firstBlock: number;
+  readonly runs: number;
+}
+
+/** How many runs a search has when it is given no budget. */
+export const DEFAULT_RUNS = 20_000;
+
+const oneThread: Jobs = { threads: 1, isLazy: true };
+
+/** The lowest failing run is the ledger's `found`, for any number of threads. */
+export async function search(target: Target, options: SearchOptions): Promise<Ledger> {
+  const { runs, firstBlock = 0, jobs = oneThread, signal, isOutOfTime, probes = [] } = options;
+  const input = { ...target, subject: sourceOf(target.subject), firstBlock, runs };
+  const own = searchFor(target);
+  const isOver = (hasRun = true) =>
+    signal?.aborted === true || (hasRun && isOutOfTime?.() === true);
+  const withProbes = { ...own, probes: [...(own.probes ?? []), ...probes] };
+  const blocks = inOrder(task, input, {
+    count: Math.max(0, Math.ceil(runs / BLOCK) - firstBlock),
+    jobs,
+    perform: blockRunner(withProbes, input, isOver, options.isWanted),
+    isOver,
+    onDeath(why, index) {
+      const [from, to] = rangeOf(input, index ?? 0);
+      const part = `runs ${from} to ${to - 1} of seed ${target.seed}`;
+      options.onDeath?.(why, index === null ? null : part);
+    },
+  });
+  const ledger = new Ledger();
+  for await (const block of blocks) {
+    ledger.take(block);
+    options.onProgress?.(ledger);
+    if (ledger.found !== null) break;
+  }
+  return ledger;
+}
+
+/** @public A part is a block. */
+export const task: Task<Input, Exploration> = {
+  module: 'sim/pipeline/search.ts',
+  open: async (input) =>
+    blockRunner(searchFor({ ...input, subject: await reopen(input.subject) }), input),
+};
+
+/** The runs of a part: [from, to). */
+function rangeOf({ firstBlock, runs }: Input, index: number): readonly [number, number] {
+  const from = (firstBlock + index) * BLOCK;
+  return [from, Math.min(from + BLOCK, runs)];
+}
+
+/** Signals are heard only between turns of the event loop. */
+const TURN_MS = 100;
+
+function blockRunner(
+  search: Search,
+  input: Input,
+  isOver: (hasRun: boolean) => boolean = () => false,
+  isWanted: IsWanted = () => true,
+): Perform<Exploration> {
+  return async (index, tick) => {
+    const [from, to] = rangeOf(input, index);
+    let next = from;
+    // After an interruption this thread is asked for the blocks that workers have left undone.
+    const end = index > 0 && isOver(true) ? from : to;
+    const playing = playBatch(search, from, end, (run, violation) => {
+      next = run + 1;
+      return isWanted(run, violation);
+    });
+    try {
+      for (let since = performance.now(); ;) {
+        const { done, value } = playing.next(!isOver(next > 0));
+        if (done === true) return value;
+        tick();
+        if (performance.now() - since < TURN_MS) continue;
+        await new Promise((resume) => setImmediate(resume));
+        since = performance.now();
+      }
+    } catch (error) {
+      if (error instanceof UsageError) throw error;
+      const where = input.hasConsecutiveSeeds
+        ? `seed ${search.runSeedOf?.(next)}`
+        : `${input.subject.file}, seed ${input.seed}, run ${next + 1}`;
+      throw new RunError(error, where);
+    }
+  };
+}

@@ -1,0 +1,54 @@
+/** The result of a search as data: what `schism search --json` prints and `search()` returns. */
+import { blockArmOf } from '../search/index.ts';
+import type { Ledger } from './ledger.ts';
+import { fastCheckPlace, integerSeed, type FastCheckPlace } from './run-seeds.ts';
+import type { Saved } from './save.ts';
+import { searchFor, type Target } from './target.ts';
+
+interface Result {
+  readonly ledger: Ledger;
+  readonly saved: Saved | null;
+  readonly isInterrupted: boolean;
+}
+
+/** The help of `schism search` describes the fields. */
+export function summaryOf(
+  target: Target & { readonly file: string },
+  { ledger, saved, isInterrupted }: Result,
+) {
+  const none = isInterrupted ? 'interrupted' : 'none';
+  return {
+    scenario: target.file,
+    outcome: saved === null ? none : 'violated',
+    seed: target.seed,
+    runs: ledger.runs,
+    events: ledger.events,
+    states: ledger.states.size,
+    arms: Object.fromEntries(ledger.arms),
+    probes: Object.fromEntries(ledger.probes),
+    fastCheck: placeInFastCheck(target, ledger),
+    // A released field: no block is lost, because a dead worker's block is run again.
+    lost: [],
+    found: saved && {
+      run: saved.found?.run ?? 0,
+      strategy: saved.found?.arm ?? '',
+      invariant: saved.violation.invariant,
+      message: saved.violation.message,
+      expected: saved.isExpected,
+      events: saved.found?.steps.length ?? 0,
+      shrunkEvents: saved.shrunk?.steps.length ?? null,
+      minimal: saved.shrunk?.isMinimal ?? false,
+      replays: saved.shrunk?.replays ?? 0,
+      scenario: saved.paths?.scenario ?? null,
+      trace: saved.paths?.trace ?? null,
+    },
+  };
+}
+
+/** A run of a strategy that has a whole block depends on its number, which no arbitrary knows. */
+function placeInFastCheck(target: Target, { found }: Ledger): FastCheckPlace {
+  if (found !== null && blockArmOf(searchFor(target).portfolio, found.run) === undefined) {
+    return fastCheckPlace(target.seed, found.run);
+  }
+  return { seed: integerSeed(target.seed), path: null };
+}

@@ -1,0 +1,51 @@
+/** Copies the rules of a test into a module, so that a saved scenario can evaluate them. */
+import { runInNewContext } from 'node:vm';
+import { transform } from 'esbuild';
+
+type Rules = Readonly<Record<string, (...given: never[]) => unknown>>;
+
+export interface RulesModule {
+  readonly text: string;
+  /** The names of the exports that have a rule. */
+  readonly exported: readonly string[];
+  /** The titles of the rules that use variables of their file, and so were not copied. */
+  readonly left: readonly string[];
+}
+
+/** `groups`: the rules by the name of their export. */
+export async function rulesModule(
+  groups: Readonly<Record<string, Rules>>,
+  from: string,
+): Promise<RulesModule> {
+  const lines = [`// A copy of rules in ${JSON.stringify(from)}, for the scenario beside it.`];
+  const [exported, left]: [string[], string[]] = [[], []];
+  for (const [name, rules] of Object.entries(groups)) {
+    const entries: string[] = [];
+    for (const [title, rule] of Object.entries(rules)) {
+      const source = await selfContained(String(rule));
+      if (source === null) left.push(title);
+      else entries.push(`  ${JSON.stringify(title)}: ${source},`);
+    }
+    if (entries.length === 0) continue;
+    exported.push(name);
+    lines.push(`export const ${name} = {`, ...entries, '};');
+  }
+  return { text: `${lines.join('\n')}\n`, exported, left };
+}
+
+const FREE = '__schism_free_variable__';
+
+/** The function as an expression; null when it uses a name that is neither its own nor built in. */
+async function selfContained(source: string): Promise<string | null> {
+  const builtIn = runInNewContext('Object.getOwnPropertyNames(globalThis)') as string[];
+  const words = source.match(/[\p{ID_Start}$_][\p{ID_Continue}$]*/gu) ?? [];
+  const names = words.filter((word) => word === 'globalThis' || !builtIn.includes(word));
+  // esbuild replaces a name only where no declaration binds it.
+  const define = Object.fromEntries(names.map((name) => [name, FREE]));
+  // A method, `rule(programs) {}`, is no expression by itself.
+  for (const expression of [source, `Object.values({ ${source} })[0]`]) {
+    const result = await transform(`export default (${expression});`, { define }).catch(() => null);
+    if (result !== null) return result.code.includes(FREE) ? null : expression;
+  }
+  return null;
+}

@@ -1,0 +1,106 @@
+/** The fault model as users write it: in a scenario, in `simulate`, and behind `--faults`. */
+import { z } from 'zod';
+import { nodeName } from '../engine/index.ts';
+import { faultNames, isOnLinks, type FaultModel, type FaultName } from '../faults/index.ts';
+import type { Located, Path } from './check/issues.ts';
+import { hostNames } from './schema/programs.ts';
+import { hint } from './suggest.ts';
+
+const targetName = z.string().describe('A program, one of its hosts, or a node.');
+const kindName = z.string().meta({ description: 'A kind of fault.', examples: [...faultNames] });
+
+export const statedFaults = z
+  .union(
+    [
+      z.array(kindName),
+      z.record(
+        z.string(),
+        z
+          .union([z.boolean(), targetName, z.array(targetName)], {
+            error: 'expected true, or the programs or nodes that this kind may hit',
+          })
+          .describe('The programs or nodes that this kind may hit; true: all of them.'),
+      ),
+    ],
+    { error: 'expected kinds of faults, [kill, pause], or { kill: [worker], pause: true }' },
+  )
+  .describe(
+    'The fault model: the only faults that a search may inject. Either kinds, [kill, partition], ' +
+      'or kinds with what they may hit, { kill: [worker], partition: true }.',
+  );
+
+export type StatedFaults = z.output<typeof statedFaults>;
+
+/** Whether the value of `faults` is a fault model rather than a timeline. */
+export function isFaultModel(faults: unknown): boolean {
+  if (Array.isArray(faults)) {
+    return faults.length > 0 && faults.every((one) => typeof one === 'string');
+  }
+  return typeof faults === 'object' && faults !== null && !('at' in faults || 'when' in faults);
+}
+
+/** What faults can hit: programs, or `nodes` nodes of a protocol with so many `versions`. */
+export interface Cluster {
+  readonly programs?:
+    | Readonly<Record<string, { readonly count?: number; readonly next?: readonly string[] }>>
+    | undefined;
+  readonly nodes: number;
+  readonly versions?: number | undefined;
+}
+
+/** The model by node names, without the kinds that cannot happen, and all mistakes in it. */
+export function resolveFaults(
+  stated: StatedFaults,
+  cluster: Cluster,
+  path: Path = [],
+): { readonly model: FaultModel; readonly problems: Located[] } {
+  const { programs = {} } = cluster;
+  const nodes = nodesOf(cluster);
+  const known = [...new Set([...Object.keys(programs), ...nodes])];
+  const model: Record<string, readonly string[]> = {};
+  const problems: Located[] = [];
+  const impossible: Located[] = [];
+  const entries = Array.isArray(stated)
+    ? stated.map((kind, i) => ({ kind, place: [...path, i], targets: true }))
+    : Object.entries(stated).map(([kind, targets]) => ({ kind, place: [...path, kind], targets }));
+  for (const { kind, place, targets } of entries) {
+    const names = typeof targets === 'boolean' ? (targets ? nodes : []) : [targets].flat();
+    const hosts = names.flatMap((name, i) => {
+      if (Object.hasOwn(programs, name)) return hostNames({ [name]: programs[name] ?? {} });
+      if (nodes.includes(name)) return [name];
+      const what = cluster.programs === undefined ? 'node' : 'program';
+      const message = `there is no ${what} "${name}"${hint(name, known, 'there are')}`;
+      problems.push({ path: Array.isArray(targets) ? [...place, i] : place, at: 'value', message });
+      return [];
+    });
+    if (!faultNames.includes(kind as FaultName)) {
+      const near = hint(kind, faultNames);
+      const advice = near.startsWith(';') ? near : ` (there are: ${faultNames.join(', ')})`;
+      problems.push({ path: place, at: 'key', message: `there is no fault "${kind}"${advice}` });
+    } else if (hosts.length > 0) {
+      const able = kind === 'upgrade' ? hosts.filter((host) => hasUpgrade(host, cluster)) : hosts;
+      const why = whyImpossible(kind as FaultName, able, nodes);
+      if (why === null) model[kind] = nodes.filter((node) => able.includes(node));
+      else impossible.push({ path, at: 'value', message: `${kind} ${why}` });
+    }
+  }
+  // A test in which none of its faults can happen would pass for ever.
+  if (Object.keys(model).length === 0) problems.push(...impossible);
+  return { model, problems };
+}
+
+export function nodesOf({ programs, nodes }: Cluster): string[] {
+  return programs ? hostNames(programs) : Array.from({ length: nodes }, (_, i) => nodeName(i));
+}
+
+function hasUpgrade(host: string, { programs, versions = 1 }: Cluster): boolean {
+  if (programs === undefined) return versions > 1;
+  return Object.entries(programs).some(
+    ([name, one]) => (one.next ?? []).length > 0 && hostNames({ [name]: one }).includes(host),
+  );
+}
+
+function whyImpossible(kind: FaultName, hosts: readonly string[], nodes: readonly string[]) {
+  if (hosts.length === 0) return "needs a program with a later version: next: ['./new.ts']";
+  return isOnLinks(kind) && nodes.length === 1 ? 'needs two machines' : null;
+}

@@ -1,0 +1,280 @@
+/** The faults that an untimed strategy can choose from at each step. */
+import { ChoiceClass, choiceClasses, eventIdentity } from '../engine/index.ts';
+import type { Bounds, Choices, FaultAction, PendingEvent, World } from '../engine/index.ts';
+import { cutsInForce, liarsOf, lieAbout, liesAbout, permits } from '../faults/index.ts';
+import type { Fault, RequestFault } from '../faults/index.ts';
+import { cutAt, cuts } from './cuts.ts';
+import { ProcessFaults } from './process-faults.ts';
+import type { Scope } from './scope.ts';
+
+/** What a byzantine node may do beside lying in a message. */
+const LIAR_FAULTS = ['amnesia', 'twin'] as const;
+type LiarFaultKind = (typeof LIAR_FAULTS)[number];
+
+/** Offers the faults that a scope still allows, and withholds what it does not. */
+export class ScopedBounds implements Bounds {
+  private readonly scope: Scope;
+  private readonly spreadsRequests: boolean;
+  private readonly budgets = new Int32Array(choiceClasses);
+  private inherited: Int32Array | null = null;
+  /** Whether a plain `put` is among the requests: not where clients write, nor without leaders. */
+  private hasPut = true;
+  /** Nobody ever leads: requests go to anyone, and only what the protocol names. */
+  private isLeaderless = false;
+  private isCut = false;
+  /** The nodes that are up and may crash. */
+  private up: number[] = [];
+  private down: number[] = [];
+  private readonly processes: ProcessFaults;
+  /** The cuts that the fault model allows, by number; null: all. */
+  private allowedCuts: readonly number[] | null = null;
+  private mayLose = true;
+  /** The messages that may be lost; behind them come connections that may break. */
+  private messages = 0;
+  /** Byzantine nodes that are up. */
+  private liars: number[] = [];
+  private epochs: number[] = [];
+  /** The epochs that each has entered, in their order, and with which events. */
+  private entered: { readonly epoch: number; readonly since: number }[][] = [];
+  private leads: boolean[] = [];
+  /** How many believe to lead. */
+  leaders = 0;
+
+  /** `spreadsRequests`: over all nodes, and over keys, so that a write hides no lost one. */
+  constructor(scope: Scope, spreadsRequests = false) {
+    this.spreadsRequests = spreadsRequests;
+    this.scope = scope;
+    this.processes = new ProcessFaults((fault) => this.permits(fault));
+  }
+
+  begin(world: World): void {
+    const { scope, budgets, inherited } = this;
+    budgets.fill(0);
+    budgets[ChoiceClass.client] = scope.operations;
+    budgets[ChoiceClass.crash] = scope.crashes;
+    budgets[ChoiceClass.drop] = scope.drops;
+    budgets[ChoiceClass.duplicate] = scope.duplicates;
+    budgets[ChoiceClass.partition] = scope.partitions;
+    budgets[ChoiceClass.lie] = scope.lies;
+    this.keepToModel(world);
+    // In the middle of a run somebody may lead who did not at its start.
+    if (inherited === null) this.isLeaderless = isLeaderless(world);
+    else budgets.set(inherited);
+    this.inherited = null;
+    this.hasPut = world.clients.length === 0 && (world.protocol.takesPuts ?? !this.isLeaderless);
+    this.leaders = 0;
+    this.epochs = world.nodes.map(() => 0);
+    this.entered = world.nodes.map(() => []);
+    this.leads = world.nodes.map(() => false);
+    this.lookAtAll(world);
+  }
+
+  /** What is left of each budget, by class. */
+  get left(): Int32Array {
+    return this.budgets.slice();
+  }
+
+  /** The next run goes on from a copy of a world in which so much was left. */
+  goOnWith(left: Int32Array): void {
+    this.inherited = left;
+  }
+
+  afterEvent(world: World, actor: number): void {
+    if (actor < 0) this.lookAtAll(world);
+    else if (actor < this.leads.length) this.lookAt(world, actor);
+  }
+
+  /** Whether a message comes out of a later epoch to a node that believes to lead. */
+  isNewsToLeader({ from, actor, cause }: PendingEvent): boolean {
+    const { leads, epochs, entered } = this;
+    if (leads[actor] !== true || from < 0 || from >= epochs.length) return false;
+    const later = entered[from]?.find(({ epoch }) => epoch > (epochs[actor] as number));
+    return later !== undefined && cause >= later.since;
+  }
+
+  isFromLeader({ from }: PendingEvent): boolean {
+    return this.leads[from] === true;
+  }
+
+  mayFire(node: number): boolean {
+    return this.leads[node] === true || (this.epochs[node] as number) < this.scope.maxEpoch;
+  }
+
+  mayInvoke(): boolean {
+    return (this.budgets[ChoiceClass.client] as number) > 0;
+  }
+
+  count(choiceClass: ChoiceClass, messages: number): number {
+    const { budgets, up, processes } = this;
+    switch (choiceClass) {
+      case ChoiceClass.client:
+        if ((budgets[choiceClass] as number) === 0) return 0;
+        return this.leaders * this.kinds;
+      case ChoiceClass.restart:
+        return this.down.length;
+      case ChoiceClass.heal:
+        return this.isCut ? 1 : 0;
+      case ChoiceClass.crash:
+        return (budgets[choiceClass] as number) === 0 ? 0 : up.length + processes.ends.length;
+      case ChoiceClass.drop:
+        this.messages = this.mayLose ? messages : 0;
+        return (budgets[choiceClass] as number) === 0 ? 0 : this.messages + processes.breaks;
+      case ChoiceClass.duplicate:
+        return (budgets[choiceClass] as number) === 0 ? 0 : messages;
+      case ChoiceClass.partition:
+        if (this.isCut || (budgets[choiceClass] as number) === 0) return 0;
+        return this.allowedCuts?.length ?? cuts(this.leads.length);
+      case ChoiceClass.lie:
+        if ((budgets[choiceClass] as number) === 0) return 0;
+        return messages * liesAbout + this.liars.length * LIAR_FAULTS.length;
+      default:
+        return 0;
+    }
+  }
+
+  fault(world: World, choiceClass: ChoiceClass, index: number, choices: Choices): FaultAction {
+    return this.faultOf(world, choiceClass, index, choices);
+  }
+
+  nodeOf(choiceClass: ChoiceClass, index: number, choices: Choices): number {
+    switch (choiceClass) {
+      case ChoiceClass.restart:
+        return this.down[index] as number;
+      case ChoiceClass.crash:
+        return this.up[index] ?? this.processes.ends[index - this.up.length]?.node ?? -1;
+      case ChoiceClass.drop:
+        return index < this.messages ? choices.message(index).actor : -1;
+      case ChoiceClass.duplicate:
+        return choices.repeatable(index).actor;
+      case ChoiceClass.lie:
+        return this.lieAt(index, choices)?.actor ?? this.liarFaultAt(index, choices)[1];
+      case ChoiceClass.client:
+        return this.leaderAt(this.placeOf(index));
+      default:
+        return -1;
+    }
+  }
+
+  taken(choiceClass: ChoiceClass): void {
+    if ((this.budgets[choiceClass] as number) > 0) (this.budgets[choiceClass] as number)--;
+  }
+
+  private permits(fault: Fault): boolean {
+    const { faults } = this.scope;
+    return faults === undefined || permits(faults, fault);
+  }
+
+  private keepToModel({ nodeIds }: World): void {
+    const { faults } = this.scope;
+    if (faults === undefined) return;
+    // Any message can be chosen, so the model must allow the fault on all links.
+    this.mayLose = faults.loss?.length === nodeIds.length;
+    if (faults.duplicate?.length !== nodeIds.length) this.budgets[ChoiceClass.duplicate] = 0;
+    this.allowedCuts ??= Array.from({ length: cuts(nodeIds.length) }, (_, i) => i).filter((i) =>
+      permits(faults, cutAt(nodeIds, i)),
+    );
+  }
+
+  private faultOf(world: World, choiceClass: ChoiceClass, index: number, choices: Choices): Fault {
+    switch (choiceClass) {
+      case ChoiceClass.restart:
+        return { kind: 'restart', nodes: [world.nodeIds[this.down[index] as number] as string] };
+      case ChoiceClass.crash: {
+        const { up, processes } = this;
+        const node = world.nodeIds[up[index] ?? -1];
+        if (node === undefined) return processes.end(world, index - up.length);
+        return { kind: 'crash', nodes: [node] };
+      }
+      case ChoiceClass.drop:
+        if (index >= this.messages) return this.processes.break(index - this.messages);
+        return { kind: 'lose', message: eventIdentity(world, choices.message(index)) };
+      case ChoiceClass.duplicate:
+        return { kind: 'repeat', message: eventIdentity(world, choices.repeatable(index)) };
+      case ChoiceClass.partition:
+        return cutAt(world.nodeIds, this.allowedCuts?.[index] ?? index);
+      case ChoiceClass.lie: {
+        const message = this.lieAt(index, choices);
+        if (message !== null) return lieAbout(world, liarsOf(world), message, index % liesAbout);
+        const [kind, node] = this.liarFaultAt(index, choices);
+        return { kind, nodes: [world.nodeIds[node] as string] };
+      }
+      case ChoiceClass.client: {
+        const node = world.nodeIds[this.leaderAt(this.placeOf(index))] as string;
+        return { kind: 'request', node, command: this.commandAt(index) };
+      }
+      default:
+        return { kind: 'heal', what: 'partitions' };
+    }
+  }
+
+  /** The message that a lie is about; null: the index means amnesia or a twin. */
+  private lieAt(index: number, choices: Choices): PendingEvent | null {
+    return choices.fromLiars()[Math.floor(index / liesAbout)] ?? null;
+  }
+
+  private liarFaultAt(index: number, choices: Choices): readonly [LiarFaultKind, number] {
+    const place = index - choices.fromLiars().length * liesAbout;
+    const node = this.liars[Math.floor(place / LIAR_FAULTS.length)] as number;
+    return [LIAR_FAULTS[place % LIAR_FAULTS.length] as LiarFaultKind, node];
+  }
+
+  /** A `put`, where it is one of them, and what else there is to ask. */
+  private get kinds(): number {
+    return (this.hasPut ? 1 : 0) + this.scope.requests.length;
+  }
+
+  /** Which leader a request goes to: all kinds for the first, then all for the next. */
+  private placeOf(index: number): number {
+    return Math.floor(index / this.kinds);
+  }
+
+  private commandAt(index: number): RequestFault['command'] {
+    const { requests, operations } = this.scope;
+    const kind = (index % this.kinds) + (this.hasPut ? 0 : 1);
+    const value = operations - (this.budgets[ChoiceClass.client] as number);
+    const key = 'xyzw'.charAt(this.spreadsRequests ? value % 4 : 0);
+    return requests[kind - 1] ?? { type: 'put', key, value };
+  }
+
+  private lookAtAll(world: World): void {
+    this.isCut = cutsInForce(world).length > 0;
+    this.up = [];
+    this.down = [];
+    this.liars = [];
+    for (const { id, index, status } of world.nodes) {
+      if (status === 'up' && world.isByzantine(index)) this.liars.push(index);
+      if (status === 'up' && this.permits({ kind: 'crash', nodes: [id] })) this.up.push(index);
+      else if (status === 'down') this.down.push(index);
+      this.lookAt(world, index);
+    }
+    this.processes.lookAtAll(world);
+  }
+
+  private lookAt(world: World, node: number): void {
+    this.processes.lookAt(world, node);
+    const state = world.nodes[node]?.state ?? null;
+    const seen = state === null ? null : world.protocol.observe(state);
+    const leads = seen !== null && (seen.leads || this.isLeaderless || this.spreadsRequests);
+    const epoch = seen?.epoch ?? 0;
+    if (epoch !== this.epochs[node]) {
+      this.entered[node]?.push({ epoch, since: world.eventIndex });
+    }
+    this.epochs[node] = epoch;
+    if (leads === this.leads[node]) return;
+    this.leads[node] = leads;
+    this.leaders += leads ? 1 : -1;
+  }
+
+  private leaderAt(index: number): number {
+    let rest = index;
+    let node = this.leads.indexOf(true);
+    while (rest-- > 0) node = this.leads.indexOf(true, node + 1);
+    return node;
+  }
+}
+
+/** Logs have leaders, if not at every moment; who is down does not say. */
+export function isLeaderless({ nodes, protocol }: World): boolean {
+  const seen = nodes.flatMap(({ state }) => (state === null ? [] : protocol.observe(state)));
+  return seen.length > 0 && seen.every(({ leads, log }) => !leads && log === null);
+}

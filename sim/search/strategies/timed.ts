@@ -1,0 +1,113 @@
+/** What the strategies `timelines` and `aimed` share: timed runs as long as the scenario says. */
+import { endingIn, isEventual, run, timed, type World } from '../../engine/index.ts';
+import type { Draw, FaultModel, FaultName, TimedFault } from '../../faults/index.ts';
+import { pick } from '../../faults/index.ts';
+import type { Arm, Played, SearchContext, Watch } from '../arm.ts';
+import { isLeaderless } from '../bounds.ts';
+import { Chance } from '../chance.ts';
+
+/** What is known of a timed run before its world is made. */
+export interface Setting {
+  readonly model: FaultModel;
+  readonly nodes: readonly string[];
+  readonly durationUs: number;
+  readonly maxEvents: number;
+  /** Something must come true after the faults, so every run needs its full duration. */
+  readonly needsEnd: boolean;
+  /** Requests for a leader, where no client makes any. */
+  drawRequests(withinUs: number, draw: Draw): TimedFault[];
+}
+
+export interface TimedRun {
+  readonly context: SearchContext;
+  readonly setting: Setting;
+  readonly worldSeed: string;
+  readonly draw: Draw;
+  readonly watch: Watch | undefined;
+}
+
+/** Events between two chances to abandon a run. */
+export const SLICE = 512;
+
+/** What the fully asynchronous model has, beside the clocks and disks that `swarm` disturbs. */
+const ofProtocols: readonly FaultName[] = ['crash', 'pause'];
+const ofLinks: readonly FaultName[] = ['partition', 'one-way', 'loss', 'delay'];
+
+export function timedArm(
+  name: string,
+  source: string,
+  play: (run: TimedRun) => Generator<void, Played, void>,
+): Arm {
+  return {
+    name,
+    source,
+    begin(context) {
+      const setting = settingOf(context);
+      const inSlices = (number: number, watch?: Watch) => {
+        const chance = new Chance(context.seedOf(number));
+        const draw = (bound: number) => chance.below(bound);
+        return play({ context, setting, worldSeed: context.timedSeedOf(number), draw, watch });
+      };
+      return { inSlices, run: (number, watch) => drain(inSlices(number, watch)) };
+    },
+  };
+}
+
+/** The result of a generator whose pauses are of no use to the caller. */
+export function drain<Result>(slices: Generator<void, Result, void>): Result {
+  for (;;) {
+    const { done, value } = slices.next();
+    if (done === true) return value;
+  }
+}
+
+/** Runs the world in timed order until `untilUs`, or until it has had `maxEvents`. */
+export function* runUntil(world: World, untilUs: number, maxEvents: number): Generator<void, void> {
+  for (let left; (left = maxEvents - world.counters.events) > 0;) {
+    if (run(world, { untilUs, maxEvents: Math.min(left, SLICE) }).reason !== 'events') return;
+    yield;
+  }
+}
+
+const settings = new WeakMap<SearchContext, Setting>();
+
+function settingOf(context: SearchContext): Setting {
+  const known = settings.get(context);
+  if (known !== undefined) return known;
+  const { scope } = context;
+  const world = context.copy(0, timed);
+  const { protocol, clients, config, nodeIds } = world;
+  const hasPut = clients.length === 0 && (protocol.takesPuts ?? !isLeaderless(world));
+  const node = isLeaderless(world) ? '{any}' : '{leader}';
+  const setting: Setting = {
+    model: scope.faults ?? asynchronousModel(world),
+    nodes: nodeIds,
+    ...(scope.timed ?? { durationUs: config.lastsUs ?? 10_000_000, maxEvents: 100_000 }),
+    // `programs/comes-back` needs only a second, and every program has it.
+    needsEnd:
+      config.invariants.some(isEventual) ||
+      endingIn(world).some((id) => !id.startsWith('programs/')),
+    drawRequests(withinUs, draw) {
+      if (!hasPut && scope.requests.length === 0) return [];
+      return Array.from({ length: 2 * scope.operations }, (_, value) => {
+        const put = { type: 'put', key: 'xyzw'.charAt(value % 4), value };
+        const command = pick(draw, [...(hasPut ? [put] : []), ...scope.requests]);
+        const atUs = 1000 * draw(Math.ceil(withinUs / 1000));
+        return { atUs, fault: { kind: 'request', node, command } };
+      });
+    },
+  };
+  settings.set(context, setting);
+  return setting;
+}
+
+function asynchronousModel({ nodeIds, protocol }: World): FaultModel {
+  const isLinked = nodeIds.length > 1;
+  const kinds = [
+    ...ofProtocols,
+    ...(isLinked ? ofLinks : []),
+    ...(protocol.onKill === undefined ? [] : ['kill']),
+    ...(isLinked && protocol.streams !== undefined ? ['break'] : []),
+  ];
+  return Object.fromEntries(kinds.map((kind) => [kind, nodeIds]));
+}

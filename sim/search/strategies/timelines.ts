@@ -1,0 +1,32 @@
+/** Timed runs with one to five faults at random times, drawn before the run begins. */
+import { drawTimeline, FAULTY_SHARE } from '../../faults/index.ts';
+import { runUntil, timedArm } from './timed.ts';
+
+/** Three runs of four have their faults within this share of the usual time, and cost less. */
+const QUICK = 0.3;
+
+export const timelines = timedArm(
+  'timelines',
+  'random fault timelines; Groce et al., Swarm testing, ISSTA 2012',
+  function* ({ context, setting, worldSeed, draw, watch }) {
+    const { model, nodes, needsEnd, maxEvents } = setting;
+    const share = Object.keys(model).length > 0 && draw(4) > 0 ? QUICK : 1;
+    const withinUs = setting.durationUs * FAULTY_SHARE * share;
+    const faults = [
+      ...drawTimeline(model, nodes, withinUs, draw),
+      ...setting.drawRequests(withinUs, draw),
+    ].toSorted((a, b) => a.atUs - b.atUs);
+    const durationUs = Math.ceil(setting.durationUs * (needsEnd ? 1 : share));
+    const timeline = { faults, durationUs };
+    const world = context.withTimeline(worldSeed, timeline);
+    watch?.(world);
+    yield* runUntil(world, durationUs, maxEvents);
+    return {
+      events: world.counters.events,
+      violation: world.violation,
+      world,
+      worldSeed,
+      timeline,
+    };
+  },
+);

@@ -1,0 +1,11 @@
+/** Lists with less in them: nothing, half, and each without one item. */
+export function* fewer<T>(list: readonly T[]): Generator<readonly T[]> {
+  if (list.length === 0) return;
+  yield [];
+  const half = list.length >> 1;
+  if (half > 0) {
+    yield list.slice(0, half);
+    yield list.slice(half);
+  }
+  if (list.length > 2) for (let i = list.length - 1; i >= 0; i--) yield list.toSpliced(i, 1);
+}

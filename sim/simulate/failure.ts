@@ -1,0 +1,92 @@
+/** Saves the failure of a `simulate` test, and makes the error that the test fails with. */
+import { basename, relative } from 'node:path';
+import { plainStyle, table, UsageError, writeWhole } from '../io/index.ts';
+import { lengthOf, save, stemOf, type Place, type Shortest } from '../pipeline/index.ts';
+import { rulesModule } from '../programs/index.ts';
+import { causeText, keptText, shrinkText } from '../report/index.ts';
+import { subjectOf, type Subject } from '../run/index.ts';
+import { editScenario } from '../scenario/index.ts';
+import { SimulationError, type FoundCost } from './error.ts';
+import type { CheckedOptions } from './options.ts';
+
+export const MORE_TIME =
+  "For more, set time: '30s', and raise the timeout of the test: test(name, fn, 40_000)";
+
+interface Test {
+  readonly options: CheckedOptions;
+  readonly caller: string | null;
+  readonly runSeed: number;
+  readonly runs: number;
+  readonly cpuMs: number;
+}
+
+export async function failureError(shortest: Shortest, test: Test): Promise<SimulationError> {
+  const { caller, runSeed, runs, cpuMs } = test;
+  const notes: string[] = [];
+  const style = plainStyle(notes);
+  const place = { name: fileNameOf(caller, runSeed), out: undefined };
+  const subject = await namingTest(shortest.failure.subject, test, place);
+  const failure = { ...shortest.failure, subject };
+  const saved = save({ ...shortest, failure }, subject, place, style);
+  const message = [
+    causeText(saved, style),
+    shrinkText(saved),
+    saved.shrunk?.isMinimal === false ? `  The shrink did not finish. ${MORE_TIME}\n` : '',
+    `\n${againText(String(runSeed))}\n`,
+    saved.paths === null ? notes.join('') : keptText(saved.paths, style),
+  ];
+  const faults = saved.faults?.after ?? 0;
+  const found: FoundCost = { runs, cpuMs, events: lengthOf(shortest), faults };
+  // Not enumerable: runners print the properties of an error.
+  return Object.defineProperty(new SimulationError(message.join('').trimEnd()), 'found', {
+    value: found,
+  });
+}
+
+export function againText(seed: string): string {
+  const how = `SCHISM_SEED=${seed} in the environment of the test, or seed: ${seed} in its options`;
+  return table([['Again', how]]).trimEnd();
+}
+
+/**
+ * The scenario with the name of the test and a copy of its rules, so that `run`, `replay` and
+ * `shrink` judge the same. It lists the rules that cannot be copied.
+ */
+async function namingTest(subject: Subject, test: Test, place: Place): Promise<Subject> {
+  const { always, eventually } = test.options;
+  const file = test.caller === null ? 'a test' : relative('.', test.caller).replaceAll('\\', '/');
+  const path = `./${stemOf(place).replaceAll('\\', '/')}.rules.mjs`;
+  const copy = await rulesModule({ always, eventually }, file);
+  const isWritten = copy.exported.length > 0 && tryToWrite(path, copy.text);
+  const rules = isWritten ? copy.left : Object.keys({ ...always, ...eventually });
+  const text = editScenario(subject.text, [
+    { path: ['test'], value: rules.length === 0 ? { file } : { file, rules } },
+    ...(isWritten ? copy.exported : []).map((kind) => ({ path: [kind], value: path })),
+  ]);
+  return subjectOf(text, subject.file, subject.catalogue);
+}
+
+function tryToWrite(path: string, text: string): boolean {
+  try {
+    writeWhole(path, text);
+    return true;
+  } catch (error) {
+    if (error instanceof UsageError) return false;
+    throw error;
+  }
+}
+
+/** Files that this process has written: two tests may find something under the same seed. */
+const taken = new Set<string>();
+
+function fileNameOf(caller: string | null, seed: number): string {
+  const test =
+    caller === null ? 'programs' : basename(caller).replace(/(?:\.(?:test|spec))?\.\w+$/, '');
+  const name = `${test}-${seed}`;
+  for (let n = 1; ; n++) {
+    const free = n === 1 ? name : `${name}-${n}`;
+    if (taken.has(free)) continue;
+    taken.add(free);
+    return free;
+  }
+}
