@@ -14,8 +14,3 @@ export function hashOfKey(key: string): number {
 export function hashOfPlace(node: string, place: number): number {
   return finish(mix(mixString(NODES, node), place)) >>> 0;
 }
-
-/** An integer in [0, 2^32) for a node and a key, given by its hash, together. */
-export function hashOfPair(node: string, keyHash: number): number {
-  return finish(mix(mixString(NODES, node), keyHash)) >>> 0;
-}

@@ -10,23 +10,7 @@ import {
 } from './model.ts';
 import { StateSet } from './state-set.ts';
 
-/** How often an exploration looks whether it was interrupted, in expanded states. */
-const POLL = 1024;
-
-/** Explores a model to its end, to a limit, or to the first violation of an `always` property. */
-export function breadthFirst<State, Action extends number | string>(
-  model: Model<State, Action>,
-  limits: ExplorationLimits = {},
-): Exploration<State, Action> {
-  const search = new BreadthFirst(model, limits);
-  while (limits.interrupted?.() !== true) {
-    const ended = search.advance(POLL);
-    if (ended !== null) return ended;
-  }
-  return search.stop();
-}
-
-/** The same piece by piece, for who has to look up in between. */
+/** Explores a model in steps, so that the caller can show progress or stop in between. */
 export class BreadthFirst<State, Action extends number | string> {
   private readonly model: Model<State, Action>;
   private readonly maxDepth: number;

@@ -30,7 +30,7 @@ export class PropertyCheck<State> {
 }
 
 /** The states along a path and its actions in words. */
-export function walk<State, Action extends number | string>(
+function walk<State, Action extends number | string>(
   model: Model<State, Action>,
   first: State,
   actions: readonly Action[],

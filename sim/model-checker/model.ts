@@ -6,13 +6,10 @@ export interface Fingerprint {
   low: number;
 }
 
-/**
- * `always`: holds in every state. `sometimes`: holds in at least one. `eventually`: no fair path
- * avoids it for ever (asked by `findLasso` only).
- */
+/** `always`: holds in every state. `sometimes`: holds in at least one. */
 export interface Property<State> {
   readonly id: string;
-  readonly kind: 'always' | 'sometimes' | 'eventually';
+  readonly kind: 'always' | 'sometimes';
   holds(state: State): boolean;
 }
 
@@ -32,28 +29,16 @@ export interface Model<State, Action extends number | string> {
    */
   fingerprint(state: State, into: Fingerprint): void;
   readonly properties: readonly Property<State>[];
-  /**
-   * Whether two actions that are enabled together commute: neither disables the other, and both
-   * orders end in the same state. For sleep sets.
-   */
-  independent?(a: Action, b: Action): boolean;
-  /**
-   * The party that is treated unfairly if it could act for ever and never does; null: nobody minds.
-   * Without it every action is a party of its own. For lassos.
-   */
-  fairness?(action: Action): number | null;
   /** An action in words, a line for each step. */
   describe(state: State, action: Action): readonly string[];
 }
 
 /** Where an exploration stops by itself. */
 export interface ExplorationLimits {
-  /** Actions from the initial state; breadth-first only. Default: no limit. */
+  /** Actions from the initial state. Default: no limit. */
   readonly maxDepth?: number;
   /** Distinct states. Default: 50 million. */
   readonly maxStates?: number;
-  /** Asked now and then; when true the search ends early. */
-  readonly interrupted?: () => boolean;
 }
 
 export const defaultMaxStates = 50_000_000;
@@ -76,7 +61,7 @@ export interface Exploration<State, Action> {
   readonly distinct: number;
   /** Initial states and results of actions, repeated ones included. */
   readonly generated: number;
-  /** Levels, the initial one included; of a depth-first search, the longest path in states. */
+  /** Levels, the initial one included. */
   readonly depth: number;
   /** States that waited at once: a measure of memory. */
   readonly frontierMax: number;

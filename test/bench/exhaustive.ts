@@ -1,7 +1,7 @@
 /** How fast exhaustive search is, and that a Raft bound can be explored to its end. */
 import { twoPhaseCommit } from '../models/two-phase-commit.ts';
 import { boundedRaft, type RaftBounds } from '../helpers/exhaustive-raft.ts';
-import { conclusion, exhaustive } from '../../sim/model-checker/exhaustive.ts';
+import { exhaustive } from '../models/explore.ts';
 import type { Model } from '../../sim/model-checker/model.ts';
 
 interface Figures {
@@ -10,7 +10,7 @@ interface Figures {
   readonly generated: number;
   readonly depth: number;
   readonly cpuSeconds: number;
-  readonly conclusion: string;
+  readonly reason: string;
 }
 
 function explore<State, Action extends number | string>(model: Model<State, Action>): Figures {
@@ -21,7 +21,7 @@ function explore<State, Action extends number | string>(model: Model<State, Acti
   const { distinct, generated, depth } = found;
   const statesPerCpuSecond = Math.round(generated / cpuSeconds);
   const counts = { distinct, generated, depth };
-  return { statesPerCpuSecond, ...counts, cpuSeconds, conclusion: conclusion(found) };
+  return { statesPerCpuSecond, ...counts, cpuSeconds, reason: found.reason };
 }
 
 /** Claims of inertness count only when they hold in everything that was explored. */

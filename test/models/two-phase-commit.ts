@@ -86,9 +86,6 @@ export function twoPhaseCommit(managers: number, symmetry = false): Model<number
       },
     ],
 
-    // Resource managers act on their own bits; the transaction manager's decision reads all.
-    independent: (a, b) => a >= 0 && b >= 0 && a >>> 3 !== b >>> 3,
-
     describe(_state, action) {
       if (action === TM_COMMIT) return ['tm commit'];
       if (action === TM_ABORT) return ['tm abort'];

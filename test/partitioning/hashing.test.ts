@@ -1,32 +1,21 @@
-/** Placement of keys by hashing: balance, minimal movement, and what the bad example costs. */
+/** Placement of keys by hashing: balance and minimal movement. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { jumpHash, JumpHash } from '../../protocols/partitioning/jump.ts';
-import { ModuloHash } from '../../protocols/partitioning/modulo.ts';
-import { RendezvousHash } from '../../protocols/partitioning/rendezvous.ts';
 import { ConsistentHashRing } from '../../protocols/partitioning/ring.ts';
 
 const keys = Array.from({ length: 1000 }, (_, i) => `key-${i}`);
 const names = (count: number) => Array.from({ length: count }, (_, i) => `node-${i}`);
 
-interface Placement {
-  addNode(node: string): void;
-  removeNode(node: string): void;
-  getNode(key: string): string | null;
-}
-
-function filled<P extends Placement>(placement: P, nodes: readonly string[]): P {
+function filled(placement: ConsistentHashRing, nodes: readonly string[]): ConsistentHashRing {
   for (const node of nodes) placement.addNode(node);
   return placement;
 }
 
-const owners = (placement: Placement) => keys.map((key) => placement.getNode(key));
+const owners = (placement: ConsistentHashRing) => keys.map((key) => placement.getNode(key));
 
-const kinds: readonly (readonly [string, () => Placement])[] = [
+const kinds: readonly (readonly [string, () => ConsistentHashRing])[] = [
   ['a ring', () => new ConsistentHashRing({ virtualNodes: 50 })],
   ['a small ring', () => new ConsistentHashRing({ virtualNodes: 20, ringSize: 997 })],
-  ['rendezvous', () => new RendezvousHash()],
-  ['jump', () => new JumpHash()],
 ];
 
 const sets = fc.uniqueArray(fc.stringMatching(/^[a-z]{1,6}$/), { minLength: 1, maxLength: 12 });
@@ -68,14 +57,6 @@ describe.each(kinds)('%s', (_name, make) => {
     placement.removeNode('a');
     expect(placement.getNode('x')).toBeNull();
   });
-});
-
-test('modulo moves nine of ten keys when a tenth node joins', () => {
-  const placement = filled(new ModuloHash(), names(9));
-  const before = owners(placement);
-  placement.addNode('last');
-  const moved = owners(placement).filter((owner, i) => owner !== before[i]).length;
-  expect(moved / keys.length).toBeGreaterThan(0.85);
 });
 
 describe('a ring', () => {
@@ -155,39 +136,3 @@ describe('a ring', () => {
     expect(total).toBeCloseTo(1, 9);
   });
 });
-
-describe('jump hashing', () => {
-  test.each([
-    [1, 1, 0],
-    [42, 57, 43],
-    [0xdead10cc, 1, 0],
-    [0xdead10cc, 666, 361],
-    [256, 1024, 520],
-  ])('puts %i into one of %i buckets as other implementations do', (key, buckets, bucket) => {
-    expect(jumpHash(0, key, buckets)).toBe(bucket);
-  });
-
-  test("is the paper's Figure 1 for every 64-bit key", () => {
-    const key = fc.bigInt({ min: 0n, max: 0xffff_ffff_ffff_ffffn });
-    fc.assert(
-      fc.property(key, fc.integer({ min: 1, max: 100_000 }), (wide, buckets) => {
-        const halves = [Number(wide >> 32n), Number(wide & 0xffff_ffffn)] as const;
-        expect(jumpHash(...halves, buckets)).toBe(figure1(wide, buckets));
-      }),
-      { seed: 1, numRuns: 300 },
-    );
-  });
-});
-
-/** The paper's own code, with integers of any size. */
-function figure1(wide: bigint, buckets: number): number {
-  let key = wide;
-  let b = -1;
-  let j = 0;
-  while (j < buckets) {
-    b = j;
-    key = BigInt.asUintN(64, key * 2862933555777941757n + 1n);
-    j = Math.floor((b + 1) * (Number(1n << 31n) / Number((key >> 33n) + 1n)));
-  }
-  return b;
-}

@@ -1,6 +1,6 @@
 /** Exhaustive search of Raft while its membership changes: small, but all of it. */
 import { expect, test } from 'vitest';
-import { exhaustive } from '../../sim/model-checker/exhaustive.ts';
+import { exhaustive } from '../models/explore.ts';
 import { boundedRaft } from '../helpers/exhaustive-raft.ts';
 
 const type = 'change-membership';

@@ -1,7 +1,6 @@
-/** What exhaustive search is made of: the set of states, renamings, components. */
+/** What exhaustive search is made of: the set of states and renamings. */
 import { expect, test } from 'vitest';
 import { finish } from '../../sim/engine/index.ts';
-import { components } from '../../sim/model-checker/components.ts';
 import { StateSet } from '../../sim/model-checker/state-set.ts';
 import { Renamings } from '../../sim/model-checker/symmetry.ts';
 
@@ -38,18 +37,4 @@ test('only renamings that sort the keys are candidates, and ties are tried in ev
     [2, 1, 0],
   ]);
   expect(of(4, 4, 4)).toHaveLength(6);
-});
-
-test('components are the largest sets whose members reach each other', () => {
-  //    0 → 1 ⇄ 2 → 3 ↺, 4 → 0 and back
-  const found = components([[1, 4], [2], [1, 3], [3], [0]]);
-  const sets = found.map((component) => component.toSorted((a, b) => a - b));
-  expect(sets.toSorted((a, b) => (a[0] ?? 0) - (b[0] ?? 0))).toEqual([[0, 4], [1, 2], [3]]);
-});
-
-test('a path of 200,000 vertices does not exhaust the stack', () => {
-  const targets = Array.from({ length: 200_000 }, (_, i) => (i === 0 ? [] : [i - 1])).reverse();
-  expect(components(targets.map((_, i) => (i + 1 < targets.length ? [i + 1] : [])))).toHaveLength(
-    200_000,
-  );
 });

@@ -150,13 +150,6 @@ export class WorldModel implements Model<WorldState, number> {
     this.print.of(state, this.statesOf(state), into);
   }
 
-  /** At different nodes, and not both out of one budget. */
-  independent(a: number, b: number): boolean {
-    if (this.nodeOf(a) === this.nodeOf(b)) return false;
-    const counter = this.counterOf(a);
-    return counter === 0 || counter !== this.counterOf(b);
-  }
-
   describe(state: WorldState, action: number): readonly string[] {
     const operand = operandOf(action);
     const node = this.nodeIds[this.nodeOf(action)] as NodeId;
