@@ -24,6 +24,8 @@ export class PendingEvents {
   private heldSlots: readonly number[] = [];
   /** How many events are pending. */
   size = 0;
+  /** Once true, the order of the queue may differ from the order of the events' times. */
+  hasEverHeld = false;
   /** Forks have none. */
   watcher: ScheduleWatcher | null = null;
 
@@ -120,6 +122,7 @@ export class PendingEvents {
     this.slots.push(held);
     this.watcher?.added(held);
     this.heldSlots = [...this.heldSlots, slot];
+    this.hasEverHeld = true;
   }
 
   /** Every held event is due again: when it was, or at `now` if that has passed. */
@@ -220,6 +223,7 @@ export class PendingEvents {
     copy.free = this.free.slice();
     copy.nextId = this.nextId;
     copy.heldSlots = this.heldSlots;
+    copy.hasEverHeld = this.hasEverHeld;
     copy.size = this.size;
     return copy;
   }

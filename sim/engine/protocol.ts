@@ -256,7 +256,7 @@ export interface Protocol<State, Message extends { type: string }, Timer extends
    * and that no link is cut. A search keeps to that; its only faults are crashes.
    */
   readonly assumesSynchrony?: true;
-  /** `fifo` holds in any order of events: no message comes twice, and one overtaken is lost. */
+  /** With `fifo`, no message between nodes comes twice, even if the scenario sets `duplicate`. */
   readonly strictFifo?: true;
   /** Whether a search without clients asks for `put`. Left out: if there is a log or leader. */
   readonly takesPuts?: boolean;

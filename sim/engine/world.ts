@@ -21,7 +21,7 @@ import { startClients, startNode } from './nodes/start.ts';
 import { waitsFor } from './choices/may-happen.ts';
 import { createWatchers, forkWatchers } from './monitor.ts';
 import type { Finding, Violation, Watcher } from './monitor.ts';
-import { sentBefore } from './network/link-order.ts';
+import { dropOvertaken } from './network/link-order.ts';
 import { Network } from './network/network.ts';
 import { NodeRuntime, timerId, type ClientRuntime, type Timers } from './nodes/node.ts';
 import type { AnyProtocol, LogEvent, NodeId } from './protocol.ts';
@@ -79,7 +79,7 @@ class Cluster implements World {
     this.observer = observer;
     this.protocol = config.protocol;
     this.options = config.options;
-    this.keepsOrder = config.network.fifo && config.protocol.strictFifo === true;
+    this.keepsOrder = config.network.fifo;
     this.nodeActions = new NodeActions(this);
     this.clientActions = new ClientActions(this);
     this.transport = new Transport(this);
@@ -252,7 +252,7 @@ class Cluster implements World {
     assert(schedule.has(pending), 'only a pending event can happen');
     if (!isTimer(pending)) {
       schedule.remove(pending);
-      if (this.keepsOrder) for (const lost of sentBefore(schedule, pending)) schedule.remove(lost);
+      if (this.keepsOrder) dropOvertaken(schedule, pending);
       return pending;
     }
     const owner = pending.actor < this.nodes.length ? this.own(pending.actor) : null;

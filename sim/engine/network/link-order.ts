@@ -1,20 +1,37 @@
 /**
- * FIFO links for protocols with `strictFifo`. The network keeps them in order by the times of
- * arrival, which a search or a schedule is free to ignore: here the order holds for those, too.
+ * FIFO links outside timed runs. The network keeps a link in order through the times of arrival.
+ * A search or a schedule ignores those times, so it needs to know what is ahead of a message.
  */
 import { EventKind, type PendingEvent } from '../event.ts';
 import type { PendingEvents } from '../pending-events.ts';
+import { streamOf } from './streams.ts';
 
 const NONE: readonly PendingEvent[] = [];
 
-/** What was sent before this message on its link and is still on its way, the oldest first. */
+/** Whether an event travels on a link. A schedule's own request has no sender, and so no link. */
+export function isOnLink({ kind, from }: PendingEvent): boolean {
+  if (kind === EventKind.request) return from >= 0;
+  return kind === EventKind.message || kind === EventKind.response;
+}
+
+/** What is ahead of this message on its link, the oldest first. */
 export function sentBefore(schedule: PendingEvents, event: PendingEvent): readonly PendingEvent[] {
-  // On such a link nothing earlier is due later.
-  if (event.kind !== EventKind.message || schedule.nextTime > event.at) return NONE;
+  if (!isOnLink(event)) return NONE;
+  // Spares timed runs the scan. A held event is not in the queue at the time when it was due.
+  if (schedule.nextTime > event.at && !schedule.hasEverHeld) return NONE;
   const earlier: PendingEvent[] = [];
   schedule.each((other) => {
-    const isOnLink = other.actor === event.actor && other.from === event.from;
-    if (isOnLink && other.kind === EventKind.message && other.id < event.id) earlier.push(other);
+    // By time, not by id: a message that a Byzantine node has altered keeps its place.
+    const isAhead = other.actor === event.actor && other.from === event.from && other.at < event.at;
+    if (isAhead && isOnLink(other)) earlier.push(other);
   });
-  return earlier.sort((a, b) => a.id - b.id);
+  return earlier.sort((a, b) => a.at - b.at || a.id - b.id);
+}
+
+/** Loses the messages that this one overtakes, because they could only arrive out of order. */
+export function dropOvertaken(schedule: PendingEvents, event: PendingEvent): void {
+  for (const earlier of sentBefore(schedule, event)) {
+    // A connection loses nothing: its earlier parts arrive together with a later one.
+    if (streamOf(earlier) === null) schedule.remove(earlier);
+  }
 }

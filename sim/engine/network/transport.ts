@@ -1,6 +1,7 @@
 /** From a handler's send to pending deliveries: asks the network, schedules the copies. */
 import { deepFreeze } from '../clone.ts';
 import { EventKind, type HeldPart, type Payload, type PendingEvent } from '../event.ts';
+import { isOnLink } from './link-order.ts';
 import type { Packet } from './network.ts';
 import type { AnyMessage } from '../protocol.ts';
 import { isSameWay, partsUnderWay } from './streams.ts';
@@ -49,7 +50,9 @@ export class Transport {
     const { world, packet, delays } = this;
     packet.aim(from, to, payload);
     const dropped = world.network.route(packet, world.actors, delays);
-    if (world.keepsOrder && kind === EventKind.message && delays.length > 1) delays.length = 1;
+    if (delays.length > 1 && kind === EventKind.message && neverDuplicates(world)) {
+      delays.length = 1;
+    }
     if (delays.length > 1) noteRepeat(world, kind, from, to, payload);
     for (const delay of delays) this.deliver(kind, from, to, payload, delay);
     return dropped;
@@ -94,10 +97,17 @@ export class Transport {
   }
 }
 
-/** Puts a copy of a message on its way once more: a duplicate, an old packet. */
+function neverDuplicates({ keepsOrder, protocol }: World): boolean {
+  return keepsOrder && protocol.strictFifo === true;
+}
+
+/**
+ * Puts a copy of a message on its way once more: a duplicate, an old packet. Does nothing on a FIFO
+ * link, where the copy could arrive after later messages.
+ */
 export function retransmit(world: World, event: PendingEvent, afterUs: number): void {
   const { kind, actor, from, payload } = event;
-  if (world.keepsOrder && kind === EventKind.message) return;
+  if (world.keepsOrder && isOnLink(event)) return;
   noteRepeat(world, kind, from, actor, payload);
   world.schedule.add(kind, world.now + afterUs, actor, from, payload, '', '', world.eventIndex);
 }

@@ -38,7 +38,8 @@ export const swarm: Arm = {
       const isProcess = protocol.onKill !== undefined;
       const seed = context.seedOf(number);
       const { faults, ...ends } = swarmPlan(nodes.length, seed, isByzantine, isProcess);
-      const plan = new Plan({ faults: withinDriftBound(faults, driftBoundOf(world)), ...ends });
+      const allowed = world.keepsOrder ? faults.filter(makesNoCopies) : faults;
+      const plan = new Plan({ faults: withinDriftBound(allowed, driftBoundOf(world)), ...ends });
       plan.begin(world);
       // The plan knows when its faults are over; the search has none of its own.
       world.director = (world.director as UnderSearch).replacedBy(plan);
@@ -50,6 +51,11 @@ export const swarm: Arm = {
     },
   }),
 };
+
+/** A FIFO link duplicates only what the scenario asks for. `reorder` merely delays there. */
+function makesNoCopies({ fault }: PlannedFault): boolean {
+  return fault.kind !== 'duplicate' && fault.kind !== 'replay-old';
+}
 
 /** Leaves out what clocks may not do. */
 function withinDriftBound(
