@@ -15,7 +15,10 @@ interface Options<Result> {
   readonly jobs: Jobs;
   /** For this thread, if the caller has at hand what `open` would make. */
   readonly perform?: Perform<Result>;
-  /** Asked between parts, and while a worker is waited for. */
+  /**
+   * Asked between parts, and while a worker is waited for. Once it is true, `perform` must return
+   * soon with whatever it has, also when it is called again for a part that a worker left undone.
+   */
   readonly isOver?: () => boolean;
   /** `index`: the part that the worker had taken, which this thread will repeat. */
   readonly onDeath?: (why: string, index: number | null) => void;
@@ -29,7 +32,8 @@ const WAIT_MS = 50;
 
 /**
  * This thread does parts as the workers do. The error of a part is thrown when its turn has come,
- * as with one thread. Leaving the loop ends the workers.
+ * as with one thread. Leaving the loop ends the workers. When `isOver`, the results go on up to the
+ * last part that any thread has finished, and this thread fills the gaps.
  */
 export async function* inOrder<Input, Result>(
   task: Task<Input, Result>,
@@ -47,7 +51,9 @@ export async function* inOrder<Input, Result>(
   const pool = new Pool(task, input, count, { onReply, onDeath });
   const since = performance.now();
   let ownCount = 0;
+  let isStopping = false;
   const tick = () => {
+    if (isStopping) return;
     while (pool.size + 1 < jobs.threads && pool.left > 0) {
       if (jobs.isLazy && !needsWorker(pool, performance.now() - since, ownCount)) return;
       pool.start(jobs.isLazy ? null : pool.take());
@@ -66,11 +72,22 @@ export async function* inOrder<Input, Result>(
     wake = resume;
     setTimeout(resume, WAIT_MS).unref();
   };
+  /** Does not wait for the workers' parts: a worker may still be loading, or its part be long. */
+  async function* remaining(first: number): AsyncGenerator<Result, void> {
+    isStopping = true;
+    // Replies that were already sent arrive before this resolves.
+    await pool.close();
+    for (let turn = first; ready.size > 0; turn++) {
+      const result = ready.get(turn);
+      ready.delete(turn);
+      yield await (result === undefined ? perform(turn, tick) : result());
+    }
+  }
   try {
     for (let turn = 0; turn < count; turn++) {
       let result;
       while ((result = ready.get(turn)) === undefined) {
-        if (turn > 0 && isOver?.() === true) return;
+        if (turn > 0 && isOver?.() === true) return yield* remaining(turn);
         const index = pool.take();
         await (index === null ? new Promise<void>(wait) : work(index));
       }

@@ -41,6 +41,23 @@ test.each([
   expect(await squares(troubles, 2)).toMatchObject({ values: all, deaths: [death] });
 });
 
+test.each(['loading', 'working'] as const)(
+  'when the work is over, the results after the part of a worker that hangs while %s are kept',
+  async (workerHangs) => {
+    const performed: number[] = [];
+    const perform = (index: number) => {
+      performed.push(index);
+      return { square: index * index, thread: 0 };
+    };
+    const isOver = () => performed.includes(4);
+    const options = { count: Infinity, jobs: { threads: 2, isLazy: false }, perform, isOver };
+    const values: number[] = [];
+    for await (const { square } of inOrder(task, { workerHangs }, options)) values.push(square);
+    expect(values).toEqual(all);
+    expect(performed).toEqual([0, 2, 3, 4, 1]);
+  },
+);
+
 test('there is a first result unless all workers fail', async () => {
   expect(await firstResult(task, { throwsAt: 0 }, 2)).toMatchObject({ result: { square: 1 } });
   expect(await firstResult(task, { throwsAt: 0 }, 1)).toBeNull();

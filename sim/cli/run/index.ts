@@ -59,7 +59,8 @@ It is always printed: the same scenario, seed and version give the same run.
     "violation": null or { "invariant", "message", "event", "virtualMs", "node", "facts" } }
 and with --runs { "scenario", "runs", "seed": the first,
   "violations": [{ "invariant", "expected", "runs", "seeds": the first ten }],
-  "inconclusive": how many ended before it could be told, if any did }
+  "inconclusive": how many ended before it could be told, if any did,
+  "unfinished": the seeds of interrupted runs, if there are any }
 With npm, add --silent before the script's name: npm run --silent sim -- … --json
 
 Exit codes: 0 as expected (an expected violation, too) · 1 not as expected ·

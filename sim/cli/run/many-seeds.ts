@@ -1,6 +1,6 @@
 /** One scenario with many seeds: how often something is violated, and which seed shows it. */
 import { mayViolate, outcomeOf, wantsViolation, type Subject } from '../../run/index.ts';
-import { runScenario } from '../../trace/index.ts';
+import { runInSlices, type ScenarioRun } from '../../trace/index.ts';
 import {
   chooseSeed,
   ExitCode,
@@ -22,6 +22,13 @@ export const MOST_RUNS = 10_000_000;
 
 /** So many seeds are named for each invariant. */
 const NAMED = 10;
+
+/** After Ctrl-C, the runs that are still missing have this long to finish, all together. */
+const GRACE_MS = 500;
+
+/** Signals are heard only between turns of the event loop, so a long run yields to it. */
+const TURN_MS = 100;
+const SLICE_EVENTS = 1024;
 
 export interface Many {
   readonly file: string;
@@ -50,18 +57,26 @@ export async function runMany(
   const found = new Map<string, Violated>();
   const cutShort: string[] = [];
   const interruption = new Interruption(io, 'the runs so far are counted');
+  let deadline = Infinity;
+  interruption.passOn(() => void (deadline = performance.now() + GRACE_MS));
+  const unfinished: string[] = [];
   const line = new LiveLine(io, flags.quiet === true);
   const input = { subject: sourceOf(open), file, first };
   const endings = inOrder(task, input, {
     count: runs,
     jobs,
-    perform: runnerOf(open, input),
+    perform: runnerOf(open, input, () => performance.now() > deadline),
     isOver: () => interruption.isOn,
     onDeath: noteDeath(io, (index) => `seed ${seedAfter(first, index)}`),
   });
   let done = 0;
-  for await (const { invariant, isOpen } of endings) {
-    const seed = seedAfter(first, done);
+  for await (const ending of endings) {
+    const seed = seedAfter(first, done + unfinished.length);
+    if (ending === null) {
+      unfinished.push(seed);
+      continue;
+    }
+    const { invariant, isOpen } = ending;
     if (isOpen) cutShort.push(seed);
     if (invariant !== null) {
       const expected = mayViolate(expectation, invariant);
@@ -80,8 +95,11 @@ export async function runMany(
   if (flags.json === true) {
     const result = { scenario: file, runs: done, seed: first, violations };
     const early = cutShort.length === 0 ? {} : { inconclusive: cutShort.length };
-    io.print(`${JSON.stringify({ ...result, ...early })}\n`);
-  } else io.print(textOf({ file, first, done, violations, isMissing, cutShort }, session));
+    const gaps = unfinished.length === 0 ? {} : { unfinished };
+    io.print(`${JSON.stringify({ ...result, ...early, ...gaps })}\n`);
+  } else {
+    io.print(textOf({ file, first, done, violations, isMissing, cutShort, unfinished }, session));
+  }
   if (violations.some(({ expected }) => !expected)) return ExitCode.violated;
   if (interruption.isOn) return ExitCode.interrupted;
   return isMissing || cutShort.length > 0 ? ExitCode.inconclusive : ExitCode.ok;
@@ -105,26 +123,48 @@ interface Input {
   readonly first: string;
 }
 
-/** @public A part is a seed. */
-export const task: Task<Input, Ending> = {
+/** @public A part is a seed. Its result is null if the run was interrupted. */
+export const task: Task<Input, Ending | null> = {
   module: 'sim/cli/run/many-seeds.ts',
   open: async (input) => runnerOf(await reopen(input.subject), input),
 };
 
-function runnerOf(open: Subject, { file, first }: Input): Perform<Ending> {
-  return (index, tick) => endingWith(seedAfter(first, index), file, open, tick);
-}
-
-function endingWith(seed: string, file: string, open: Subject, tick: () => void): Ending {
-  try {
-    const prepared = open.prepare(seed);
+function runnerOf(
+  open: Subject,
+  { file, first }: Input,
+  mustStop = () => false,
+): Perform<Ending | null> {
+  return (index, tick) => {
     const interrupted = () => {
       tick();
-      return false;
+      return mustStop();
     };
-    const run = runScenario(prepared, { interrupted });
+    return mustStop() ? null : runSeed(seedAfter(first, index), file, open, interrupted);
+  };
+}
+
+async function finish(slices: Generator<unknown, ScenarioRun>): Promise<ScenarioRun> {
+  for (let since = performance.now(); ;) {
+    const { done, value } = slices.next();
+    if (done === true) return value;
+    if (performance.now() - since < TURN_MS) continue;
+    await new Promise((resume) => setImmediate(resume));
+    since = performance.now();
+  }
+}
+
+async function runSeed(
+  seed: string,
+  file: string,
+  open: Subject,
+  interrupted: () => boolean,
+): Promise<Ending | null> {
+  try {
+    const prepared = open.prepare(seed);
+    const run = await finish(runInSlices(prepared, { interrupted }, SLICE_EVENTS));
     if (run.script !== null)
       throw new UsageError(`${file}, seed ${seed}: ${scriptText(open, run)}`);
+    if (run.reason === 'interrupted') return null;
     const isOpen = run.violation === null && outcomeOf(run, prepared) === 'inconclusive';
     return { invariant: run.violation?.invariant ?? null, isOpen };
   } catch (error) {
@@ -142,10 +182,12 @@ interface Counted {
   readonly isMissing: boolean;
   /** The seeds of runs that ended before it could be told. */
   readonly cutShort: readonly string[];
+  /** The seeds of runs that were interrupted. They are not among `done`. */
+  readonly unfinished: readonly string[];
 }
 
 function textOf(counted: Counted, session: Session): string {
-  const { file, first, done, violations, isMissing, cutShort } = counted;
+  const { file, first, done, violations, isMissing, cutShort, unfinished } = counted;
   const { paint, call } = session;
   const lines = violations.map(({ invariant, expected, runs, seeds }) => {
     const sign = expected ? paint.good(paint.yes) : paint.bad(paint.no);
@@ -153,7 +195,7 @@ function textOf(counted: Counted, session: Session): string {
     const which = `${seeds.length === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}${more}`;
     return `  ${sign} ${invariant} is violated in ${count(runs, 'run')}: ${which}\n`;
   });
-  const last = seedAfter(first, Math.max(0, done - 1));
+  const last = seedAfter(first, Math.max(0, done + unfinished.length - 1));
   const head = `${file}: ${count(done, 'run')}, seeds ${first} to ${last}\n`;
   const nothing = isMissing
     ? `  ${paint.warn(paint.open)} nothing is violated, and the scenario expects it\n`
@@ -162,7 +204,11 @@ function textOf(counted: Counted, session: Session): string {
     `  ${paint.warn(paint.open)} ${count(cutShort.length, 'run')} ended before it could be told: ` +
     `${some(cutShort.map((seed) => `seed ${seed}`))}\n`;
   if (cutShort.length > 0) lines.push(early);
-  if (lines.length === 0) lines.push(nothing);
+  if (lines.length === 0 && done > 0) lines.push(nothing);
+  if (unfinished.length > 0) {
+    const seeds = some(unfinished.map((seed) => `seed ${seed}`));
+    lines.push(`  ${paint.warn(paint.open)} interrupted and not counted: ${seeds}\n`);
+  }
   const seed = violations[0]?.seeds[0] ?? cutShort[0];
   const look =
     seed === undefined ? '' : `\n  Look  ${call} ${quoted(file)} --seed ${quoted(seed)}\n`;
