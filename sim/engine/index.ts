@@ -8,6 +8,7 @@ export { timed, valueOf } from './choices/strategy.ts';
 export type { DrawKey, Enabled, Outcome, RunInfo, Strategy } from './choices/strategy.ts';
 export { clone, deepFreeze, isForkable, merged, pick } from './clone.ts';
 export { erase } from './erase.ts';
+export { escapeHtml } from './escape-html.ts';
 export { EventQueue } from './event-queue.ts';
 export {
   clientName,

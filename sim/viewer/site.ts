@@ -1,4 +1,5 @@
 /** The site of all lessons: pages that any web server can serve, or that are opened from a disk. */
+import { escapeHtml } from '../engine/index.ts';
 import { embedded, pageOf } from './html.ts';
 import type { Played } from './lessons.ts';
 import type { PageSource } from './model/source.ts';
@@ -87,16 +88,12 @@ function card(played: Played, number: number): string {
   const minutes = lesson.minutes === null ? '' : ` · ${lesson.minutes} min`;
   const { store } = openStore(played.bytes);
   store?.scan();
-  return `<li><a href="${pathOf(played)}" data-lesson="${escape(entry.id)}">
+  return `<li><a href="${pathOf(played)}" data-lesson="${escapeHtml(entry.id)}">
 ${store === null ? '' : thumbnail(store)}
-<h3><span>${number}</span> ${escape(lesson.title)}</h3>
-<p>${escape(lesson.question ?? entry.name)}</p>
-<p class="facts">${escape(entry.protocol)}${minutes}<b hidden> · ✓ done</b></p>
+<h3><span>${number}</span> ${escapeHtml(lesson.title)}</h3>
+<p>${escapeHtml(lesson.question ?? entry.name)}</p>
+<p class="facts">${escapeHtml(entry.protocol)}${minutes}<b hidden> · ✓ done</b></p>
 </a></li>`;
-}
-
-function escape(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
 }
 
 /** The pages of lessons remember who has come to their end (`page/lesson-state.ts`). */

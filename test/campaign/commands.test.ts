@@ -89,7 +89,7 @@ test("a user's message stays text in the page, JUnit, SARIF and annotations", as
   const { out, err } = await cli(['campaign', 'report', ...files], {
     env: { GITHUB_ACTIONS: 'true' },
   });
-  expect(readFileSync(at('report.html'), 'utf8')).toContain('<p>&#60;img&#62; [a]');
+  expect(readFileSync(at('report.html'), 'utf8')).toContain('<p>&lt;img&gt; [a]');
   expect(readFileSync(at('junit'), 'utf8')).toMatch(/tests="3" failures="1" errors="0".*&lt;img>/s);
   const message = { text: expect.stringContaining(String.raw`\[a\]`) as string };
   expect(JSON.parse(readFileSync(at('sarif'), 'utf8'))).toMatchObject({

@@ -1,4 +1,5 @@
 /** A recommendation and its rehearsal as one self-contained page, or as one picture. */
+import { escapeHtml } from '../../engine/index.ts';
 import { outputOf, type Advice } from '../advise.ts';
 import type { Measured } from '../rehearsal/measure.ts';
 import { verdictOf, type Rehearsal } from '../rehearsal/rehearse.ts';
@@ -30,9 +31,9 @@ export function reportPage(advice: Advice, rehearsal: Rehearsal | null): string 
     `partitions ${situation.partitionProbability} a second`,
   ].join(' · ');
   const body = [
-    `<h1>${escaped(title)}</h1><p class="dim">${escaped(about)}</p>`,
-    `<p>${escaped(protocol.description)}</p>`,
-    `<p><b>Guarantee</b> ${escaped(protocol.correctness_guarantee)}</p>`,
+    `<h1>${escapeHtml(title)}</h1><p class="dim">${escapeHtml(about)}</p>`,
+    `<p>${escapeHtml(protocol.description)}</p>`,
+    `<p><b>Guarantee</b> ${escapeHtml(protocol.correctness_guarantee)}</p>`,
     '<h2>Configuration</h2>',
     table(
       [],
@@ -53,7 +54,7 @@ export function reportPage(advice: Advice, rehearsal: Rehearsal | null): string 
   return (
     '<!doctype html><html lang="en"><head><meta charset="utf-8">' +
     '<meta name="viewport" content="width=device-width">' +
-    `<title>${escaped(title)}</title><style>${pageStyle}${stripStyle}</style></head>` +
+    `<title>${escapeHtml(title)}</title><style>${pageStyle}${stripStyle}</style></head>` +
     `<body>${body.join('\n')}</body></html>\n`
   );
 }
@@ -67,8 +68,8 @@ export function reportSvg(rehearsal: Rehearsal): string {
     const y = 10 + i * step;
     return (
       `<g transform="translate(10,${y})"><text class="title" y="12">` +
-      `${sign(good)} ${escaped(title)}</text><text class="tick" y="28">` +
-      `${escaped(`${outcome} · ${figuresText(figures)}`)}</text>` +
+      `${sign(good)} ${escapeHtml(title)}</text><text class="tick" y="28">` +
+      `${escapeHtml(`${outcome} · ${figuresText(figures)}`)}</text>` +
       `<g transform="translate(0,34)">${strip(measured, times)}</g></g>`
     );
   });
@@ -89,18 +90,19 @@ function rehearsalPart(rehearsal: Rehearsal): string {
     const { held, promised, violation, invariants } = consistency;
     const kept = violation ?? `${promised}, as promised; ${invariants} invariants held`;
     return (
-      `<h3>${sign(good)} ${escaped(title)}</h3><p>${escaped(outcome)}</p>` +
+      `<h3>${sign(good)} ${escapeHtml(title)}</h3><p>${escapeHtml(outcome)}</p>` +
       `<svg viewBox="0 0 ${width} ${height}" role="img">` +
-      `<title>${escaped(`operations served over time: ${title}`)}</title>` +
+      `<title>${escapeHtml(`operations served over time: ${title}`)}</title>` +
       `${strip(measured, times)}</svg>` +
-      `<p class="dim">${escaped(figuresText(figures))}<br>${sign(held)} ${escaped(kept)}</p>`
+      `<p class="dim">${escapeHtml(figuresText(figures))}<br>${sign(held)} ${escapeHtml(kept)}</p>`
     );
   });
   return [
     `<h2>Rehearsal: ${verdictOf(rehearsal)}</h2>`,
-    `<p class="dim">${escaped(protocol)} on ${nodes} nodes, ${runs} runs of each scenario, seed ` +
-      `${escaped(seed)}; the pictures show the operations served in the first run of each</p>`,
-    ...remarks.map((remark) => `<p class="dim">${escaped(remark)}</p>`),
+    `<p class="dim">${escapeHtml(protocol)} on ${nodes} nodes, ${runs} runs of each scenario, ` +
+      `seed ${escapeHtml(seed)}; the pictures show the operations served in the first run of ` +
+      'each</p>',
+    ...remarks.map((remark) => `<p class="dim">${escapeHtml(remark)}</p>`),
     ...rows,
   ].join('\n');
 }
@@ -136,21 +138,13 @@ function figuresText({ commitLatencyMs, availability, messagesPerOperation }: Fi
 
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const cells = (kind: 'th' | 'td', row: readonly string[]) =>
-    `<tr>${row.map((cell) => `<${kind}>${escaped(cell)}</${kind}>`).join('')}</tr>`;
+    `<tr>${row.map((cell) => `<${kind}>${escapeHtml(cell)}</${kind}>`).join('')}</tr>`;
   const top = head.length === 0 ? '' : cells('th', head);
   return `<table>${top}${rows.map((row) => cells('td', row)).join('')}</table>`;
 }
 
 function sign(good: boolean | null): string {
   return good === null ? '○' : good ? '✓' : '✗';
-}
-
-function escaped(text: string): string {
-  return text
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;')
-    .replaceAll('"', '&quot;');
 }
 
 const pageStyle =

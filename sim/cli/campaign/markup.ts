@@ -1,4 +1,5 @@
 /** Markup in which whatever is filled in stays text, unless it is markup itself. */
+import { escapeHtml } from '../../engine/index.ts';
 
 export interface Markup {
   readonly source: string;
@@ -11,8 +12,6 @@ export function markup(parts: TemplateStringsArray, ...contents: readonly Conten
 }
 
 function sourceOf(content: Content): string {
-  if (typeof content !== 'object') {
-    return String(content).replaceAll(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
-  }
+  if (typeof content !== 'object') return escapeHtml(String(content));
   return 'source' in content ? content.source : content.map(sourceOf).join('');
 }

@@ -1,5 +1,6 @@
 /** The counterexample as one web page without any other file: a timeline per client. */
 import { describeOperation } from '../../../invariants/history/index.ts';
+import { escapeHtml } from '../../engine/index.ts';
 import type { Operation } from '../../history/index.ts';
 import type { Checked } from './report.ts';
 
@@ -27,7 +28,7 @@ export function pageOf(checked: Checked): string {
     .slice(0, mostContext);
   const title = `${file}: ${result.verdict}, ${modelName} ${consistency}`;
   const sentences = (counterexample?.because ?? []).map(
-    (sentence) => `<li>${escape(sentence)}</li>`,
+    (sentence) => `<li>${escapeHtml(sentence)}</li>`,
   );
   const exhausted = result.exhausted === undefined ? '' : ` Exhausted: ${result.exhausted}.`;
   const folded = `${context.length} of ${read.history.length} operations, those at the same time`;
@@ -36,12 +37,13 @@ export function pageOf(checked: Checked): string {
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
 <meta name="color-scheme" content="light dark">
-<title>${escape(title)}</title>
+<title>${escapeHtml(title)}</title>
 <style>${style}</style>
 <main>
-<h1><span class="${result.verdict}">${result.verdict}</span> ${escape(file)}</h1>
-<p>${escape(modelName)}, ${escape(consistency)}: ${result.operations} operations, decided by
-${escape(result.algorithm)}, ${result.configurations} configurations.${escape(exhausted)}</p>
+<h1><span class="${result.verdict}">${result.verdict}</span> ${escapeHtml(file)}</h1>
+<p>${escapeHtml(modelName)}, ${escapeHtml(consistency)}: ${result.operations} operations, decided by
+${escapeHtml(result.algorithm)},
+${result.configurations} configurations.${escapeHtml(exhausted)}</p>
 ${shown.length === 0 ? '' : `<h2>What cannot be explained</h2>\n<ol>${sentences.join('')}</ol>`}
 ${shown.length === 0 ? '' : timeline(shown, conflict, checked)}
 ${context.length === 0 ? '' : details(folded, timeline(context, conflict, checked))}
@@ -86,7 +88,7 @@ function timeline(
   const rowOf = new Map(clients.map((client, index) => [client, index + 1]));
   const model = typeof checked.model === 'string' ? undefined : checked.model;
   const names = clients.map(
-    (client, index) => `<b style="grid-row:${index + 1};grid-column:1">${escape(client)}</b>`,
+    (client, index) => `<b style="grid-row:${index + 1};grid-column:1">${escapeHtml(client)}</b>`,
   );
   const bars = placed.map(({ operation, position }) => {
     const from = column.get(operation.invokedAt) ?? 2;
@@ -97,8 +99,8 @@ function timeline(
     const when = `${operation.invokedAt} to ${operation.completedAt ?? 'unknown'}`;
     const row = rowOf.get(operation.client) ?? 1;
     const style = `grid-row:${row};grid-column:${from}/${Math.max(to, from + 1)}`;
-    const title = escape(`${when}, operation ${position}`);
-    return `<div class="${kind}" style="${style}" title="${title}">${escape(what)}</div>`;
+    const title = escapeHtml(`${when}, operation ${position}`);
+    return `<div class="${kind}" style="${style}" title="${title}">${escapeHtml(what)}</div>`;
   });
   const label = 'Operations by client over time';
   const cells = [...names, ...bars].join('\n');
@@ -123,13 +125,3 @@ h1{font-size:1.4rem}h1 span{border:2px solid;border-radius:.4rem;padding:0 .5rem
 .timeline .fail{opacity:.6;text-decoration:line-through}
 .timeline .conflict{background:var(--bad);border:2px solid var(--edge);font-weight:600}
 summary{cursor:pointer;margin-top:1rem}`;
-
-function escape(text: string): string {
-  const entities: Readonly<Record<string, string>> = {
-    '&': '&amp;',
-    '<': '&lt;',
-    '>': '&gt;',
-    '"': '&quot;',
-  };
-  return text.replace(/[&<>"]/g, (character) => entities[character] ?? character);
-}
