@@ -1,0 +1,17 @@
+/** A device reports its state; a report that timed out is replaced by the next one. */
+import { observe } from 'schism/observe';
+import { call, every, FIXED, serve, start } from '../kit.ts';
+
+start({
+  registry() {
+    let [stored, newest] = [0, 0];
+    serve({
+      report({ version }: { version: number }) {
+        newest = Math.max(newest, version);
+        if (!FIXED || version > stored) stored = version;
+        observe({ stored, newest });
+      },
+    });
+  },
+  device: () => every(500, (version) => call('registry/report', { version })),
+});

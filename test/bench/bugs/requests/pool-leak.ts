@@ -1,0 +1,22 @@
+/** An API limits its concurrent queries with a pool of four slots. */
+import { observe } from 'schism/observe';
+import { call, FIXED, serve, sleep, start } from '../kit.ts';
+
+start({
+  db: () => serve({ query: () => sleep(5) }),
+  api() {
+    let free = 4;
+    setInterval(() => void handle().catch(() => {}), 500);
+    async function handle() {
+      observe({ free });
+      if (free === 0) return;
+      free--;
+      try {
+        await call('db/query');
+        if (!FIXED) free++;
+      } finally {
+        if (FIXED) free++;
+      }
+    }
+  },
+});

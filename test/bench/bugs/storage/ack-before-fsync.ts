@@ -1,0 +1,28 @@
+/** A store appends each record to a log and syncs it. */
+import { appendFileSync, existsSync, fsync, openSync, readFileSync } from 'node:fs';
+import { promisify } from 'node:util';
+import { observe } from 'schism/observe';
+import { call, every, FIXED, retry, serve, sleep, start } from '../kit.ts';
+
+start({
+  store() {
+    const lines = existsSync('log') ? readFileSync('log', 'utf8').split('\n') : [];
+    const ids = new Set(lines.filter(Boolean).map(Number));
+    const log = openSync('log', 'a');
+    observe({ stored: ids.size });
+    serve({
+      async add({ id }: { id: number }) {
+        appendFileSync(log, `${id}\n`);
+        observe({ stored: ids.add(id).size });
+        // Group commit: one sync serves all writes of the next 10 ms.
+        const synced = sleep(10).then(() => promisify(fsync)(log));
+        if (FIXED) await synced;
+      },
+    });
+  },
+  client: () =>
+    every(1000, async (id) => {
+      await retry(() => call('store/add', { id }));
+      observe({ acknowledged: id });
+    }),
+});

@@ -1,0 +1,25 @@
+/** A store recovers from a log whose last record may be incomplete. */
+import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs';
+import { observe } from 'schism/observe';
+import { call, every, FIXED, retry, serve, start } from '../kit.ts';
+
+start({
+  store() {
+    const text = existsSync('log') ? readFileSync('log', 'utf8') : '';
+    const complete = text.slice(0, text.lastIndexOf('\n') + 1);
+    if (FIXED && complete !== text) truncateSync('log', complete.length);
+    const ids = new Set([...complete.matchAll(/^add (\d+);$/gm)].map(([, id]) => Number(id)));
+    observe({ stored: ids.size });
+    serve({
+      add({ id }: { id: number }) {
+        appendFileSync('log', `add ${id};\n`, { flush: true });
+        observe({ stored: ids.add(id).size });
+      },
+    });
+  },
+  client: () =>
+    every(500, async (id) => {
+      await retry(() => call('store/add', { id }));
+      observe({ acknowledged: id });
+    }),
+});
