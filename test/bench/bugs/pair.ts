@@ -1,6 +1,10 @@
 /** A pair is a cluster with one bug, and the same cluster with the fix. */
-import { fileURLToPath } from 'node:url';
-import type { FaultName, ProgramOptions, SimulateOptions } from '../../../sim/simulate/index.ts';
+import {
+  simulate,
+  type FaultName,
+  type ProgramOptions,
+  type SimulateOptions,
+} from '../../../sim/simulate/index.ts';
 
 type Rules<Name extends string> = NonNullable<SimulateOptions<Name>['always']>;
 
@@ -16,9 +20,9 @@ export interface Pair<Name extends string = string> {
   readonly duration?: string;
 }
 
-/** Returns a function that defines pairs whose sources lie beside the module at `url`. */
-export function pairsBeside(url: string) {
-  const path = (file: string) => fileURLToPath(new URL(file, url));
+/** Returns a function that defines pairs whose sources are in `folder`. */
+export function pairsIn(folder: string) {
+  const path = (file: string) => `./${folder}/${file}`;
   return <const Name extends string>(pair: Pair<Name>): Pair => {
     const programs = Object.entries<Partial<ProgramOptions>>(pair.programs).map(([name, one]) => {
       const { run = `${pair.name}.ts`, next = [] } = one;
@@ -29,15 +33,19 @@ export function pairsBeside(url: string) {
   };
 }
 
-/** The options of `simulate` for one half of a pair. */
-export function optionsFor(pair: Pair, version: 'buggy' | 'fixed'): SimulateOptions {
+/** Searches one half of a pair. Call `simulate` only here: paths are relative to its caller. */
+export function simulatePair(
+  pair: Pair,
+  version: 'buggy' | 'fixed',
+  more: Partial<SimulateOptions>,
+) {
   const { name: _name, cause: _cause, programs, ...options } = pair;
   const env = { FIXED: version === 'fixed' ? '1' : '0' };
   const withEnv = Object.entries(programs).map(([name, one]) => [
     name,
     typeof one.run === 'string' ? { ...one, env } : one,
   ]);
-  return { ...options, programs: Object.fromEntries(withEnv) };
+  return simulate({ ...options, programs: Object.fromEntries(withEnv), ...more });
 }
 
 type Machines = readonly Readonly<Record<string, unknown>>[];

@@ -1,7 +1,7 @@
 /** A client reuses HTTP connections, which a proxy closes after five idle seconds. */
 import { Agent, createServer, get } from 'node:http';
 import { observe } from 'schism/observe';
-import { between, FIXED, sleep, start } from '../kit.ts';
+import { address, between, FIXED, sleep, start } from '../kit.ts';
 
 start({
   proxy() {

@@ -1,8 +1,8 @@
 /** Bugs in long-lived connections: handshakes, reconnects and framing. */
 import { redis } from 'schism/stand-ins';
-import { numberAt, pairsBeside } from '../pair.ts';
+import { numberAt, pairsIn } from '../pair.ts';
 
-const pair = pairsBeside(import.meta.url);
+const pair = pairsIn('connections');
 
 export const connections = [
   pair({

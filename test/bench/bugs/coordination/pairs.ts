@@ -1,8 +1,8 @@
 /** Bugs in leases, locks, elections and schedules. */
 import { redis } from 'schism/stand-ins';
-import { isUnique, numberAt, pairsBeside } from '../pair.ts';
+import { isUnique, numberAt, pairsIn } from '../pair.ts';
 
-const pair = pairsBeside(import.meta.url);
+const pair = pairsIn('coordination');
 const leases = { run: 'lease-server.ts' };
 
 export const coordination = [

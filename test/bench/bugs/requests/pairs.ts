@@ -1,7 +1,7 @@
 /** Bugs in requests between services: retries, queues, caches and versions. */
-import { isUnique, numberAt, pairsBeside } from '../pair.ts';
+import { isUnique, numberAt, pairsIn } from '../pair.ts';
 
-const pair = pairsBeside(import.meta.url);
+const pair = pairsIn('requests');
 
 export const requests = [
   pair({

@@ -1,8 +1,8 @@
 /** Bugs in what is stored: files, logs, shutdown and Redis. */
 import { redis } from 'schism/stand-ins';
-import { isUnique, numberAt, pairsBeside, type Pair } from '../pair.ts';
+import { isUnique, numberAt, pairsIn, type Pair } from '../pair.ts';
 
-const pair = pairsBeside(import.meta.url);
+const pair = pairsIn('storage');
 
 const durable = (store: string): NonNullable<Pair['always']> => ({
   'acknowledged records are stored': (all) =>
