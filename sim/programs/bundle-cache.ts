@@ -1,68 +1,96 @@
 /**
- * Bundles that were made before, kept beside the packages until one of their files changes. Several
- * processes may start at once, and the folder may be closed to them: then nothing is kept.
+ * A disk cache of compiled code, valid until one of its input files changes. Several processes may
+ * use it at once. A damaged entry is rebuilt, and if the folder is unwritable nothing is saved.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, readlinkSync, renameSync } from 'node:fs';
 import { rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { version } from 'esbuild';
 
-interface Kept<Value> {
+interface Entry<Value> {
   readonly value: Value;
-  /** The files that it was made from, and what they looked like. */
-  readonly files: readonly (readonly [path: string, look: string])[];
+  /** The files and folders that it depends on, which need not exist. */
+  readonly files: readonly (readonly [path: string, stamp: string])[];
 }
 
 const top = import.meta.url.endsWith('.ts') ? '../..' : '../../..';
 const ownFolder = fileURLToPath(new URL(`${top}/node_modules/.cache/schism`, import.meta.url));
 
-const absent = { throwIfNoEntry: false } as const;
+/** Entries of programs that were moved or deleted would otherwise stay for ever. */
+const MAX_AGE_MS = 30 * 24 * 3600 * 1000;
 
-/** Package managers set the times of files, but not the moment at which a file was changed. */
-function lookOf(path: string): string {
-  const stats = statSync(path, absent);
-  return stats === undefined ? 'none' : `${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}`;
+const hash = (text: string) => createHash('sha256').update(text).digest('hex').slice(0, 32);
+
+function attempt<Result>(action: () => Result): Result | undefined {
+  try {
+    return action();
+  } catch {
+    return undefined;
+  }
 }
 
-/** What `make` has made under this name, or makes now from the files that it tells. */
-export async function kept<Value>(
+const stat = (path: string) => attempt(() => statSync(path, { throwIfNoEntry: false }));
+
+/** Package managers set a file's mtime, but cannot set its ctime. */
+function stamp(path: string): string {
+  const stats = stat(path);
+  if (stats?.isFile() === true) return `${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}`;
+  return hash(stats === undefined ? '' : (attempt(() => listing(path)) ?? ''));
+}
+
+/** What imports can resolve to. Tools keep changing hidden entries, such as this cache. */
+function listing(folder: string): string {
+  const visible = readdirSync(folder, { withFileTypes: true }).filter(
+    ({ name }) => name[0] !== '.',
+  );
+  const lines = visible.map((entry) => {
+    const path = join(folder, entry.name);
+    if (entry.isSymbolicLink()) return `${entry.name} > ${readlinkSync(path)}`;
+    const isScope = entry.isDirectory() && entry.name.startsWith('@');
+    return isScope ? `${entry.name}/(${listing(path)})` : entry.name;
+  });
+  return lines.toSorted().join('\n');
+}
+
+/** The JSON value that is cached under `name`, or else the one that `make` builds. */
+export async function cached<Value>(
   name: string,
   make: () => Promise<{ readonly value: Value; readonly files: readonly string[] }>,
   folder: string = ownFolder,
 ): Promise<Value> {
-  const key = createHash('sha256').update(`${version} ${name}`).digest('hex').slice(0, 32);
-  const file = join(folder, `${key}.json`);
-  const found = read<Value>(file);
-  if (found !== null) return found.value;
+  const key = hash(`${version} ${name}`);
+  const found = attempt(() => read<Value>(folder, key));
+  if (found !== undefined) return found.value;
   const began = Date.now();
   const { value, files } = await make();
-  // A file that changed meanwhile may have been read before or after.
-  const isQuiet = files.every((path) => (statSync(path, absent)?.ctimeMs ?? 0) < began);
-  if (isQuiet) write(folder, file, { value, files: files.map((path) => [path, lookOf(path)]) });
+  const entry = { value, files: files.map((path) => [path, stamp(path)] as const) };
+  // A file that changed meanwhile may have been read before or after the change.
+  if (files.every((path) => (stat(path)?.ctimeMs ?? 0) < began)) write(folder, key, entry);
   return value;
 }
 
-function read<Value>(file: string): Kept<Value> | null {
-  try {
-    const found = JSON.parse(readFileSync(file, 'utf8')) as Kept<Value>;
-    return found.files.every(([path, look]) => lookOf(path) === look) ? found : null;
-  } catch {
-    // Nothing is there, or nothing of use: it is made anew.
-    return null;
-  }
+/** The first line is a checksum, because damaged code may still be valid JSON. */
+function read<Value>(folder: string, key: string): Entry<Value> | undefined {
+  const [checksum, json = ''] = readFileSync(join(folder, key), 'utf8').split('\n');
+  if (checksum !== hash(key + json)) return undefined;
+  const entry = JSON.parse(json) as Entry<Value>;
+  return entry.files.every(([path, before]) => stamp(path) === before) ? entry : undefined;
 }
 
-/** Under another name first: who reads it meanwhile finds all of it or nothing. */
-function write(folder: string, file: string, what: Kept<unknown>): void {
-  const unfinished = `${file}.${process.pid}`;
-  try {
+/** The rename is atomic, so another process reads a whole entry or none. */
+function write(folder: string, key: string, entry: Entry<unknown>): void {
+  const unfinished = join(folder, `${key}.${process.pid}`);
+  const json = JSON.stringify(entry);
+  attempt(() => {
     mkdirSync(folder, { recursive: true });
-    writeFileSync(unfinished, JSON.stringify(what));
-    renameSync(unfinished, file);
-  } catch {
-    // The next start makes it again.
-    if (existsSync(unfinished)) rmSync(unfinished, { force: true });
-  }
+    writeFileSync(unfinished, `${hash(key + json)}\n${json}`);
+    renameSync(unfinished, join(folder, key));
+    const newest = statSync(join(folder, key)).mtimeMs;
+    for (const path of readdirSync(folder).map((name) => join(folder, name))) {
+      if (newest - (stat(path)?.mtimeMs ?? newest) > MAX_AGE_MS) rmSync(path, { force: true });
+    }
+  });
+  attempt(() => rmSync(unfinished, { force: true }));
 }

@@ -2,7 +2,7 @@
 import { build, type Plugin } from 'esbuild';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { kept } from './bundle-cache.ts';
+import { cached } from './bundle-cache.ts';
 
 /** A text in CommonJS, and the name under which its frames stand in stacks. */
 export interface Bundle {
@@ -36,13 +36,15 @@ const own: Plugin = {
 };
 
 async function bundleOne(name: string): Promise<Bundle> {
-  const code = await kept(pathOf(name), () => codeOf(name));
+  const code = await cached(pathOf(name), () => codeOf(name));
   return { code, file: `schism:${name}` };
 }
 
 async function codeOf(name: string): Promise<{ value: string; files: readonly string[] }> {
   const { outputFiles, metafile } = await build({
     entryPoints: [pathOf(name)],
+    // Its default is the directory at the time when esbuild was loaded, which `resolve` is not.
+    absWorkingDir: process.cwd(),
     bundle: true,
     metafile: true,
     write: false,

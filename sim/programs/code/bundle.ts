@@ -1,13 +1,17 @@
 /** Several files as one text: those that wait at their top, and the stand-ins. */
 import { build, type BuildOptions, type Loader, type Plugin } from 'esbuild';
 import { readFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { errorsOf, optionsIn, refusalOf, toRun, withInterop, type Text } from './build.ts';
 import { withMetadata } from './decorators.ts';
 import { placeOf, type Folders } from './located.ts';
 
+interface Bundled extends Text {
+  readonly inputs: readonly string[];
+}
+
 /** A stand-in with all that it imports: calls within one text are faster than between modules. */
-export function bundleWhole(file: string, folders: Folders): Promise<Text> {
+export function bundleWhole(file: string, folders: Folders): Promise<Bundled> {
   return bundle(folders, { entryPoints: [file], format: 'cjs', external: ['*.node'] });
 }
 
@@ -33,19 +37,25 @@ export async function bundleWaiting(
     },
   };
   const stdin = { contents: `import ${JSON.stringify(file)};`, resolveDir: folders[0] };
-  const text = await bundle(folders, { stdin, format: 'esm', keepNames: true, plugins: [others] });
+  const { inputs: _inputs, ...text } = await bundle(folders, {
+    stdin,
+    format: 'esm',
+    keepNames: true,
+    plugins: [others],
+  });
   // Few functions have lost their names, and to name one is slow.
   const code = text.code.replace(/^var __name = \((\w+), (\w+)\) => /m, '$&$1.name === $2 ? $1 : ');
   return { ...text, code: `return (async () => { ${code}\n})();` };
 }
 
-async function bundle(folders: Folders, options: BuildOptions): Promise<Text> {
+async function bundle(folders: Folders, options: BuildOptions): Promise<Bundled> {
   const [root] = folders;
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     ...options,
     ...optionsIn(root),
     ...toRun,
     bundle: true,
+    metafile: true,
     define: {
       __filename: '__place.filename',
       __dirname: '__place.dirname',
@@ -57,7 +67,8 @@ async function bundle(folders: Folders, options: BuildOptions): Promise<Text> {
   });
   const text = (ending: string) =>
     outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? '';
-  return { code: withInterop(text('.js')), map: text('.map') };
+  const inputs = Object.keys(metafile.inputs).map((path) => resolve(root, path));
+  return { code: withInterop(text('.js')), map: text('.map'), inputs };
 }
 
 const ASKS = /\b__(?:dir|file)name\b|\bimport\.meta\b/;

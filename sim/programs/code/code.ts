@@ -6,6 +6,7 @@ import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { cached } from '../bundle-cache.ts';
 import type { Program, Source, Sources } from '../inside/running.ts';
 import type { Realm } from '../realm.ts';
 import { asNobody } from '../turn.ts';
@@ -13,6 +14,7 @@ import { BundleError, observePath, type Text } from './build.ts';
 import { bundleWaiting, bundleWhole } from './bundle.ts';
 import { convert } from './convert.ts';
 import { graphOf, importedPath, withDependents, type Listed } from './graph.ts';
+import { listInputs } from './inputs.ts';
 import { foldersOf, packageOf, pathOf, placeOf, type Folders } from './located.ts';
 
 const standInsPath = fileURLToPath(new URL('../stand-ins/', import.meta.url));
@@ -68,22 +70,18 @@ export class Code implements Sources {
     const { file, folders, listed, texts } = this;
     // A stand-in keeps its state in what `start` makes.
     const starts = file.startsWith(standInsPath) ? [file.replace(/main(?=\.\w+$)/, 'start')] : [];
+    const built = await cached(`program ${file} ${folders.join()}`, () => this.build(starts));
+    this.isClient = built.isClient;
+    for (const [path, text] of built.texts) texts.set(path, text);
+    for (const [path, isModern, imports] of built.listed) {
+      listed.set(path, { isModern, imports: new Map(imports) });
+    }
     for (const start of starts) {
-      texts.set(start, await bundleWhole(start, folders));
       this.ours.add(start);
       this.imported.add(this.sourceAt(start));
     }
-    const waiting = this.discover(file, starts);
-    const edges = [...listed].flatMap(([path, { imports }]) =>
-      [...imports.values()].map((other) => [path, other] as const),
-    );
-    const inside = withDependents(waiting, edges);
-    if (inside.size > 0) {
-      const isInside = (name: string, from: string) =>
-        inside.has(listed.get(from)?.imports.get(name) ?? '');
-      texts.set(file, await bundleWaiting(file, folders, isInside));
-    }
-    for (const [from, to] of edges) {
+    const inside = new Set(built.inside);
+    for (const [from, to] of this.edges) {
       const [who, what] = [this.sourceAt(from), this.sourceAt(to)];
       if (inside.has(to) || (what.package === null && !what.isOurs)) continue;
       if (who.package === null || inside.has(from)) this.imported.add(what);
@@ -95,6 +93,36 @@ export class Code implements Sources {
       // A debugger sets its breakpoints before anything runs.
       if (source.package === null && texts.has(path)) source.compiled();
     }
+  }
+
+  /** All the work of esbuild, as a value that the disk cache can hold. */
+  private async build(starts: readonly string[]) {
+    const { file, folders, listed, texts } = this;
+    const bundled: string[] = [];
+    for (const start of starts) {
+      const { inputs, ...text } = await bundleWhole(start, folders);
+      texts.set(start, text);
+      bundled.push(...inputs);
+    }
+    const waiting = this.discover(file, starts);
+    const inside = withDependents(waiting, this.edges);
+    if (inside.size > 0) {
+      const isInside = (name: string, from: string) =>
+        inside.has(listed.get(from)?.imports.get(name) ?? '');
+      texts.set(file, await bundleWaiting(file, folders, isInside));
+    }
+    const value = {
+      isClient: this.isClient,
+      inside: [...inside],
+      texts: [...texts],
+      listed: [...listed].map(([path, one]) => [path, one.isModern, [...one.imports]] as const),
+    };
+    return { value, files: listInputs([...listed.keys(), ...bundled], folders[0]) };
+  }
+  private get edges(): (readonly [importer: string, imported: string])[] {
+    return [...this.listed].flatMap(([path, { imports }]) =>
+      [...imports.values()].map((other) => [path, other] as const),
+    );
   }
 
   /** Converts a file and all that it names; answers those that wait at their top. */
