@@ -27,6 +27,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./held-out/index.ts')).heldOutBench(),
   },
+  bugs: {
+    what: 'how soon `simulate` finds realistic bugs, beside random timelines and real kills',
+    onRequest: true,
+    run: async () => (await import('./bugs/index.ts')).bugsBench(),
+  },
   jobs: {
     what: 'how the work grows with the number of workers',
     run: async () => (await import('./scaling.ts')).scalingBench(),

@@ -8,6 +8,8 @@ import {
 
 type Rules<Name extends string> = NonNullable<SimulateOptions<Name>['always']>;
 
+export type Version = 'buggy' | 'fixed';
+
 export interface Pair<Name extends string = string> {
   /** The source is `<folder>/<name>.ts`. */
   readonly name: string;
@@ -29,16 +31,12 @@ export function pairsIn(folder: string) {
       if (typeof run !== 'string') return [name, one];
       return [name, { ...one, run: path(run), next: next.map(path), args: [name] }];
     });
-    return { ...pair, programs: Object.fromEntries(programs) } as Pair;
+    return { ...pair, programs: Object.fromEntries(programs) };
   };
 }
 
 /** Searches one half of a pair. Call `simulate` only here: paths are relative to its caller. */
-export function simulatePair(
-  pair: Pair,
-  version: 'buggy' | 'fixed',
-  more: Partial<SimulateOptions>,
-) {
+export function simulatePair(pair: Pair, version: Version, more: Partial<SimulateOptions>) {
   const { name: _name, cause: _cause, programs, ...options } = pair;
   const env = { FIXED: version === 'fixed' ? '1' : '0' };
   const withEnv = Object.entries(programs).map(([name, one]) => [

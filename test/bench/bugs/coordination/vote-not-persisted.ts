@@ -16,7 +16,9 @@ const socket = createSocket('udp4').bind(7000);
 let { term, votedFor } = load('state.json', { term: 0, votedFor: '' });
 let role = 'follower';
 let timer: NodeJS.Timeout | undefined;
-const led: number[] = [];
+/** The terms in which this node has led, as an audit log. */
+const led = load<number[]>('led.json', []);
+observe({ led });
 
 const persist = () => save('state.json', { term, votedFor: FIXED ? votedFor : '' });
 const send = (type: Message['type'], to: string) =>
@@ -32,11 +34,12 @@ function campaign() {
   if (role === 'leader') return;
   [term, votedFor, role] = [term + 1, me, 'candidate'];
   persist();
-  for (const peer of peers) send('request', peer);
+  broadcast();
 }
 
-function heartbeat() {
-  if (role === 'leader') for (const peer of peers) send('heartbeat', peer);
+function broadcast() {
+  if (role === 'follower') return;
+  for (const peer of peers) send(role === 'leader' ? 'heartbeat' : 'request', peer);
 }
 
 socket.on('message', (bytes) => {
@@ -57,9 +60,10 @@ socket.on('message', (bytes) => {
   } else if (message.type === 'vote' && role === 'candidate') {
     role = 'leader';
     led.push(term);
+    save('led.json', led);
     observe({ led });
-    heartbeat();
+    broadcast();
   }
 });
-setInterval(heartbeat, 200);
+setInterval(broadcast, 200);
 resetTimer();

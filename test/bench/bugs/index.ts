@@ -1,0 +1,138 @@
+/**
+ * How soon `simulate` finds realistic bugs, beside random timelines and a real stress test.
+ *
+ * Environment: BUGS=outbox,brpop selects pairs; BUGS_SEEDS (10); BUGS_SECONDS per search (4, the
+ * default of `simulate`); BUGS_STRESS_SECONDS (60; 0 skips it); BUGS_PORT, the first of 50 (21100).
+ */
+import { figure, type Row } from '../table.ts';
+import { median, searchPair, speedupOnHardest, summarize } from './measure.ts';
+import type { Found, Measured, Summary } from './measure.ts';
+import type { Pair } from './pair.ts';
+import { pairs } from './pairs.ts';
+import { stress, STRESSED } from './stress.ts';
+
+/** Consecutive seeds would share almost all of their runs. */
+const SEED_STEP = 1_000_000;
+
+export async function bugsBench(): Promise<{ goals: Row[] }> {
+  const chosen = choosePairs(process.env['BUGS']);
+  const seeds = setting('BUGS_SEEDS', 10, 1);
+  const seconds = setting('BUGS_SECONDS', 4, 1);
+  const stressed = await stressAll(chosen, setting('BUGS_STRESS_SECONDS', 60, 0));
+  const cells = ({ found, isLowerBound, seconds, events, faults }: Summary) => [
+    `${found}/${seeds}`,
+    `${isLowerBound ? '>' : ''}${figure(seconds)}`,
+    ...[events, faults].map((count) => (found === 0 ? '-' : String(count))),
+  ];
+  const columns = ['found', 'CPU s', 'events', 'faults'];
+  console.error(`${''.padEnd(26)}${'default search'.padEnd(32)}random timelines`);
+  printRow('bug', [...columns, ...columns, 'fixed', 'real s']);
+  const all: Measured[] = [];
+  const falseAlarms: string[] = [];
+  for (const pair of chosen) {
+    const measured = await measure(pair, seeds, seconds);
+    const { error } = await searchPair(pair, 'fixed', { seed: SEED_STEP, time: `${seconds}s` });
+    all.push(measured);
+    if (error !== null) falseAlarms.push(`${pair.name} (seed ${SEED_STEP}): ${error}`);
+    printRow(pair.name, [
+      ...cells(measured.search),
+      ...cells(measured.timelines),
+      error === null ? 'passes' : 'FAILS',
+      stressed.get(pair.name) ?? '',
+    ]);
+  }
+  return { goals: goals(all, seeds, falseAlarms) };
+}
+
+function choosePairs(list = ''): readonly Pair[] {
+  if (list === '') return pairs;
+  return list.split(',').map((name) => {
+    const pair = pairs.find((one) => one.name === name);
+    if (pair !== undefined) return pair;
+    throw new Error(
+      `BUGS: no pair "${name}"; there are ${pairs.map((one) => one.name).join(', ')}`,
+    );
+  });
+}
+
+function setting(name: string, usual: number, least: number): number {
+  const value = Number(process.env[name] ?? usual);
+  if (Number.isInteger(value) && value >= least) return value;
+  throw new Error(`${name} must be a whole number, at least ${least}`);
+}
+
+/** Rows appear as they are measured, on the standard error so that `--json` stays valid. */
+function printRow(name: string, cells: readonly string[]): void {
+  console.error(name.padEnd(23) + cells.map((cell) => cell.padStart(8)).join(''));
+}
+
+/** All at once, because these processes mostly wait. */
+async function stressAll(chosen: readonly Pair[], limit: number): Promise<Map<string, string>> {
+  const some = chosen.filter(({ name }) => limit > 0 && STRESSED.includes(name));
+  const results = some.map(async (pair) => {
+    const seconds = await stress(pair, 'buggy', limit);
+    return [pair.name, seconds === null ? `>${limit}` : figure(seconds)] as const;
+  });
+  return new Map(await Promise.all(results));
+}
+
+async function measure(pair: Pair, seeds: number, seconds: number): Promise<Measured> {
+  const results = { search: [] as (Found | null)[], timelines: [] as (Found | null)[] };
+  const sides = ['search', 'timelines'] as const;
+  for (let k = 1; k <= seeds; k++) {
+    // The order alternates, because the second search finds the code already warm.
+    for (const side of k % 2 === 1 ? sides : sides.toReversed()) {
+      const options = { seed: k * SEED_STEP, time: `${seconds}s` };
+      const { found, error } = await searchPair(
+        pair,
+        'buggy',
+        side === 'search' ? options : { ...options, strategy: 'timelines' },
+      );
+      if (found === null && error !== null) console.error(`${pair.name}, ${side}: ${error}`);
+      results[side].push(found);
+    }
+  }
+  return {
+    pair,
+    search: summarize(results.search, seconds),
+    timelines: summarize(results.timelines, seconds),
+  };
+}
+
+function goals(all: readonly Measured[], seeds: number, falseAlarms: readonly string[]): Row[] {
+  const hardest = speedupOnHardest(all);
+  const names = (some: readonly Measured[]) => some.map(({ pair }) => pair.name).join(', ');
+  const missed = all.filter(({ search }) => search.found < seeds);
+  const slow = all.filter(({ search }) => search.seconds >= 1);
+  const baseline = all.map(({ timelines }) => timelines);
+  return [
+    {
+      what: `bugs found with all ${seeds} seeds`,
+      measured: all.length - missed.length,
+      goal: { atLeast: all.length },
+      baseline: `random timelines: ${baseline.filter(({ found }) => found === seeds).length}`,
+      limit: `missed at least once: ${names(missed)}`,
+    },
+    {
+      what: 'CPU seconds to the find, median of the bugs',
+      measured: median(all.map(({ search }) => search.seconds)),
+      goal: { atMost: 1 },
+      baseline: `random timelines: ${figure(median(baseline.map(({ seconds }) => seconds)))}`,
+      limit: `a second or more: ${names(slow)}`,
+    },
+    {
+      what: 'times sooner on the hardest quarter, geometric mean',
+      measured: hardest.factor,
+      goal: { atLeast: 3 },
+      baseline: 'random timelines: 1',
+      limit: `the hardest quarter: ${hardest.names.join(', ')}`,
+    },
+    {
+      what: 'fixed programs that fail',
+      measured: falseAlarms.length,
+      goal: { atMost: 0 },
+      baseline: '',
+      limit: falseAlarms.join('; '),
+    },
+  ];
+}

@@ -1,0 +1,80 @@
+/** One search of one pair, and the figures of several. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { simulatePair, type Pair } from './pair.ts';
+
+/** What the error of `simulate` says about a failure. */
+export interface Found {
+  readonly cpuMs: number;
+  readonly events: number;
+  readonly faults: number;
+}
+
+export interface Outcome {
+  readonly found: Found | null;
+  /** The first line of the error; null if the search passed. */
+  readonly error: string | null;
+}
+
+/** `simulate` saves each failure below the working directory; hundreds would pile up there. */
+export async function searchPair(...search: Parameters<typeof simulatePair>): Promise<Outcome> {
+  const [before, folder] = [process.cwd(), mkdtempSync(join(tmpdir(), 'schism-bugs-'))];
+  process.chdir(folder);
+  try {
+    await simulatePair(...search);
+    return { found: null, error: null };
+  } catch (error) {
+    const { found = null, message } = error as Error & { found?: Found };
+    return { found, error: found === null ? message : (message.split('\n')[0] ?? '') };
+  } finally {
+    process.chdir(before);
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+export interface Summary {
+  readonly found: number;
+  /** Median processor seconds, where a miss counts as the whole budget. */
+  readonly seconds: number;
+  /** At least half of the searches missed, so the true median is higher. */
+  readonly isLowerBound: boolean;
+  /** Medians of the shrunk runs; NaN if there is none. */
+  readonly events: number;
+  readonly faults: number;
+}
+
+export interface Measured {
+  readonly pair: Pair;
+  readonly search: Summary;
+  readonly timelines: Summary;
+}
+
+export function median(values: readonly number[]): number {
+  const sorted = values.toSorted((a, b) => a - b);
+  const middle = (sorted.length - 1) / 2;
+  return ((sorted[Math.floor(middle)] ?? NaN) + (sorted[Math.ceil(middle)] ?? NaN)) / 2;
+}
+
+export function summarize(results: readonly (Found | null)[], budgetSeconds: number): Summary {
+  const finds = results.filter((found) => found !== null);
+  return {
+    found: finds.length,
+    seconds: median(results.map((found) => (found === null ? budgetSeconds : found.cpuMs / 1000))),
+    isLowerBound: finds.length <= results.length / 2,
+    events: median(finds.map(({ events }) => events)),
+    faults: median(finds.map(({ faults }) => faults)),
+  };
+}
+
+/** A geometric mean over the quarter on which the baseline is slowest: no single bug decides it. */
+export function speedupOnHardest(all: readonly Measured[]): { names: string[]; factor: number } {
+  const hardest = all
+    .toSorted((a, b) => b.timelines.seconds - a.timelines.seconds)
+    .slice(0, Math.ceil(all.length / 4));
+  const logs = hardest.map(({ search, timelines }) => Math.log(timelines.seconds / search.seconds));
+  return {
+    names: hardest.map(({ pair }) => pair.name),
+    factor: Math.exp(logs.reduce((sum, log) => sum + log, 0) / logs.length),
+  };
+}

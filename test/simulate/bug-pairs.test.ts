@@ -1,0 +1,48 @@
+/** The pairs of the bug benchmark are sound, and its figures are computed as stated. */
+import { expect, test } from 'vitest';
+import { searchPair, speedupOnHardest, summarize } from '../bench/bugs/measure.ts';
+import type { Pair } from '../bench/bugs/pair.ts';
+import { pairs } from '../bench/bugs/pairs.ts';
+import { STRESSED } from '../bench/bugs/stress.ts';
+
+const named = (name: string) => pairs.find((pair) => pair.name === name) as Pair;
+
+test('there are at least 25 pairs with distinct names, five of them for the stress test', () => {
+  const names = pairs.map(({ name }) => name);
+  expect(new Set(names).size).toBe(names.length);
+  expect(names.length).toBeGreaterThanOrEqual(25);
+  expect(names.filter((name) => STRESSED.includes(name))).toHaveLength(5);
+});
+
+test.each([
+  ['bad-shutdown', 'acknowledged records are stored'],
+  ['reply-after-timeout', 'a reply belongs to its request'],
+  ['cron-twice', 'each minute is billed once'],
+])('%s is found with seed 1000000, and its fix passes', async (name, rule) => {
+  // The number of runs is the limit, so the result does not depend on the machine.
+  const options = { seed: 1_000_000, runs: 40, time: '100s' };
+  const buggy = await searchPair(named(name), 'buggy', options);
+  expect(buggy.error).toContain(rule);
+  expect(buggy.found?.faults).toBeGreaterThan(0);
+  expect(await searchPair(named(name), 'fixed', options)).toEqual({ found: null, error: null });
+});
+
+const after = (cpuMs: number) => ({ cpuMs, events: 20, faults: 1 });
+
+test('a miss counts as the whole budget', () => {
+  const some = summarize([after(1000), null], 4);
+  expect(some).toEqual({ found: 1, seconds: 2.5, isLowerBound: true, events: 20, faults: 1 });
+  const most = summarize([after(1000), after(2000), null], 4);
+  expect(most).toMatchObject({ seconds: 2, isLowerBound: false });
+});
+
+test('the hardest quarter is the one on which the baseline is slowest', () => {
+  const all = [100, 8000, 2000, 300, 400].map((cpuMs, i) => ({
+    pair: pairs[i] as Pair,
+    search: summarize([after(1000)], 10),
+    timelines: summarize([after(cpuMs)], 10),
+  }));
+  const { names, factor } = speedupOnHardest(all);
+  expect(names).toEqual([pairs[1]?.name, pairs[2]?.name]);
+  expect(factor).toBeCloseTo(4);
+});
