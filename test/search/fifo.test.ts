@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { EventKind, run, runPrefix, timed, World } from '../../sim/engine/index.ts';
 import type { Invariant, Protocol } from '../../sim/engine/index.ts';
-import { catchOf, searchOf } from '../../sim/property/index.ts';
+import { failureOf, searchOf } from '../../sim/pipeline/index.ts';
 import { subject, type Subject, type SubjectInput } from '../../sim/run/subject.ts';
 import { arms, explore, only, randomWalk, SearchContext } from '../../sim/search/index.ts';
 import { scheduleOf, shrink, variantOf, worldsOf } from '../../sim/shrink/index.ts';
@@ -133,7 +133,7 @@ test('the shrunk run and its schedule keep the order', () => {
   const search = searchOf(open, { seed: '1', portfolio: only(randomWalk) });
   const { found } = explore(search, { runs: 100 });
   if (found === null) throw new Error('no run delivers four messages');
-  const { subject: tuned, seed, steps, violation } = catchOf(open, found);
+  const { subject: tuned, seed, steps, violation } = failureOf(open, found);
   const { world: config } = tuned.prepare(seed);
   const makeWorld = worldsOf(config);
   const shrunk = shrink({ steps, violation, makeWorld, variant: variantOf(config) });
