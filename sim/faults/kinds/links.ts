@@ -110,8 +110,13 @@ export const linkKinds = {
     text: (fault) => `messages${betweenText(fault)} take some ${ms(fault.medianUs)} longer`,
     aimed: {
       delay: (aim) => {
-        const medianUs = ((aim.variant % 200) + 1) * 1000;
-        return during(aim, { kind: 'delay', medianUs, shape: 'uniform', between: [aim.node] });
+        const delay = { kind: 'delay', shape: 'uniform', between: [aim.node] } as const;
+        if (aim.variant % 3 > 0) {
+          return during(aim, { ...delay, medianUs: ((aim.variant % 200) + 1) * 1000 });
+        }
+        // A few messages that are so late that they outlast timeouts, and later ones overtake them.
+        const medianUs = Math.ceil((aim.forUs * 2) / 3000) * 1000;
+        return during({ ...aim, forUs: Math.min(aim.forUs, 20_000) }, { ...delay, medianUs });
       },
     },
     random: {

@@ -56,10 +56,10 @@ export const aimed = timedArm(
   },
 );
 
-/** How many faults a run has. */
-const COUNTS = [1, 1, 1, 2, 2, 2, 3, 3, 4, 5];
+/** At most this many faults. Each is one more attempt, and a run costs the same with many. */
+const COUNTS = [1, 2, 4, 8, 24, 24];
 /** The first event of a kind is chosen once in this many times; the nth one n times less often. */
-const ODDS = [6, 16, 40, 100];
+const ODDS = [3, 6, 12, 24];
 /** Without a rule about the end, faults may come almost until then. */
 const LATE_SHARE = 0.95;
 
@@ -71,7 +71,10 @@ class Aimer {
   private readonly draw: Draw;
   private readonly kinds: readonly FaultName[];
   private left: number;
-  private odds: number;
+  private readonly odds: number;
+  /** Some windows lie far from any event, so this many faults in four come at a random time. */
+  private readonly unaimedOfFour: number;
+  private isUnaimed = false;
   /** No fault is aimed at an earlier event. */
   private fromUs = 0;
   private lastEndUs = 0;
@@ -83,11 +86,13 @@ class Aimer {
   constructor(setting: Setting, draw: Draw) {
     this.setting = setting;
     this.draw = draw;
-    this.kinds = drawKinds(Object.keys(setting.model) as FaultName[], draw);
+    const all = Object.keys(setting.model) as FaultName[];
+    this.kinds = draw(3) > 0 ? all : drawKinds(all, draw);
     this.windowUs = Math.floor(setting.durationUs * (setting.needsEnd ? FAULTY_SHARE : LATE_SHARE));
     this.left = this.kinds.length === 0 ? 0 : pick(draw, COUNTS);
     this.odds = pick(draw, ODDS);
-    this.fromUs = draw(2) === 0 ? 0 : this.upTo(this.windowUs / pick(draw, [1, 4, 16]));
+    this.unaimedOfFour = pick(draw, [0, 1, 3]);
+    this.fromUs = draw(3) === 0 ? 0 : this.upTo(this.windowUs / pick(draw, [1, 2, 4]));
   }
 
   /** Performs some events and injects faults between them. False: no more faults will come. */
@@ -115,6 +120,9 @@ class Aimer {
       const { last } = this;
       this.last = null;
       if (last !== null && this.consider(world, last.event, last.kind, now + 1)) return true;
+      const isDue = this.isUnaimed && now < this.fromUs && this.fromUs < nextUs;
+      if (isDue && this.fromUs < this.windowUs && this.strike(world, null, this.fromUs))
+        return true;
       const isAim = event !== null && nextUs < this.windowUs && event.kind !== EventKind.fault;
       if (isAim && this.consider(world, event, kindOf(world, event), nextUs - 1)) return true;
     }
@@ -132,55 +140,70 @@ class Aimer {
   /** Whether a fault was aimed at this moment. */
   private consider(world: World, event: PendingEvent, moment: number, atUs: number): boolean {
     if (atUs < this.fromUs) return false;
-    const { draw, setting } = this;
     const times = (this.seen.get(moment) ?? 0) + 1;
     this.seen.set(moment, times);
-    if (draw(this.odds * times) !== 0) return false;
+    return this.draw(this.odds * times) === 0 && this.strike(world, event, atUs);
+  }
+
+  /** Injects a fault, mostly at a node that takes part in the event. False: none may be hit. */
+  private strike(world: World, event: PendingEvent | null, atUs: number): boolean {
+    const { draw, windowUs } = this;
     const kind = pick(draw, this.kinds);
-    const targets = setting.model[kind] ?? [];
-    const hit = this.victims(world, event, kind, targets);
-    if (hit.length === 0) return false;
-    const forUs = this.lengthOf(kind, this.windowUs - atUs);
-    const draft = { kind, who: draw(0x10_0000), atUs, forUs };
-    // What would have to begin in the past only prepares a fault at a random time.
-    const entries = entriesAt(draft, hit, targets, setting.nodes).filter((one) => one.atUs >= atUs);
-    for (const entry of entries) scheduleTimed(world, entry);
-    this.faults.push(...entries);
-    const endUs = atUs + (entries.some((one) => 'forUs' in one) || endsProcess(kind) ? forUs : 0);
-    this.lastEndUs = Math.max(this.lastEndUs, endUs);
+    const targets = this.setting.model[kind] ?? [];
+    const involved = [event?.actor, event?.from].map((i) => world.nodeIds[i ?? -1]);
+    const near = involved.filter((one): one is string => targets.includes(one ?? ''));
+    const isAny = event === null || draw(5) === 0;
+    if (!isAny && near.length === 0) return false;
+    const node = pick(draw, isAny ? targets : near);
+    const replicas = replicasOf(node, targets);
+    const isAlone = hitsOneNode(kind) || draw(3) > 0;
+    let endUs = this.inject(world, kind, isAlone ? [node] : replicas, atUs);
+    // Two faults at once: the node loses more, or its replicas lose what only they knew.
+    const otherKinds = this.kinds.filter((one) => one !== kind);
+    const ending = otherKinds.filter(endsProcess);
+    if (otherKinds.length > 0 && draw(2) === 0) {
+      const second = pick(draw, ending.length > 0 && draw(2) === 0 ? ending : otherKinds);
+      const allowed = this.setting.model[second] ?? [];
+      const others = replicasOf(node, allowed).filter((other) => other !== node);
+      const isSame = hitsOneNode(second) || others.length === 0 || draw(3) === 0;
+      const hit = isSame ? allowed.filter((one) => one === node) : others;
+      endUs = Math.max(endUs, this.inject(world, second, hit, atUs));
+    }
+    const laterUs = endUs + this.upTo((windowUs - endUs) / this.left);
+    const meanwhileUs = atUs + this.upTo(endUs - atUs);
+    this.isUnaimed = draw(4) < this.unaimedOfFour;
     this.fromUs =
-      pick(draw, [atUs, atUs, endUs, endUs, atUs + this.upTo(this.windowUs - atUs)]) + 1;
-    this.odds = pick(draw, ODDS.slice(0, 3));
+      1 + pick(draw, this.isUnaimed ? [laterUs] : [atUs, meanwhileUs, endUs, endUs, laterUs]);
     this.seen.clear();
     this.left--;
     return true;
   }
 
-  /** Mostly a node that takes part in the event; sometimes its replicas, or any other. */
-  private victims(
-    { nodeIds }: World,
-    { actor, from }: PendingEvent,
-    kind: FaultName,
-    targets: readonly string[],
-  ): string[] {
-    const { draw } = this;
-    const involved = [actor, actor, from].flatMap((one) => nodeIds[one] ?? []);
-    const near = involved.filter((node) => targets.includes(node));
-    if (draw(5) === 0) return [pick(draw, targets)];
-    if (near.length === 0) return [];
-    const node = pick(draw, near);
-    if (hitsOneNode(kind) || draw(3) > 0) return [node];
-    return replicasOf(node, targets).filter((other) => other === node || draw(4) > 0);
+  /** Returns the time at which the fault ends. */
+  private inject(world: World, kind: FaultName, hit: readonly string[], atUs: number): number {
+    const { model, nodes } = this.setting;
+    const forUs = this.lengthOf(kind, this.windowUs - atUs);
+    const draft = { kind, who: this.draw(0x10_0000), atUs, forUs };
+    // What would have to begin in the past only prepares a fault at a random time.
+    const entries = entriesAt(draft, hit, model[kind] ?? [], nodes).filter(
+      (one) => one.atUs >= atUs,
+    );
+    for (const entry of entries) scheduleTimed(world, entry);
+    this.faults.push(...entries);
+    const endUs = atUs + (entries.some((one) => 'forUs' in one) || endsProcess(kind) ? forUs : 0);
+    this.lastEndUs = Math.max(this.lastEndUs, endUs);
+    return endUs;
   }
 
-  /** Half of them are long. The others spread evenly over the orders of magnitude from 1 ms. */
+  /** Some are long. The others spread evenly over the orders of magnitude from 1 ms. */
   private lengthOf(kind: FaultName, restUs: number): number {
+    const { draw } = this;
     const restMs = Math.max(1, Math.floor(restUs / 1000));
-    if (this.draw(4) < (endsProcess(kind) ? 1 : 2)) {
-      return 1000 * (restMs - this.draw(Math.ceil(restMs * 0.75)));
-    }
-    const mostMs = Math.min(restMs, 2 << this.draw(32 - Math.clz32(restMs)));
-    return 1000 * (mostMs - this.draw(Math.ceil(mostMs / 2)));
+    const isLong = draw(8) < (endsProcess(kind) ? 1 : 5);
+    const mostMs = isLong
+      ? Math.ceil(Math.min(restMs, this.windowUs / 1000 / pick(draw, [1, 2, 4, 8])))
+      : Math.min(restMs, 2 << draw(32 - Math.clz32(restMs)));
+    return 1000 * (mostMs - draw(Math.ceil(mostMs / 2)));
   }
 
   /** A random time below this one, in whole milliseconds. */
