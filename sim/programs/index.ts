@@ -1,6 +1,7 @@
 /** People's own programs as nodes of a simulated cluster. */
 export { BundleError } from './code/build.ts';
 export { differenceIn } from './difference.ts';
+export type { DiskImage } from './disk-image.ts';
 export { programsEntry, type Cluster } from './entry.ts';
 export { inspectPrograms } from './inspect.ts';
 export type { Programs, Rule, Rules, Shown } from './judges.ts';
@@ -13,4 +14,5 @@ export {
   setAlonePackages,
   takeSharedPackages,
 } from './sharing.ts';
+export { findWaits } from './waits.ts';
 export type { Item } from './words/parts.ts';

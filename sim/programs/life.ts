@@ -109,6 +109,31 @@ export class Life implements Forkable {
     }
   }
 
+  /** The same for all copies of this life, and for no other life. */
+  get id(): object {
+    return this.origin;
+  }
+  get diskAtStart(): DiskImage {
+    return this.origin.birth.disk;
+  }
+  /** Whether it runs the user's code, not a simulated service. */
+  get isUserCode(): boolean {
+    return this.origin.birth.shared?.sources.main.isOurs === false;
+  }
+
+  /** Runs a new instance through all inputs again; the run itself is not affected. */
+  replay(beforeInput: (moment: Moment) => void): void {
+    const it = this.origin.realm.create(this.origin.birth, silent);
+    try {
+      for (const { input, moment } of since(null, this.last)) {
+        beforeInput(moment);
+        play(this.origin, it, input, moment);
+      }
+    } finally {
+      it.dispose();
+    }
+  }
+
   /** Says where a turn is that has no end, and remembers it. */
   private explainLoop(input: Input, moment: Moment): string {
     const { memory, birth, realm } = this.origin;

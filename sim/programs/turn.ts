@@ -22,6 +22,8 @@ interface Turn {
   loadPart: (name: string) => unknown;
   /** Where a place of a bundle is in people's own files. */
   sourcePlace: (file: string, line: number, column: number) => string | null;
+  /** Called when a program connects or writes to a socket; set only while `waits.ts` replays. */
+  onSocketUse: ((link: { readonly key: string }) => void) | null;
 }
 
 export const turn: Turn = {
@@ -35,6 +37,7 @@ export const turn: Turn = {
     throw new Error('there is no realm yet');
   },
   sourcePlace: () => null,
+  onSocketUse: null,
 };
 
 /** The program that asks. Only code of programs calls this. */

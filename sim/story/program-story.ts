@@ -1,70 +1,62 @@
 /**
- * Tells a run of ordinary programs: who asked whom for what, what programs printed and showed, what
- * went wrong, and how they ended.
+ * The story of a run of ordinary programs. It records a line for every message, log line, change
+ * of state, file write, fault and exit; `select.ts` chooses those that explain a violation.
  */
 import { stripVTControlCharacters } from 'node:util';
-import type { EventRecord, FaultAction, LogEvent } from '../engine/index.ts';
+import type { AnyMessage, EventRecord, FaultAction, LogEvent } from '../engine/index.ts';
 import { EventKind, type SendRecord, type Violation, type World } from '../engine/index.ts';
 import { faultText, list, ms, verb } from '../faults/index.ts';
 import type { ProgramState } from '../programs/index.ts';
 import type { RunObserver } from '../trace/index.ts';
-import type { Moment, Tale } from './tale.ts';
-import { isWorthALine, talkMoments } from './talk-lines.ts';
-import { Talks, type Said, type Talk } from './talks.ts';
-import { Tally } from './tally.ts';
+import { causalPast, type Delivery } from './causes.ts';
+import { Files } from './files.ts';
+import { fold, joinBroadcasts } from './fold.ts';
+import { endText, waitTexts } from './places.ts';
+import { selectLines } from './select.ts';
 import { shownText } from './shown.ts';
+import type { Tale } from './tale.ts';
+import { tallyLines, type Tally } from './tally.ts';
+import { Timeline, type Line } from './timeline.ts';
+import { Traffic } from './traffic.ts';
 import { count } from './words.ts';
 
-/** A longer tale is folded: of a violation its end matters, of a run that holds its faults. */
+/** Of a longer run that holds, only faults and exits are shown. */
 const PAGE = 40;
-/** Of a violation: a story of more lines is folded, but for so many at its end. */
-const SHORT = 18;
-const TAIL = 6;
-const HEAD = 5;
-
-type Kind = 'talk' | 'output' | 'shown' | 'event';
-
-interface Draft {
-  readonly at: number;
-  readonly kind: Kind;
-  /** The nodes that it is about. */
-  readonly nodes: readonly number[];
-  text: string;
-  readonly talk?: Talk;
-  times: number;
-}
 
 interface Seen {
-  readonly isUp: boolean;
+  /** Identifies the node's process; null: the node is down. */
+  readonly process: object | null;
   readonly shown: ProgramState['shown'];
   readonly ended: ProgramState['ended'];
 }
 
-const NOTHING: Seen = { isUp: false, shown: {}, ended: null };
+const DOWN: Seen = { process: null, shown: {}, ended: null };
 
 export class ProgramStory implements RunObserver {
-  private world: World | null = null;
-  private readonly drafts: Draft[] = [];
-  private readonly tally = new Tally();
-  private readonly talks = new Talks(this.tally, (talk) => {
-    const { from, to, lastAt: at } = talk;
-    this.drafts.push({ at, kind: 'talk', nodes: [from, to], text: '', talk, times: 1 });
-  });
+  private world!: World;
+  private timeline!: Timeline;
+  private traffic!: Traffic;
   private programs: string[] = [];
   private seen: Seen[] = [];
+  private files: Files[] = [];
+  private readonly deliveries: Delivery[] = [];
+  private readonly tally: Tally = { errorExits: [], restarts: [] };
+  /** What the current event has done so far. Programs start before `begin` is called. */
   private fault: FaultAction | null = null;
-  /** What happened during the event under way: programs start before a story begins. */
   private printed: { node: number; text: string }[] = [];
   private sends: SendRecord[] = [];
 
   begin(world: World): void {
+    const { nodes, nodeIds } = world;
     this.world = world;
-    this.programs = world.nodes.map(({ state }) => (state as ProgramState).program);
-    const names =
-      world.nodeIds.length > 9 ? `${world.nodeIds.length} nodes` : world.nodeIds.join(' ');
-    this.tell('event', [], `${names} ${verb(world.nodeIds.length, 'starts', 'start')}`);
-    this.seen = world.nodes.map(() => ({ ...NOTHING, isUp: true }));
-    this.settle();
+    this.timeline = new Timeline(nodeIds);
+    this.traffic = new Traffic(this.timeline);
+    this.programs = nodes.map(({ state }) => (state as ProgramState).program);
+    this.seen = nodes.map(() => DOWN);
+    this.files = nodes.map(() => new Files());
+    const names = nodeIds.length > 9 ? `${nodeIds.length} nodes` : list(nodeIds);
+    this.timeline.add('process', [], `${names} ${verb(nodeIds.length, 'starts', 'start')}`);
+    this.record(-1);
   }
 
   onLog(node: number, { event, context }: LogEvent): void {
@@ -78,178 +70,162 @@ export class ProgramStory implements RunObserver {
     this.fault = done;
   }
 
-  afterEvent(_world: unknown, { event }: EventRecord): void {
-    const { kind, actor, name, payload } = event;
-    if (kind === EventKind.message) this.talks.arrived(this.now, payload as Said);
-    if (kind === EventKind.timer && name === 'restart') {
-      this.tally.restarted(actor);
-      this.startAgain([actor], 'is started again');
+  afterEvent(_world: unknown, { event, index }: EventRecord): void {
+    const { kind, actor, from, cause, name, payload } = event;
+    this.timeline.now = this.world.now;
+    this.timeline.event = index;
+    if (kind === EventKind.message) {
+      this.deliveries.push({ from, to: actor, sent: cause, received: index });
+      this.traffic.arrive(payload as AnyMessage, isRunning(this.seen[actor]), this.sends);
     }
-    if (this.fault !== null) this.tellFault(this.fault);
-    this.settle();
+    if (kind === EventKind.timer && name === 'restart') this.restart('process', [actor]);
+    if (this.fault !== null) this.recordFault(this.fault);
+    this.record(actor);
     this.fault = null;
   }
 
-  /** The tale so far. */
+  /** The story so far. */
   finish(): Tale {
-    const world = this.world as World;
-    const { violation, nodeIds } = world;
-    const talks = talkMoments(
-      this.drafts.flatMap(({ talk }) => talk ?? []),
-      nodeIds,
-      world.now,
-    ).map(({ at, text }): Draft => ({ at, kind: 'talk', nodes: [], text, times: 1 }));
-    const others = this.drafts.filter(({ talk }) => talk === undefined);
-    const told = [...others, ...talks].toSorted((a, b) => a.at - b.at);
-    const all = violation === null ? told : [...told, violationMoment(violation)];
-    const ending = { at: world.now, text: this.standing(), details: stalls(world) };
-    if (violation !== null) return { moments: folded(all), ending, nodeIds, head: HEAD };
-    const summary = [...ending.details, ...this.tally.lines(this.programs)];
-    const moments = all.length <= PAGE ? all : all.filter(({ kind }) => kind === 'event');
-    const left = all.length - moments.length;
-    if (left > 0) summary.push(`… ${left} lines of talk and output (-v shows every event)`);
-    return { moments: moments.map(momentOf), ending: { ...ending, details: summary }, nodeIds };
+    const { world, timeline } = this;
+    const { violation, nodeIds, now } = world;
+    timeline.now = now;
+    const messages = this.traffic.write();
+    const lines = joinBroadcasts(timeline.sorted(), nodeIds);
+    const kept = violation === null ? overview(lines) : this.explain(lines, violation);
+    const { moments, omitted } = fold(violation === null ? [...kept] : lines, kept);
+    const details = stalls(world);
+    if (violation === null) {
+      const exchanges = messages.map(({ exchange }) => exchange);
+      details.push(...tallyLines(this.programs, exchanges, this.tally));
+    } else {
+      const text = `violation of ${violation.invariant}: ${violation.message}`;
+      moments.push({ at: violation.at, text, details: [] });
+      details.push(...waitTexts(world, messages, isHang(violation)));
+    }
+    const left = violation === null ? lines.length - kept.size : omitted;
+    if (left > 0) details.push(`… ${count(left, 'other line')} omitted (-v shows every event)`);
+    return { moments, ending: { at: now, text: standing(world), details }, nodeIds };
   }
 
-  private get now(): number {
-    return this.world?.now ?? 0;
+  private explain(lines: readonly Line[], violation: Violation): Set<Line> {
+    return selectLines(lines, {
+      message: violation.message,
+      isHang: isHang(violation),
+      isInCausalPast: causalPast(violation, this.deliveries, this.world.nodeIds),
+    });
   }
 
-  /** Tells what the event has brought about: output, what is shown, ends, and what was said. */
-  private settle(): void {
-    const { printed, sends, world } = this;
-    this.printed = [];
-    this.sends = [];
-    for (const { node, text } of printed) this.print(node, text);
-    world?.nodes.forEach((_, node) => this.look(node));
-    for (const { from, to, payload } of sends) {
-      this.talks.sent(this.now, from, to, payload as Said);
+  /** Records what the event has done. `actor`: the node that it happened to; -1 for a fault. */
+  private record(actor: number): void {
+    const before = this.seen;
+    const nodes = actor < 0 ? [...before.keys()] : [actor];
+    this.seen = this.world.nodes.map(({ state }): Seen => {
+      if (state === null) return DOWN;
+      const { life, shown, ended } = state as ProgramState;
+      return { process: life.id, shown, ended };
+    });
+    const hasStopped = (node: number) =>
+      isRunning(before[node]) &&
+      (!isRunning(this.seen[node]) || this.seen[node]?.process !== before[node]?.process);
+    const stopped = nodes.filter(hasStopped);
+    // An upgrade stops one process and starts the next in the same event.
+    const replaced = stopped.filter((node) => isRunning(this.seen[node]));
+    for (const node of replaced) this.traffic.lose(node);
+    for (const node of nodes) this.recordChanges(node, before[node] ?? DOWN);
+    for (const send of this.sends.splice(0)) {
+      this.traffic.send(send, stopped.includes(send.from), this.fault?.kind === 'break');
+    }
+    for (const node of stopped) if (!replaced.includes(node)) this.traffic.lose(node);
+    for (const node of nodes) this.recordExit(node, before[node] ?? DOWN);
+  }
+
+  private recordChanges(node: number, before: Seen): void {
+    const { timeline } = this;
+    const name = timeline.name(node);
+    const state = this.world.nodes[node]?.state as ProgramState | null;
+    const isStart = state !== null && state.life.id !== before.process;
+    for (const change of state === null ? [] : (this.files[node]?.changes(state, isStart) ?? [])) {
+      timeline.add('disk', [node], `${name} ${change}`);
+    }
+    for (const { text } of this.printed.filter((one) => one.node === node)) {
+      const [first, ...rest] = stripVTControlCharacters(text)
+        .trim()
+        .split(/\s*\n\s*/);
+      const more = rest.length === 0 ? '' : ` (and ${count(rest.length, 'more line')})`;
+      if (first !== '') timeline.add('log', [node], `${name} logs: ${first}${more}`);
+    }
+    this.printed = this.printed.filter((one) => one.node !== node);
+    if (state === null || state.shown === before.shown) return;
+    const news = shownText(isStart ? {} : before.shown, state.shown);
+    if (news !== '') timeline.add('state', [node], `${name} state: ${news}`);
+  }
+
+  private recordExit(node: number, before: Seen): void {
+    const { process, ended } = this.seen[node] ?? DOWN;
+    const name = this.timeline.name(node);
+    if (process === null) {
+      // It has obeyed a SIGTERM. A crash or a kill has the line of its fault.
+      const hasExited = this.fault === null || this.fault.kind === 'stop';
+      if (hasExited && isRunning(before)) this.timeline.add('process', [node], `${name} exits`);
+    } else if (ended !== null && (before.ended === null || process !== before.process)) {
+      if (ended.code !== 0) this.tally.errorExits.push(node);
+      this.timeline.add('process', [node], `${name} ${endText(ended)}`);
     }
   }
 
-  private print(node: number, text: string): void {
-    const lines = stripVTControlCharacters(text)
-      .split('\n')
-      .filter((line) => line.trim() !== '');
-    const [first] = lines;
-    if (first === undefined) return;
-    const more = lines.length === 1 ? '' : ` (and ${count(lines.length - 1, 'more line')})`;
-    this.tell('output', [node], `${this.nameOf(node)} says: ${first.trim()}${more}`);
-  }
-
-  private look(node: number): void {
-    const { state, status } = (this.world as World).nodes[node] as World['nodes'][number];
-    const before = this.seen[node] as Seen;
-    if (status === 'down' || state === null) {
-      // A program that was asked to end has done so; of a crash the fault has told.
-      if (before.isUp && this.fault === null) {
-        this.tell('event', [node], `${this.nameOf(node)} ends`);
-      }
-      this.seen[node] = NOTHING;
-      return;
-    }
-    const { shown, ended } = state as ProgramState;
-    if (shown === before.shown && ended === before.ended && before.isUp) return;
-    this.seen[node] = { isUp: true, shown, ended };
-    const news = shownText(before.shown, shown);
-    if (news !== '') this.tell('shown', [node], `${this.nameOf(node)} shows ${news}`);
-    if (ended === null || ended === before.ended) return;
-    if (ended.code !== 0) this.tally.ended(node);
-    this.tell('event', [node], `${this.nameOf(node)} ends${endText(ended)}`);
-  }
-
-  private tellFault(fault: FaultAction): void {
-    const { nodeIds } = this.world as World;
+  private recordFault(fault: FaultAction): void {
+    const { nodeIds } = this.world;
     const names = Array.isArray(fault['nodes']) ? (fault['nodes'] as string[]) : [];
     const nodes = names.map((name) => nodeIds.indexOf(name));
-    if (fault.kind === 'restart') {
-      for (const node of nodes) this.tally.restarted(node);
-      this.startAgain(nodes, verb(nodes.length, 'restarts', 'restart'));
-    } else {
-      const text = faultText(fault, nodeIds.length);
-      if (text !== null) this.tell('event', nodes, text);
-    }
+    const text = faultText(fault, nodeIds.length);
+    if (text === null) return;
+    if (fault.kind === 'restart') this.restart('fault', nodes);
+    else this.timeline.add('fault', nodes, text);
   }
 
-  /** When nothing came between, an end and the next beginning are one line. */
-  private startAgain(nodes: readonly number[], what: string): void {
-    const last = this.drafts.findLast(({ talk }) => talk === undefined || isWorthALine(talk));
-    if (last?.kind === 'event' && last.nodes.join() === nodes.join() && nodes.length > 0) {
-      const later = this.now === last.at ? '' : ` ${ms(this.now - last.at)} later`;
-      last.text += ` and ${what}${later}`;
-    } else {
-      this.tell('event', nodes, `${list(nodes.map((node) => this.nameOf(node)))} ${what}`);
-    }
-  }
-
-  private tell(kind: Kind, nodes: readonly number[], text: string): void {
-    for (const node of nodes) this.talks.interrupt(node);
-    const last = this.drafts.at(-1);
-    if (kind === 'output' && last?.text === text) last.times++;
-    else this.drafts.push({ at: this.now, kind, nodes, text, times: 1 });
-  }
-
-  /** `all 5 programs run`, `setup has ended; redis-1 is down` */
-  private standing(): string {
-    const { nodes } = this.world as World;
-    const named = (test: (state: ProgramState | null) => boolean) =>
-      nodes.filter(({ state }) => test(state as ProgramState | null)).map(({ id }) => id);
-    const down = named((state) => state === null);
-    const ended = named((state) => state !== null && state.ended !== null);
-    const parts = [
-      ended.length === 0 ? '' : `${list(ended)} ${verb(ended.length, 'has', 'have')} ended`,
-      down.length === 0 ? '' : `${list(down)} ${verb(down.length, 'is', 'are')} down`,
-    ].filter((part) => part !== '');
-    if (parts.length > 0) return parts.join('; ');
-    return nodes.length === 1
-      ? `${nodes[0]?.id} runs`
-      : `${nodes.length === 2 ? 'both' : `all ${nodes.length}`} programs run`;
-  }
-
-  private nameOf(node: number): string {
-    return (this.world as World).nodeIds[node] ?? `node ${node}`;
+  /** When nothing came between them, a stop and the next start share a line. */
+  private restart(kind: Line['kind'], nodes: readonly number[]): void {
+    const { timeline } = this;
+    const { last, now } = timeline;
+    const what = verb(nodes.length, 'restarts', 'restart');
+    this.tally.restarts.push(...nodes);
+    if (last?.kind === kind && last.nodes.join() === nodes.join()) {
+      last.text += ` and ${what}${now === last.at ? '' : ` ${ms(now - last.at)} later`}`;
+    } else timeline.add(kind, nodes, `${list(nodes.map((node) => timeline.name(node)))} ${what}`);
   }
 }
 
-/** A search may hold a program back without any fault that would tell of it. */
+const isRunning = ({ process, ended }: Seen = DOWN): boolean => process !== null && ended === null;
+
+/** These rules are checked when the run is over: what they miss ended long before. */
+const isHang = ({ invariant }: Violation): boolean =>
+  invariant.startsWith('eventually/') || invariant === 'programs/comes-back';
+
+function overview(lines: readonly Line[]): Set<Line> {
+  const isMajor = ({ kind }: Line) => kind === 'fault' || kind === 'process';
+  return new Set(lines.length <= PAGE ? lines : lines.filter(isMajor));
+}
+
+/** `all 5 programs are running`, `setup has exited; redis-1 is down` */
+function standing({ nodes }: World): string {
+  const named = (test: (state: ProgramState | null) => boolean) =>
+    nodes.filter(({ state }) => test(state as ProgramState | null)).map(({ id }) => id);
+  const down = named((state) => state === null);
+  const ended = named((state) => state !== null && state.ended !== null);
+  const parts = [
+    ended.length === 0 ? '' : `${list(ended)} ${verb(ended.length, 'has', 'have')} exited`,
+    down.length === 0 ? '' : `${list(down)} ${verb(down.length, 'is', 'are')} down`,
+  ].filter((part) => part !== '');
+  if (parts.length > 0) return parts.join('; ');
+  if (nodes.length === 1) return `${nodes[0]?.id} is running`;
+  return `${nodes.length === 2 ? 'both' : `all ${nodes.length}`} programs are running`;
+}
+
+/** A search may hold a program back without a fault that would have a line. */
 function stalls({ nodes, now }: World): string[] {
   return nodes.flatMap(({ id, status, timers }) => {
     const late = [...timers.values()].find(({ armed, deadline }) => armed && deadline < now - 1000);
     if (status !== 'up' || late === undefined) return [];
-    return [`${id} stands still: a timer of it has been due since ${ms(late.deadline)}`];
+    return [`${id} is stalled: one of its timers has been due since ${ms(late.deadline)}`];
   });
-}
-
-/** Keeps all faults and ends, the line before each, what each node showed last, and the end. */
-function folded(all: readonly Draft[]): Moment[] {
-  if (all.length <= SHORT) return all.map(momentOf);
-  const shown = new Map(
-    all.flatMap(({ kind, nodes }, i) => (kind === 'shown' ? [[nodes[0], i]] : [])),
-  );
-  const facts = new Set(shown.values());
-  const matters = (i: number) =>
-    i >= all.length - TAIL ||
-    facts.has(i) ||
-    all[i]?.kind === 'event' ||
-    all[i + 1]?.kind === 'event';
-  const kept = [...all.keys()].filter((i) => matters(i) || (matters(i - 1) && matters(i + 1)));
-  return kept.map((i, place) => {
-    const left = (kept[place + 1] ?? all.length) - i - 1;
-    return { ...momentOf(all[i] as Draft), details: left === 0 ? [] : [`… ${left} more lines`] };
-  });
-}
-
-function momentOf({ at, text, times }: Draft): Moment {
-  return { at, text: times === 1 ? text : `${text} (${times} times)`, details: [] };
-}
-
-function violationMoment({ at, invariant, message }: Violation): Draft {
-  const text = `violation of ${invariant}: ${message}`;
-  return { at, kind: 'event', nodes: [], text, times: 1 };
-}
-
-function endText({ code, error }: NonNullable<ProgramState['ended']>): string {
-  const [first = ''] = (error ?? '').split('\n');
-  if (error !== undefined) return `: ${stripVTControlCharacters(first)}`;
-  return code === 0 ? '' : ` with exit code ${code}`;
 }

@@ -1,13 +1,32 @@
-/** What a program shows by `observe`, as far as it is new. */
+/** What changed in the state that a program passes to `observe`. */
+import { isDeepStrictEqual } from 'node:util';
 import type { Plain } from '../engine/index.ts';
 import { valueText } from '../trace/index.ts';
 
 type View = Readonly<Record<string, Plain>>;
 
-/** `holding: true, of: "account"`; '' when nothing has changed. */
+const LONGEST = 60;
+
+/** `holding = true, of = "account"`; '' when nothing has changed. */
 export function shownText(before: View, now: View): string {
   return Object.entries(now)
-    .filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(before[name]))
-    .map(([name, value]) => `${name}: ${valueText(value)}`)
+    .flatMap(([name, value]) => changes(name, before[name], value))
     .join(', ');
 }
+
+/** Cutting a long value would cut off what is new in it, so only the difference is shown. */
+function changes(name: string, before: Plain | undefined, now: Plain | undefined): string[] {
+  if (isDeepStrictEqual(before, now)) return [];
+  const whole = [`${name} = ${now === undefined ? 'absent' : valueText(now, LONGEST)}`];
+  if (!isObject(before) || !isObject(now) || JSON.stringify(now).length <= LONGEST) return whole;
+  if (Array.isArray(before) && Array.isArray(now)) {
+    const first = now.findIndex((one, i) => !isDeepStrictEqual(one, before[i]));
+    if (first < 0) return [`${name}.length = ${now.length}`];
+    return first === 0 ? whole : [`${name} = […, ${valueText(now.slice(first), LONGEST).slice(1)}`];
+  }
+  const keys = [...new Set([...Object.keys(before), ...Object.keys(now)])];
+  const parts = keys.flatMap((key) => changes(`${name}.${key}`, before[key], now[key]));
+  return parts.length > 4 ? whole : parts;
+}
+
+const isObject = (value: unknown): value is View => typeof value === 'object' && value !== null;

@@ -15,6 +15,4 @@ export interface Tale {
   readonly ending: Moment;
   /** Names that stay as they are where a sentence begins with one. */
   readonly nodeIds: readonly string[];
-  /** Of a tale longer than a page: so many moments of its beginning are told, and its end. */
-  readonly head?: number;
 }

@@ -14,7 +14,6 @@ export function taleLines({ moments, ending, nodeIds }: Tale): StoryLine[] {
 }
 
 export function taleText(tale: Tale, { paint }: Session): string {
-  const { head = HEAD } = tale;
   const all = taleLines(tale);
   const width = Math.max(...all.map(({ at }) => time(at).length));
   const text = ({ at, text: words, details }: Moment) => {
@@ -27,7 +26,7 @@ export function taleText(tale: Tale, { paint }: Session): string {
   if (all.length <= PAGE) return all.map(text).join('');
   const left = all.length - PAGE;
   const gap = `  ${' '.repeat(width)}  … ${left} more (-v shows every event)\n`;
-  return [...all.slice(0, head).map(text), gap, ...all.slice(head - PAGE).map(text)].join('');
+  return [...all.slice(0, HEAD).map(text), gap, ...all.slice(HEAD - PAGE).map(text)].join('');
 }
 
 function time(us: number): string {

@@ -131,7 +131,7 @@ export const nodeKinds = {
     form: nodesForm('pause', 'These nodes do nothing for a while; what arrives waits for them.'),
     write: asVerb,
     perform: performPause,
-    text: ofNodes('stands still', 'stand still'),
+    text: ofNodes('is paused', 'are paused'),
     endedBy: 'resume',
     random: {
       part: 'pauses',
@@ -145,7 +145,7 @@ export const nodeKinds = {
     form: nodesForm('resume', 'These nodes, being paused, go on.'),
     write: asVerb,
     perform: performResume,
-    text: ofNodes('goes on', 'go on'),
+    text: ofNodes('resumes', 'resume'),
     endedBy: null,
   },
   break: {

@@ -1,7 +1,15 @@
-/** HTTP/1: a request by method and path, an answer by its status. */
-import { bytesText, shortText, type Reader } from './saying.ts';
+/** HTTP/1: a request by method, path and body, a response by status and body. */
+import { bytesText, joined, LONGEST_BODY, shortText, type Reader } from './saying.ts';
 
 const LONGEST_PATH = 80;
+const MOST_HEADERS = 3;
+/** Headers that libraries add to every message, and credentials, which must stay out of CI logs. */
+const HIDDEN = new RegExp(
+  '^(?:host|connection|keep-alive|date|server|user-agent|vary|te|transfer-encoding|upgrade|' +
+    'origin|pragma|cache-control|x-powered-by|(?:accept|content-|sec-|access-control-).*|' +
+    '.*(?:auth|cookie|api-?key|secret|password|access-token).*)$',
+  'i',
+);
 
 export const readHttp: Reader = (data, up) => {
   const end = data.indexOf('\r\n');
@@ -10,8 +18,9 @@ export const readHttp: Reader = (data, up) => {
     const status = /^HTTP\/1\.\d (\d{3})(?: (.*))?$/.exec(line);
     if (status === null) return null;
     const [, code = '', reason = ''] = status;
+    const text = () => joined(code, contentText(data));
     const isError = Number(code) >= 400;
-    return [{ name: code, words: shortText(reason, 40), told: code, part: 'answer', isError }];
+    return [{ name: code, words: shortText(reason, 40), text, part: 'answer', isError }];
   }
   const request = /^([A-Z]+) (\S+) HTTP\/1\.\d$/.exec(line);
   if (request === null) return null;
@@ -19,5 +28,39 @@ export const readHttp: Reader = (data, up) => {
   const length = /\r\ncontent-length: *(\d{1,10})\r\n/i.exec(data)?.[1] ?? '0';
   const words = shortText(path, LONGEST_PATH);
   const body = length === '0' ? '' : ` (${bytesText(Number(length))})`;
-  return [{ name: method, words: `${words}${body}`, told: `${method} ${words}`, part: 'ask' }];
+  const text = () => joined(method, words, contentText(data));
+  return [{ name: method, words: `${words}${body}`, text, part: 'ask' }];
 };
+
+/** The application's own headers and the body: `[idempotency-key: 7] {"amount":5}`. */
+function contentText(data: string): string {
+  const [head, body] = headAndBody(data);
+  const headers = head
+    .split('\r\n')
+    .slice(1)
+    .filter((header) => !HIDDEN.test(header.split(':', 1)[0] ?? ''))
+    .slice(0, MOST_HEADERS)
+    .map((header) => shortText(header, 60));
+  const own = headers.length === 0 ? '' : `[${headers.join(', ')}]`;
+  return joined(own, isUpgrade(data) ? '' : bodyText(body));
+}
+
+export const isUpgrade = (data: string): boolean => /^HTTP\/1\.\d 101\b/.test(data);
+
+export function headAndBody(data: string): [string, string] {
+  const end = data.indexOf('\r\n\r\n');
+  return end < 0 ? [data, ''] : [data.slice(0, end), data.slice(end + 4)];
+}
+
+/** A body, or a later piece of one, without the framing of chunked encoding. */
+export function bodyText(data: string): string {
+  const size = /(?:\r\n)?([\da-f]{1,8})\r\n/iy;
+  let [body, place] = ['', 0];
+  for (let found = size.exec(data); found !== null; found = size.exec(data)) {
+    place = size.lastIndex + parseInt(found[1] as string, 16);
+    body += data.slice(size.lastIndex, place);
+    size.lastIndex = place;
+  }
+  const isChunked = place > 0 && place <= data.length && data.slice(place).trim() === '';
+  return shortText(isChunked ? body : data, LONGEST_BODY);
+}

@@ -15,6 +15,6 @@ export const readHttp2: Reader = (data, _up, most) => {
     const stream = id === undefined ? '' : `(stream ${id})`;
     const isRoutine = what === '' && name !== 'RST_STREAM' && name !== 'GOAWAY';
     const [words, told] = [`${what} ${stream}`.trim(), `${what || name} ${stream}`];
-    return [{ name, words, told, part: 'notice', isRoutine }];
+    return [{ name, words, text: () => told, part: 'notice', isRoutine }];
   });
 };

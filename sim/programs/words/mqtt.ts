@@ -1,5 +1,6 @@
-/** MQTT 3.1.1 and 5: packets by type and topic. */
-import { numberAt, shortText, textOf, type Reader, type Saying } from './saying.ts';
+/** MQTT 3.1.1 and 5: packets by type, topic and payload. */
+import { joined, LONGEST_BODY, numberAt, shortText, textOf } from './saying.ts';
+import type { Reader, Saying } from './saying.ts';
 
 const names: readonly string[] = [
   '',
@@ -64,14 +65,14 @@ function sayingOf(name: string, body: string, flags: number): Saying | null {
   const say = (part: Saying['part'], words: string, isRoutine = false): Saying => ({
     name,
     words,
-    told: `${name} ${words}`.trimEnd(),
+    text: () => joined(name, words, detailOf(name, body, flags)),
     part,
     isRoutine,
   });
   switch (name) {
     case 'CONNECT':
       return ['\0\u0004MQTT', '\0\u0006MQIsdp'].some((name) => body.startsWith(name))
-        ? say('ask', '', true)
+        ? say('ask', '')
         : null;
     case 'CONNACK': {
       const code = body.charCodeAt(1);
@@ -97,8 +98,36 @@ function sayingOf(name: string, body: string, flags: number): Saying | null {
       return body === '' ? say('notice', '', true) : null;
     default:
       // Receipts are short; what is long is no packet, but text that looks like one.
-      return body.length > 4 ? null : say('notice', '', true);
+      return body.length > 4 ? null : say('notice', '', name === 'AUTH');
   }
+}
+
+/** What decides whether a message can be lost or duplicated: session, QoS and packet id. */
+function detailOf(name: string, body: string, flags: number): string {
+  if (name === 'CONNECT') {
+    const isClean = (body.charCodeAt(numberAt(body, 0, 2) + 3) & 2) !== 0;
+    return isClean ? '(clean session)' : '(persistent session)';
+  }
+  if (name === 'CONNACK') return (body.charCodeAt(0) & 1) === 0 ? '' : '(session present)';
+  if (name !== 'PUBLISH') {
+    return name.startsWith('PUB') && body.length >= 2 ? `(id ${numberAt(body, 0, 2)})` : '';
+  }
+  const qos = (flags >> 1) & 3;
+  const afterTopic = 2 + numberAt(body, 0, 2);
+  const notes = [
+    qos === 0 ? 'QoS 0' : `QoS ${qos}, id ${numberAt(body, afterTopic, 2)}`,
+    ...((flags & 8) === 0 ? [] : ['redelivery']),
+    ...((flags & 1) === 0 ? [] : ['retained']),
+  ];
+  return joined(payloadText(body.slice(afterTopic + (qos === 0 ? 0 : 2))), `(${notes.join(', ')})`);
+}
+
+/** Version 5 has properties before the payload, and a packet does not state its version. */
+function payloadText(rest: string): string {
+  const properties = textOf(rest) === null ? lengthAt(rest, 0) : null;
+  const start = properties === null ? 0 : properties.next + properties.value;
+  const isVersion5 = start <= rest.length && textOf(rest.slice(start)) !== null;
+  return shortText(isVersion5 ? rest.slice(start) : rest, LONGEST_BODY);
 }
 
 function stringAt(body: string, place: number): string | null {

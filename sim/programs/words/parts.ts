@@ -37,9 +37,9 @@ export function describePart(part: Said): string {
 const handshakes: readonly string[] = ['Connect', 'Accept', 'End'];
 
 /** All that one item says. */
-export function sayingsOf(item: Item, up: boolean): readonly Saying[] {
+function sayingsOf(item: Item, up: boolean): readonly Saying[] {
   if (typeof item === 'string') return readSayings(item, up) ?? [unknownSaying(item, up)];
-  const routine = { part: 'notice', isRoutine: true, told: '' } as const;
+  const routine = { part: 'notice', isRoutine: true, text: () => '' } as const;
   if (item === null) return [{ ...routine, name: 'End', words: '' }];
   if (item === true) return [{ ...routine, name: 'Accept', words: '' }];
   return [{ ...routine, name: 'Connect', words: `:${item.port}` }];

@@ -1,5 +1,6 @@
 /** The protocol of Postgres (version 3): queries by their text, answers by what they did. */
-import { bytesText, cut, numberAt, shortText, textOf, type Reader, type Saying } from './saying.ts';
+import { bytesText, cut, joined, LONGEST_BODY, numberAt, shortText, textOf } from './saying.ts';
+import type { Reader, Saying } from './saying.ts';
 
 const LONGEST_QUERY = 120;
 const STARTUP = 196_608;
@@ -38,7 +39,7 @@ function greeting(data: string): Saying[] | null {
   const code = numberAt(data, 4, 4);
   const name = { [STARTUP]: 'Startup', [TLS]: 'SSLRequest', [CANCEL]: 'Cancel' }[code];
   if (name === undefined) return null;
-  return [{ name, words: '', told: name, part: 'ask', isRoutine: code !== CANCEL }];
+  return [{ name, words: '', text: () => name, part: 'ask', isRoutine: code !== CANCEL }];
 }
 
 function question(all: readonly Message[] | null): Saying[] | null {
@@ -57,11 +58,12 @@ function question(all: readonly Message[] | null): Saying[] | null {
       : all.some(({ tag }) => tag === 'X')
         ? 'Terminate'
         : 'Sync';
-    return [{ name, words: '', told: name, part: isPassword ? 'ask' : 'notice', isRoutine: true }];
+    const part = isPassword ? 'ask' : 'notice';
+    return [{ name, words: '', text: () => name, part, isRoutine: true }];
   }
   const words = [queries.join('; ') || 'the same query', ...values.filter((text) => text !== '')];
   const told = words.join(' ');
-  return [{ name: 'Query', words: told, told, part: 'ask' }];
+  return [{ name: 'Query', words: told, text: () => told, part: 'ask' }];
 }
 
 function queryText(body: string): string {
@@ -74,8 +76,20 @@ function boundValues(body: string): string {
   const portal = body.indexOf('\0');
   let place = body.indexOf('\0', portal + 1) + 1;
   place += 2 + 2 * numberAt(body, place, 2);
-  const count = numberAt(body, place, 2);
-  place += 2;
+  const values = valuesAt(body, place);
+  return values.length === 0 ? '' : `[${values.join(', ')}]`;
+}
+
+/** `(7, Ada) (8, Bob)` */
+function rowsText(all: readonly Message[]): string {
+  const rows = all.filter(({ tag }) => tag === 'D').slice(0, LONGEST_BODY);
+  return cut(rows.map(({ body }) => `(${valuesAt(body, 0).join(', ')})`).join(' '), LONGEST_BODY);
+}
+
+/** A count, then each value after its length: parameters and rows are encoded alike. */
+function valuesAt(body: string, start: number): string[] {
+  const count = numberAt(body, start, 2);
+  let place = start + 2;
   const values: string[] = [];
   for (let i = 0; i < count && place + 4 <= body.length; i++) {
     const length = numberAt(body, place, 4);
@@ -83,7 +97,7 @@ function boundValues(body: string): string {
     values.push(isNull ? 'null' : shortText(body.slice(place + 4, place + 4 + length), 24));
     place += 4 + (isNull ? 0 : length);
   }
-  return values.length === 0 ? '' : `[${values.join(', ')}]`;
+  return values;
 }
 
 function answer(all: readonly Message[] | null): Saying[] | null {
@@ -98,15 +112,17 @@ function answer(all: readonly Message[] | null): Saying[] | null {
   }
   const [notified] = all.filter(({ tag }) => tag === 'A');
   if (notified !== undefined && results.length === 0) {
-    const [channel = ''] = notified.body.slice(4).split('\0');
+    const [channel = '', payload = ''] = notified.body.slice(4).split('\0');
     const words = shortText(channel, 40);
-    return [{ name: 'Notification', words, told: `notification ${words}`, part: 'notice' }];
+    const text = () => joined('notification', words, shortText(payload, LONGEST_BODY));
+    return [{ name: 'Notification', words, text, part: 'notice' }];
   }
   const words = results.join(', ');
-  if (words !== '') return [{ name: 'Result', words, told: words, part: 'answer', isError }];
+  const text = () => joined(words, rowsText(all));
+  if (words !== '') return [{ name: 'Result', words, text, part: 'answer', isError }];
   const isReady = all.some(({ tag }) => 'ZR'.includes(tag));
   const part = isReady ? 'answer' : 'notice';
-  return [{ name: 'Ready', words: '', told: 'ready', part, isRoutine: true }];
+  return [{ name: 'Ready', words: '', text: () => 'ready', part, isRoutine: true }];
 }
 
 /** `SELECT 3` is 3 rows; all else stands as it is. */

@@ -30,5 +30,5 @@ export function unknownSaying(data: string, up: boolean): Saying {
   const [line = ''] = data.split(/\r?\n/, 1);
   const isText = textOf(data) !== null;
   const words = shortText(isText ? line : data, 60);
-  return { name: 'Data', words, told: words, part: up ? 'ask' : 'answer' };
+  return { name: 'Data', words, text: () => words, part: up ? 'ask' : 'answer' };
 }

@@ -1,5 +1,6 @@
 /** The protocol of Redis (RESP 2 and 3): commands as they are typed, answers by their value. */
-import { bytesText, cut, shortText, textOf, type Reader, type Saying } from './saying.ts';
+import { bytesText, cut, joined, LONGEST_BODY, shortText, textOf } from './saying.ts';
+import type { Reader, Saying } from './saying.ts';
 
 const LONGEST_WORD = 24;
 const LONGEST_VALUE = 40;
@@ -52,33 +53,43 @@ function headAt(data: string, place: number, sign: string): [number, number] {
 
 function sayingOf(command: string, given: readonly string[]): Saying {
   const name = /^[\w.-]{1,30}$/.test(command) ? command.toUpperCase() : 'Command';
-  const shown = given.slice(0, MOST_WORDS).map(shortWord);
+  const isRoutine = routine.has(name);
+  const shown = (longest: number) => argumentsText(name, given, longest);
+  // The arguments of a greeting may hold a password.
+  const text = () => joined(shortText(command, LONGEST_WORD), isRoutine ? '' : shown(60));
+  return { name, words: shown(LONGEST_WORD), text, part: 'ask', isRoutine };
+}
+
+function argumentsText(name: string, given: readonly string[], longest: number): string {
+  const shown = given.slice(0, MOST_WORDS).map((word) => shortWord(word, longest));
   // The text of a script says less than its keys.
   if (name === 'EVAL' && shown.length > 0) shown[0] = '…';
   if (given.length > MOST_WORDS) shown.push(`… ${given.length - MOST_WORDS} more`);
-  const words = shown.join(' ');
-  const told = `${shortText(command, LONGEST_WORD)} ${words}`.trimEnd();
-  return { name, words, told, part: 'ask', isRoutine: routine.has(name) };
+  return shown.join(' ');
 }
 
 /** Tokens and digests are known by their first letters. */
-function shortWord(word: string): string {
+function shortWord(word: string, longest: number): string {
   if (/^[\da-f]{20,}$/i.test(word)) return word.slice(0, 4);
-  return word === '' ? '""' : shortText(word, LONGEST_WORD);
+  return word === '' ? '""' : shortText(word, longest);
 }
 
 function replies(data: string, most: number): Saying[] | null {
   const all: Saying[] = [];
   for (let place = 0; place < data.length && all.length < most;) {
-    const value = valueAt(data, place, 0);
+    const value = valueAt(data, place, 0, LONGEST_VALUE);
     if (value === null) return all.length === 0 ? null : all;
     const { text, next } = value;
-    const isPushed = data[place] === '>' || /^\["?[ps]?message"?,/.test(text);
+    const start = place;
+    // RESP 3 also pushes the reply to SUBSCRIBE.
+    const isPushed =
+      (data[place] === '>' && !/^\["[ps]?(?:un)?subscribe"/.test(text)) ||
+      /^\["?[ps]?message"?,/.test(text);
     const part = isPushed ? 'notice' : 'answer';
     all.push({
       name: 'Reply',
       words: text,
-      told: brief(text),
+      text: () => plain(valueAt(data, start, 0, LONGEST_BODY)?.text ?? text),
       part,
       isError: text.startsWith('-'),
     });
@@ -87,8 +98,8 @@ function replies(data: string, most: number): Saying[] | null {
   return all;
 }
 
-/** Of an error its code is enough in a story. */
-const brief = (text: string) => /^-[A-Z]+(?= )/.exec(text)?.[0] ?? text;
+/** `OK` and `7` without the type prefixes of the wire format. */
+const plain = (text: string) => cut(text.replace(/^[-+:]/, ''), 2 * LONGEST_BODY);
 
 interface Value {
   readonly text: string;
@@ -98,23 +109,29 @@ interface Value {
 const DEEPEST = 4;
 const lists: Readonly<Record<string, number>> = { '*': 1, '~': 1, '>': 1, '%': 2, '|': 2 };
 
-function valueAt(data: string, place: number, depth: number): Value | null {
+function valueAt(data: string, place: number, depth: number, longest: number): Value | null {
   const sign = data[place] ?? '';
   const end = data.indexOf('\r\n', place);
   if (end < 0 || !'+-:$*_#,(%~=!>|'.includes(sign)) return null;
   const line = data.slice(place + 1, end);
   const start = end + 2;
-  if ('$=!'.includes(sign)) return bulkAt(data, line, start, sign === '!' ? '-' : '');
+  if ('$=!'.includes(sign)) return bulkAt(data, line, start, sign === '!' ? '-' : '', longest);
   if (sign in lists) {
     if (line === '-1') return { text: 'nil', next: start };
     if (!/^\d{1,10}$/.test(line) || depth >= DEEPEST) return null;
-    return listAt(data, Number(line) * (lists[sign] as number), start, depth + 1);
+    return listAt(data, Number(line) * (lists[sign] as number), start, depth + 1, longest);
   }
   if (sign === '_') return { text: 'nil', next: start };
   return { text: `${sign}${shortText(line, 80)}`, next: start };
 }
 
-function bulkAt(data: string, line: string, start: number, sign: string): Value | null {
+function bulkAt(
+  data: string,
+  line: string,
+  start: number,
+  sign: string,
+  longest: number,
+): Value | null {
   if (line === '-1') return { text: 'nil', next: start };
   if (!/^\d{1,10}$/.test(line)) return null;
   const length = Number(line);
@@ -122,16 +139,22 @@ function bulkAt(data: string, line: string, start: number, sign: string): Value 
   const next = start + length + 2;
   const text = bytes.length < length ? null : textOf(bytes);
   if (text === null) return { text: bytesText(length), next };
-  return { text: sign === '' ? `"${cut(text, LONGEST_VALUE)}"` : `${sign}${cut(text, 80)}`, next };
+  return { text: sign === '' ? `"${cut(text, longest)}"` : `${sign}${cut(text, 80)}`, next };
 }
 
 const MOST_ITEMS = 4;
 
-function listAt(data: string, count: number, start: number, depth: number): Value | null {
+function listAt(
+  data: string,
+  count: number,
+  start: number,
+  depth: number,
+  longest: number,
+): Value | null {
   const items: string[] = [];
   let next = start;
   for (let i = 0; i < count; i++) {
-    const value = valueAt(data, next, depth);
+    const value = valueAt(data, next, depth, longest);
     // The rest is still on its way, or deeper than anybody reads.
     if (value === null) {
       next = data.length;

@@ -5,8 +5,12 @@ export interface Saying {
   readonly name: string;
   /** What follows the name in a list of events: `e5a3 1 account`, `/orders`. */
   readonly words: string;
-  /** The same in a story: `evalsha e5a3 1 account`, `GET /orders`. */
-  readonly told: string;
+  /**
+   * The text for a story, with the values: `POST /orders {"id":7}`. It is a function because a
+   * search decodes every message for its name and never needs this. Unlike `name` and `words`,
+   * which stored schedules refer to, it is free to change.
+   */
+  readonly text: () => string;
   /** An `ask` waits for an `answer`, a `notice` for nothing. */
   readonly part: 'ask' | 'answer' | 'notice';
   /** It serves the connection and nobody's purpose: greetings, pings, receipts. */
@@ -45,6 +49,12 @@ export function shortText(bytes: string, most: number): string {
   if (text === null) return bytesText(bytes.length);
   return cut(text, most);
 }
+
+/** How many characters of a body, payload or row a story shows. */
+export const LONGEST_BODY = 100;
+
+/** The parts that are not empty, with spaces between them. */
+export const joined = (...parts: string[]): string => parts.filter((one) => one !== '').join(' ');
 
 export function cut(text: string, most: number): string {
   if (text.length <= most) return text;

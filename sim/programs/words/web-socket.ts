@@ -1,5 +1,6 @@
-/** Frames of WebSocket (RFC 6455), by opcode and length. */
-import { bytesText, numberAt, type Reader, type Saying } from './saying.ts';
+/** Frames of WebSocket (RFC 6455), by opcode and content. */
+import { bytesText, joined, LONGEST_BODY, numberAt, shortText } from './saying.ts';
+import type { Reader, Saying } from './saying.ts';
 
 const opcodes: Readonly<Record<number, string>> = {
   0: 'continuation',
@@ -19,14 +20,33 @@ export const readWebSocket: Reader = (data, up, most) => {
     const { opcode, length, next } = frame;
     const name = opcodes[opcode] as string;
     const words = bytesText(length);
-    const told = `${name} of ${words}`;
+    const isCompressed = (data.charCodeAt(place) & 0x40) !== 0;
+    const text = () =>
+      isCompressed
+        ? `WebSocket ${name} (${words}, compressed)`
+        : frameText(name, payloadOf(data, next - length, next, up));
     if (all.length < most) {
-      all.push({ name, words, told, part: 'notice', isRoutine: opcode === 0 || opcode > 2 });
+      all.push({ name, words, text, part: 'notice', isRoutine: opcode === 0 || opcode > 8 });
     }
     place = next;
   }
   return place === data.length && all.length > 0 ? all : null;
 };
+
+function frameText(name: string, payload: string): string {
+  if (name === 'close' && payload.length >= 2) {
+    return joined(`WebSocket close ${numberAt(payload, 0, 2)}`, shortText(payload.slice(2), 60));
+  }
+  return joined('WebSocket', name === 'text' ? '' : name, shortText(payload, LONGEST_BODY));
+}
+
+/** A client masks its payload with the four bytes before it. */
+function payloadOf(data: string, start: number, end: number, isMasked: boolean): string {
+  if (!isMasked) return data.slice(start, end);
+  const bytes = Buffer.from(data.slice(start, end), 'latin1');
+  const plain = bytes.map((byte, i) => byte ^ data.charCodeAt(start - 4 + (i % 4)));
+  return Buffer.from(plain).toString('latin1');
+}
 
 function frameAt(data: string, place: number, up: boolean) {
   const first = data.charCodeAt(place);

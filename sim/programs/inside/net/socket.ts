@@ -1,7 +1,7 @@
 /** net.Socket over streams of the engine. */
 import { isIP } from 'node:net';
 import { Duplex } from 'node:stream';
-import { running } from '../../turn.ts';
+import { running, turn } from '../../turn.ts';
 import { setImmediate } from '../timers.ts';
 import type { Timer } from '../timer-queue.ts';
 import { expectPlace, isGiven, normalize, type Options } from './arguments.ts';
@@ -69,6 +69,7 @@ export class Socket extends Duplex {
       this.pending = true;
     }
     this.connecting = true;
+    turn.onSocketUse?.(this.link);
     if (options.keepAlive === true) this.setKeepAlive(true, options.keepAliveInitialDelay);
     if (options.timeout !== undefined) this.setTimeout(options.timeout);
     process.nextTick(() => {
@@ -175,6 +176,7 @@ export class Socket extends Duplex {
     return false;
   }
   override _write(chunk: Buffer | string, encoding: BufferEncoding, done: Done): void {
+    turn.onSocketUse?.(this.link);
     if (this.connecting) {
       this.once('connect', () => this._write(chunk, encoding, done));
       return;

@@ -1,0 +1,57 @@
+/** Decodes one connection for a story. Earlier data tells how to read what follows. */
+import { bodyText, headAndBody, isUpgrade, readHttp } from './http.ts';
+import { readSayings } from './read.ts';
+import { LONGEST_BODY, shortText, textOf, type Saying } from './saying.ts';
+import { readWebSocket } from './web-socket.ts';
+
+/** A large pipeline is decoded in full, or replies would be matched with the wrong requests. */
+const ALL = Infinity;
+
+export class StreamDecoder {
+  private protocol: 'http' | 'websocket' | 'known' | 'unknown' | null = null;
+
+  get isHttp(): boolean {
+    return this.protocol === 'http';
+  }
+
+  /** The messages in some data; `up`: the client sent it. */
+  read(data: string, up: boolean): readonly Saying[] {
+    this.protocol ??= protocolOf(data, up);
+    switch (this.protocol) {
+      case 'http':
+        return this.http(data, up);
+      case 'websocket':
+        return readWebSocket(data, up, ALL) ?? [];
+      case 'known':
+        // What cannot be decoded is the rest of a long message.
+        return readSayings(data, up, ALL) ?? [];
+      case 'unknown':
+        // Nothing says which message answers which, so each line is a message of its own.
+        return (textOf(data) === null ? [data] : data.split('\n')).flatMap((line) =>
+          notice(shortText(line, LONGEST_BODY)),
+        );
+    }
+  }
+
+  private http(data: string, up: boolean): readonly Saying[] {
+    const sayings = readHttp(data, up, ALL);
+    if (sayings === null) return notice(bodyText(data));
+    if (isUpgrade(data)) {
+      this.protocol = 'websocket';
+      return [...sayings, ...this.read(headAndBody(data)[1], up)];
+    }
+    // `100 Continue` comes before the real response.
+    return sayings.filter(({ name }) => !name.startsWith('1'));
+  }
+}
+
+function protocolOf(data: string, up: boolean): 'http' | 'known' | 'unknown' {
+  if (readHttp(data, up, 1) !== null) return 'http';
+  const [first] = readSayings(data, up, 1) ?? [];
+  // In all known protocols the client begins with a request, except in HTTP/2.
+  return (up && first?.part === 'ask') || first?.name === 'SETTINGS' ? 'known' : 'unknown';
+}
+
+function notice(text: string): Saying[] {
+  return text === '' ? [] : [{ name: 'Data', words: text, text: () => text, part: 'notice' }];
+}

@@ -1,0 +1,174 @@
+/** One TCP connection: pairs requests with replies, and notices who closed it and what was lost. */
+import type { AnyMessage, StreamPart } from '../engine/index.ts';
+import { ms } from '../faults/index.ts';
+import type { Item } from '../programs/index.ts';
+import { StreamDecoder, type Saying } from '../programs/words/index.ts';
+import { Exchange } from './exchange.ts';
+import type { Timeline } from './timeline.ts';
+
+/** What one end sends in one tick. A reset by the machine, not the program, has no items. */
+export type Chunk = AnyMessage & { readonly stream: StreamPart; readonly items?: readonly Item[] };
+
+interface InFlight {
+  readonly chunk: Chunk;
+  readonly messages: Exchange[];
+  /** The requests to which it carries the replies. */
+  readonly answered: Exchange[];
+}
+
+interface Side {
+  readonly node: number;
+  /** What this side has sent and the other has not received. */
+  inFlight: InFlight[];
+  hasClosed: boolean;
+  /** Its process has ended. */
+  isGone: boolean;
+}
+
+/** A connection that is closed after this much silence was closed for being idle. */
+const IDLE_US = 100_000;
+
+const step = (name: string, text: string, part: Saying['part'], isRoutine: boolean): Saying => ({
+  name,
+  words: '',
+  text: () => text,
+  part,
+  isRoutine,
+});
+
+export class Connection {
+  readonly exchanges: Exchange[] = [];
+  private readonly timeline: Timeline;
+  private readonly client: Side;
+  private readonly server: Side;
+  private readonly decoder = new StreamDecoder();
+  /** Requests to which the server has not replied, the oldest first. */
+  private readonly unanswered: Exchange[] = [];
+  private isAccepted = false;
+  private isBroken = false;
+  private activeAt: number;
+
+  constructor(timeline: Timeline, client: number, server: number) {
+    const side = (node: number): Side => ({ node, inFlight: [], hasClosed: false, isGone: false });
+    this.timeline = timeline;
+    this.client = side(client);
+    this.server = side(server);
+    this.activeAt = timeline.now;
+  }
+
+  /** `isExiting`: the sender's process ends in this event, which closes its sockets. */
+  send(chunk: Chunk, isExiting: boolean): void {
+    const { stream, items } = chunk;
+    const [sender, receiver] = this.sides(stream.up);
+    const sent: InFlight = { chunk, messages: [], answered: [] };
+    sender.inFlight.push(sent);
+    for (const saying of (items ?? []).flatMap((item) => this.decode(item, stream.up))) {
+      this.activeAt = this.timeline.now;
+      const request = saying.part === 'answer' ? this.unanswered.shift() : undefined;
+      if (request !== undefined) {
+        request.reply = saying;
+        sent.answered.push(request);
+        continue;
+      }
+      const exchange = new Exchange(this.timeline, sender.node, receiver.node, saying);
+      this.exchanges.push(exchange);
+      sent.messages.push(exchange);
+      if (exchange.isRequest) this.unanswered.push(exchange);
+    }
+    const isReset = stream.reset === true;
+    if (items !== undefined && !isExiting && (isReset || items.includes(null))) {
+      this.close(sender, receiver, isReset);
+    }
+  }
+
+  /**
+   * A chunk arrives, and with it all that was sent before it. `isRejected`: the receiver answers
+   * with a reset in the same event.
+   */
+  arrive(chunk: Chunk, isRejected: boolean): void {
+    const [sender, receiver] = this.sides(chunk.stream.up);
+    const arrived = sender.inFlight.splice(
+      0,
+      sender.inFlight.findIndex((one) => one.chunk === chunk) + 1,
+    );
+    // A side that has closed may still be reading; an HTTP client never is.
+    const isDeaf = receiver.hasClosed && (isRejected || this.decoder.isHttp);
+    const isHeard = !receiver.isGone && !isDeaf;
+    for (const { chunk: one, messages, answered } of arrived) {
+      for (const message of messages) {
+        if (isHeard) message.arrive();
+        else if (!message.isRequest) message.fail('lost');
+      }
+      if (isHeard) for (const request of answered) request.answer();
+      if (receiver !== this.client) continue;
+      if (one.stream.reset === true) this.failAll(this.isAccepted ? 'connection reset' : 'refused');
+      else if (one.items?.includes(null) === true) this.failAll('connection closed');
+    }
+  }
+
+  /** A fault has destroyed what was in flight. */
+  break(): void {
+    if (this.isBroken) return;
+    this.isBroken = true;
+    for (const side of [this.client, this.server]) {
+      for (const message of side.inFlight.splice(0).flatMap(({ messages }) => messages)) {
+        if (!message.isRequest) message.fail('lost');
+      }
+    }
+  }
+
+  /** The process on a node has ended; the next one does not know this connection. */
+  lose(node: number): void {
+    if (node === this.server.node && this.isAccepted) this.server.isGone = true;
+    if (node !== this.client.node || this.client.isGone) return;
+    this.client.isGone = true;
+    this.failAll(`no reply before ${this.timeline.name(node)} stopped`);
+  }
+
+  private sides(up: boolean): [sender: Side, receiver: Side] {
+    return up ? [this.client, this.server] : [this.server, this.client];
+  }
+
+  private decode(item: Item, up: boolean): readonly Saying[] {
+    if (typeof item === 'string') return this.decoder.read(item, up);
+    if (item === null) return [];
+    if (item !== true) return [step('Connect', 'connect', 'ask', true)];
+    this.isAccepted = true;
+    return [step('Accept', 'accepted', 'answer', true)];
+  }
+
+  private close(sender: Side, receiver: Side, isReset: boolean): void {
+    const { timeline } = this;
+    const isFirst = !sender.hasClosed && !receiver.hasClosed && !this.isBroken;
+    sender.hasClosed = true;
+    if (!isFirst || sender.isGone || receiver.isGone) return;
+    const open = this.exchanges.filter((one) => one.isRequest && one.isOpen);
+    if (sender === this.client && open.length > 0) {
+      for (const one of open) one.fail(`the client gave up after ${ms(timeline.now - one.sentAt)}`);
+      return;
+    }
+    const idle = timeline.now - this.activeAt;
+    const isOrderly = !isReset && idle < IDLE_US && this.unanswered.length === 0;
+    // Without keep-alive, HTTP closes a connection after every response.
+    if (!this.isAccepted || (isOrderly && this.decoder.isHttp)) return;
+    const what = `${isReset ? 'resets' : 'closes'} the connection`;
+    const peer = `${sender === this.client ? 'to' : 'from'} ${timeline.name(receiver.node)}`;
+    const when = idle < IDLE_US ? '' : ` after ${ms(idle)} without traffic`;
+    const text = `${timeline.name(sender.node)} ${what} ${peer}${when}`;
+    timeline.add('connection', [sender.node, receiver.node], text);
+  }
+
+  private failAll(reason: string): void {
+    for (const one of this.exchanges) if (one.isRequest) one.fail(reason);
+  }
+
+  /** Writes the lines of its messages. `isReconnect`: an earlier connection had the same ends. */
+  write(isReconnect: boolean): void {
+    for (const exchange of this.exchanges) exchange.write();
+    const line = this.exchanges[0]?.line;
+    // HTTP clients open and close connections all the time; for other clients it is an event.
+    if (line?.text !== '' || !isReconnect || this.decoder.isHttp || !this.isAccepted) return;
+    const [from, to] = line.nodes.map((node) => this.timeline.name(node));
+    line.text = `${from} opens a new connection to ${to}`;
+  }
+}

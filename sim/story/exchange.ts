@@ -1,0 +1,105 @@
+/** One message between two programs, what became of it, and its line in a story. */
+import { ms } from '../faults/index.ts';
+import type { Saying } from '../programs/words/index.ts';
+import type { Line, Timeline } from './timeline.ts';
+
+/** A message or reply that takes this long is reported as late. */
+const LATE_US = 100_000;
+/** A message that has been in flight for less when the run ends is not lost. */
+const LOST_US = 1_000_000;
+
+export class Exchange {
+  readonly from: number;
+  readonly to: number;
+  readonly line: Line;
+  readonly saying: Saying;
+  readonly sentAt: number;
+  /** What the server replied, whether or not the client got it. */
+  reply: Saying | null = null;
+  private readonly timeline: Timeline;
+  private readonly text: string;
+  private hasArrived = false;
+  /** The line of a late arrival. */
+  private arrival: Line | null = null;
+  private answeredAt: number | null = null;
+  private failure: string | null = null;
+
+  constructor(timeline: Timeline, from: number, to: number, saying: Saying) {
+    this.timeline = timeline;
+    this.from = from;
+    this.to = to;
+    this.saying = saying;
+    this.text = saying.text();
+    this.sentAt = timeline.now;
+    this.line = timeline.add('message', [from, to], saying.isRoutine === true ? '' : this.text);
+  }
+
+  get isRequest(): boolean {
+    return this.saying.part === 'ask';
+  }
+  /** Whether the sender has neither a reply nor an error. */
+  get isOpen(): boolean {
+    return this.answeredAt === null && this.failure === null;
+  }
+  get hasFailed(): boolean {
+    return this.answeredAt === null ? this.failure !== null : this.reply?.isError === true;
+  }
+
+  arrive(): void {
+    const { timeline, from, to } = this;
+    this.hasArrived = true;
+    if (this.saying.isRoutine === true) return;
+    if (timeline.now - this.sentAt >= LATE_US || this.failure !== null) {
+      this.arrival = timeline.add('message', [to, from], this.text);
+    } else timeline.receive(this.line, to);
+  }
+  answer(): void {
+    this.answeredAt = this.timeline.now;
+  }
+  /** The first reason counts: a client that gave up does not see the reset that follows. */
+  fail(reason: string): void {
+    if (this.isOpen) this.failure = reason;
+  }
+
+  /** Writes its lines, now that the outcome is known. */
+  write(): void {
+    const { timeline, line, arrival, reply, text, sentAt } = this;
+    const [from, to] = [timeline.name(this.from), timeline.name(this.to)];
+    const isWaiting = this.isRequest ? this.isOpen : this.isOpen && !this.hasArrived;
+    line.isUnfinished = isWaiting && timeline.now - sentAt < LOST_US;
+    const isLost = this.isRequest ? this.answeredAt === null : !this.hasArrived;
+    const isLate = (this.answeredAt ?? sentAt) - sentAt >= LATE_US;
+    // Redis clients try commands that old servers lack, and ignore the error.
+    const isRefused = this.hasFailed && (isLost || this.saying.name !== 'CLIENT');
+    line.isTrouble = isRefused || isLate || (isLost && !line.isUnfinished);
+    if (this.saying.isRoutine === true && !line.isTrouble) return;
+    const outcome = this.isRequest ? this.outcome(to) : this.fate();
+    line.text = `${from} → ${to} ${text}${outcome}`;
+    line.tag = `${reply?.name} ${reply?.text() === '0'}`;
+    if (arrival === null) return;
+    const replies = reply !== null && isLost ? `, and replies ${reply.text()}` : '';
+    arrival.text = `${to} receives ${text} from ${from}, sent at ${ms(sentAt)}${replies}`;
+    arrival.isTrouble = true;
+  }
+
+  private fate(): string {
+    if (this.hasArrived) return '';
+    return this.line.isUnfinished === true ? ' (in flight)' : ' (never received)';
+  }
+
+  private outcome(server: string): string {
+    const { answeredAt, sentAt, failure } = this;
+    const reply = this.reply?.text();
+    if (answeredAt !== null) {
+      return `: ${reply}${answeredAt - sentAt < LATE_US ? '' : `, after ${ms(answeredAt - sentAt)}`}`;
+    }
+    if (this.line.isUnfinished === true) {
+      return reply === undefined ? ': no reply yet' : `: ${reply} (reply in flight)`;
+    }
+    const seen = `: ${failure ?? `no reply in ${ms(this.timeline.now - sentAt)}`}`;
+    if (this.arrival !== null || this.saying.name === 'Connect') return seen;
+    if (!this.hasArrived) return `${seen} (${server} never received it)`;
+    if (reply === undefined) return `${seen} (${server} received it and did not reply)`;
+    return `${seen} (${server} handled it; its reply was never received: ${reply})`;
+  }
+}

@@ -1,0 +1,74 @@
+/** Folds lines that repeat: polling, heartbeats, and one request sent to several servers. */
+import { list, ms } from '../faults/index.ts';
+import type { Moment } from './tale.ts';
+import type { Line } from './timeline.ts';
+
+/** Requests to several servers within this time were sent together. */
+const TOGETHER_US = 20_000;
+
+/** What is left of a line without its counters, ids and times: equal for the rounds of a loop. */
+export function patternOf({ nodes, tag = '', text }: Line): string {
+  const general = text
+    .replaceAll(/[\da-f]{8}-[\da-f-]{27}|-?\b[a-z]*\d[\w.]*/gi, '#')
+    .replaceAll(/(.{1,40}?#.{0,20}?)(?:[, ] ?\1)+/g, '$1')
+    .replaceAll(/\S*…/g, '');
+  return `${nodes.join()} ${tag} ${general}`;
+}
+
+/** `worker → redis-1 and redis-2 GET x: nil` for the same request with the same outcome. */
+export function joinBroadcasts(lines: readonly Line[], names: readonly string[]): Line[] {
+  const head = ([from = 0, ...to]: readonly number[]) =>
+    `${names[from]} → ${list(to.map((node) => String(names[node])))} `;
+  const rest = ({ text, nodes }: Line) =>
+    text.startsWith(head(nodes)) ? text.slice(head(nodes).length) : null;
+  const joined: Line[] = [];
+  for (const line of lines) {
+    const [from = 0, to = 0] = line.nodes;
+    const said = line.kind === 'message' ? rest(line) : null;
+    const isTwin = (one: Line) => one.nodes[0] === from && rest(one) === said;
+    // It may not pass a line about its receiver: that would change the order that one saw.
+    const place = joined.findLastIndex(
+      (one) =>
+        said === null || line.at - one.at > TOGETHER_US || one.nodes.includes(to) || isTwin(one),
+    );
+    const twin = joined[place];
+    const isNear = twin !== undefined && line.at - twin.at <= TOGETHER_US;
+    if (said !== null && isNear && !twin.nodes.includes(to) && isTwin(twin)) {
+      const nodes = [from, ...[...twin.nodes.slice(1), to].sort((a, b) => a - b)];
+      joined[place] = { ...twin, nodes, text: `${head(nodes)}${said}` };
+    } else joined.push(line);
+  }
+  return joined;
+}
+
+/**
+ * The lines that are kept, each with the number of omitted lines like it that follow, and the
+ * number of omitted lines that no kept line stands for.
+ */
+export function fold(
+  lines: readonly Line[],
+  kept: ReadonlySet<Line>,
+): { moments: Moment[]; omitted: number } {
+  const groups: Line[][] = [];
+  const latest = new Map<string, Line[]>();
+  let omitted = 0;
+  lines.forEach((line, i) => {
+    const pattern = patternOf(line);
+    const group = latest.get(pattern);
+    const isEcho = line.text === lines[i - 1]?.text && line.kind !== 'fault';
+    if (kept.has(line) && !(isEcho && group?.[0]?.text === line.text && group === groups.at(-1))) {
+      groups.push([line]);
+      latest.set(pattern, groups.at(-1) as Line[]);
+    } else if (group === undefined) omitted++;
+    else group.push(line);
+  });
+  return { moments: groups.map(momentOf), omitted };
+}
+
+function momentOf(group: readonly Line[]): Moment {
+  const { at, text } = group[0] as Line;
+  if (group.length === 1) return { at, text, details: [] };
+  const isSame = group.every((line) => line.text === text);
+  const times = isSame ? `${group.length} times` : `and ${group.length - 1} similar`;
+  return { at, text: `${text} (${times}, until ${ms(group.at(-1)?.at ?? at)})`, details: [] };
+}

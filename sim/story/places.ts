@@ -1,0 +1,60 @@
+/** File and line in the user's code: where a program threw, and where it is stuck. */
+import { stripVTControlCharacters } from 'node:util';
+import type { World } from '../engine/index.ts';
+import { ms } from '../faults/index.ts';
+import { findWaits, type ProgramState } from '../programs/index.ts';
+import type { Exchange } from './exchange.ts';
+
+type End = NonNullable<ProgramState['ended']>;
+
+/** Node's exit code for a top-level `await` that nothing can settle any more. */
+const UNSETTLED = 13;
+/** A shorter wait is taken for the sleep of a loop that still runs. */
+const STUCK_US = 1_000_000;
+const MOST_WAITS = 3;
+
+/** `exits with code 2`, `throws TypeError: no id at worker.ts:12` */
+export function endText({ code, error }: End): string {
+  if (error === undefined) return code === 0 ? 'exits' : `exits with code ${code}`;
+  const [first = ''] = stripVTControlCharacters(error).split('\n');
+  const place = ownFrame(error);
+  return `exits with an uncaught ${first}${place === undefined ? '' : ` (at ${place})`}`;
+}
+
+function ownFrame(stack: string): string | undefined {
+  const frames = [...stack.matchAll(/^ {4}at (?:.* \()?(.+:\d+):\d+\)?$/gm)];
+  return frames.map(([, place = '']) => place).find((place) => !place.includes('node_modules/'));
+}
+
+/** Where the user's programs wait at the end of a failed run. */
+export function waitTexts(
+  { nodes, now, violation }: World,
+  messages: readonly { key: string; exchange: Exchange }[],
+  isHang: boolean,
+): string[] {
+  return nodes.flatMap(({ id, state }, node) => {
+    if (state === null) return [];
+    const { life, ended } = state as ProgramState;
+    if (!life.isUserCode) return [];
+    if (ended?.error !== undefined) {
+      // An error that a library made while no code of the user ran has no frame of that code.
+      const isPlaceless = id === violation?.node && ownFrame(ended.error) === undefined;
+      const place = isPlaceless ? findWaits(life).resumed : null;
+      return place === null ? [] : [`${id} got the error from the await at ${place}`];
+    }
+    if (ended === null ? !isHang : ended.code !== UNSETTLED) return [];
+    const { pending, sockets } = findWaits(life);
+    const stuck = pending.filter(({ since }) => ended !== null || now - since * 1000 >= STUCK_US);
+    const awaits = stuck
+      .filter(({ place }, i) => stuck.findIndex((other) => other.place === place) === i)
+      .map(({ place, since }) => `${id} has been waiting at ${place} since ${ms(since * 1000)}`);
+    const requests = messages.flatMap(({ key, exchange }) => {
+      const { from, isRequest, isOpen, sentAt, saying } = exchange;
+      const isStuck = from === node && isRequest && isOpen && now - sentAt >= STUCK_US;
+      const place = isStuck ? sockets.get(key) : undefined;
+      if (place === undefined) return [];
+      return [`${id} has no reply to ${saying.text()}; it last used that connection at ${place}`];
+    });
+    return [...awaits.slice(0, MOST_WAITS), ...requests.slice(0, 1)];
+  });
+}

@@ -1,0 +1,142 @@
+/**
+ * Chooses the lines that explain a violation. Each rule below gives some lines a score, and the
+ * lines with the best scores are shown. A line that no rule names is a repetition.
+ */
+import { patternOf } from './fold.ts';
+import type { Line } from './timeline.ts';
+
+export interface Question {
+  /** The violation's message, which often names the key or id that went wrong. */
+  readonly message: string;
+  /** Something failed to happen, so the cause lies where progress ended, not at the end. */
+  readonly isHang: boolean;
+  readonly isInCausalPast: (line: Line) => boolean;
+}
+
+/** A story of at most this many lines is shown whole. */
+const SHORT = 16;
+const MOST_LINES = 32;
+/** The number of lines before a safety violation, and on each side of a fault, that count. */
+const [RECENT, AROUND_FAULT] = [14, 5];
+/** A value that occurs in more lines than this identifies nothing. */
+const MOST_MENTIONS = 10;
+
+const SCORE = {
+  fault: 1000,
+  finalState: 95,
+  recent: 90,
+  trouble: 80,
+  aroundFault: 78,
+  sameValue: 72,
+  lastProgress: 70,
+  rare: 60,
+  lastOfLoop: 50,
+  firstOfLoop: 40,
+  /** Subtracted from lines that cannot have influenced the violation. */
+  unrelated: 55,
+} as const;
+
+export function selectLines(lines: readonly Line[], question: Question): Set<Line> {
+  if (lines.length <= SHORT) return new Set(lines);
+  const { isHang, isInCausalPast, message } = question;
+  const scores = new Map<Line, number>();
+  const rate = (line: Line | undefined, score: number) => {
+    if (line !== undefined) scores.set(line, Math.max(scores.get(line) ?? 0, score));
+  };
+  const patterns = new Map(lines.map((line) => [line, patternOf(line)]));
+  /** The first lines, of each pattern only two, so that a heartbeat does not push out the rest. */
+  const varied = (some: readonly Line[], most: number) => {
+    const seen = new Map<string | undefined, number>();
+    const isNew = (line: Line) => {
+      const times = (seen.get(patterns.get(line)) ?? 0) + 1;
+      seen.set(patterns.get(line), times);
+      return times <= 2;
+    };
+    return some.filter(isNew).slice(0, most);
+  };
+
+  const finished = lines.filter(({ isUnfinished }) => isUnfinished !== true);
+  for (const loop of groupBy(finished, (line) => [patterns.get(line)]).values()) {
+    const [first, last] = [loop[0] as Line, loop.at(-1) as Line];
+    const isTrouble = first.isTrouble === true || first.kind === 'process';
+    rate(first, isTrouble ? SCORE.trouble : loop.length <= 2 ? SCORE.rare : SCORE.firstOfLoop);
+    if (loop.length <= 2) rate(last, isTrouble ? SCORE.trouble : SCORE.rare);
+    else if (!isHang) rate(last, isTrouble ? SCORE.trouble : SCORE.lastOfLoop);
+    else if (hasStopped(loop, lines.at(-1)?.at ?? 0)) rate(last, SCORE.lastProgress);
+  }
+
+  const states = lines.filter(({ kind }) => kind === 'state');
+  for (const own of groupBy(states, ({ nodes }) => nodes).values()) {
+    rate(own.at(-1), SCORE.finalState);
+  }
+
+  const recent = isHang ? [] : varied(lines.filter(isInCausalPast).reverse(), RECENT);
+  recent.forEach((line, distance) => rate(line, SCORE.recent - 2 * distance));
+
+  const faults = lines.filter(({ kind }) => kind === 'fault');
+  for (const fault of faults) rate(fault, SCORE.fault);
+  // More faults than lines would fill the story by themselves.
+  for (const fault of faults.slice(-MOST_LINES)) {
+    const hit = finished.filter((line) => line.kind !== 'fault' && isHitBy(fault, line));
+    const before = hit.filter(({ order }) => order < fault.order).reverse();
+    const after = hit.filter(({ order }) => order > fault.order);
+    for (const side of [before, after]) {
+      // Only the nearest round of each loop.
+      const nearest = [...groupBy(side, (line) => [patterns.get(line)]).values()];
+      nearest.slice(0, AROUND_FAULT).forEach(([line], i) => rate(line, SCORE.aroundFault - 4 * i));
+    }
+  }
+
+  const mentions = groupBy(lines, ({ text }) => valuesIn(text));
+  const clues = [...recent.slice(0, 3), ...varied(finished.filter(isLost), 3)];
+  [message, ...clues.map(({ text }) => text)].forEach((text, i) => {
+    for (const same of valuesIn(text).map((value) => mentions.get(value) ?? [])) {
+      if (same.length > MOST_MENTIONS) continue;
+      for (const line of same) rate(line, i === 0 ? SCORE.recent : SCORE.sameValue);
+    }
+  });
+
+  const ranked = [...scores]
+    .map(([line, score]) => {
+      const isRelated = isHang || line.nodes.length === 0 || isInCausalPast(line);
+      return { line, score: isRelated ? score : score - SCORE.unrelated };
+    })
+    .filter(({ score }) => score > 0)
+    .sort((a, b) => b.score - a.score || (a.line.order - b.line.order) * (isHang ? 1 : -1));
+  return new Set(
+    ranked.slice(0, Math.max(MOST_LINES, faults.length + SHORT)).map(({ line }) => line),
+  );
+}
+
+const isLost = ({ kind, isTrouble }: Line): boolean => kind === 'message' && isTrouble === true;
+
+/** A fault that names no node, such as a partition, may hit any. */
+const isHitBy = ({ nodes }: Line, line: Line): boolean =>
+  nodes.length === 0 || line.nodes.some((node) => nodes.includes(node));
+
+/** Whether a loop has been silent for more than twice its average period when the run ends. */
+function hasStopped(loop: readonly Line[], end: number): boolean {
+  const [first, last] = [loop[0]?.at ?? 0, loop.at(-1)?.at ?? 0];
+  return end - last > (2 * (last - first)) / (loop.length - 1);
+}
+
+/** Words with a digit, which may identify something: `order-2`, `17`. Times do not. */
+function valuesIn(text: string): string[] {
+  const words = text.replaceAll(/[\d.]+ ms\b/g, '').match(/[\w-]+/g) ?? [];
+  return [...new Set(words.filter((word) => /\d/.test(word)))];
+}
+
+function groupBy<Key>(
+  lines: readonly Line[],
+  keysOf: (line: Line) => readonly Key[],
+): Map<Key, Line[]> {
+  const groups = new Map<Key, Line[]>();
+  for (const line of lines) {
+    for (const key of keysOf(line)) {
+      const group = groups.get(key);
+      if (group === undefined) groups.set(key, [line]);
+      else group.push(line);
+    }
+  }
+  return groups;
+}

@@ -1,0 +1,67 @@
+/** Every line that the story of a run of programs could show, in the order of time. */
+
+export interface Line {
+  /** In microseconds. */
+  at: number;
+  /** Orders lines of the same time. */
+  order: number;
+  /** The index of the event in which it happened; -1 is the start. */
+  readonly event: number;
+  readonly kind: 'fault' | 'process' | 'message' | 'connection' | 'log' | 'state' | 'disk';
+  /** The nodes that it is about, the acting one first. */
+  readonly nodes: readonly number[];
+  /** Empty: it turned out not to be worth a line. */
+  text: string;
+  /** Tells apart lines that differ only in a number that matters, such as an HTTP status. */
+  tag?: string;
+  /** Something failed, was lost or came late. */
+  isTrouble?: boolean;
+  /** The run ended while its message was in flight, which says nothing about the programs. */
+  isUnfinished?: boolean;
+}
+
+export class Timeline {
+  readonly names: readonly string[];
+  now = 0;
+  event = -1;
+  private readonly lines: Line[] = [];
+  private orders = 0;
+  /** For each node, the order of the latest line about something that it did or received. */
+  private readonly latest: number[] = [];
+
+  constructor(names: readonly string[]) {
+    this.names = names;
+  }
+
+  name(node: number): string {
+    return this.names[node] ?? `node ${node}`;
+  }
+
+  add(kind: Line['kind'], nodes: readonly number[], text: string): Line {
+    const line = { at: this.now, order: ++this.orders, event: this.event, kind, nodes, text };
+    this.lines.push(line);
+    if (nodes[0] !== undefined) this.latest[nodes[0]] = line.order;
+    return line;
+  }
+
+  /**
+   * A message is listed where it was sent, unless its receiver did something else in the meantime.
+   * Then it moves to its arrival, so that a story shows the order in which a server saw requests.
+   */
+  receive(line: Line, node: number): void {
+    if ((this.latest[node] ?? 0) > line.order) {
+      line.at = this.now;
+      line.order = ++this.orders;
+    }
+    this.latest[node] = line.order;
+  }
+
+  /** The line that was added last, of those that have a text by now. */
+  get last(): Line | undefined {
+    return this.lines.findLast(({ text }) => text !== '');
+  }
+
+  sorted(): Line[] {
+    return this.lines.filter(({ text }) => text !== '').sort((a, b) => a.order - b.order);
+  }
+}

@@ -1,0 +1,68 @@
+/** All that programs send to each other: connections and datagrams. */
+import type { AnyMessage, SendRecord } from '../engine/index.ts';
+import { shortText } from '../programs/words/index.ts';
+import { Connection, type Chunk } from './connection.ts';
+import { Exchange } from './exchange.ts';
+import type { Timeline } from './timeline.ts';
+
+type Message = AnyMessage & {
+  readonly datagram?: { readonly port: number; readonly data: string };
+};
+
+export class Traffic {
+  private readonly timeline: Timeline;
+  private readonly connections = new Map<string, Connection>();
+  private readonly datagrams = new Map<Message, Exchange>();
+
+  constructor(timeline: Timeline) {
+    this.timeline = timeline;
+  }
+
+  /** `isExiting`: the sender's process ends in this event. `isBreak`: a `break` fault sent it. */
+  send({ from, to, payload }: SendRecord, isExiting: boolean, isBreak: boolean): void {
+    const { stream, datagram } = payload as Message;
+    if (datagram !== undefined) {
+      const text = () => `UDP :${datagram.port} ${shortText(datagram.data, 100)}`;
+      const saying = { name: 'Datagram', words: '', text, part: 'notice' } as const;
+      this.datagrams.set(payload as Message, new Exchange(this.timeline, from, to, saying));
+    }
+    if (stream === undefined) return;
+    if (stream.up && !this.connections.has(stream.key)) {
+      this.connections.set(stream.key, new Connection(this.timeline, from, to));
+    }
+    const connection = this.connections.get(stream.key);
+    if (isBreak) connection?.break();
+    connection?.send(payload as Chunk, isExiting);
+  }
+
+  /** A message has reached a node. `sends`: what the node sent in response. */
+  arrive(message: Message, isRunning: boolean, sends: readonly SendRecord[]): void {
+    const { stream } = message;
+    if (isRunning) this.datagrams.get(message)?.arrive();
+    if (stream === undefined) return;
+    const isRejected = sends.some(({ payload }) => {
+      const sent = (payload as Message).stream;
+      return sent?.key === stream.key && sent.reset === true;
+    });
+    this.connections.get(stream.key)?.arrive(message as Chunk, isRejected);
+  }
+
+  /** The process on this node has ended. */
+  lose(node: number): void {
+    for (const connection of this.connections.values()) connection.lose(node);
+  }
+
+  /** Writes the lines of all messages, and returns the messages with their connections' keys. */
+  write(): { key: string; exchange: Exchange }[] {
+    const pairs = new Set<string>();
+    for (const connection of this.connections.values()) {
+      const pair = String(connection.exchanges[0]?.line.nodes);
+      connection.write(pairs.has(pair));
+      if (connection.exchanges[0]?.reply !== null) pairs.add(pair);
+    }
+    for (const datagram of this.datagrams.values()) datagram.write();
+    return [...this.connections].flatMap(([key, { exchanges }]) =>
+      exchanges.map((exchange) => ({ key, exchange })),
+    );
+  }
+}
