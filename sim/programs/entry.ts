@@ -56,7 +56,8 @@ const services = new Map<string, Promise<Ready>>();
 
 /** Stand-ins do not change, and some take seconds to load: once for all scenarios of a process. */
 function standInReady(file: string): Promise<Ready> {
-  const ready = services.get(file) ?? makeReady(file);
+  const ready =
+    services.get(file) ?? makeReady(file).then((made): Ready => ({ ...made, isStandIn: true }));
   services.set(file, ready);
   return ready;
 }

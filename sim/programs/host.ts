@@ -13,7 +13,10 @@ export function theRealm(): Promise<Realm> {
 }
 
 /** A program that can be started on any node. */
-export interface Ready extends Pick<Birth, 'program' | 'shared' | 'file' | 'folders'> {
+export interface Ready extends Pick<
+  Birth,
+  'program' | 'shared' | 'file' | 'folders' | 'isStandIn'
+> {
   readonly realm: Realm;
   /** Whether it records what it does as a client of others. */
   readonly isClient: boolean;

@@ -118,7 +118,7 @@ export class Life implements Forkable {
   }
   /** Whether it runs the user's code, not a simulated service. */
   get isUserCode(): boolean {
-    return this.origin.birth.shared?.sources.main.isOurs === false;
+    return this.origin.birth.isStandIn !== true;
   }
 
   /** Runs a new instance through all inputs again; the run itself is not affected. */

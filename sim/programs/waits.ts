@@ -7,7 +7,7 @@ import type { Life } from './life.ts';
 import { sourcePlace } from './source-places.ts';
 import { turn } from './turn.ts';
 
-export interface Wait {
+interface Wait {
   /** `worker.ts:12` */
   readonly place: string;
   /** When it began, in milliseconds of the program's monotonic clock. */
@@ -27,19 +27,38 @@ export interface Waits {
 const AWAIT_FRAMES = 3;
 const SOCKET_FRAMES = 60;
 
-export function findWaits(life: Life): Waits {
-  const pending = new Map<Promise<unknown>, Wait>();
+interface Frame {
+  readonly place: string;
+  /** Identifies the function that the place is in. */
+  readonly owner: string;
+}
+
+interface Await extends Wait, Frame {
+  /** The async function whose result it waits for, if it is one of the user's. */
+  readonly callee: string | undefined;
+}
+
+/** `before`: waits that began later, in milliseconds, belong to code that still makes progress. */
+export function findWaits(life: Life, before: number): Waits {
+  const pending = new Map<Promise<unknown>, Await>();
+  const results = new WeakMap<Promise<unknown>, string>();
   const links = new Map<{ readonly key: string }, string>();
   let since = 0;
   let resumed: string | null = null;
   const onInit = (promise: Promise<unknown>, parent: Promise<unknown> | undefined) => {
-    if (parent === undefined || turn.current === null) return;
-    const place = placesOfStack(onInit, AWAIT_FRAMES).find((one) => one !== null);
-    if (isOwn(place)) pending.set(promise, { place, since });
+    if (turn.current === null) return;
+    const sites = callSites(onInit, AWAIT_FRAMES);
+    const frame = sites.map(frameOf).find((one) => one !== null);
+    if (!isOwn(frame)) return;
+    if (parent !== undefined)
+      pending.set(promise, { ...frame, since, callee: results.get(parent) });
+    else if (!sites.some((site) => site.getFunctionName() === 'Promise')) {
+      results.set(promise, frame.owner);
+    }
   };
   const onSocketUse = (link: { readonly key: string }) => {
-    const place = placesOfStack(onSocketUse, SOCKET_FRAMES).find(isOwn);
-    if (place !== undefined) links.set(link, place);
+    const frame = callSites(onSocketUse, SOCKET_FRAMES).map(frameOf).find(isOwn);
+    if (frame !== undefined) links.set(link, frame.place);
   };
   const stop = promiseHooks.createHook({
     init: onInit,
@@ -60,15 +79,33 @@ export function findWaits(life: Life): Waits {
     stop();
   }
   const sockets = new Map([...links].map(([{ key }, place]) => [key, place]));
-  // Within one turn the innermost `await` comes first, and it says the most.
-  return { pending: [...pending.values()].toSorted((a, b) => b.since - a.since), resumed, sockets };
+  return { pending: stuckAwaits([...pending.values()], before), resumed, sockets };
 }
 
-const isOwn = (place: string | null | undefined): place is string =>
-  typeof place === 'string' && !place.includes('node_modules/');
+/** Leaves out recent waits and their callers: `await main()` is old but not stuck. */
+function stuckAwaits(all: readonly Await[], before: number): Await[] {
+  const alive = new Set(all.filter(({ since }) => since > before));
+  // The loop also visits what it adds.
+  for (const { owner } of alive) {
+    for (const caller of all) if (caller.callee === owner) alive.add(caller);
+  }
+  // Within one tick the innermost `await` comes first, and it says the most.
+  return all.filter((one) => !alive.has(one)).sort((a, b) => b.since - a.since);
+}
 
-/** `worker.ts:12` for each caller of `above`; null for frames of Node and of the simulator. */
-function placesOfStack(above: (...given: never[]) => void, depth: number): (string | null)[] {
+const isOwn = (frame: Frame | null | undefined): frame is Frame =>
+  frame?.place.includes('node_modules/') === false;
+
+/** Null for frames of Node and of the simulator. */
+function frameOf(site: NodeJS.CallSite): Frame | null {
+  const file = site.getFileName() ?? '';
+  const place = sourcePlace(file, site.getLineNumber() ?? 1, site.getColumnNumber() ?? 1);
+  const owner = `${file}:${site.getEnclosingLineNumber()}:${site.getEnclosingColumnNumber()}`;
+  return place === null ? null : { place: place.replace(/:\d+$/, ''), owner };
+}
+
+/** The callers of `above`. */
+function callSites(above: (...given: never[]) => void, depth: number): NodeJS.CallSite[] {
   const { stackTraceLimit } = Error;
   const prepare = Object.getOwnPropertyDescriptor(Error, 'prepareStackTrace');
   const holder: { stack?: NodeJS.CallSite[] } = {};
@@ -77,10 +114,7 @@ function placesOfStack(above: (...given: never[]) => void, depth: number): (stri
   Object.defineProperty(Error, 'prepareStackTrace', { value, configurable: true });
   try {
     Error.captureStackTrace(holder, above);
-    return (holder.stack ?? []).map((frame) => {
-      const [line, column] = [frame.getLineNumber() ?? 1, frame.getColumnNumber() ?? 1];
-      return sourcePlace(frame.getFileName() ?? '', line, column)?.replace(/:\d+$/, '') ?? null;
-    });
+    return holder.stack ?? [];
   } finally {
     Error.stackTraceLimit = stackTraceLimit;
     if (prepare === undefined) Reflect.deleteProperty(Error, 'prepareStackTrace');

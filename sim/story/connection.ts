@@ -4,7 +4,7 @@ import { ms } from '../faults/index.ts';
 import type { Item } from '../programs/index.ts';
 import { StreamDecoder, type Saying } from '../programs/words/index.ts';
 import { Exchange } from './exchange.ts';
-import type { Timeline } from './timeline.ts';
+import type { Line, Timeline } from './timeline.ts';
 
 /** What one end sends in one tick. A reset by the machine, not the program, has no items. */
 export type Chunk = AnyMessage & { readonly stream: StreamPart; readonly items?: readonly Item[] };
@@ -21,8 +21,12 @@ interface Side {
   /** What this side has sent and the other has not received. */
   inFlight: InFlight[];
   hasClosed: boolean;
-  /** Its process has ended. */
+  /** Its process has ended, or it has received a reset. */
   isGone: boolean;
+  /** It has received the other side's close. */
+  isNotified: boolean;
+  /** When it last sent or received data. */
+  activeAt: number;
 }
 
 /** A connection that is closed after this much silence was closed for being idle. */
@@ -46,14 +50,22 @@ export class Connection {
   private readonly unanswered: Exchange[] = [];
   private isAccepted = false;
   private isBroken = false;
-  private activeAt: number;
+  private closing: Line | null = null;
+  /** When it was first closed, broken or lost by either side. */
+  endedAt = Infinity;
 
   constructor(timeline: Timeline, client: number, server: number) {
-    const side = (node: number): Side => ({ node, inFlight: [], hasClosed: false, isGone: false });
+    const side = (node: number): Side => ({
+      node,
+      inFlight: [],
+      hasClosed: false,
+      isGone: false,
+      isNotified: false,
+      activeAt: timeline.now,
+    });
     this.timeline = timeline;
     this.client = side(client);
     this.server = side(server);
-    this.activeAt = timeline.now;
   }
 
   /** `isExiting`: the sender's process ends in this event, which closes its sockets. */
@@ -63,7 +75,7 @@ export class Connection {
     const sent: InFlight = { chunk, messages: [], answered: [] };
     sender.inFlight.push(sent);
     for (const saying of (items ?? []).flatMap((item) => this.decode(item, stream.up))) {
-      this.activeAt = this.timeline.now;
+      sender.activeAt = this.timeline.now;
       const request = saying.part === 'answer' ? this.unanswered.shift() : undefined;
       if (request !== undefined) {
         request.reply = saying;
@@ -100,9 +112,14 @@ export class Connection {
         else if (!message.isRequest) message.fail('lost');
       }
       if (isHeard) for (const request of answered) request.answer();
+      if (messages.length + answered.length > 0) receiver.activeAt = this.timeline.now;
+      const isReset = one.stream.reset === true;
+      if (!isReset && one.items?.includes(null) !== true) continue;
+      receiver.isNotified = true;
+      receiver.isGone ||= isReset;
       if (receiver !== this.client) continue;
-      if (one.stream.reset === true) this.failAll(this.isAccepted ? 'connection reset' : 'refused');
-      else if (one.items?.includes(null) === true) this.failAll('connection closed');
+      if (isReset) this.failAll(this.isAccepted ? 'connection reset' : 'refused');
+      else this.failAll(`${this.timeline.name(sender.node)} closed the connection`);
     }
   }
 
@@ -110,6 +127,7 @@ export class Connection {
   break(): void {
     if (this.isBroken) return;
     this.isBroken = true;
+    this.end();
     for (const side of [this.client, this.server]) {
       for (const message of side.inFlight.splice(0).flatMap(({ messages }) => messages)) {
         if (!message.isRequest) message.fail('lost');
@@ -119,10 +137,24 @@ export class Connection {
 
   /** The process on a node has ended; the next one does not know this connection. */
   lose(node: number): void {
-    if (node === this.server.node && this.isAccepted) this.server.isGone = true;
-    if (node !== this.client.node || this.client.isGone) return;
-    this.client.isGone = true;
-    this.failAll(`no reply before ${this.timeline.name(node)} stopped`);
+    const side = [this.client, this.server].find((one) => one.node === node);
+    if (side === undefined || side.isGone || (side === this.server && !this.isAccepted)) return;
+    side.isGone = true;
+    this.end();
+    if (side === this.client) this.failAll(`no reply before ${this.timeline.name(node)} stopped`);
+  }
+
+  /** Says so if the client still waits on a connection whose server has lost it without a word. */
+  halfOpenText(): string | null {
+    const { client, server, timeline } = this;
+    if (!server.isGone || client.isGone || client.hasClosed || client.isNotified) return null;
+    const [from, to] = [timeline.name(client.node), timeline.name(server.node)];
+    const why = `${to} lost it at ${ms(this.endedAt)}, and no close or reset arrived`;
+    return `${from} holds a half-open connection: ${why}`;
+  }
+
+  private end(): void {
+    this.endedAt = Math.min(this.endedAt, this.timeline.now);
   }
 
   private sides(up: boolean): [sender: Side, receiver: Side] {
@@ -141,34 +173,41 @@ export class Connection {
     const { timeline } = this;
     const isFirst = !sender.hasClosed && !receiver.hasClosed && !this.isBroken;
     sender.hasClosed = true;
+    this.end();
     if (!isFirst || sender.isGone || receiver.isGone) return;
     const open = this.exchanges.filter((one) => one.isRequest && one.isOpen);
     if (sender === this.client && open.length > 0) {
       for (const one of open) one.fail(`the client gave up after ${ms(timeline.now - one.sentAt)}`);
       return;
     }
-    const idle = timeline.now - this.activeAt;
-    const isOrderly = !isReset && idle < IDLE_US && this.unanswered.length === 0;
-    // Without keep-alive, HTTP closes a connection after every response.
-    if (!this.isAccepted || (isOrderly && this.decoder.isHttp)) return;
+    const idle = timeline.now - sender.activeAt;
+    // A connection pool may open a connection and close it unused.
+    if (!this.isAccepted || (sender === this.client && this.exchanges.length === 1)) return;
     const what = `${isReset ? 'resets' : 'closes'} the connection`;
     const peer = `${sender === this.client ? 'to' : 'from'} ${timeline.name(receiver.node)}`;
     const when = idle < IDLE_US ? '' : ` after ${ms(idle)} without traffic`;
     const text = `${timeline.name(sender.node)} ${what} ${peer}${when}`;
-    timeline.add('connection', [sender.node, receiver.node], text);
+    this.closing = timeline.add('connection', [sender.node, receiver.node], text);
   }
 
   private failAll(reason: string): void {
     for (const one of this.exchanges) if (one.isRequest) one.fail(reason);
   }
 
-  /** Writes the lines of its messages. `isReconnect`: an earlier connection had the same ends. */
-  write(isReconnect: boolean): void {
-    for (const exchange of this.exchanges) exchange.write();
-    const line = this.exchanges[0]?.line;
-    // HTTP clients open and close connections all the time; for other clients it is an event.
-    if (line?.text !== '' || !isReconnect || this.decoder.isHttp || !this.isAccepted) return;
+  /** Writes the lines of its messages. `isReconnect`: it replaces one that has ended. */
+  write(isReconnect: boolean, isHang: boolean): void {
+    const { exchanges, closing, decoder } = this;
+    for (const exchange of exchanges) exchange.write(isHang);
+    // HTTP opens and closes connections all the time. That matters if it cuts off a request, or a
+    // response that comes in pieces.
+    if (decoder.isHttp) {
+      const isCut = exchanges.some(({ isAnswered }) => !isAnswered);
+      if (closing !== null && !isCut) closing.text = '';
+      return;
+    }
+    const line = exchanges[0]?.line;
+    if (line?.text !== '' || !isReconnect || !this.isAccepted) return;
     const [from, to] = line.nodes.map((node) => this.timeline.name(node));
-    line.text = `${from} opens a new connection to ${to}`;
+    line.text = `${from} reconnects to ${to}`;
   }
 }

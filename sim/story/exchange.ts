@@ -5,8 +5,8 @@ import type { Line, Timeline } from './timeline.ts';
 
 /** A message or reply that takes this long is reported as late. */
 const LATE_US = 100_000;
-/** A message that has been in flight for less when the run ends is not lost. */
-const LOST_US = 1_000_000;
+/** For a hang, a shorter wait at the end of the run is taken for a round of a loop. */
+export const STUCK_US = 1_000_000;
 
 export class Exchange {
   readonly from: number;
@@ -41,6 +41,9 @@ export class Exchange {
   get isOpen(): boolean {
     return this.answeredAt === null && this.failure === null;
   }
+  get isAnswered(): boolean {
+    return this.answeredAt !== null;
+  }
   get hasFailed(): boolean {
     return this.answeredAt === null ? this.failure !== null : this.reply?.isError === true;
   }
@@ -62,17 +65,21 @@ export class Exchange {
   }
 
   /** Writes its lines, now that the outcome is known. */
-  write(): void {
+  write(isHang: boolean): void {
     const { timeline, line, arrival, reply, text, sentAt } = this;
     const [from, to] = [timeline.name(this.from), timeline.name(this.to)];
     const isWaiting = this.isRequest ? this.isOpen : this.isOpen && !this.hasArrived;
-    line.isUnfinished = isWaiting && timeline.now - sentAt < LOST_US;
+    line.isUnfinished = isWaiting && timeline.now - sentAt < (isHang ? STUCK_US : LATE_US);
     const isLost = this.isRequest ? this.answeredAt === null : !this.hasArrived;
     const isLate = (this.answeredAt ?? sentAt) - sentAt >= LATE_US;
-    // Redis clients try commands that old servers lack, and ignore the error.
-    const isRefused = this.hasFailed && (isLost || this.saying.name !== 'CLIENT');
+    // Redis clients expect these errors: they ignore one, and send the script after the other.
+    const isExpected = this.saying.name === 'CLIENT' || reply?.text().startsWith('NOSCRIPT ');
+    const isRefused = this.hasFailed && (isLost || isExpected !== true);
     line.isTrouble = isRefused || isLate || (isLost && !line.isUnfinished);
-    if (this.saying.isRoutine === true && !line.isTrouble) return;
+    if (!line.isTrouble && (this.saying.isRoutine === true || (isExpected === true && !isLost))) {
+      line.text = '';
+      return;
+    }
     const outcome = this.isRequest ? this.outcome(to) : this.fate();
     line.text = `${from} → ${to} ${text}${outcome}`;
     line.tag = `${reply?.name} ${reply?.text() === '0'}`;
@@ -84,22 +91,23 @@ export class Exchange {
 
   private fate(): string {
     if (this.hasArrived) return '';
-    return this.line.isUnfinished === true ? ' (in flight)' : ' (never received)';
+    return this.line.isUnfinished === true ? ' (in flight)' : ' (not received)';
   }
 
   private outcome(server: string): string {
     const { answeredAt, sentAt, failure } = this;
     const reply = this.reply?.text();
     if (answeredAt !== null) {
-      return `: ${reply}${answeredAt - sentAt < LATE_US ? '' : `, after ${ms(answeredAt - sentAt)}`}`;
+      const took = answeredAt - sentAt;
+      return `: ${reply}${took < LATE_US ? '' : `, after ${ms(took)}`}`;
     }
     if (this.line.isUnfinished === true) {
       return reply === undefined ? ': no reply yet' : `: ${reply} (reply in flight)`;
     }
     const seen = `: ${failure ?? `no reply in ${ms(this.timeline.now - sentAt)}`}`;
     if (this.arrival !== null || this.saying.name === 'Connect') return seen;
-    if (!this.hasArrived) return `${seen} (${server} never received it)`;
+    if (!this.hasArrived) return `${seen} (${server} did not receive it)`;
     if (reply === undefined) return `${seen} (${server} received it and did not reply)`;
-    return `${seen} (${server} handled it; its reply was never received: ${reply})`;
+    return `${seen} (${server} handled it, but the reply was not received: ${reply})`;
   }
 }

@@ -17,7 +17,7 @@ export class Files {
 
   /** What has changed since the last call. `isStart`: a new process has just started. */
   changes({ life }: ProgramState, isStart: boolean): string[] {
-    if (this.isTooLarge || !life.isUserCode) return [];
+    if (this.isTooLarge) return [];
     const lost = isStart ? this.losses(contentsOf(life.diskAtStart)) : [];
     const image = life.written();
     const [before, now] = [this.written, contentsOf(image)];
@@ -39,7 +39,8 @@ export class Files {
     this.unsynced = new Set([...now.keys()].filter(isUnsynced));
     const size = [...now.values()].reduce((sum, { length }) => sum + length, 0);
     this.isTooLarge = now.size > MOST_FILES || size > MOST_BYTES;
-    const own = [...changes, ...removed.map((path) => `deletes ${path}`)];
+    // What a simulated service writes follows from the requests, which have their own lines.
+    const own = life.isUserCode ? [...changes, ...removed.map((path) => `deletes ${path}`)] : [];
     return [...lost.slice(0, MOST_CHANGES), ...own.slice(0, MOST_CHANGES)];
   }
 
@@ -49,8 +50,9 @@ export class Files {
       const left = found.get(path);
       if (left === undefined) return [`has lost ${path}`];
       if (left.equals(bytes)) return [];
-      const sizes = `${left.length} bytes on disk, ${bytes.length} written`;
-      return [`has lost data in ${path} (${sizes})${left.length === 0 ? '' : `: ${tail(left)}`}`];
+      const sizes = `${left.length} of ${bytes.length} bytes are on disk`;
+      const end = left.length === 0 ? '' : `: ${tail(left)}`;
+      return [`has lost or damaged data in ${path} (${sizes})${end}`];
     });
     this.written = found;
     this.unsynced = new Set();

@@ -6,13 +6,27 @@ import type { Line } from './timeline.ts';
 /** Requests to several servers within this time were sent together. */
 const TOGETHER_US = 20_000;
 
-/** What is left of a line without its counters, ids and times: equal for the rounds of a loop. */
-export function patternOf({ nodes, tag = '', text }: Line): string {
-  const general = text
-    .replaceAll(/[\da-f]{8}-[\da-f-]{27}|-?\b[a-z]*\d[\w.]*/gi, '#')
-    .replaceAll(/(.{1,40}?#.{0,20}?)(?:[, ] ?\1)+/g, '$1')
-    .replaceAll(/\S*…/g, '');
-  return `${nodes.join()} ${tag} ${general}`;
+/** Where a long value is cut depends on its numbers, so only its start is compared. */
+const COMPARED = 50;
+
+/** Each line without its counters, ids and times: equal for the rounds of a loop. */
+export function patternsOf(lines: readonly Line[]): Map<Line, string> {
+  // Finding lists is slow, and most lines are the same once their numbers are gone.
+  const known = new Map<string, string>();
+  const patternOf = ({ nodes, tag = '', text }: Line) => {
+    const general = text.replaceAll(/[\da-f]{8}-[\da-f-]{27}|-?\b[a-z]*\d[\w.]*/gi, '#');
+    const pattern = known.get(general) ?? withoutLists(general);
+    known.set(general, pattern);
+    return `${nodes[0]} ${tag} ${pattern}`;
+  };
+  return new Map(lines.map((line) => [line, patternOf(line)]));
+}
+
+/** `[#,#,#]` becomes `[#]`: a list that grows is still the same line. */
+function withoutLists(text: string): string {
+  return text
+    .replaceAll(/(.{0,40}?#.{0,20}?)(?:(?:, ?| and | )\1)+/g, '$1')
+    .replaceAll(/[^…]*…/g, (cut) => cut.replace(/\W*\w*…$/, '').slice(0, COMPARED));
 }
 
 /** `worker → redis-1 and redis-2 GET x: nil` for the same request with the same outcome. */
@@ -51,9 +65,10 @@ export function fold(
 ): { moments: Moment[]; omitted: number } {
   const groups: Line[][] = [];
   const latest = new Map<string, Line[]>();
+  const patterns = patternsOf(lines);
   let omitted = 0;
   lines.forEach((line, i) => {
-    const pattern = patternOf(line);
+    const pattern = patterns.get(line) ?? '';
     const group = latest.get(pattern);
     const isEcho = line.text === lines[i - 1]?.text && line.kind !== 'fault';
     if (kept.has(line) && !(isEcho && group?.[0]?.text === line.text && group === groups.at(-1))) {
@@ -70,5 +85,6 @@ function momentOf(group: readonly Line[]): Moment {
   if (group.length === 1) return { at, text, details: [] };
   const isSame = group.every((line) => line.text === text);
   const times = isSame ? `${group.length} times` : `and ${group.length - 1} similar`;
-  return { at, text: `${text} (${times}, until ${ms(group.at(-1)?.at ?? at)})`, details: [] };
+  const end = group.at(-1)?.at ?? at;
+  return { at, text: `${text} (${times}${end === at ? '' : `, until ${ms(end)}`})`, details: [] };
 }

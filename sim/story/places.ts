@@ -3,17 +3,16 @@ import { stripVTControlCharacters } from 'node:util';
 import type { World } from '../engine/index.ts';
 import { ms } from '../faults/index.ts';
 import { findWaits, type ProgramState } from '../programs/index.ts';
-import type { Exchange } from './exchange.ts';
+import type { Connection } from './connection.ts';
+import { STUCK_US } from './exchange.ts';
 
 type End = NonNullable<ProgramState['ended']>;
 
 /** Node's exit code for a top-level `await` that nothing can settle any more. */
 const UNSETTLED = 13;
-/** A shorter wait is taken for the sleep of a loop that still runs. */
-const STUCK_US = 1_000_000;
 const MOST_WAITS = 3;
 
-/** `exits with code 2`, `throws TypeError: no id at worker.ts:12` */
+/** `exits with code 2`, `exits with an uncaught TypeError: no id (at worker.ts:12)` */
 export function endText({ code, error }: End): string {
   if (error === undefined) return code === 0 ? 'exits' : `exits with code ${code}`;
   const [first = ''] = stripVTControlCharacters(error).split('\n');
@@ -29,7 +28,7 @@ function ownFrame(stack: string): string | undefined {
 /** Where the user's programs wait at the end of a failed run. */
 export function waitTexts(
   { nodes, now, violation }: World,
-  messages: readonly { key: string; exchange: Exchange }[],
+  connections: ReadonlyMap<string, Connection>,
   isHang: boolean,
 ): string[] {
   return nodes.flatMap(({ id, state }, node) => {
@@ -39,22 +38,29 @@ export function waitTexts(
     if (ended?.error !== undefined) {
       // An error that a library made while no code of the user ran has no frame of that code.
       const isPlaceless = id === violation?.node && ownFrame(ended.error) === undefined;
-      const place = isPlaceless ? findWaits(life).resumed : null;
+      const place = isPlaceless ? findWaits(life, Infinity).resumed : null;
       return place === null ? [] : [`${id} got the error from the await at ${place}`];
     }
     if (ended === null ? !isHang : ended.code !== UNSETTLED) return [];
-    const { pending, sockets } = findWaits(life);
-    const stuck = pending.filter(({ since }) => ended !== null || now - since * 1000 >= STUCK_US);
-    const awaits = stuck
-      .filter(({ place }, i) => stuck.findIndex((other) => other.place === place) === i)
+    const { pending, sockets } = findWaits(
+      life,
+      ended === null ? (now - STUCK_US) / 1000 : Infinity,
+    );
+    const awaits = pending
+      .filter(({ place }, i) => pending.findIndex((other) => other.place === place) === i)
       .map(({ place, since }) => `${id} has been waiting at ${place} since ${ms(since * 1000)}`);
-    const requests = messages.flatMap(({ key, exchange }) => {
-      const { from, isRequest, isOpen, sentAt, saying } = exchange;
-      const isStuck = from === node && isRequest && isOpen && now - sentAt >= STUCK_US;
-      const place = isStuck ? sockets.get(key) : undefined;
-      if (place === undefined) return [];
-      return [`${id} has no reply to ${saying.text()}; it last used that connection at ${place}`];
+    const stuck = [...connections].flatMap(([key, connection]) => {
+      if (connection.exchanges[0]?.from !== node) return [];
+      const request = connection.exchanges.find(
+        ({ isRequest, isOpen, sentAt }) => isRequest && isOpen && now - sentAt >= STUCK_US,
+      );
+      const place = sockets.get(key);
+      const used = place === undefined ? '' : ` (last used at ${place})`;
+      const halfOpen = connection.halfOpenText();
+      if (halfOpen !== null) return [`${halfOpen}${used}`];
+      if (request === undefined || place === undefined) return [];
+      return [`${id} has no reply to ${request.saying.text()} on its connection${used}`];
     });
-    return [...awaits.slice(0, MOST_WAITS), ...requests.slice(0, 1)];
+    return [...awaits.slice(0, MOST_WAITS), ...stuck.slice(0, MOST_WAITS)];
   });
 }

@@ -13,7 +13,7 @@ import { Files } from './files.ts';
 import { fold, joinBroadcasts } from './fold.ts';
 import { endText, waitTexts } from './places.ts';
 import { selectLines } from './select.ts';
-import { shownText } from './shown.ts';
+import { shownText, unchangedText, type View } from './shown.ts';
 import type { Tale } from './tale.ts';
 import { tallyLines, type Tally } from './tally.ts';
 import { Timeline, type Line } from './timeline.ts';
@@ -26,7 +26,7 @@ const PAGE = 40;
 interface Seen {
   /** Identifies the node's process; null: the node is down. */
   readonly process: object | null;
-  readonly shown: ProgramState['shown'];
+  readonly shown: View;
   readonly ended: ProgramState['ended'];
 }
 
@@ -39,6 +39,7 @@ export class ProgramStory implements RunObserver {
   private programs: string[] = [];
   private seen: Seen[] = [];
   private files: Files[] = [];
+  private readonly lastStates = new Map<number, { line: Line; before: View; now: View }>();
   private readonly deliveries: Delivery[] = [];
   private readonly tally: Tally = { errorExits: [], restarts: [] };
   /** What the current event has done so far. Programs start before `begin` is called. */
@@ -89,22 +90,31 @@ export class ProgramStory implements RunObserver {
     const { world, timeline } = this;
     const { violation, nodeIds, now } = world;
     timeline.now = now;
-    const messages = this.traffic.write();
+    const connections = this.traffic.write(violation !== null && isHang(violation));
+    if (violation?.invariant.startsWith('always/') === true) this.completeStates();
     const lines = joinBroadcasts(timeline.sorted(), nodeIds);
     const kept = violation === null ? overview(lines) : this.explain(lines, violation);
     const { moments, omitted } = fold(violation === null ? [...kept] : lines, kept);
     const details = stalls(world);
     if (violation === null) {
-      const exchanges = messages.map(({ exchange }) => exchange);
+      const exchanges = [...connections.values()].flatMap((connection) => connection.exchanges);
       details.push(...tallyLines(this.programs, exchanges, this.tally));
     } else {
       const text = `violation of ${violation.invariant}: ${violation.message}`;
       moments.push({ at: violation.at, text, details: [] });
-      details.push(...waitTexts(world, messages, isHang(violation)));
+      details.push(...waitTexts(world, connections, isHang(violation)));
     }
     const left = violation === null ? lines.length - kept.size : omitted;
-    if (left > 0) details.push(`… ${count(left, 'other line')} omitted (-v shows every event)`);
+    if (left > 0) details.push(`… ${count(left, 'other line')} omitted`);
     return { moments, ending: { at: now, text: standing(world), details }, nodeIds };
+  }
+
+  /** A rule compares fields, so each node's last state line also gets those that did not change. */
+  private completeStates(): void {
+    for (const { line, before, now } of this.lastStates.values()) {
+      line.text += unchangedText(before, now);
+    }
+    this.lastStates.clear();
   }
 
   private explain(lines: readonly Line[], violation: Violation): Set<Line> {
@@ -157,7 +167,11 @@ export class ProgramStory implements RunObserver {
     this.printed = this.printed.filter((one) => one.node !== node);
     if (state === null || state.shown === before.shown) return;
     const news = shownText(isStart ? {} : before.shown, state.shown);
-    if (news !== '') timeline.add('state', [node], `${name} state: ${news}`);
+    if (news === '') return;
+    const line = timeline.add('state', [node], `${name} state: ${news}`);
+    // What a process has recovered is not one more round of a loop.
+    if (isStart) line.tag = 'start';
+    this.lastStates.set(node, { line, before: isStart ? {} : before.shown, now: state.shown });
   }
 
   private recordExit(node: number, before: Seen): void {

@@ -2,7 +2,7 @@
  * Chooses the lines that explain a violation. Each rule below gives some lines a score, and the
  * lines with the best scores are shown. A line that no rule names is a repetition.
  */
-import { patternOf } from './fold.ts';
+import { patternsOf } from './fold.ts';
 import type { Line } from './timeline.ts';
 
 export interface Question {
@@ -15,11 +15,17 @@ export interface Question {
 
 /** A story of at most this many lines is shown whole. */
 const SHORT = 16;
-const MOST_LINES = 32;
+/** Lines with low scores fill the story of a safety violation up to this length. */
+const CONTEXT = 20;
+/** The most lines besides faults, and the most with them. */
+const [MOST_LINES, PAGE] = [28, 43];
 /** The number of lines before a safety violation, and on each side of a fault, that count. */
 const [RECENT, AROUND_FAULT] = [14, 5];
 /** A value that occurs in more lines than this identifies nothing. */
 const MOST_MENTIONS = 10;
+
+/** A loop of at most this many rounds is work, not polling: all are shown if there is room. */
+const FEW_ROUNDS = 6;
 
 const SCORE = {
   fault: 1000,
@@ -32,6 +38,7 @@ const SCORE = {
   rare: 60,
   lastOfLoop: 50,
   firstOfLoop: 40,
+  shortLoop: 30,
   /** Subtracted from lines that cannot have influenced the violation. */
   unrelated: 55,
 } as const;
@@ -43,7 +50,7 @@ export function selectLines(lines: readonly Line[], question: Question): Set<Lin
   const rate = (line: Line | undefined, score: number) => {
     if (line !== undefined) scores.set(line, Math.max(scores.get(line) ?? 0, score));
   };
-  const patterns = new Map(lines.map((line) => [line, patternOf(line)]));
+  const patterns = patternsOf(lines);
   /** The first lines, of each pattern only two, so that a heartbeat does not push out the rest. */
   const varied = (some: readonly Line[], most: number) => {
     const seen = new Map<string | undefined, number>();
@@ -58,6 +65,7 @@ export function selectLines(lines: readonly Line[], question: Question): Set<Lin
   const finished = lines.filter(({ isUnfinished }) => isUnfinished !== true);
   for (const loop of groupBy(finished, (line) => [patterns.get(line)]).values()) {
     const [first, last] = [loop[0] as Line, loop.at(-1) as Line];
+    if (loop.length <= FEW_ROUNDS) for (const line of loop) rate(line, SCORE.shortLoop);
     const isTrouble = first.isTrouble === true || first.kind === 'process';
     rate(first, isTrouble ? SCORE.trouble : loop.length <= 2 ? SCORE.rare : SCORE.firstOfLoop);
     if (loop.length <= 2) rate(last, isTrouble ? SCORE.trouble : SCORE.rare);
@@ -103,9 +111,12 @@ export function selectLines(lines: readonly Line[], question: Question): Set<Lin
     })
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score || (a.line.order - b.line.order) * (isHang ? 1 : -1));
-  return new Set(
-    ranked.slice(0, Math.max(MOST_LINES, faults.length + SHORT)).map(({ line }) => line),
-  );
+  const room = Math.max(Math.min(MOST_LINES, PAGE - faults.length), SHORT) + faults.length;
+  // A safety violation has its cause near the end or near a fault; the rest is only context.
+  const isKept = (score: number, rank: number) =>
+    isHang || score > SCORE.rare || rank < CONTEXT + faults.length;
+  const kept = ranked.slice(0, room).filter(({ score }, rank) => isKept(score, rank));
+  return new Set(kept.map(({ line }) => line));
 }
 
 const isLost = ({ kind, isTrouble }: Line): boolean => kind === 'message' && isTrouble === true;

@@ -3,15 +3,25 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Plain } from '../engine/index.ts';
 import { valueText } from '../trace/index.ts';
 
-type View = Readonly<Record<string, Plain>>;
+export type View = Readonly<Record<string, Plain>>;
 
 const LONGEST = 60;
+const MOST_FIELDS = 4;
 
 /** `holding = true, of = "account"`; '' when nothing has changed. */
 export function shownText(before: View, now: View): string {
   return Object.entries(now)
     .flatMap(([name, value]) => changes(name, before[name], value))
     .join(', ');
+}
+
+/** ` (unchanged: orders = 2)`; '' when every field has changed. */
+export function unchangedText(before: View, now: View): string {
+  const same = Object.entries(now).filter(([name, value]) =>
+    isDeepStrictEqual(before[name], value),
+  );
+  const text = shownText({}, Object.fromEntries(same.slice(0, MOST_FIELDS)));
+  return text === '' ? '' : ` (unchanged: ${text}${same.length > MOST_FIELDS ? ', …' : ''})`;
 }
 
 /** Cutting a long value would cut off what is new in it, so only the difference is shown. */
@@ -26,7 +36,7 @@ function changes(name: string, before: Plain | undefined, now: Plain | undefined
   }
   const keys = [...new Set([...Object.keys(before), ...Object.keys(now)])];
   const parts = keys.flatMap((key) => changes(`${name}.${key}`, before[key], now[key]));
-  return parts.length > 4 ? whole : parts;
+  return parts.length > MOST_FIELDS ? whole : parts;
 }
 
 const isObject = (value: unknown): value is View => typeof value === 'object' && value !== null;

@@ -52,17 +52,18 @@ export class Traffic {
     for (const connection of this.connections.values()) connection.lose(node);
   }
 
-  /** Writes the lines of all messages, and returns the messages with their connections' keys. */
-  write(): { key: string; exchange: Exchange }[] {
-    const pairs = new Set<string>();
+  /** Writes the lines of all messages, and returns the connections by their keys. */
+  write(isHang: boolean): ReadonlyMap<string, Connection> {
+    /** For each client and server, when a connection between them first ended. */
+    const ends = new Map<string, number>();
     for (const connection of this.connections.values()) {
-      const pair = String(connection.exchanges[0]?.line.nodes);
-      connection.write(pairs.has(pair));
-      if (connection.exchanges[0]?.reply !== null) pairs.add(pair);
+      const [opening] = connection.exchanges;
+      const pair = `${opening?.from} ${opening?.to}`;
+      const end = ends.get(pair) ?? Infinity;
+      connection.write(end <= (opening?.sentAt ?? 0), isHang);
+      ends.set(pair, Math.min(end, connection.endedAt));
     }
-    for (const datagram of this.datagrams.values()) datagram.write();
-    return [...this.connections].flatMap(([key, { exchanges }]) =>
-      exchanges.map((exchange) => ({ key, exchange })),
-    );
+    for (const datagram of this.datagrams.values()) datagram.write(isHang);
+    return this.connections;
   }
 }

@@ -32,7 +32,7 @@ faults:
   expect(code).toBe(0);
   expect(out).toMatch(/100 ms {2}n1 is killed/);
   expect(out).toMatch(/200 ms {2}n1 restarts/);
-  expect(out).toMatch(/300 ms {2}n2 is asked to end/);
+  expect(out).toMatch(/300 ms {2}n2 receives SIGTERM/);
   expect(out).toMatch(/700 ms {2}n3 restarts/);
 });
 

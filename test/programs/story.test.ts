@@ -64,8 +64,9 @@ test('HTTP/2 is told by method, path and status', async () => {
     },
     {},
   );
-  expect(told[1]).toContain('client tells server: GET /a (stream 1)');
-  expect(told[2]).toContain('server tells client: 200 (stream 1)');
+  expect(told[1]).toContain('client → server GET /a (stream 1)');
+  expect(told[2]).toContain('server → client 200 (stream 1)');
+  expect(told[3]).toContain('server → client DATA x (stream 1)');
 });
 
 test('what cannot be had of programs, or of protocols alone, is said in a sentence', async () => {

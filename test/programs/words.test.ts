@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { generate } from 'mqtt-packet';
 import { serialize } from 'pg-protocol';
 import { expect, test } from 'vitest';
+import { StreamDecoder } from '../../sim/programs/words/index.ts';
 import { describePart, nameOfPart } from '../../sim/programs/words/parts.ts';
 
 const latin = (bytes: Uint8Array | string) => Buffer.from(bytes).toString('latin1');
@@ -96,6 +97,49 @@ test('other texts are told by their first line, and binary data by its length', 
   expect(answered(Buffer.from([0, 255, 3]))).toBe('Data 3 bytes');
 });
 
+/** What a story shows of a connection on which client and server take turns. */
+function conversation(...turns: (Uint8Array | string)[]): string[] {
+  const decoder = new StreamDecoder();
+  return turns.flatMap((data, i) =>
+    decoder.read(latin(data), i % 2 === 0).map(({ text }) => text()),
+  );
+}
+
+test('a story shows HTTP bodies and own headers, but no credentials', () => {
+  const headers = 'Host: a\r\nAuthorization: Bearer x\r\nIdempotency-Key: 7';
+  const chunked = 'HTTP/1.1 201 Created\r\n\r\n2\r\npa\r\n2\r\nid\r\n0\r\n\r\n';
+  expect(conversation(`POST /pay HTTP/1.1\r\n${headers}\r\n\r\n{"n":1}`, chunked)).toEqual([
+    'POST /pay [Idempotency-Key: 7] {"n":1}',
+    '201 paid',
+  ]);
+  expect(conversation(command('auth', 'secret'), '+OK\r\n')).toEqual(['auth', 'OK']);
+});
+
+test('a story shows WebSocket text, also when it comes with the upgrade', () => {
+  const upgrade = Buffer.from('HTTP/1.1 101 Switching\r\n\r\n\x81\x02hi', 'latin1');
+  const masked = Buffer.from([0x81, 0x85, 1, 2, 3, 4, 105, 103, 111, 104, 110]);
+  const close = Buffer.from([0x88, 2, 3, 233]);
+  expect(conversation('GET / HTTP/1.1\r\n\r\n', upgrade, masked, close).slice(2)).toEqual([
+    'WebSocket hi',
+    'WebSocket hello',
+    'WebSocket close 1001',
+  ]);
+});
+
+test('a story shows the rows of Postgres and the payloads of MQTT', () => {
+  const result = 'D\0\0\0\x12\0\x02\0\0\0\x017\0\0\0\x03AdaC\0\0\0\x0dSELECT 1\0';
+  expect(conversation(serialize.query('select 1'), result)).toEqual(['select 1', '1 row (7, Ada)']);
+  for (const protocolVersion of [4, 5] as const) {
+    const connect = generate({ cmd: 'connect', clientId: 'a', clean: false, protocolVersion });
+    const flags = { qos: 1, messageId: 7, dup: true, retain: false } as const;
+    const publish = { cmd: 'publish', topic: 'home', payload: 'warm', ...flags } as const;
+    expect(conversation(connect, generate(publish, { protocolVersion }))).toEqual([
+      'CONNECT (persistent session)',
+      'PUBLISH home warm (QoS 1, id 7, redelivery)',
+    ]);
+  }
+});
+
 test('whatever arrives has a name of one word and a short line of text (seed 5)', () => {
   const samples = [
     command('set', 'a', '1'),
@@ -114,6 +158,9 @@ test('whatever arrives has a name of one word and a short line of text (seed 5)'
       const part = { items: [data], up };
       expect(nameOfPart(part)).toMatch(/^[\w.-]+$/);
       expect(describePart(part)).toMatch(/^[^\p{C}]{0,2000}$/u);
+      for (const first of ['', ...samples]) {
+        expect(conversation(first, data, data).join()).toMatch(/^[^\p{C}]{0,2000}$/u);
+      }
     }),
     { seed: 5, numRuns: 500 },
   );

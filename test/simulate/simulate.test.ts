@@ -146,7 +146,7 @@ test('an update lets old and new versions run side by side', async () => {
     }),
   );
   leftBy(message);
-  expect(message).toContain('shows version: 2');
+  expect(message).toContain('state: version = 2');
 });
 
 test('a test that could not fail does not pass', async () => {

@@ -67,6 +67,8 @@ export type Program = (...given: unknown[]) => unknown;
 export interface Birth {
   readonly id: NodeId;
   readonly program: Program;
+  /** A simulated service, not the user's code. */
+  readonly isStandIn?: true;
   /** Its files and packages; null: it has none. */
   readonly shared: Shared | null;
   readonly seed: number;

@@ -1,5 +1,5 @@
 /** HTTP/2 as it is simulated. Answers come in any order, so each frame is told with its stream. */
-import { shortText, type Reader, type Saying } from './saying.ts';
+import { LONGEST_BODY, shortText, type Reader, type Saying } from './saying.ts';
 
 const FRAME = /^\{"type":"(SETTINGS|HEADERS|DATA|TRAILERS|RST_STREAM|PING|PONG|GOAWAY)",/;
 const FIELD = /\["(?::method|:path|:status|(grpc-status))","([^"]*)"\]/g;
@@ -14,7 +14,19 @@ export const readHttp2: Reader = (data, _up, most) => {
     const what = shortText(fields.flat().join(' '), 80);
     const stream = id === undefined ? '' : `(stream ${id})`;
     const isRoutine = what === '' && name !== 'RST_STREAM' && name !== 'GOAWAY';
-    const [words, told] = [`${what} ${stream}`.trim(), `${what || name} ${stream}`];
-    return [{ name, words, text: () => told, part: 'notice', isRoutine }];
+    const words = `${what} ${stream}`.trim();
+    if (name === 'DATA' && line.includes('"data":"')) {
+      return [{ name, words, text: () => `DATA ${dataText(line)} ${stream}`, part: 'notice' }];
+    }
+    return [{ name, words, text: () => `${what || name} ${stream}`, part: 'notice', isRoutine }];
   });
 };
+
+function dataText(frame: string): string {
+  try {
+    return shortText(String((JSON.parse(frame) as { data: unknown }).data), LONGEST_BODY);
+  } catch {
+    // A program may write anything to a socket.
+    return shortText(frame, LONGEST_BODY);
+  }
+}

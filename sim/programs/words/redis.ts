@@ -55,8 +55,8 @@ function sayingOf(command: string, given: readonly string[]): Saying {
   const name = /^[\w.-]{1,30}$/.test(command) ? command.toUpperCase() : 'Command';
   const isRoutine = routine.has(name);
   const shown = (longest: number) => argumentsText(name, given, longest);
-  // The arguments of a greeting may hold a password.
-  const text = () => joined(shortText(command, LONGEST_WORD), isRoutine ? '' : shown(60));
+  const hasPassword = name === 'AUTH' || name === 'HELLO';
+  const text = () => joined(shortText(command, LONGEST_WORD), hasPassword ? '' : shown(60));
   return { name, words: shown(LONGEST_WORD), text, part: 'ask', isRoutine };
 }
 

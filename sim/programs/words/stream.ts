@@ -5,7 +5,7 @@ import { LONGEST_BODY, shortText, textOf, type Saying } from './saying.ts';
 import { readWebSocket } from './web-socket.ts';
 
 /** A large pipeline is decoded in full, or replies would be matched with the wrong requests. */
-const ALL = Infinity;
+const ALL = 1_000_000;
 
 export class StreamDecoder {
   private protocol: 'http' | 'websocket' | 'known' | 'unknown' | null = null;
