@@ -1,6 +1,6 @@
 /**
  * Finds where in its source a program is waiting. Capturing stacks is too slow for a search, so
- * the program is replayed once after the run, with promise hooks on.
+ * the program is replayed after the run, with promise hooks on.
  */
 import { promiseHooks } from 'node:v8';
 import type { Life } from './life.ts';
@@ -26,6 +26,7 @@ export interface Waits {
 /** The hook's dispatcher and `then` may lie between the hook and the code that awaits. */
 const AWAIT_FRAMES = 3;
 const SOCKET_FRAMES = 60;
+const LAST_USES = 3;
 
 interface Frame {
   readonly place: string;
@@ -38,32 +39,61 @@ interface Await extends Wait, Frame {
   readonly callee: string | undefined;
 }
 
+/** The creation of a promise, or a use of a socket. */
+interface Mark {
+  /** Counts the marks of a replay. */
+  readonly number: number;
+  readonly since: number;
+  /** Empty unless its stack was asked for. */
+  readonly sites: readonly NodeJS.CallSite[];
+  /** Of an `await` or `then`: what it waits for, or null if that has settled already. */
+  awaits?: Mark | null;
+}
+
 /** `before`: waits that began later, in milliseconds, belong to code that still makes progress. */
 export function findWaits(life: Life, before: number): Waits {
-  const pending = new Map<Promise<unknown>, Await>();
-  const results = new WeakMap<Promise<unknown>, string>();
-  const links = new Map<{ readonly key: string }, string>();
-  let since = 0;
-  let resumed: string | null = null;
-  const onInit = (promise: Promise<unknown>, parent: Promise<unknown> | undefined) => {
+  // Few marks are left at the end. The first replay finds them, the second captures their stacks.
+  const first = replay(life, new Set());
+  const left = [...first.pending, ...first.resumed, ...[...first.uses.values()].flat()];
+  const wanted = left.flatMap(({ number, awaits }) => [number, awaits?.number ?? number]);
+  const { pending, resumed, uses } = replay(life, new Set(wanted));
+  const sockets = [...uses].flatMap(([{ key }, marks]) => {
+    const frame = marks.map(({ sites }) => sites.map(frameOf).find(isOwn)).findLast(isOwn);
+    return frame === undefined ? [] : [[key, frame.place] as const];
+  });
+  return {
+    pending: stuckAwaits(pending.flatMap(ownAwait), before),
+    resumed: resumed.flatMap(ownAwait).at(-1)?.place ?? null,
+    sockets: new Map(sockets),
+  };
+}
+
+function replay(life: Life, wanted: ReadonlySet<number>) {
+  const pending = new Map<Promise<unknown>, Mark>();
+  const uses = new Map<{ readonly key: string }, Mark[]>();
+  let resumed: Mark[] = [];
+  let [since, number] = [0, 0];
+  const mark = (above: (...given: never[]) => void, depth: number): Mark => {
+    const sites = wanted.has(++number) ? callSites(above, depth) : [];
+    return { number, since, sites };
+  };
+  const init = (promise: Promise<unknown>, parent: Promise<unknown> | undefined) => {
     if (turn.current === null) return;
-    const sites = callSites(onInit, AWAIT_FRAMES);
-    const frame = sites.map(frameOf).find((one) => one !== null);
-    if (!isOwn(frame)) return;
-    if (parent !== undefined)
-      pending.set(promise, { ...frame, since, callee: results.get(parent) });
-    else if (!sites.some((site) => site.getFunctionName() === 'Promise')) {
-      results.set(promise, frame.owner);
-    }
+    const made = mark(init, AWAIT_FRAMES);
+    if (parent !== undefined) made.awaits = pending.get(parent) ?? null;
+    pending.set(promise, made);
   };
   const onSocketUse = (link: { readonly key: string }) => {
-    const frame = callSites(onSocketUse, SOCKET_FRAMES).map(frameOf).find(isOwn);
-    if (frame !== undefined) links.set(link, frame.place);
+    const earlier = uses.get(link) ?? [];
+    // The first use opened the connection; libraries often write with no caller on the stack.
+    const kept = [...earlier.slice(0, 1), ...earlier.slice(1).slice(-LAST_USES)];
+    uses.set(link, [...kept, mark(onSocketUse, SOCKET_FRAMES)]);
   };
   const stop = promiseHooks.createHook({
-    init: onInit,
+    init,
     before(promise) {
-      resumed = pending.get(promise)?.place ?? resumed;
+      const continued = pending.get(promise);
+      if (continued !== undefined) resumed.push(continued);
       pending.delete(promise);
     },
     settled: (promise) => void pending.delete(promise),
@@ -72,15 +102,29 @@ export function findWaits(life: Life, before: number): Waits {
   try {
     life.replay(({ steady }) => {
       since = steady;
-      resumed = null;
+      resumed = [];
     });
   } finally {
     turn.onSocketUse = null;
     stop();
   }
-  const sockets = new Map([...links].map(([{ key }, place]) => [key, place]));
-  return { pending: stuckAwaits([...pending.values()], before), resumed, sockets };
+  return { pending: [...pending.values()], resumed, uses };
 }
+
+/** The mark as an `await` of the user's code, if it is one. */
+function ownAwait({ sites, since, awaits }: Mark): Await[] {
+  const frame = firstFrame(sites);
+  if (awaits === undefined || !isOwn(frame)) return [];
+  // `new Promise` makes a promise that is not the result of the function around it.
+  const isResult =
+    awaits !== null &&
+    awaits.awaits === undefined &&
+    !awaits.sites.some((site) => site.getFunctionName() === 'Promise');
+  return [{ ...frame, since, callee: isResult ? firstFrame(awaits.sites)?.owner : undefined }];
+}
+
+const firstFrame = (sites: readonly NodeJS.CallSite[]): Frame | undefined =>
+  sites.map(frameOf).find((frame) => frame !== null);
 
 /** Leaves out recent waits and their callers: `await main()` is old but not stuck. */
 function stuckAwaits(all: readonly Await[], before: number): Await[] {
