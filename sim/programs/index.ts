@@ -2,6 +2,7 @@
 export { BundleError } from './code/build.ts';
 export { rulesModule } from './code/rules-module.ts';
 export { differenceIn } from './difference.ts';
+export type { DiskImage } from './disk-image.ts';
 export { programsEntry, type Cluster } from './entry.ts';
 export { inspectPrograms } from './inspect.ts';
 export type { Programs, Rule, Rules, Shown } from './judges.ts';
@@ -14,4 +15,5 @@ export {
   setAlonePackages,
   takeSharedPackages,
 } from './sharing.ts';
+export { findWaits } from './waits.ts';
 export type { Item } from './words/parts.ts';

@@ -1,0 +1,167 @@
+/**
+ * Finds where in its source a program is waiting. Capturing stacks is too slow for a search, so
+ * the program is replayed after the run, with promise hooks on.
+ */
+import { promiseHooks } from 'node:v8';
+import type { Life } from './life.ts';
+import { sourcePlace } from './source-places.ts';
+import { turn } from './turn.ts';
+
+interface Wait {
+  /** `worker.ts:12` */
+  readonly place: string;
+  /** When it began, in milliseconds of the program's monotonic clock. */
+  readonly since: number;
+}
+
+export interface Waits {
+  /** Each `await` or `then` of the user's code that has not continued, the latest first. */
+  readonly pending: readonly Wait[];
+  /** The `await` that continued last, if it did so on the last input. */
+  readonly resumed: string | null;
+  /** By connection key: where the user's code last connected or wrote. */
+  readonly sockets: ReadonlyMap<string, string>;
+}
+
+/** The hook's dispatcher and `then` may lie between the hook and the code that awaits. */
+const AWAIT_FRAMES = 3;
+const SOCKET_FRAMES = 60;
+const LAST_USES = 3;
+
+interface Frame {
+  readonly place: string;
+  /** Identifies the function that the place is in. */
+  readonly owner: string;
+}
+
+interface Await extends Wait, Frame {
+  /** The async function whose result it waits for, if it is one of the user's. */
+  readonly callee: string | undefined;
+}
+
+/** The creation of a promise, or a use of a socket. */
+interface Mark {
+  /** Counts the marks of a replay. */
+  readonly number: number;
+  readonly since: number;
+  /** Empty unless its stack was asked for. */
+  readonly sites: readonly NodeJS.CallSite[];
+  /** Of an `await` or `then`: what it waits for, or null if that has settled already. */
+  awaits?: Mark | null;
+}
+
+/** `before`: waits that began later, in milliseconds, belong to code that still makes progress. */
+export function findWaits(life: Life, before: number): Waits {
+  // Few marks are left at the end. The first replay finds them, the second captures their stacks.
+  const first = replay(life, new Set());
+  const left = [...first.pending, ...first.resumed, ...[...first.uses.values()].flat()];
+  const wanted = left.flatMap(({ number, awaits }) => [number, awaits?.number ?? number]);
+  const { pending, resumed, uses } = replay(life, new Set(wanted));
+  const sockets = [...uses].flatMap(([{ key }, marks]) => {
+    const frame = marks.map(({ sites }) => sites.map(frameOf).find(isOwn)).findLast(isOwn);
+    return frame === undefined ? [] : [[key, frame.place] as const];
+  });
+  return {
+    pending: stuckAwaits(pending.flatMap(ownAwait), before),
+    resumed: resumed.flatMap(ownAwait).at(-1)?.place ?? null,
+    sockets: new Map(sockets),
+  };
+}
+
+function replay(life: Life, wanted: ReadonlySet<number>) {
+  const pending = new Map<Promise<unknown>, Mark>();
+  const uses = new Map<{ readonly key: string }, Mark[]>();
+  let resumed: Mark[] = [];
+  let [since, number] = [0, 0];
+  const mark = (above: (...given: never[]) => void, depth: number): Mark => {
+    const sites = wanted.has(++number) ? callSites(above, depth) : [];
+    return { number, since, sites };
+  };
+  const init = (promise: Promise<unknown>, parent: Promise<unknown> | undefined) => {
+    if (turn.current === null) return;
+    const made = mark(init, AWAIT_FRAMES);
+    if (parent !== undefined) made.awaits = pending.get(parent) ?? null;
+    pending.set(promise, made);
+  };
+  const onSocketUse = (link: { readonly key: string }) => {
+    const earlier = uses.get(link) ?? [];
+    // The first use opened the connection; libraries often write with no caller on the stack.
+    const kept = [...earlier.slice(0, 1), ...earlier.slice(1).slice(-LAST_USES)];
+    uses.set(link, [...kept, mark(onSocketUse, SOCKET_FRAMES)]);
+  };
+  const stop = promiseHooks.createHook({
+    init,
+    before(promise) {
+      const continued = pending.get(promise);
+      if (continued !== undefined) resumed.push(continued);
+      pending.delete(promise);
+    },
+    settled: (promise) => void pending.delete(promise),
+  }) as () => void;
+  turn.onSocketUse = onSocketUse;
+  try {
+    life.replay(({ steady }) => {
+      since = steady;
+      resumed = [];
+    });
+  } finally {
+    turn.onSocketUse = null;
+    stop();
+  }
+  return { pending: [...pending.values()], resumed, uses };
+}
+
+/** The mark as an `await` of the user's code, if it is one. */
+function ownAwait({ sites, since, awaits }: Mark): Await[] {
+  const frame = firstFrame(sites);
+  if (awaits === undefined || !isOwn(frame)) return [];
+  // `new Promise` makes a promise that is not the result of the function around it.
+  const isResult =
+    awaits !== null &&
+    awaits.awaits === undefined &&
+    !awaits.sites.some((site) => site.getFunctionName() === 'Promise');
+  return [{ ...frame, since, callee: isResult ? firstFrame(awaits.sites)?.owner : undefined }];
+}
+
+const firstFrame = (sites: readonly NodeJS.CallSite[]): Frame | undefined =>
+  sites.map(frameOf).find((frame) => frame !== null);
+
+/** Leaves out recent waits and their callers: `await main()` is old but not stuck. */
+function stuckAwaits(all: readonly Await[], before: number): Await[] {
+  const alive = new Set(all.filter(({ since }) => since > before));
+  // The loop also visits what it adds.
+  for (const { owner } of alive) {
+    for (const caller of all) if (caller.callee === owner) alive.add(caller);
+  }
+  // Within one tick the innermost `await` comes first, and it says the most.
+  return all.filter((one) => !alive.has(one)).sort((a, b) => b.since - a.since);
+}
+
+const isOwn = (frame: Frame | null | undefined): frame is Frame =>
+  frame?.place.includes('node_modules/') === false;
+
+/** Null for frames of Node and of the simulator. */
+function frameOf(site: NodeJS.CallSite): Frame | null {
+  const file = site.getFileName() ?? '';
+  const place = sourcePlace(file, site.getLineNumber() ?? 1, site.getColumnNumber() ?? 1);
+  const owner = `${file}:${site.getEnclosingLineNumber()}:${site.getEnclosingColumnNumber()}`;
+  return place === null ? null : { place: place.replace(/:\d+$/, ''), owner };
+}
+
+/** The callers of `above`. */
+function callSites(above: (...given: never[]) => void, depth: number): NodeJS.CallSite[] {
+  const { stackTraceLimit } = Error;
+  const prepare = Object.getOwnPropertyDescriptor(Error, 'prepareStackTrace');
+  const holder: { stack?: NodeJS.CallSite[] } = {};
+  Error.stackTraceLimit = depth;
+  const value = (_error: unknown, frames: unknown) => frames;
+  Object.defineProperty(Error, 'prepareStackTrace', { value, configurable: true });
+  try {
+    Error.captureStackTrace(holder, above);
+    return holder.stack ?? [];
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
+    if (prepare === undefined) Reflect.deleteProperty(Error, 'prepareStackTrace');
+    else Object.defineProperty(Error, 'prepareStackTrace', prepare);
+  }
+}
