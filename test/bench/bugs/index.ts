@@ -2,7 +2,8 @@
  * How soon `simulate` finds realistic bugs, beside random timelines and a real stress test.
  *
  * Environment: BUGS=outbox,brpop selects pairs; BUGS_SEEDS (10); BUGS_SECONDS per search (4, the
- * default of `simulate`); BUGS_STRESS_SECONDS (60; 0 skips it); BUGS_PORT, the first of 50 (21100).
+ * default of `simulate`); BUGS_FIXED_SECONDS per fixed program (2); BUGS_STRESS_SECONDS (60; 0
+ * skips the stress test); BUGS_PORT, the first of its 50 ports (21100).
  */
 import { figure, type Row } from '../table.ts';
 import { median, searchPair, speedupOnHardest, summarize } from './measure.ts';
@@ -18,6 +19,7 @@ export async function bugsBench(): Promise<{ goals: Row[] }> {
   const chosen = choosePairs(process.env['BUGS']);
   const seeds = setting('BUGS_SEEDS', 10, 1);
   const seconds = setting('BUGS_SECONDS', 4, 1);
+  const fixedTime = `${setting('BUGS_FIXED_SECONDS', 2, 1)}s`;
   const stressed = await stressAll(chosen, setting('BUGS_STRESS_SECONDS', 60, 0));
   const cells = ({ found, isLowerBound, seconds, events, faults }: Summary) => [
     `${found}/${seeds}`,
@@ -31,7 +33,7 @@ export async function bugsBench(): Promise<{ goals: Row[] }> {
   const falseAlarms: string[] = [];
   for (const pair of chosen) {
     const measured = await measure(pair, seeds, seconds);
-    const { error } = await searchPair(pair, 'fixed', { seed: SEED_STEP, time: `${seconds}s` });
+    const { error } = await searchPair(pair, 'fixed', { seed: SEED_STEP, time: fixedTime });
     all.push(measured);
     if (error !== null) falseAlarms.push(`${pair.name} (seed ${SEED_STEP}): ${error}`);
     printRow(pair.name, [
