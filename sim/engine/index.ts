@@ -8,6 +8,7 @@ export { timed, valueOf } from './choices/strategy.ts';
 export type { DrawKey, Enabled, Outcome, RunInfo, Strategy } from './choices/strategy.ts';
 export { clone, deepFreeze, isForkable, merged, pick } from './clone.ts';
 export { erase } from './erase.ts';
+export { escapeHtml } from './escape-html.ts';
 export { EventQueue } from './event-queue.ts';
 export {
   clientName,
@@ -100,3 +101,4 @@ export { endingIn } from './verdict.ts';
 export type { NodeStatus, NodeView, Observer, SendRecord, WorldView } from './view.ts';
 export type { Adversary, Counters, Director, WorldConfig } from './world-interface.ts';
 export { World } from './world.ts';
+export { dueAt, dueBefore } from './choices/in-time.ts';

@@ -22,6 +22,7 @@ const sim = (rooms: string) => rooms.split(' ').map((room) => `sim/${room}`);
 /** The layers, from the bottom up. A folder that is not here may not exist. */
 export const layers: readonly Layer[] = [
   { folder: 'sim/package', may: [] },
+  { folder: 'sim/io', may: [], packages: ['fastest-levenshtein'] },
   { folder: 'sim/threads', may: sim('package'), packages: ['tsx'] },
   { folder: 'sim/engine', may: [], packages: ['seedrandom'], browser: true },
   { folder: 'sim/values', may: ['sim/engine'], packages: ['zod'], browser: true },
@@ -66,9 +67,21 @@ export const layers: readonly Layer[] = [
   { folder: 'sim/model-checker', may: sim('engine') },
   { folder: 'sim/shrink', may: sim('scenario search trace faults values engine') },
   {
+    folder: 'sim/report',
+    may: sim('viewer story shrink registry trace scenario faults engine io'),
+  },
+  {
+    folder: 'sim/pipeline',
+    may: [
+      ...sim('report story shrink search model-checker run registry trace scenario faults'),
+      ...sim('history values engine threads io package'),
+    ],
+    packages: ['fast-check'],
+  },
+  {
     folder: 'sim/property',
     may: [
-      ...sim('shrink search run registry trace scenario faults history values engine package'),
+      ...sim('pipeline report shrink search run registry trace scenario faults history engine io'),
       'invariants',
     ],
     packages: ['fast-check', 'vitest'],
@@ -89,14 +102,22 @@ export const layers: readonly Layer[] = [
     may: [...sim('run registry compiled scenario faults trace engine package'), 'protocols'],
     packages: ['preact', '@preact/signals', '@msgpack/msgpack'],
   },
-  { folder: 'sim/cli/terminal', may: sim('package'), packages: ['fastest-levenshtein'] },
+  { folder: 'sim/cli/terminal', may: sim('io package') },
   {
     folder: 'sim/cli',
     may: everything,
-    packages: ['commander', 'fast-check', 'fastest-levenshtein', 'tsx', 'yaml', 'zod'],
+    packages: ['commander', 'fastest-levenshtein', 'tsx', 'yaml', 'zod'],
   },
   { folder: 'sim/action', may: ['sim/cli'] },
-  { folder: 'sim/simulate', may: everything, packages: ['zod'] },
+  {
+    folder: 'sim/simulate',
+    may: [
+      ...sim('pipeline report story programs run registry scenario search faults'),
+      ...sim('values engine threads io'),
+      'invariants',
+    ],
+    packages: ['zod'],
+  },
   // What the package exports under its own name.
   { folder: 'sim/api', may: everything },
   { folder: 'sim/index.ts', may: [...sim('simulate programs'), 'invariants'] },
@@ -152,6 +173,9 @@ function checkOwn(
   values: readonly string[],
 ): string | null {
   if (!/\.tsx?$/.test(target)) return `imports ${target}: name the file with its extension .ts`;
+  if (isIn(target, 'sim/cli') && !['sim/cli', 'sim/action'].some((user) => isIn(path, user))) {
+    return 'only sim/action may import sim/cli; move what is shared into sim/pipeline or sim/report';
+  }
   if (isIn(target, layer.folder) && !isOtherProtocol(path, target)) return null;
   if (layer.may.some((place) => isIn(target, place))) return null;
   if (layer === ownInvariants && layerOf(target) === layer) return null;

@@ -1,0 +1,204 @@
+/** Reads files, and says in a sentence what is wrong with one that is read or written. */
+import { closeSync, lstatSync, mkdirSync, openSync } from 'node:fs';
+import { readdirSync, readFileSync, readSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { closest, distance } from 'fastest-levenshtein';
+import { UsageError } from './exit.ts';
+
+/** Node reads no file of 2 GiB or more. */
+const MOST_BYTES = 2_000_000_000;
+
+/**
+ * The bytes of a file that has to exist; `-` is the standard input. `ext` serves suggestions.
+ * A file of more than `atMost` bytes is refused before it is read whole.
+ */
+export function readBytes(
+  path: string,
+  io: { readInput(atMost: number): Uint8Array },
+  ext: string,
+  atMost = MOST_BYTES,
+): Uint8Array {
+  const isInput = path === '-';
+  const name = isInput ? 'the standard input' : path;
+  let bytes: Uint8Array | null = null;
+  try {
+    if (isInput) bytes = io.readInput(atMost);
+    // A pipe or a device has no size, and perhaps no end.
+    else if (!isFile(path)) bytes = readStart(path, atMost);
+    else if (statSync(path).size <= atMost) bytes = readFileSync(path);
+  } catch (error) {
+    throw new UsageError(readingProblem(name, ext, codeOf(error)));
+  }
+  if (bytes !== null && bytes.length <= atMost) return bytes;
+  throw new UsageError(`${name} is too large: expected at most ${atMost / 1_000_000} MB`);
+}
+
+/**
+ * The text of a file: UTF-16 by its mark or by the zero beside its first character, else UTF-8;
+ * every line ends with \n. Bytes that are no text become U+FFFD, or throw if that is `fatal`.
+ */
+export function decodeText(bytes: Uint8Array, { fatal = false } = {}): string {
+  const [first, second] = bytes;
+  const isLittle = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);
+  const isBig = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0);
+  const encoding = isLittle ? 'utf-16le' : isBig ? 'utf-16be' : 'utf-8';
+  return new TextDecoder(encoding, { fatal }).decode(bytes).replaceAll(/\r\n?/g, '\n');
+}
+
+/** The first bytes of a plain file; null for anything that cannot be read twice, or at all. */
+export function peek(path: string): Uint8Array | null {
+  try {
+    return path !== '-' && isFile(path) ? readStart(path, 0) : null;
+  } catch {
+    // `readBytes` says why.
+    return null;
+  }
+}
+
+/** A file, whole or a little more than `atMost` bytes of it. */
+function readStart(path: string, atMost: number): Uint8Array {
+  const file = openSync(path, 'r');
+  try {
+    return readOpen(file, atMost);
+  } finally {
+    closeSync(file);
+  }
+}
+
+/** What is left to read of an open file or pipe; beyond `atMost` bytes the rest stays there. */
+export function readOpen(file: number, atMost: number): Uint8Array {
+  const chunks: Uint8Array[] = [];
+  for (let length = 0, isDone = false; !isDone && length <= atMost;) {
+    const chunk = Buffer.allocUnsafe(65_536);
+    const count = readSome(file, chunk);
+    chunks.push(chunk.subarray(0, count));
+    length += count;
+    isDone = count === 0;
+  }
+  return Buffer.concat(chunks);
+}
+
+/** A pipe that does not block answers EAGAIN until its writer has written. */
+function readSome(file: number, chunk: Buffer): number {
+  for (;;) {
+    try {
+      return readSync(file, chunk);
+    } catch (error) {
+      if (codeOf(error) !== 'EAGAIN') throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+    }
+  }
+}
+
+/**
+ * Makes a folder and those above it. Node's own `recursive` tries for ever where a file system
+ * takes no folders (/proc).
+ */
+export function makeFolder(path: string): void {
+  if (isFolder(path)) return;
+  const parent = dirname(path);
+  if (parent !== path) makeFolder(parent);
+  try {
+    mkdirSync(path);
+  } catch (error) {
+    // Somebody else has made it in the meantime.
+    if (!isFolder(path)) throw error;
+  }
+}
+
+export function isFile(path: string): boolean {
+  try {
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
+}
+
+export function isFolder(path: string): boolean {
+  try {
+    return statSync(path).isDirectory();
+  } catch {
+    return false;
+  }
+}
+
+export function writingProblem(path: string, code: string): string {
+  const why: Readonly<Record<string, string>> = {
+    EACCES: 'permission denied',
+    EPERM: 'permission denied',
+    ENOENT: 'the folder cannot be made',
+    EROFS: 'the file system is read-only',
+    ENOSPC: 'no space is left on the device',
+    EISDIR: 'it is a folder',
+    ENOTDIR: 'a part of the path is a file, not a folder',
+    EEXIST: 'a part of the path is a file, not a folder',
+    ELOOP: 'its links lead in a circle',
+    ENAMETOOLONG: 'the name is too long',
+  };
+  return `cannot write ${path}: ${why[code] ?? code}`;
+}
+
+/** The code of a system error, else its text. */
+export function codeOf(error: unknown): string {
+  const { code } = error as { code?: unknown };
+  return typeof code === 'string' ? code : String(error);
+}
+
+function readingProblem(path: string, ext: string, code: string): string {
+  switch (code) {
+    case 'ENOENT': {
+      if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true) {
+        return `cannot read ${path}: its link leads nowhere`;
+      }
+      const near = nearestFile(path);
+      return `there is no file ${path}${near === null ? '' : `; did you mean ${near}?`}`;
+    }
+    case 'EISDIR': {
+      const inside = filesOf(path).find((name) => name.endsWith(ext));
+      const hint = inside === undefined ? '' : `, such as ${join(path, inside)}`;
+      return `${path} is a folder: name a file in it${hint}`;
+    }
+    case 'EACCES':
+      return `cannot read ${path}: permission denied`;
+    case 'ENOTDIR':
+      return `cannot read ${path}: a part of the path is a file, not a folder`;
+    case 'ELOOP':
+      return `cannot read ${path}: its links lead in a circle`;
+    default:
+      return `cannot read ${path}: ${code}`;
+  }
+}
+
+/** Whether two paths lead to one file, by whatever links; devices may be read and written. */
+export function isSameFile(one: string, other: string): boolean {
+  try {
+    const [a, b] = [statSync(one, { bigint: true }), statSync(other, { bigint: true })];
+    return a.isFile() && a.dev === b.dev && a.ino === b.ino;
+  } catch {
+    // One of them does not exist.
+    return false;
+  }
+}
+
+/** The file beside it whose name is nearest, when it is near enough to be a slip. */
+function nearestFile(path: string): string | null {
+  const folder = dirname(path);
+  const names = filesOf(folder);
+  const name = basename(path);
+  if (names.length === 0) return null;
+  const stem = (file: string) => file.replace(/\.\w+$/, '');
+  const sameStem = names.find((other) => stem(other) === stem(name));
+  const near = sameStem ?? closest(name, names);
+  const isNear = sameStem !== undefined || distance(name, near) <= Math.max(2, name.length / 4);
+  if (!isNear || isFolder(join(folder, near))) return null;
+  return join(folder, near);
+}
+
+function filesOf(folder: string): string[] {
+  try {
+    return readdirSync(folder).toSorted();
+  } catch {
+    // No folder, no suggestion.
+    return [];
+  }
+}

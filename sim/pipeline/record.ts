@@ -1,0 +1,161 @@
+/** What is kept of a violating run: a scenario that does the same, and a trace that replays. */
+import { timed, World, type FaultAction, type Violation } from '../engine/index.ts';
+import { packageVersion } from '../package/index.ts';
+import type { RunTimeline } from '../search/index.ts';
+import { formatDuration } from '../values/index.ts';
+import { shrinkRequestOf, type Failure } from './failure.ts';
+import type { Minimized } from './minimize.ts';
+import { withPauses } from './pauses.ts';
+import { editScenario, readSource, writeEntry } from '../scenario/index.ts';
+import type { WrittenStep } from '../faults/index.ts';
+import { recordSteps, requestsUnderWay, scheduleOf, type Shrunk } from '../shrink/index.ts';
+import {
+  followPrepared,
+  joinParts,
+  readTrace,
+  runScenario,
+  type Step,
+  type Trace,
+} from '../trace/index.ts';
+import { begin } from './notes.ts';
+import { subjectOf, trySubject, type Subject } from '../run/index.ts';
+import { variantText } from './variants.ts';
+
+export interface Kept {
+  /** The scenario, with the steps as its `schedule` where they can be said in words. */
+  readonly text: string;
+  readonly hasSchedule: boolean;
+  readonly bytes: Uint8Array;
+  readonly trace: Trace;
+}
+
+/** The scenario and the trace of a failure; null when no scenario leads to the violation. */
+export function keepFailure({ failure, shrunk }: Minimized): Kept | null {
+  const { subject, seed, steps, violation, timeline } = failure;
+  if (timeline !== undefined) return keepTimeline(failure, timeline);
+  const { variant } = shrinkRequestOf(failure);
+  const faultFree = failure.faultFree?.faults;
+  // An interrupted shrink may leave steps that depend on the timing of what was removed.
+  return (
+    (shrunk && keep(subject, { ...shrunk, faultFree }, seed)) ??
+    keep(subject, { steps, violation, variant, faultFree }, seed)
+  );
+}
+
+/** The world at the end of a kept run. */
+export function replayKept({ text, trace }: Kept, { file, catalogue }: Subject): World {
+  return followPrepared(trace, subjectOf(text, file, catalogue).prepare(trace.header.seed)).world;
+}
+
+/** The scenario keeps its `expect`, so it fails for as long as the bug is there. */
+function keepTimeline({ subject, seed, violation }: Failure, timeline: RunTimeline): Kept | null {
+  const { faults, durationUs } = timeline;
+  const own = readSource(subject.text, subject.file).data as { readonly faults?: object[] };
+  const entries = [
+    ...(own.faults ?? []).filter((_, i) => (subject.scenario.faults[i]?.at ?? 0) < durationUs),
+    ...faults.map(({ fault, atUs, forUs }) => writeEntry(fault, atUs, forUs)),
+  ];
+  const text = editScenario(subject.text, [
+    { path: ['lesson'], value: undefined },
+    { path: ['duration'], value: formatDuration(durationUs) },
+    { path: ['seed'], value: /^\d{1,15}$/.test(seed) ? Number(seed) : seed },
+    { path: ['faults'], value: entries.length === 0 ? undefined : entries },
+  ]);
+  const written = trySubject(text, subject.file, subject.catalogue);
+  const kept = typeof written === 'string' ? null : keepWhole(written, seed);
+  return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
+}
+
+/** A violating run, shrunk or not. */
+export interface Run extends Pick<Shrunk, 'variant' | 'violation'> {
+  readonly steps: readonly Step[];
+  /** How all faults end behind the steps; then time goes on by itself. */
+  readonly faultFree?: readonly FaultAction[] | undefined;
+}
+
+/**
+ * Writes the run down as a scenario of its own, runs that once, and records the steps. Null when
+ * the scenario alone does not lead to the violation (it needs a random plan that no scenario has).
+ */
+export function keep(searched: Subject, run: Run, seed: string): Kept | null {
+  if (run.faultFree !== undefined) return keepGoing(searched, run, run.faultFree, seed);
+  const subject = withoutIdleKnobs(searched, run, seed);
+  // Time passes in a schedule as it likes: what is judged by the clock may speak up first.
+  const only = [{ path: ['invariants'], value: [run.violation.invariant] }];
+  const text = editScenario(subject.text, only);
+  const narrow = trySubject(text, subject.file, subject.catalogue);
+  return (
+    keepAs(subject, run, seed) ?? (typeof narrow === 'string' ? null : keepAs(narrow, run, seed))
+  );
+}
+
+/** The subject without what a search has turned and the run does not need. */
+function withoutIdleKnobs(searched: Subject, run: Run, seed: string): Subject {
+  return (searched.knobs ?? []).reduce((subject, path) => {
+    const text = editScenario(subject.text, [{ path, value: undefined }]);
+    const plainer = trySubject(text, subject.file, subject.catalogue);
+    if (typeof plainer === 'string') return subject;
+    return keepAs(plainer, run, seed)?.hasSchedule === true ? plainer : subject;
+  }, searched);
+}
+
+/** The scenario as it is, and a trace of its run. */
+export function keepWhole(subject: Subject, seed: string): Kept | null {
+  const { text, file, scenario } = subject;
+  const parts: Uint8Array[] = [];
+  const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
+  const sink = (part: Uint8Array) => void parts.push(part);
+  runScenario(subject.prepare(seed), { record: { about, sink } });
+  const bytes = joinParts(parts);
+  const { trace } = readTrace(bytes);
+  return trace === null ? null : { text, hasSchedule: true, bytes, trace };
+}
+
+/** A schedule, and behind it the scenario as it goes: the run itself is the trace. */
+function keepGoing(
+  subject: Subject,
+  run: Run,
+  faultFree: readonly FaultAction[],
+  seed: string,
+): Kept | null {
+  const { steps, variant, violation } = run;
+  const write = (schedule: readonly WrittenStep[]) => {
+    const text = variantText(subject, variant, violation, schedule, seed);
+    const going = editScenario(text, [{ path: ['after_schedule'], value: undefined }]);
+    return trySubject(going, subject.file, subject.catalogue);
+  };
+  const bare = write([]);
+  if (typeof bare === 'string') return null;
+  const all = [...steps, ...faultFree.map((fault) => ({ identity: '', fault }))];
+  const world = new World(bare.prepare(seed).world, timed);
+  const schedule = scheduleOf(world, all);
+  const told = schedule === null ? '' : write([...schedule, ...requestsUnderWay(world)]);
+  if (typeof told === 'string') return null;
+  const kept = keepWhole(told, seed);
+  return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
+}
+
+function keepAs(subject: Subject, run: Run, seed: string): Kept | null {
+  const { variant, violation } = run;
+  const { file, catalogue } = subject;
+  const write = (schedule: readonly WrittenStep[]) =>
+    trySubject(variantText(subject, variant, violation, schedule, seed), file, catalogue);
+  const isViolated = (found: Violation | null) => found?.invariant === violation.invariant;
+  const bare = write([]);
+  if (typeof bare === 'string') return null;
+  const steps = withPauses(bare.prepare(seed).world, run.steps);
+  const schedule = scheduleOf(new World(bare.prepare(seed).world, timed), steps);
+  const told = schedule === null ? null : write(schedule);
+  // A step may speak of a node that the variant has lost: then it cannot be said in words.
+  const isTold = told !== null && typeof told !== 'string';
+  const hasSchedule = isTold && isViolated(runScenario(told.prepare(seed)).violation);
+  const kept = hasSchedule ? told : bare;
+  const { text } = kept;
+  const about = { engine: packageVersion(), file, text, mutants: subject.scenario.mutants };
+  // Words may put a step elsewhere (a request is told where it arrives): what they lead to counts.
+  const done = hasSchedule ? begin(kept, seed).steps : steps;
+  const { bytes, world } = recordSteps(kept.prepare(seed).world, done, about);
+  const { trace } = readTrace(bytes);
+  if (trace === null || !isViolated(world.violation)) return null;
+  return { text, hasSchedule, bytes, trace };
+}

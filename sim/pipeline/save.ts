@@ -1,0 +1,116 @@
+/** Where a violating run is kept: its trace, and beside it its scenario and its page. */
+import { basename, dirname, join } from 'node:path';
+import { familyOf, type TimedFault } from '../faults/index.ts';
+import { discard, isFolder, openOutput, UsageError, writeWhole, type Style } from '../io/index.ts';
+import { movedText } from '../registry/index.ts';
+import { retold, writePageBeside, type KeptPaths, type Reported } from '../report/index.ts';
+import { mayViolate, type Subject } from '../run/index.ts';
+import type { Catalogue } from '../scenario/index.ts';
+import type { Found } from '../search/index.ts';
+import type { Tale } from '../story/index.ts';
+import type { Shortest } from './find.ts';
+import type { Minimized } from './minimize.ts';
+import { keepFailure, type Kept } from './record.ts';
+import { hasPrograms } from './target.ts';
+import { knobsIn } from './tuning.ts';
+
+interface KeptRun extends Pick<Kept, 'text' | 'hasSchedule' | 'bytes'> {
+  /** For the page. Left out, it comes of a replay: with `catalogue` for code of the user's. */
+  readonly tale?: Tale;
+  readonly catalogue?: Catalogue;
+}
+
+export interface Place {
+  /** Of the files, when `out` is a folder. */
+  readonly name: string;
+  /** As the user says it: a folder, or the name of the trace; left out: the folder `out`. */
+  readonly out: string | undefined;
+}
+
+/** The path of the files without their extensions. */
+export function stemOf({ name, out }: Place): string {
+  const file = name.replaceAll(/[^\p{L}\p{M}\p{N}_.-]+/gu, '-');
+  const isFile = out !== undefined && !/[/\\]$/.test(out) && !isFolder(out);
+  return isFile ? out.replace(/\.msgpack$/, '') : join(out ?? 'out', file);
+}
+
+function keptPaths(place: Place) {
+  return { scenario: `${stemOf(place)}.yaml`, trace: `${stemOf(place)}.msgpack` };
+}
+
+/** Throws when nothing can be kept there, or would replace `input`: before the work, not after. */
+export function checkPlace(place: Place, input: string): void {
+  for (const path of Object.values(keptPaths(place))) discard(openOutput(path, [input]));
+}
+
+/**
+ * Returns what was written: a scenario only if it does the same when it is run; null when there is
+ * no place any more, which is said: what was found is reported all the same.
+ */
+export function writeKept(
+  { text, hasSchedule, bytes, tale, catalogue }: KeptRun,
+  place: Place,
+  style: Style,
+): KeptPaths | null {
+  const { trace, scenario: beside } = keptPaths(place);
+  const scenario = hasSchedule ? beside : null;
+  try {
+    if (scenario !== null) writeWhole(scenario, movedText(text, '.', dirname(scenario)));
+    writeWhole(trace, bytes);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    style.io.note(`${error.message}\n`);
+    return null;
+  }
+  const page = writePageBeside(trace, tale ?? retold(bytes, catalogue), style);
+  return { scenario, trace, page };
+}
+
+/** Where the files of a search go. */
+export function placeOf(file: string, seed: string, out: string | undefined): Place {
+  const name = file === '-' ? 'stdin' : basename(file).replace(/\.ya?ml$/i, '');
+  return { name: `${name}-${seed}`, out };
+}
+
+/** A shrunk failure with its files, and all that a report says of it. */
+export interface Saved extends Reported {
+  readonly found: Found | null;
+  readonly kept: Kept | null;
+  readonly paths: KeptPaths | null;
+}
+
+/** Records a failure and tells its story, but writes no file. */
+export function describe(shortest: Minimized & Partial<Shortest>, expecting: Subject): Saved {
+  const { failure, shrunk, found = null, lengths = [] } = shortest;
+  const { subject, seed, timeline } = failure;
+  const kept = keepFailure(shortest);
+  const violation = (shrunk ?? failure).violation;
+  const { world, expectation } = expecting.prepare(seed);
+  const countFaults = (all: readonly TimedFault[]) =>
+    all.filter(({ fault }) => familyOf(fault.kind) !== null).length;
+  return {
+    violation,
+    title: world.invariants.find(({ id }) => id === violation.invariant)?.title ?? null,
+    isExpected: mayViolate(expectation, violation.invariant),
+    hasPrograms: hasPrograms(subject),
+    found,
+    shrunk,
+    faults: timeline && {
+      before: countFaults((found?.timeline ?? timeline).faults),
+      after: countFaults(timeline.faults),
+    },
+    endsFaultFree: failure.faultFree !== undefined,
+    lengths,
+    knobs: kept === null ? [] : knobsIn(subject, kept.text),
+    kept,
+    tale: kept && retold(kept.bytes, subject.catalogue),
+    paths: null,
+  };
+}
+
+/** Writes trace, scenario and page. `expecting`: the scenario whose `expect` counts. */
+export function save(shortest: Shortest, expecting: Subject, place: Place, style: Style): Saved {
+  const saved = describe(shortest, expecting);
+  const { kept, tale } = saved;
+  return { ...saved, paths: kept && writeKept({ ...kept, ...(tale && { tale }) }, place, style) };
+}

@@ -1,0 +1,42 @@
+/** The strategies that a search may be told to use, by their names. */
+import type { Subject } from '../run/index.ts';
+import { nearest } from '../scenario/index.ts';
+import { arms, defaultPortfolio, only, unlimitedArms, type Portfolio } from '../search/index.ts';
+import { UsageError } from '../io/index.ts';
+
+/** Not by chance: a command of its own behind `schism search`. */
+export const EXHAUSTIVE = 'exhaustive';
+
+/** The default first. */
+const byChance: readonly string[] = [defaultPortfolio.name, ...arms.map((arm) => arm.name)];
+
+/** Those that keep to a fault model. */
+export const strategiesWithinModel = byChance.filter((name) =>
+  unlimitedArms.every((arm) => arm.name !== name),
+);
+
+/** `others`: what the command that asks knows besides, which is no portfolio. */
+export function portfolioNamed(name: string, others: readonly string[] = []): Portfolio {
+  if (name === defaultPortfolio.name) return defaultPortfolio;
+  const arm = arms.find((candidate) => candidate.name === name);
+  if (arm !== undefined) return only(arm);
+  if (name === EXHAUSTIVE) {
+    throw new UsageError(`--strategy: ${EXHAUSTIVE} is for schism search only`);
+  }
+  const names = [...byChance, ...others];
+  const near = nearest(name, names);
+  const hint = near === null ? '' : `; did you mean ${near}?`;
+  throw new UsageError(
+    `--strategy: there is no strategy "${name}"${hint} (there are: ${names.join(', ')})`,
+  );
+}
+
+/** Throws when the strategy would inject faults that the subject's fault model does not allow. */
+export function checkStrategy({ scenario }: Subject, name: string): void {
+  const isUnlimited = unlimitedArms.some((arm) => arm.name === name);
+  if (scenario.allowed_faults === undefined || !isUnlimited) return;
+  throw new UsageError(
+    `--strategy: ${name} chooses its own faults and cannot keep to a fault model; ` +
+      'use timelines or aimed, or state no fault model',
+  );
+}

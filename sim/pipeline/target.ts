@@ -1,0 +1,146 @@
+/** What is searched: a scenario with its rules and its fault model, as worlds for the strategies. */
+import { isEventual, nodeName } from '../engine/index.ts';
+import { historyOf } from '../history/index.ts';
+import { wantsViolation, type Subject } from '../run/index.ts';
+import { faultModelOf, mayLie, PROGRAMS } from '../scenario/index.ts';
+import {
+  defaultPortfolio,
+  defaultProbes,
+  defaultScope,
+  driftBoundOf,
+  portfolioFor,
+  scopeFor,
+  SWARM_US,
+} from '../search/index.ts';
+import type { Portfolio, Probe, Scope, Search } from '../search/index.ts';
+import { begin } from './notes.ts';
+import { drawnRunSeeds } from './run-seeds.ts';
+import { portfolioNamed } from './strategies.ts';
+import { tuned } from './tuning.ts';
+
+export interface Target {
+  readonly subject: Subject;
+  readonly seed: string;
+  /** The name of one strategy; left out: the portfolio. */
+  readonly strategy?: string;
+  /** Run n has the seed `seed + n`. Otherwise fast-check draws the seeds of the runs. */
+  readonly hasConsecutiveSeeds?: boolean;
+}
+
+/** The search that every entry point runs for this target. */
+export function searchFor({ subject, seed, strategy, hasConsecutiveSeeds }: Target): Search {
+  const portfolio = portfolioNamed(strategy ?? defaultPortfolio.name);
+  const runSeedOf = hasConsecutiveSeeds ? (run: number) => Number(seed) + run : drawnRunSeeds(seed);
+  return { ...searchOf(subject, { seed, portfolio }), runSeedOf };
+}
+
+export interface SearchOptions {
+  readonly seed: string;
+  readonly portfolio?: Portfolio;
+  readonly scope?: Partial<Scope>;
+}
+
+/** The search of a subject: its schedule happens first, then whatever the strategies choose. */
+export function searchOf(subject: Subject, options: SearchOptions): Search {
+  const { seed, portfolio = defaultPortfolio, scope = {} } = options;
+  const { world } = subject.prepare(seed);
+  const { scenario } = subject;
+  const faults = faultModelOf(scenario);
+  const about = {
+    ...(faults && { faults }),
+    isLong: scenario.duration > SWARM_US + 1_000_000,
+    mayLie: mayLie(subject.scenario.network_assumptions),
+    leansOnClocks: driftBoundOf(world) !== null,
+    assumesSynchrony: world.protocol.assumesSynchrony === true,
+    runsPrograms: world.protocol.onKill !== undefined,
+    hasClients: world.clients !== null,
+    writesTakeTime: world.disk.syncUs > 0,
+    // Bounded liveness is checked, and no fault of a timeline comes when all is healed.
+    promisesProgress: !hasTimeline(subject) && world.invariants.some(isEventual),
+  };
+  const suited = {
+    ...(faults && { faults }),
+    timed: { durationUs: scenario.duration, maxEvents: scenario.max_events },
+    ...(about.leansOnClocks ? patience(subject) : {}),
+    ...(about.assumesSynchrony ? synchrony : {}),
+  };
+  return {
+    makeWorld: (worldSeed, strategy, timeline) =>
+      begin(tuned(subject, worldSeed), worldSeed, strategy, timeline).world,
+    scope: scopeOf(subject, { ...suited, ...scope }),
+    portfolio: portfolioFor(portfolio, about),
+    probes: probesOf(subject, about.hasClients),
+    seed,
+  };
+}
+
+function probesOf(subject: Subject, hasClients: boolean): readonly Probe[] {
+  if (hasPrograms(subject)) return defaultProbes.filter(({ id }) => id === 'restart');
+  return hasClients ? [...defaultProbes, confirmed] : defaultProbes;
+}
+
+/** A history without a success is linearizable, whatever the nodes do. */
+const confirmed: Probe = {
+  id: 'confirmed',
+  title: 'an operation of a client succeeds',
+  holds: (world) => historyOf(world).some(({ outcome }) => outcome === 'ok'),
+};
+
+/** What may go wrong with messages where silence means a crash: nothing. */
+const synchrony: Partial<Scope> = { drops: 0, duplicates: 0, partitions: 0 };
+
+export function hasTimeline({ scenario }: Subject): boolean {
+  return scenario.faults.length > 0 || scenario.random_faults !== undefined;
+}
+
+/** A lease that is over shows only to whoever asks again and again while it is. */
+function patience({ scenario }: Subject): Partial<Scope> {
+  const clients = scenario.workload?.clients ?? 0;
+  return clients > 2 ? { operations: defaultScope.operations * clients } : {};
+}
+
+/** How far a search of the subject goes; an administrator's requests belong to its protocol. */
+function scopeOf({ scenario, catalogue }: Subject, scope: Partial<Scope>): Scope {
+  const { protocol, options, mutants, cluster_config: cluster, workload } = scenario;
+  const nodes = Array.from({ length: cluster.nodes }, (_, i) => nodeName(i));
+  const entry = catalogue.protocols.get(protocol);
+  const requests = entry?.searchRequests?.(options, nodes, mutants) ?? [];
+  const hasClients = workload !== undefined && workload.clients > 0;
+  return { ...scopeFor(cluster.nodes, hasClients), requests, ...scope };
+}
+
+/** Why a search of this scenario would be in vain. */
+export function unsearchable(subject: Subject, seed: string): string[] {
+  const { scenario } = subject;
+  const { world, continues } = subject.prepare(seed);
+  const problems: string[] = [];
+  if (world.invariants.length === 0) {
+    problems.push(
+      `nothing is to be checked: ${scenario.protocol} has no invariants; ` +
+        'its module exports them as `invariants`, or a workload with `invariants:` asks for ' +
+        'what clients see (schism list invariants)',
+    );
+  }
+  const { failure } = begin(subject, seed);
+  if (failure !== null) {
+    problems.push(
+      `step ${failure.step + 1} of the schedule cannot be performed: ${failure.reason}`,
+    );
+  } else if (!continues) {
+    problems.push(
+      `there is nothing to search: the run stops behind its schedule ` +
+        '(after_schedule: stop); leave that out, or run the scenario',
+    );
+  }
+  return problems;
+}
+
+/** Whether the scenario wants something to be violated. */
+export function expectsViolation({ subject, seed }: Target): boolean {
+  return wantsViolation(subject.prepare(seed).expectation);
+}
+
+/** Programs show no roles, epochs or logs: abstract states and most probes say nothing of them. */
+export function hasPrograms({ scenario }: Subject): boolean {
+  return scenario.protocol === PROGRAMS;
+}
