@@ -58,7 +58,10 @@ export async function runMany(
   const cutShort: string[] = [];
   const interruption = new Interruption(io, 'the runs so far are counted');
   let deadline = Infinity;
-  interruption.signal.addEventListener('abort', () => void (deadline = performance.now() + GRACE_MS));
+  interruption.signal.addEventListener(
+    'abort',
+    () => void (deadline = performance.now() + GRACE_MS),
+  );
   const unfinished: string[] = [];
   const line = new LiveLine(io, flags.quiet === true);
   const input = { subject: sourceOf(open), file, first };
