@@ -9,16 +9,7 @@ export type { PoolOptions, WorkerReply } from './pool.ts';
 export { QueueBackend } from './queue-backend.ts';
 export { serve } from './queue-worker.ts';
 export { CampaignError } from './records.ts';
-export type {
-  Entry,
-  Failure,
-  Job,
-  JobResult,
-  Manifest,
-  Played,
-  Shrunk,
-  Target,
-} from './records.ts';
+export type { Entry, Failure, Job, JobResult, Manifest, Played, Target } from './records.ts';
 export { connect, type Server } from './redis.ts';
 export { Sitting } from './sitting.ts';
 export { sampled } from './state-sample.ts';

@@ -51,7 +51,8 @@ export async function improve(
   // Where one was found there are others: a few times the distance to the first is far enough.
   const runs = (firstBlock + Math.max(32, 4 * firstBlock) * (attempts - 1)) * BLOCK;
   let best = first;
-  for (let next = firstBlock; lengths.length < attempts && signal?.aborted !== true;) {
+  for (let next = firstBlock; lengths.length < attempts;) {
+    if (signal?.aborted === true) break;
     const { found } = await search(target, { ...options, firstBlock: next, runs });
     if (found === null) break;
     next = Math.floor(found.run / BLOCK) + 1;

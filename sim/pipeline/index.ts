@@ -3,12 +3,12 @@ export { boundsText } from './bounds-text.ts';
 export { exhaust, type Exhausted, type ExhaustTarget } from './exhaust.ts';
 export { failureOf, shrinkRequestOf, type Failure } from './failure.ts';
 export { withFaultModel } from './fault-model.ts';
-export { find, improve, type FindOptions, type Shortest } from './find.ts';
+export { find, improve, type Shortest } from './find.ts';
 export { failureIn, openTrace } from './from-trace.ts';
 export { Ledger } from './ledger.ts';
 export { lengthOf, minimize, minimizeNow, type Minimized } from './minimize.ts';
 export { begin, Notes, type RecordedRun } from './notes.ts';
-export { keep, keepFailure, keepWhole, replayKept, type Kept } from './record.ts';
+export { keepFailure, keepWhole, replayKept, type Kept } from './record.ts';
 export { reopen, sourceOf, type SubjectSource } from './reopen.ts';
 export { drawRunSeed, integerSeed } from './run-seeds.ts';
 export {

@@ -14,7 +14,7 @@ export function withPauses(config: WorldConfig, steps: readonly Step[]): readonl
     followSteps(world, [step]);
   };
   const inject = (kind: 'pause' | 'resume', node: number) => {
-    const fault: FaultAction = { kind, nodes: [world.nodeIds[node] as string] };
+    const fault: FaultAction = { kind, nodes: world.nodeIds.slice(node, node + 1) };
     perform({ identity: '', fault });
   };
   for (const step of steps) {

@@ -1,4 +1,4 @@
-/** What is searched: a scenario with its rules and its fault model, as worlds for the strategies. */
+/** What is searched: a scenario with its rules and fault model, as worlds for the strategies. */
 import { isEventual, nodeName } from '../engine/index.ts';
 import { historyOf } from '../history/index.ts';
 import { wantsViolation, type Subject } from '../run/index.ts';

@@ -56,9 +56,14 @@ export function planOf(drafts: readonly FaultDraft[], count: number): FaultPlan 
   const nodes = Array.from({ length: count }, (_, i) => `n${i + 1}`);
   return drafts.flatMap((draft) => {
     const kind = count === 1 && isOnLinks(draft.kind) ? 'crash' : draft.kind;
-    return entriesOf({ ...draft, kind }, nodes, nodes).map(
-      ({ fault, atUs, forUs }) => writeEntry(fault, atUs, forUs) as FaultPlan[number],
-    );
+    return entriesOf({ ...draft, kind }, nodes, nodes).map(({ fault, atUs, forUs }) => {
+      const entry = writeEntry(fault, atUs) as Record<string, unknown>;
+      // Properties may read these values: times are in milliseconds, and one node is no list.
+      const when = { at: `${atUs / 1000}ms`, ...(forUs && { for: `${forUs / 1000}ms` }) };
+      const value = entry[fault.kind];
+      const isOneNode = Array.isArray(value) && value.length === 1;
+      return { ...when, [fault.kind]: isOneNode ? (value[0] as unknown) : value };
+    });
   });
 }
 

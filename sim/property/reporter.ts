@@ -10,8 +10,8 @@ import { describeSchedule, Schedule } from './schedule.ts';
 /**
  * For the last argument of `fc.assert`: `{ seed: 1, reporter }`. When the property fails it leaves
  * the scenario (with the steps as its `schedule:`) and the trace of the counterexample in the
- * folder `out`, and throws an Error that has fast-check's own report, the cause, the scenario, and the
- * command that replays the trace.
+ * folder `out`, and throws an Error that has fast-check's own report, the cause, the scenario,
+ * and the command that replays the trace.
  */
 export function reporter<T>(details: fc.RunDetails<T>): void {
   report(details, 'out');

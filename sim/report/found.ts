@@ -49,8 +49,7 @@ export function causeText(reported: Reported, style: Style): string {
   if (hasPrograms && faults !== undefined && tale !== null) {
     return `${headline(reported)}\n\n${story}${factsText(violation)}`;
   }
-  const isTold = hasPrograms || faults !== undefined || reported.endsFaultFree;
-  return `${isTold ? story : ''}${failureText(kept.trace, isExpected, style)}\n`;
+  return `${story}${failureText(kept.trace, isExpected, style)}\n`;
 }
 
 /** How it was found and shrunk. */
@@ -115,5 +114,5 @@ function shrunkLine({ shrunk, faults }: Reported): string {
   const none = faults ? 'it fails without any fault' : 'it is so in the first state';
   const each = faults ? 'each fault is needed' : 'each of them is needed';
   const least = (faults?.after ?? steps.length) === 0 ? none : each;
-  return `Shrunk ${what} (${number(replays)} tries); ${isMinimal ? least : 'stopped early'}`;
+  return `Shrunk ${what} (${number(replays)} ${replays === 1 ? 'try' : 'tries'}); ${isMinimal ? least : 'stopped early'}`;
 }

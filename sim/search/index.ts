@@ -51,6 +51,5 @@ export { Quorums } from './strategies/quorums.ts';
 export { RandomWalk } from './strategies/random-walk.ts';
 export { Rounds } from './strategies/rounds.ts';
 export { StaleLeader } from './strategies/stale-leader.ts';
-export { drain } from './strategies/timed.ts';
 export { HEAL_AT_US, swarm, SWARM_US, swarmPlan } from './strategies/swarm.ts';
 export { faultWeights, ordinaryWeights, weighted, weightsOf, type Weights } from './weights.ts';

@@ -15,7 +15,7 @@ import {
 import { catalogue } from '../registry/index.ts';
 import { causeText, keptText, shrinkText } from '../report/index.ts';
 import { missingRules, openScenario, type Subject } from '../run/index.ts';
-import { formatProblems, shapeProblems, statedFaults } from '../scenario/index.ts';
+import { formatProblems, hint, shapeProblems, statedFaults } from '../scenario/index.ts';
 import { MOST_JOBS } from '../threads/index.ts';
 import { duration } from '../values/index.ts';
 import { SimulationError } from './error.ts';
@@ -33,13 +33,18 @@ const schema = z.strictObject({
 
 /** Throws a `SimulationError` or a `UsageError` where the test has to fail. */
 export async function searched(file: string, options: SearchOptions): Promise<Searched> {
-  const mistakes = shapeProblems(schema, options);
-  if (mistakes.length > 0) {
-    const lines = mistakes.map(({ path, message }) => `search: ${path.join('.')}: ${message}`);
-    throw new UsageError(lines.join('\n'));
-  }
+  const mistakes = shapeProblems(schema, options).map(({ path: [name], at, message }) =>
+    at === 'key'
+      ? `search has no option "${name}"${hint(String(name), Object.keys(schema.shape))}`
+      : `${name}: ${message}`,
+  );
+  const written = await open(file).catch((error: unknown) => {
+    if (!(error instanceof UsageError)) throw error;
+    mistakes.push(error.message);
+    return null;
+  });
+  if (written === null || mistakes.length > 0) throw new UsageError(mistakes.join('\n'));
   const { runs, time, jobs, out, faults, signal, ...given } = schema.parse(options);
-  const written = await open(file);
   const subject = faults === undefined ? written : withFaultModel(written, faults, 'faults');
   const seed = chooseSeed(
     given.seed?.toString(),

@@ -115,8 +115,8 @@ mutants: [commit-old-term]
     const one = await search('1');
     expect(await search('3')).toEqual(one);
     expect(one.found?.run).toBe(one.runs - 1);
-    // The block in which it lies is the run of fast-check that failed: a worker's, not the first.
-    expect(one.fastCheck).toEqual({ seed: 16, path: '1' });
+    // It lies in a worker's block, not in the first.
+    expect(one.found?.run).toBe(1024 + Number(one.fastCheck.path));
   });
 
   test('gets shorter or stays as it is when several are shrunk', async () => {

@@ -67,6 +67,11 @@ export const layers: readonly Layer[] = [
   { folder: 'sim/model-checker', may: sim('engine') },
   { folder: 'sim/shrink', may: sim('scenario search trace faults values engine') },
   {
+    folder: 'sim/viewer',
+    may: [...sim('run registry compiled scenario faults trace engine package'), 'protocols'],
+    packages: ['preact', '@preact/signals', '@msgpack/msgpack'],
+  },
+  {
     folder: 'sim/report',
     may: sim('viewer story shrink registry trace scenario faults engine io'),
   },
@@ -96,11 +101,6 @@ export const layers: readonly Layer[] = [
     folder: 'sim/campaign',
     may: ['sim/scenario'],
     packages: ['bullmq', 'esbuild', 'ioredis', 'zod'],
-  },
-  {
-    folder: 'sim/viewer',
-    may: [...sim('run registry compiled scenario faults trace engine package'), 'protocols'],
-    packages: ['preact', '@preact/signals', '@msgpack/msgpack'],
   },
   { folder: 'sim/cli/terminal', may: sim('io package') },
   {
@@ -174,7 +174,7 @@ function checkOwn(
 ): string | null {
   if (!/\.tsx?$/.test(target)) return `imports ${target}: name the file with its extension .ts`;
   if (isIn(target, 'sim/cli') && !['sim/cli', 'sim/action'].some((user) => isIn(path, user))) {
-    return 'only sim/action may import sim/cli; move what is shared into sim/pipeline or sim/report';
+    return `only sim/action may import ${target}; move it into sim/pipeline or sim/report`;
   }
   if (isIn(target, layer.folder) && !isOtherProtocol(path, target)) return null;
   if (layer.may.some((place) => isIn(target, place))) return null;

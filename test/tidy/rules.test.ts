@@ -114,6 +114,8 @@ test.each([
   ['protocols/raft/a.ts', "import { a } from '../../sim/engine/run.ts';", 'more than types'],
   ['protocols/common/a.ts', "import { a } from '../raft/a.ts';", 'protocols/raft'],
   ['protocols/raft/invariants/a.ts', "import { type A, b } from '../a.ts';", 'more than types'],
+  ['sim/simulate/a.ts', "import '../cli/terminal/index.ts';", 'only sim/action may import'],
+  ['sim/api/a.ts', "import '../cli/terminal/index.ts';", 'only sim/action may import'],
   ['sim/attic/a.ts', 'const a = 1;', 'not a layer'],
 ])('%s: %s is refused', (path, code, message) => {
   expect(messages(path, code)).toEqual([expect.stringContaining(message)]);

@@ -139,8 +139,7 @@ async function sit(order: Order, flags: CampaignFlags, session: Session): Promis
     if (isJson) printLine('started', { id: manifest.id, seed: manifest.seed, folder }, session);
     remarksOn(sitting, order).forEach(note);
     const running = sitting.run().finally(() => line.clear());
-    if (interruption.isOn) sitting.interrupt();
-    interruption.signal.addEventListener('abort', () => sitting.interrupt());
+    interruption.passOn(() => sitting.interrupt());
     const ending = await running.catch((error: NodeJS.ErrnoException) => {
       if (error.syscall === undefined) throw error;
       const advice = `What was reported is kept. To go on: ${resumeCall(manifest, flags, session)}`;

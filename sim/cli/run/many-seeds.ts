@@ -1,5 +1,11 @@
 /** One scenario with many seeds: how often something is violated, and which seed shows it. */
-import { mayViolate, outcomeOf, wantsViolation, type Subject } from '../../run/index.ts';
+import {
+  mayViolate,
+  missingRules,
+  outcomeOf,
+  wantsViolation,
+  type Subject,
+} from '../../run/index.ts';
 import { runInSlices, type ScenarioRun } from '../../trace/index.ts';
 import {
   chooseSeed,
@@ -58,10 +64,7 @@ export async function runMany(
   const cutShort: string[] = [];
   const interruption = new Interruption(io, 'the runs so far are counted');
   let deadline = Infinity;
-  interruption.signal.addEventListener(
-    'abort',
-    () => void (deadline = performance.now() + GRACE_MS),
-  );
+  interruption.passOn(() => void (deadline = performance.now() + GRACE_MS));
   const unfinished: string[] = [];
   const line = new LiveLine(io, flags.quiet === true);
   const input = { subject: sourceOf(open), file, first };
@@ -103,6 +106,8 @@ export async function runMany(
   } else {
     io.print(textOf({ file, first, done, violations, isMissing, cutShort, unfinished }, session));
   }
+  const missing = missingRules(open.scenario);
+  if (missing !== null) io.note(`${missing}\n`);
   if (violations.some(({ expected }) => !expected)) return ExitCode.violated;
   if (interruption.isOn) return ExitCode.interrupted;
   return isMissing || cutShort.length > 0 ? ExitCode.inconclusive : ExitCode.ok;

@@ -107,7 +107,7 @@ function explored({ ledger, plan }: SearchResult): string {
       hasModel
         ? 'longer runs, and faults outside the model'
         : isInTime
-          ? 'longer runs, more faults; late or lost messages: the protocol presupposes that none are'
+          ? 'longer runs, more faults; late or lost messages: the protocol assumes there are none'
           : 'longer runs, more faults; pauses, clocks, disks and time itself' +
             (timed === 0 ? '' : ` only in ${count(timed, 'timed run')}`),
     ],

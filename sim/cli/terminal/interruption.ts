@@ -16,6 +16,12 @@ export class Interruption {
     });
   }
 
+  /** Calls the listener at the interruption, or at once if that is past. */
+  passOn(listener: () => void): void {
+    if (this.isOn) listener();
+    else this.signal.addEventListener('abort', listener);
+  }
+
   get isOn(): boolean {
     return this.signal.aborted;
   }

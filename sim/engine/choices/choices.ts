@@ -71,10 +71,7 @@ export class Choices implements Enabled {
     this.countAll();
   }
 
-  /**
-   * The pending event of a choice, ready to be performed; a fault is scheduled for now. In its
-   * place comes a timer of the same node that may not be later than it.
-   */
+  /** The pending event of a choice, or one that must come first. A fault is scheduled for now. */
   take(index: number): PendingEvent {
     const choiceClass = this.classAt(index);
     this.takenAt = index - this.startOf(choiceClass);

@@ -1,5 +1,5 @@
 /** Copies the rules of a test into a module, so that a saved scenario can evaluate them. */
-import { runInNewContext } from 'node:vm';
+import { runInNewContext, Script } from 'node:vm';
 import { transform } from 'esbuild';
 
 type Rules = Readonly<Record<string, (...given: never[]) => unknown>>;
@@ -39,7 +39,8 @@ const FREE = '__schism_free_variable__';
 async function selfContained(source: string): Promise<string | null> {
   const builtIn = runInNewContext('Object.getOwnPropertyNames(globalThis)') as string[];
   const words = source.match(/[\p{ID_Start}$_][\p{ID_Continue}$]*/gu) ?? [];
-  const names = words.filter((word) => word === 'globalThis' || !builtIn.includes(word));
+  const isFree = (word: string) => word === 'globalThis' || !builtIn.includes(word);
+  const names = words.filter((word) => isFree(word) && isName(word));
   // esbuild replaces a name only where no declaration binds it.
   const define = Object.fromEntries(names.map((name) => [name, FREE]));
   // A method, `rule(programs) {}`, is no expression by itself.
@@ -48,4 +49,13 @@ async function selfContained(source: string): Promise<string | null> {
     if (result !== null) return result.code.includes(FREE) ? null : expression;
   }
   return null;
+}
+
+/** False for reserved words, which esbuild cannot replace. */
+function isName(word: string): boolean {
+  try {
+    return new Script(`var ${word};`) instanceof Script;
+  } catch {
+    return false;
+  }
 }

@@ -53,8 +53,7 @@ export function timedArm(
   };
 }
 
-/** The result of a generator whose pauses are of no use to the caller. */
-export function drain<Result>(slices: Generator<void, Result, void>): Result {
+function drain<Result>(slices: Generator<void, Result, void>): Result {
   for (;;) {
     const { done, value } = slices.next();
     if (done === true) return value;
