@@ -70,12 +70,9 @@ function* minimizing(found: Failure, options: MinimizeOptions): Work<Minimized> 
   const model = faultModelOf(subject.scenario);
   const limits = { budget: options.budget ?? TIMELINE_BUDGET[kind], isOver: () => isOver(options) };
   const timed = timeline === undefined ? null : yield* shrinkTimeline(found, timeline, limits);
-  if (timed !== null) {
-    // To remove an event is to let its node fall behind, and that is a pause. A report on programs
-    // would name such pauses as if the bug needed them.
-    const mayRemove = model === null || (kind === 'protocol' && model.pause !== undefined);
-    if (!mayRemove || isOver(options) || needsTime(found)) return timed;
-  }
+  // To remove an event is to let its node fall behind, and that is a pause. Under a fault model the
+  // report would name such pauses as if the bug needed them.
+  if (timed !== null && (model !== null || isOver(options) || needsTime(found))) return timed;
   const byEvents = yield* shrinkEvents(timed?.failure ?? found, options);
   if (byEvents === null) return timed ?? { failure: found, shrunk: null };
   const before = found.steps.length;

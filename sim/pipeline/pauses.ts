@@ -10,8 +10,8 @@ export function withPauses(config: WorldConfig, steps: readonly Step[]): readonl
   const all: Step[] = [];
   const paused = new Set<number>();
   const perform = (step: Step) => {
-    all.push(step);
-    followSteps(world, [step]);
+    // A request is numbered by its event, so the pauses before it change its identity.
+    for (const identity of followSteps(world, [step]).performed) all.push({ ...step, identity });
   };
   const inject = (kind: 'pause' | 'resume', node: number) => {
     const fault: FaultAction = { kind, nodes: world.nodeIds.slice(node, node + 1) };
@@ -22,7 +22,9 @@ export function withPauses(config: WorldConfig, steps: readonly Step[]): readonl
     if (wanted !== null && paused.delete(wanted.actor)) {
       if (world.nodes[wanted.actor]?.status === 'paused') inject('resume', wanted.actor);
     }
-    const event = wanted === null ? null : findOldest(world, wanted, step.nth);
+    const event =
+      wanted &&
+      (findOldest(world, wanted, step.nth) ?? findOldest(world, { ...wanted, content: null }));
     const atUs = event === null ? (step.at ?? 0) : dueAt(world, event);
     const late = atUs > world.now ? dueBefore(world, atUs).map(({ actor }) => actor) : [];
     for (const node of new Set(late)) {

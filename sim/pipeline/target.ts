@@ -48,6 +48,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   const faults = faultModelOf(scenario);
   const about = {
     ...(faults && { faults }),
+    hasTimeline: hasTimeline(subject),
     isLong: scenario.duration > SWARM_US + 1_000_000,
     mayLie: mayLie(subject.scenario.network_assumptions),
     leansOnClocks: driftBoundOf(world) !== null,

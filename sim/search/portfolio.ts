@@ -128,6 +128,8 @@ export interface AboutWorld {
   /** Its nodes are ordinary programs: they read clocks, and may stand still. */
   readonly runsPrograms?: boolean;
   readonly hasClients?: boolean;
+  /** Its scenario has faults at fixed or random times. */
+  readonly hasTimeline?: boolean;
   /** Its runs last longer than those of `swarm`. */
   readonly isLong?: boolean;
   /** The faults that the user allows; left out: the fully asynchronous model. */
@@ -176,7 +178,8 @@ export const unlimitedArms: readonly Arm[] = [swarm, crashes, liveness, phasesLi
 
 /**
  * Under a fault model the timed strategies do most of the work. An untimed one can hold events
- * back only at nodes that may be paused, so it has a share only where there are any.
+ * back only at nodes that may be paused, so it has a share only where there are any, and where no
+ * timeline fixes the times of faults.
  */
 function withinModel(faults: FaultModel, about: AboutWorld): Portfolio {
   const { name } = defaultPortfolio;
@@ -184,7 +187,7 @@ function withinModel(faults: FaultModel, about: AboutWorld): Portfolio {
     { arm: aimed, weight: 15 },
     { arm: timelines, weight: 5 },
   ];
-  const mayReorder = faults.pause !== undefined || about.mayLie;
+  const mayReorder = (faults.pause !== undefined && about.hasTimeline !== true) || about.mayLie;
   if (about.runsPrograms === true || !mayReorder) return { name, arms: timed, blocks: [] };
   const { faults: _, ...asynchronous } = about;
   const { arms, blocks } = portfolioFor(defaultPortfolio, { ...asynchronous, isLong: false });

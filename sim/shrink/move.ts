@@ -107,9 +107,13 @@ export function isExactly(world: World, event: PendingEvent, move: Move): boolea
  * within one world, after something is gone, the same words may well be another message.
  */
 export function findMove(world: World, move: Move, byLabel = false): PendingEvent | null {
-  if (move.kind === EventKind.fault) return findFault(world, move);
-  const event = findLike(world, move, byLabel);
-  return event === null || overdueBefore(world, event) !== null ? null : event;
+  const isFault = move.kind === EventKind.fault;
+  const { size } = world.schedule;
+  const event = isFault ? findFault(world, move) : findLike(world, move, byLabel);
+  if (event === null || overdueBefore(world, event) === null) return event;
+  // Under a fault model a fault may not move the clock past other events.
+  if (world.schedule.size > size) world.schedule.remove(event);
+  return null;
 }
 
 function findLike(world: World, move: Move, byLabel = false): PendingEvent | null {

@@ -123,13 +123,13 @@ describe('a bug in programs', () => {
 });
 
 describe('a bug in Raft', () => {
-  const mutant = mutants().find(({ id }) => id === 'dup-vote-count');
+  const mutant = mutants().find(({ id }) => id === 'quorum-half');
   const scenario = mutant && mutantScenario(mutant, catalogue.protocols.get('raft') as never);
   const path = file('raft.yaml', writeYaml({ ...scenario, expect: 'holds' }));
 
   test('is shrunk to the same length by all, and reported alike', async () => {
     const reports = await reportsOn(path, 2000);
-    const args = ['mutants', '--only', 'dup-vote-count', '--seeds', '1', '-j1', '--json'];
+    const args = ['mutants', '--only', 'quorum-half', '--seeds', '1', '-j1', '--json'];
     const { shrunkEvents } = JSON.parse((await cli(args)).out).mutants[0];
     for (const [entry, report] of Object.entries(reports)) {
       expect(eventsOf(report), entry).toBe(shrunkEvents);
