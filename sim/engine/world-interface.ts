@@ -30,6 +30,8 @@ export interface World extends WorldView {
   /** Null: nobody lies. */
   adversary: Adversary | null;
   lastFaultAt: number;
+  /** The latest fault or scripted request, with placeholders such as {leader} unresolved. */
+  lastFault: FaultAction | null;
   /** From this time on an event looks for what is withheld; see withheld.ts. */
   nextLookAt: number;
   /** Parts of streams that cuts hold up, the oldest first; see streams.ts. */

@@ -54,6 +54,7 @@ class Cluster implements World {
   director: Director | null;
   adversary: Adversary | null = null;
   lastFaultAt = 0;
+  lastFault: FaultAction | null = null;
   nextLookAt = LOOK_US;
   heldParts: readonly HeldPart[] = [];
   observer: Observer | null;
@@ -110,6 +111,7 @@ class Cluster implements World {
       this.director = parent.director?.fork() ?? null;
       this.adversary = parent.adversary?.fork() ?? null;
       this.lastFaultAt = parent.lastFaultAt;
+      this.lastFault = parent.lastFault;
       this.nextLookAt = parent.nextLookAt;
       this.heldParts = parent.heldParts;
       this.counters = { ...parent.counters, byKind: parent.counters.byKind.slice() };

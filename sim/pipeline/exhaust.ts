@@ -74,6 +74,6 @@ function asRun({ subject, seed }: Target, schedule: readonly unknown[]): Shortes
   const { world, failure: refusal, steps } = begin(scheduled, seed);
   const { violation } = world;
   if (refusal !== null || violation === null) return null;
-  const failure = { subject, seed, steps, violation, atEnd: false, inTime: false };
+  const failure = { subject, seed, steps, violation, atEnd: false };
   return { failure, shrunk: null, found: null, lengths: [steps.length] };
 }

@@ -1,7 +1,7 @@
 /** A violating run in the form in which it is shrunk. */
-import { endingIn, isEventual, run, timed } from '../engine/index.ts';
+import { endingIn, EventKind, isEventual, run, timed } from '../engine/index.ts';
 import type { FaultAction, Violation, World } from '../engine/index.ts';
-import { permits, type Fault } from '../faults/index.ts';
+import { permits, probe, PROBE_US, type Fault } from '../faults/index.ts';
 import type { Subject } from '../run/index.ts';
 import { faultModelOf } from '../scenario/index.ts';
 import { UnderSearch, type Found, type RunTimeline } from '../search/index.ts';
@@ -20,11 +20,9 @@ export interface Failure {
   readonly violation: Violation;
   /** Seen only when monitors were asked at the end of the run. */
   readonly atEnd: boolean;
-  /** Time is meant: events that do not happen in time are what is wrong. */
-  readonly inTime: boolean;
-  /** How all faults end behind the steps; then time goes on by itself, as the scenario says. */
+  /** What follows the steps of a liveness failure; see `asStandstill`. */
   readonly faultFree?: FaultFreePhase;
-  /** The step from which on faults end, and then time alone goes on; absent: no such step. */
+  /** The index of the step at which the search began to end all faults, if it did. */
   readonly peaceFrom?: number;
   /** Set when the subject, the seed and this timeline alone give the run. */
   readonly timeline?: RunTimeline;
@@ -32,10 +30,15 @@ export interface Failure {
   readonly variant?: Variant;
 }
 
-/** How the faults of a run end, and how long it may then take until something is wrong. */
-interface FaultFreePhase {
+/** The end of a liveness failure, which is the same for every candidate of a shrink. */
+export interface FaultFreePhase {
+  /** They end all faults, except those that the original run kept to its end. */
   readonly faults: readonly FaultAction[];
+  /** How long time then passes. */
   readonly forUs: number;
+  /** After that, the leader gets this many puts, `PROBE_US` apart. */
+  readonly probes: number;
+  readonly maxEvents: number;
 }
 
 /** What a search has found, with the events of the schedule in front. */
@@ -51,7 +54,6 @@ export function failureOf(searched: Subject, found: Found): Failure {
     steps: all,
     violation,
     atEnd,
-    inTime: false,
     ...faultFree,
     ...(timeline && { timeline }),
   };
@@ -64,21 +66,47 @@ export function needsTime({ subject, seed, violation: { invariant } }: Failure):
   return isEventual(known ?? { id: invariant }) || endingIn(world).includes(invariant);
 }
 
-const MOST_EVENTS = 20_000;
+/** Events between two checks whether the invariant has seen progress. */
+const STRIDE = 64;
 
-/** Ends all faults and lets time pass. */
-function goOn(world: World, { faults, forUs }: FaultFreePhase): Violation | null {
-  if (world.director instanceof UnderSearch) world.director.isOver = true;
-  for (const fault of faults) {
-    if (world.violation === null) world.perform(world.scheduleFault(world.now, fault));
+/** When the time before the probes ends. `atEnd` is asked only after the scenario's duration. */
+export function quietUntil(world: World, { forUs }: FaultFreePhase): number {
+  const lastsUs = endingIn(world).length > 0 ? (world.config.lastsUs ?? 0) : 0;
+  return Math.max(world.now + forUs, lastsUs);
+}
+
+/** Ends the faults and lets time pass, until the invariant is violated or has seen progress. */
+export function passTime(world: World, phase: FaultFreePhase, id: string): Violation | null {
+  // A fault that a step has scheduled, such as the kill after a stop, would never be ended.
+  let isFaultPending = false;
+  world.schedule.each(({ kind }) => (isFaultPending ||= kind === EventKind.fault));
+  if (isFaultPending) return null;
+  const perform = (fault: FaultAction) =>
+    world.violation ?? world.perform(world.scheduleFault(world.now, fault));
+  for (const [i, fault] of phase.faults.entries()) {
+    // The invariant's time starts with the last of them.
+    const { director } = world;
+    if (director instanceof UnderSearch) director.isOver = i === phase.faults.length - 1;
+    perform(fault);
   }
-  run(world, { untilUs: world.now + forUs, maxEvents: MOST_EVENTS });
+  const isOpen = () => world.unjudged.includes(id);
+  const mayStopEarly = isOpen() && !endingIn(world).includes(id);
+  const lastEvent = world.counters.events + phase.maxEvents;
+  let untilUs = quietUntil(world, phase);
+  for (let probes = 0; world.counters.events < lastEvent;) {
+    const { reason } = run(world, { untilUs, maxEvents: STRIDE });
+    if (reason === 'violation' || (mayStopEarly && !isOpen())) break;
+    if (reason === 'events') continue;
+    if (probes === phase.probes) break;
+    perform(probe(++probes));
+    untilUs += PROBE_US;
+  }
   return world.violation;
 }
 
 /** The request to shrink it; callers add progress and interruption. */
 export function shrinkRequestOf(failure: Failure): ShrinkRequest {
-  const { subject, seed, steps, violation, atEnd, inTime, faultFree } = failure;
+  const { subject, seed, steps, violation, atEnd, faultFree } = failure;
   const { world } = subject.prepare(seed);
   const model = faultModelOf(subject.scenario);
   // The scenario's own faults need not be in its model.
@@ -90,12 +118,15 @@ export function shrinkRequestOf(failure: Failure): ShrinkRequest {
     makeWorld: (variant, observer) =>
       faultFree !== undefined && variant.nodes !== world.nodes
         ? null
-        : variantWorld(subject, variant, seed, { violation, inTime }, observer),
+        : variantWorld(subject, variant, seed, violation, observer),
     variant: failure.variant ?? variantOf(world),
     steps,
     violation,
     ...(model && { allows }),
     ...(atEnd ? { settle: (ended: World) => ended.finish() } : {}),
-    ...(faultFree ? { settle: (ended: World) => goOn(ended, faultFree) } : {}),
+    ...(faultFree && {
+      mustSettle: true,
+      settle: (ended: World) => passTime(ended, faultFree, violation.invariant),
+    }),
   };
 }

@@ -28,7 +28,7 @@ export async function failureIn(trace: Trace): Promise<Failure | null> {
   const atEnd = events.at(-1)?.violation === undefined;
   const steps = events.map(stepOf);
   const { seed } = header;
-  return { seed, steps, violation, atEnd, inTime: false, ...withTimelineApart(subject, seed) };
+  return { seed, steps, violation, atEnd, ...withTimelineApart(subject, seed) };
 }
 
 function violationOf({ events, footer }: Trace): Violation | null {

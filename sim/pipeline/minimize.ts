@@ -5,7 +5,7 @@ import type { Jobs } from '../threads/index.ts';
 import { needsTime, shrinkRequestOf, type Failure } from './failure.ts';
 import { shrinkInThreads, shrinkUntil, type InThreads } from './shrink-threads.ts';
 import { shrinkTimeline } from './shrink-timeline.ts';
-import { caughtFaultFree, caughtInTime } from './standstill.ts';
+import { asStandstill } from './standstill.ts';
 import { hasPrograms } from './target.ts';
 
 export interface Minimized {
@@ -83,12 +83,13 @@ function* minimizing(found: Failure, options: MinimizeOptions): Work<Minimized> 
   return { ...byEvents, shrunk: { ...byEvents.shrunk, before, replays } };
 }
 
-/** By its events alone, else with the end of all faults, else in time. */
+/** As a standstill or by its events alone, whichever is more likely to repeat it first. */
 function* shrinkEvents(
   { timeline: _, ...found }: Failure,
   { signal }: MinimizeOptions,
 ): Work<{ readonly failure: Failure; readonly shrunk: Shrunk } | null> {
-  for (const failure of [found, caughtFaultFree(found), caughtInTime(found)]) {
+  for (const isStandstill of needsTime(found) ? [true, false] : [false, true]) {
+    const failure = isStandstill ? asStandstill(found) : found;
     const shrunk = failure && (yield failure);
     if (failure && shrunk) return { failure, shrunk };
     if (signal?.aborted === true) break;

@@ -3,23 +3,37 @@ import { timed, World, type FaultAction, type Violation } from '../engine/index.
 import { packageVersion } from '../package/index.ts';
 import type { RunTimeline } from '../search/index.ts';
 import { formatDuration } from '../values/index.ts';
-import { shrinkRequestOf, type Failure } from './failure.ts';
+import {
+  passTime,
+  quietUntil,
+  shrinkRequestOf,
+  type Failure,
+  type FaultFreePhase,
+} from './failure.ts';
 import type { Minimized } from './minimize.ts';
 import { withPauses } from './pauses.ts';
-import { editScenario, readSource, writeEntry } from '../scenario/index.ts';
-import type { WrittenStep } from '../faults/index.ts';
+import { editScenario, readSource, writeEntry, type Edit } from '../scenario/index.ts';
+import {
+  faultText,
+  probe,
+  PROBE_US,
+  writeFault,
+  type Fault,
+  type WrittenStep,
+} from '../faults/index.ts';
 import { recordSteps, requestsUnderWay, scheduleOf, type Shrunk } from '../shrink/index.ts';
 import {
   followPrepared,
+  followSteps,
   joinParts,
   readTrace,
   runScenario,
   type Step,
   type Trace,
 } from '../trace/index.ts';
-import { begin } from './notes.ts';
+import { begin, Notes } from './notes.ts';
 import { subjectOf, trySubject, type Subject } from '../run/index.ts';
-import { variantText } from './variants.ts';
+import { variantText, variantWorld } from './variants.ts';
 
 export interface Kept {
   /** The scenario, with the steps as its `schedule` where they can be said in words. */
@@ -34,7 +48,7 @@ export function keepFailure({ failure, shrunk }: Minimized): Kept | null {
   const { subject, seed, steps, violation, timeline } = failure;
   if (timeline !== undefined) return keepTimeline(failure, timeline);
   const { variant } = shrinkRequestOf(failure);
-  const faultFree = failure.faultFree?.faults;
+  const { faultFree } = failure;
   // An interrupted shrink may leave steps that depend on the timing of what was removed.
   return (
     (shrunk && keep(subject, { ...shrunk, faultFree }, seed)) ??
@@ -70,7 +84,7 @@ function keepTimeline({ subject, seed, violation }: Failure, timeline: RunTimeli
 export interface Run extends Pick<Shrunk, 'variant' | 'violation'> {
   readonly steps: readonly Step[];
   /** How all faults end behind the steps; then time goes on by itself. */
-  readonly faultFree?: readonly FaultAction[] | undefined;
+  readonly faultFree?: FaultFreePhase | undefined;
 }
 
 /**
@@ -111,28 +125,74 @@ export function keepWhole(subject: Subject, seed: string): Kept | null {
   return trace === null ? null : { text, hasSchedule: true, bytes, trace };
 }
 
-/** A schedule, and behind it the scenario as it goes: the run itself is the trace. */
-function keepGoing(
-  subject: Subject,
-  run: Run,
-  faultFree: readonly FaultAction[],
-  seed: string,
-): Kept | null {
-  const { steps, variant, violation } = run;
-  const write = (schedule: readonly WrittenStep[]) => {
+/** A schedule, after which the scenario continues: its run is the trace. */
+function keepGoing(subject: Subject, run: Run, phase: FaultFreePhase, seed: string): Kept | null {
+  const { variant, violation } = run;
+  const write = (schedule: readonly WrittenStep[], ...edits: Edit[]) => {
     const text = variantText(subject, variant, violation, schedule, seed);
-    const going = editScenario(text, [{ path: ['after_schedule'], value: undefined }]);
+    const going = editScenario(text, [{ path: ['after_schedule'], value: undefined }, ...edits]);
     return trySubject(going, subject.file, subject.catalogue);
   };
   const bare = write([]);
-  if (typeof bare === 'string') return null;
-  const all = [...steps, ...faultFree.map((fault) => ({ identity: '', fault }))];
-  const world = new World(bare.prepare(seed).world, timed);
-  const schedule = scheduleOf(world, all);
-  const told = schedule === null ? '' : write([...schedule, ...requestsUnderWay(world)]);
-  if (typeof told === 'string') return null;
-  const kept = keepWhole(told, seed);
-  return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
+  const world = variantWorld(subject, variant, seed, violation);
+  if (typeof bare === 'string' || world === null) return null;
+  const steps = withPauses(bare.prepare(seed).world, run.steps);
+  const written = scheduleOf(world, steps);
+  const requests = requestsUnderWay(world);
+  const closing = phase.faults.filter((fault) => changes(world, fault));
+  // The invariant's time starts at a fault, so one stays even if it changes nothing.
+  if (closing.length === 0 && steps.length > 0) closing.push({ kind: 'heal', what: 'messages' });
+  const probes = Array.from({ length: phase.probes }, (_, i) => [
+    `run ${formatDuration(i === 0 ? phase.forUs : PROBE_US)}`,
+    writeFault(probe(i + 1)),
+  ]).flat();
+  const endUs = quietUntil(world, phase) + phase.probes * PROBE_US;
+  const duration = { path: ['duration'], value: formatDuration(Math.ceil(endUs / 1000) * 1000) };
+  // Steps may skip so much time that the invariant fails before the faults have ended. It waits for
+  // a timeline, and a timeline waits for the schedule.
+  const isEarly = isViolatedBy(bare, steps, seed);
+  const timeline = { path: ['faults'], value: closing.map((fault) => writeEntry(fault, 0)) };
+  const inSchedule = isEarly ? [] : closing.map((fault) => writeFault(fault as Fault));
+  const schedule = written && [...written, ...inSchedule, ...requests, ...probes];
+  const told = schedule && write(schedule, duration, ...(isEarly ? [timeline] : []));
+  const kept = told === null || typeof told === 'string' ? null : keepWhole(told, seed);
+  if (kept?.trace.footer?.violation?.invariant === violation.invariant) return kept;
+  return keepEveryEvent(subject, run, phase, seed);
+}
+
+/** Performs the fault and says whether it had an effect. */
+function changes(world: World, fault: FaultAction): boolean {
+  if (world.violation !== null) return false;
+  const drifts = () => world.nodes.map(({ clock }) => clock.driftPpm).join();
+  const before = drifts();
+  let text: string | null = null;
+  const onFault = (done: FaultAction) => void (text = faultText(done, world.nodes.length));
+  world.observer = { afterEvent() {}, onFault };
+  world.perform(world.scheduleFault(world.now, fault));
+  return fault.kind === 'clock-drift' ? drifts() !== before : text !== null;
+}
+
+function isViolatedBy(subject: Subject, steps: readonly Step[], seed: string): boolean {
+  const world = new World(subject.prepare(seed).world, timed);
+  followSteps(world, steps);
+  return world.violation !== null;
+}
+
+/** For steps that a schedule cannot express exactly, such as a fault at a certain time. */
+function keepEveryEvent(
+  subject: Subject,
+  run: Run,
+  phase: FaultFreePhase,
+  seed: string,
+): Kept | null {
+  const { variant, violation } = run;
+  const world = variantWorld(subject, variant, seed, violation);
+  if (world === null) return null;
+  const notes = new Notes();
+  notes.watch(world);
+  followSteps(world, run.steps);
+  passTime(world, phase, violation.invariant);
+  return keepAs(subject, { variant, violation, steps: notes.steps }, seed);
 }
 
 function keepAs(subject: Subject, run: Run, seed: string): Kept | null {

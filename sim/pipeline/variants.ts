@@ -40,7 +40,7 @@ function withoutNodes({ initial = {} }: Scenario, nodes: number): Edit[] {
 }
 
 /** The timeline that says who lies will be gone. */
-function withNamedLiars(scenario: Scenario): Edit[] {
+export function withNamedLiars(scenario: Scenario): Edit[] {
   const isNamed = scenario.faults.some(({ byzantine }) => byzantine !== undefined);
   const { named, drawn } = liarsIn(scenario);
   if (!isNamed || drawn > 0) return [];
@@ -74,28 +74,19 @@ function variantOfSubject(subject: Subject, variant: Variant, expected: Expected
   return found;
 }
 
-/** What a run in the variant is to show. */
-export interface Aim {
-  /** Null: whatever it shows. */
-  readonly violation: Expected;
-  readonly inTime: boolean;
-}
-
 /** A world of the variant before its first event; null when there is no such variant. */
 export function variantWorld(
   subject: Subject,
   variant: Variant,
   seed: string,
-  { violation, inTime }: Aim,
+  violation: Expected,
   observer: Observer | null = null,
 ): World | null {
-  // The timeline says when faults are over: without it whatever is down stays down.
-  if (inTime && variant.weather !== 'as configured') return null;
   if (isOtherQuestion(subject, variant)) return null;
   const found = variantOfSubject(subject, variant, violation);
   if (found === null) return null;
   const world = new World(found.prepare(seed).world, timed, observer);
   // As in a search: time that passes while nothing happens proves nothing.
-  if (!inTime) world.director = new UnderSearch(world.director);
+  world.director = new UnderSearch(world.director);
   return world;
 }

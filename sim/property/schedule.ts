@@ -78,7 +78,7 @@ export class Schedule {
   }
 
   /** The run as something to shrink; null when nothing is violated. */
-  caught(): Failure | null {
+  caught(): (Failure & { readonly inTime: boolean }) | null {
     const { violation, subject, seed } = this;
     if (violation === null) return null;
     const { labels: _, ...recorded } = this.record();
@@ -147,7 +147,7 @@ export function scheduleOf(minimized: Minimized): Schedule | null {
 /** Performs what can be performed of the steps, and asks the monitors at the end. */
 function follow(subject: Subject, seed: string, variant: Variant, steps: readonly Step[]): Ended {
   const notes = new Notes();
-  const world = variantWorld(subject, variant, seed, { violation: null, inTime: false });
+  const world = variantWorld(subject, variant, seed, null);
   if (world === null) throw new Error('the variant of a schedule has to exist');
   notes.watch(world);
   followSteps(world, steps);

@@ -2,6 +2,7 @@
 import { historyInvariants } from '../../invariants/history/index.ts';
 import { defaultClient } from '../../protocols/common/index.ts';
 import type { Invariant } from '../engine/index.ts';
+import { coreMakesProgress } from '../faults/index.ts';
 import type { Catalogue, MutantEntry, ProtocolEntry } from '../scenario/index.ts';
 import { entryModules } from '../../protocols/entries.generated.ts';
 
@@ -34,8 +35,8 @@ export function invariants(): { readonly invariant: Invariant; readonly protocol
     }
   }
   const all = entries.map(({ name }) => name);
-  const history = historyInvariants.map((invariant) => ({ invariant, protocols: all }));
-  return [...found.values(), ...history];
+  const common = [coreMakesProgress, ...historyInvariants];
+  return [...found.values(), ...common.map((invariant) => ({ invariant, protocols: all }))];
 }
 
 /** The mutants of all protocols. */

@@ -1,5 +1,6 @@
 /** Which invariants a scenario's run is held to: chosen ones, or what its protocol promises. */
 import type { Invariant } from '../engine/index.ts';
+import { coreMakesProgress } from '../faults/index.ts';
 import type { Catalogue, ProtocolEntry } from './catalogue.ts';
 import type { Scenario } from './schema/scenario.ts';
 import { inFull } from './schema/clients.ts';
@@ -12,7 +13,7 @@ export type Wanted = Partial<
 /** Everything that can be checked of this protocol. */
 export function knownInvariants(entry: ProtocolEntry, catalogue: Catalogue): readonly Invariant[] {
   const { invariants, unpromised = [] } = entry;
-  return [...invariants, ...unpromised, ...catalogue.historyInvariants];
+  return [...invariants, ...unpromised, ...catalogue.historyInvariants, coreMakesProgress];
 }
 
 /**

@@ -1,5 +1,6 @@
 /** The public face of shrinking: a violating run in, the few events that matter out. */
 export { fewer } from './fewer.ts';
+export { resolvedFault } from './passes/world.ts';
 export { polish, type Polished } from './polish.ts';
 export { recordSteps, type Recording } from './record.ts';
 export { shrunkScenario } from './scenario.ts';

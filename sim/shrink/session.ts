@@ -16,6 +16,7 @@ export interface SessionOptions {
   readonly violation: Violation;
   /** Continues a run whose steps have all happened, for what is only seen then (liveness). */
   readonly settle: (world: World) => Violation | null;
+  readonly mustSettle?: boolean | undefined;
   readonly allows?: ((fault: FaultAction) => boolean) | undefined;
   /** Events that all candidates together may perform. */
   readonly budget: number;
@@ -191,6 +192,7 @@ export class Session {
 
   /** The violation of a run that has come to its end, if it is of the kind that is looked for. */
   judge(world: World): Violation | null {
+    if (world.violation !== null && this.options.mustSettle === true) return null;
     const { counters } = world;
     const before = counters.events;
     const violation = world.violation ?? this.options.settle(world);

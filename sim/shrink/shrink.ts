@@ -21,6 +21,8 @@ export interface ShrinkRequest {
    * happened and asks the monitors. It owns the world.
    */
   readonly settle?: (world: World) => Violation | null;
+  /** True: a violation during the steps does not count, only one that `settle` finds. */
+  readonly mustSettle?: boolean;
   /** Whether a candidate may have this fault; left out: it may have any. */
   readonly allows?: (fault: FaultAction) => boolean;
   /** Events that all candidates together may perform. Default 50 million. */
@@ -83,7 +85,8 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
   if (given === null) return null;
   const { mostPending } = given;
   const options = { makeWorld, violation, settle, budget, mostPending, interrupted, accepted };
-  const session = new Session({ ...options, allows: request.allows }, variant, request.verdicts);
+  const { allows, mustSettle } = request;
+  const session = new Session({ ...options, allows, mustSettle }, variant, request.verdicts);
   // Taken out of `given`: the moves of a long run are not held for the whole shrink.
   if (!begin(session, given.moves.splice(0))) return null;
   const removed = new Map<string, number>();

@@ -31,7 +31,7 @@ test('a request that names a node which the smaller cluster lacks is no reason t
   const { violation } = world;
   if (violation === null) throw new Error('half of the servers elect a leader each');
   const plain = subject(cluster(4));
-  const caught = { subject: plain, seed: '1', steps, violation, atEnd: false, inTime: false };
+  const caught = { subject: plain, seed: '1', steps, violation, atEnd: false };
   const { variant } = shrinkRequestOf(caught);
   expect(keep(plain, { steps, violation, variant }, '1')?.hasSchedule).toBe(true);
   // In words of three servers there is no n4 to be removed.

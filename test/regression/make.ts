@@ -70,7 +70,7 @@ function told(one: Case): Failure[] {
     { path: ['after_schedule'], value: undefined },
   ]);
   const subject = subjectOf(text, whole.file, whole.catalogue);
-  return [{ subject, seed, steps, violation, atEnd: false, inTime: false }];
+  return [{ subject, seed, steps, violation, atEnd: false }];
 }
 
 function* found(one: Case): Generator<Failure> {

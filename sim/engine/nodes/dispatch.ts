@@ -17,6 +17,7 @@ export function dispatch(
   const { actor, kind } = event;
   if (kind === EventKind.fault) {
     world.lastFaultAt = world.now;
+    world.lastFault = event.payload as FaultAction;
     const done = world.config.performFault(world, event.payload as FaultAction);
     world.observer?.onFault?.(done);
     return;

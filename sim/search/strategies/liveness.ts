@@ -5,7 +5,8 @@
  */
 import { isEventual, run as runWorld, timed } from '../../engine/index.ts';
 import type { FaultAction, NodeView, Observation, Violation, World } from '../../engine/index.ts';
-import { decidersOf } from '../../faults/index.ts';
+import { decidersOf, highestDecided, noProgress, probe } from '../../faults/index.ts';
+import { PROBE_US, PROBES, PROGRESS } from '../../faults/index.ts';
 import { UnderSearch, type Arm, type Played, type SearchContext, type Watch } from '../arm.ts';
 import { Chance } from '../chance.ts';
 import { driftBoundOf } from '../clocks.ts';
@@ -21,8 +22,8 @@ export interface LivenessOptions {
 }
 
 export const defaultLiveness: LivenessOptions = Object.freeze({
-  boundUs: 20_000_000,
-  requests: 4,
+  boundUs: PROBES * PROBE_US,
+  requests: PROBES,
 });
 
 /** Far more than a small cluster has in the bound. */
@@ -39,8 +40,7 @@ const SHORT_DEMANDS = 5;
 /** An election must not depend on the luck that the right node times out first. */
 const FAST_PPM = 500_000;
 
-/** The id of what `demandProgress` finds where the world has no liveness invariant of its own. */
-export const PROGRESS = 'liveness/core-makes-progress';
+export { PROGRESS };
 
 /** Random walks, each followed by the demand. */
 export function livenessArm(options: LivenessOptions = defaultLiveness): Arm {
@@ -106,21 +106,18 @@ export function demandProgress(
   pass(world, world.now + boundUs, isKnown);
   if (!hasLog(world)) return world.finish();
   const since = world.now;
-  let before = decidedIn(world, core);
-  const isMade = () => decidedIn(world, core) > before;
+  let before = highestDecided(world);
+  const isMade = () => highestDecided(world) > before;
   for (let i = 1; i <= requests && world.violation === null; i++) {
-    before = decidedIn(world, core);
-    perform(world, {
-      kind: 'request',
-      node: '{leader}',
-      command: { type: 'put', key: 'progress', value: i },
-    });
+    before = highestDecided(world);
+    perform(world, probe(i));
     pass(world, since + Math.round((boundUs * i) / requests), isMade);
     if (world.violation === null && isMade()) return world.finish();
   }
   // A change of members that was on its way may have left the core without a quorum.
   if (!decidersOf(world)(core)) return world.violation ?? world.finish();
-  return world.violation ?? stuck(world, core, before, boundUs);
+  const { eventIndex: event, now: at, violation } = world;
+  return violation ?? { invariant: PROGRESS, event, at, node: null, ...noProgress(world, boundUs) };
 }
 
 /** Until then, or until it is so; that is looked at now and then. */
@@ -132,7 +129,7 @@ function pass(world: World, untilUs: number, isSo: () => boolean): void {
 
 /** Whether all invariants about progress have seen it; where there are none, nobody ever has. */
 function haveJudged({ config, unjudged }: World): boolean {
-  const promised = config.invariants.filter(isEventual);
+  const promised = config.invariants.filter((one) => isEventual(one) && one.id !== PROGRESS);
   return promised.length > 0 && !promised.some(({ id }) => unjudged.includes(id));
 }
 
@@ -174,11 +171,6 @@ function perform(world: World, fault: FaultAction): void {
   world.perform(world.scheduleFault(world.now, fault));
 }
 
-/** How far somebody in the core knows positions to be decided. */
-function decidedIn(world: World, core: readonly number[]): number {
-  return Math.max(...core.map((node) => observationOf(world, node)?.decided ?? 0));
-}
-
 function decidesByQuorum(world: World): boolean {
   const hasQuorum = ({ index }: NodeView) => observationOf(world, index)?.quorum !== undefined;
   return hasLog(world) || world.nodes.some(hasQuorum);
@@ -191,26 +183,4 @@ function hasLog(world: World): boolean {
 export function observationOf(world: World, node: number): Observation | null {
   const state = world.nodes[node]?.state ?? null;
   return state === null ? null : world.protocol.observe(state);
-}
-
-function stuck(world: World, core: readonly number[], before: number, boundUs: number): Violation {
-  const names = core.map((node) => world.nodeIds[node] as string);
-  const facts = core.map((node) => {
-    const name = world.nodeIds[node] as string;
-    const seen = observationOf(world, node);
-    if (seen === null) return { text: `${name} is down`, node: name };
-    const { role, epoch, decided } = seen;
-    return { text: `${name} is ${role} in epoch ${epoch}, decided up to ${decided}`, node: name };
-  });
-  return {
-    invariant: PROGRESS,
-    message:
-      `${names.join(', ')} decide nothing after ${before} ` +
-      `in ${boundUs / 1000} ms without faults`,
-    event: world.eventIndex,
-    at: world.now,
-    node: null,
-    facts,
-    witness: 'no progress',
-  };
 }

@@ -46,10 +46,14 @@ export function atOnce(move: Move): Move {
 export function resolved(move: Move): Move {
   const { done, kind } = move;
   if (kind !== EventKind.fault || done === null || 'skipped' in done) return move;
-  const action = move.payload as FaultAction;
+  const payload = resolvedFault(move.payload as FaultAction, done);
+  const isEqual = JSON.stringify(payload) === JSON.stringify(move.payload);
+  return isEqual ? move : withAction(move, payload);
+}
+
+export function resolvedFault(action: FaultAction, done: FaultAction): FaultAction {
   const fields = Object.keys(action).map((field) => [field, done[field] ?? action[field]]);
-  const payload = done.kind === action.kind ? (Object.fromEntries(fields) as FaultAction) : done;
-  return JSON.stringify(payload) === JSON.stringify(action) ? move : withAction(move, payload);
+  return done.kind === action.kind ? (Object.fromEntries(fields) as FaultAction) : done;
 }
 
 /**

@@ -1,0 +1,101 @@
+/** Bounded liveness for any protocol with a log and a leader, seen only through `observe()`. */
+import type { Fact, FaultAction, Finding, Invariant, Monitor, World } from '../engine/index.ts';
+import { decidersOf } from './electorate.ts';
+import type { Fault, RequestFault } from './fault.ts';
+import { observe } from './nodes.ts';
+
+/** The invariant that the strategy `liveness` checks even if the scenario does not name it. */
+export const PROGRESS = 'liveness/core-makes-progress';
+
+/** One put may be lost with its leader, so it takes several. Each has `PROBE_US` to be decided. */
+export const PROBES = 4;
+export const PROBE_US = 5_000_000;
+
+export const coreMakesProgress: Invariant = {
+  id: PROGRESS,
+  kind: 'eventually',
+  title: 'without faults, a quorum decides one of four puts sent to {leader} 5 s apart',
+  source: 'after the liveness mode of TigerBeetle VOPR',
+  create: () => new CoreProgress(),
+};
+
+/** The put with this number, counted from 1. */
+export function probe(value: number): RequestFault {
+  return { kind: 'request', node: '{leader}', command: { type: 'put', key: 'progress', value } };
+}
+
+/** The highest position that a running node knows to be decided. */
+export function highestDecided(world: World): number {
+  return Math.max(...world.nodes.map(({ index }) => observe(world, index)?.decided ?? 0));
+}
+
+/** Reports that the running nodes have decided nothing for `forUs`. */
+export function noProgress(world: World, forUs: number): Finding {
+  const facts = world.nodes.map(({ id, index }): Fact => {
+    const seen = observe(world, index);
+    if (seen === null) return { text: `${id} is down`, node: id };
+    const { role, epoch, decided } = seen;
+    return { text: `${id} is ${role} in epoch ${epoch}, decided up to ${decided}`, node: id };
+  });
+  const names = world.nodes.filter(({ status }) => status === 'up').map(({ id }) => id);
+  return {
+    message:
+      `${names.join(', ')} decide nothing after ${highestDecided(world)} ` +
+      `in ${forUs / 1000} ms without faults`,
+    facts,
+    witness: 'no progress',
+  };
+}
+
+/** It needs the whole `World`, which is what the engine passes to a monitor. */
+class CoreProgress implements Monitor {
+  judged = false;
+  private lastFault: FaultAction | null = null;
+  private lastFaultAt = 0;
+  /** Puts since the last fault or decision, and when the latest of them has had its time. */
+  private unanswered = 0;
+  private deadline = 0;
+  private decided = 0;
+
+  afterEvent(world: World, node: number): Finding | null {
+    if (world.lastFault !== this.lastFault || world.lastFaultAt !== this.lastFaultAt) {
+      this.afterFault(world);
+    }
+    if (this.unanswered > 0 && (observe(world, node)?.decided ?? 0) > this.decided) {
+      this.unanswered = 0;
+      this.judged = true;
+    }
+    return world.now > this.deadline ? this.atStop(world) : null;
+  }
+
+  atStop(world: World): Finding | null {
+    if (this.unanswered < PROBES || world.now < this.deadline) return null;
+    if (world.faultsPending > 0) return null;
+    const running = world.nodes.filter(({ status }) => status === 'up').map(({ index }) => index);
+    if (!decidersOf(world)(running)) return null;
+    this.judged = true;
+    return noProgress(world, PROBES * PROBE_US);
+  }
+
+  fork(): CoreProgress {
+    return Object.assign(new CoreProgress(), this);
+  }
+
+  private afterFault(world: World): void {
+    // `lastFaultAt` also moves without a new fault, while a schedule withholds an event.
+    const fault = world.lastFault === this.lastFault ? null : (world.lastFault as Fault);
+    this.lastFault = world.lastFault;
+    this.lastFaultAt = world.lastFaultAt;
+    if (fault?.kind !== 'request') {
+      this.unanswered = 0;
+      this.judged = false;
+      return;
+    }
+    // A follower may refuse a request, and other commands need not reach the log.
+    if (fault.node !== '{leader}' || fault.command.type !== 'put') return;
+    if (this.unanswered === 0) this.decided = highestDecided(world);
+    else if (world.now < this.deadline) return;
+    this.unanswered++;
+    this.deadline = world.now + PROBE_US;
+  }
+}
