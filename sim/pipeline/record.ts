@@ -157,7 +157,7 @@ function keepGoing(subject: Subject, run: Run, phase: FaultFreePhase, seed: stri
   const told = schedule && write(schedule, duration, ...(isEarly ? [timeline] : []));
   const kept = told === null || typeof told === 'string' ? null : keepWhole(told, seed);
   if (kept?.trace.footer?.violation?.invariant === violation.invariant) return kept;
-  return keepEveryEvent(subject, run, phase, seed);
+  return isEarly ? null : keepEveryEvent(subject, run, phase, seed);
 }
 
 /** Performs the fault and says whether it had an effect. */

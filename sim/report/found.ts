@@ -107,12 +107,13 @@ function factsText({ invariant, facts }: Violation): string {
   return `${facts.map(({ text }) => `${text.replaceAll(/^/gm, '  ')}\n`).join('')}\n`;
 }
 
-function shrunkLine({ shrunk, faults }: Reported): string {
+function shrunkLine({ shrunk, faults, endsFaultFree }: Reported): string {
   if (shrunk === null) return 'Not shrunk: the run could not be repeated from its events';
   const { before, steps, replays, isMinimal } = shrunk;
   const events = `${before} → ${count(steps.length, 'event')}`;
   const what = faults ? `${faults.before} → ${count(faults.after, 'fault')}, ${events}` : events;
-  const none = faults ? 'it fails without any fault' : 'it is so in the first state';
+  const noStep = endsFaultFree ? 'it needs only time' : 'it is so in the first state';
+  const none = faults ? 'it fails without any fault' : noStep;
   const each = faults ? 'each fault is needed' : 'each of them is needed';
   const least = (faults?.after ?? steps.length) === 0 ? none : each;
   return `Shrunk ${what} (${number(replays)} tries); ${isMinimal ? least : 'stopped early'}`;

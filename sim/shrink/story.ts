@@ -55,7 +55,7 @@ export function storyText(shrunk: Shrunk): string {
   }
   if (facts.length > 0) text.push('', 'In conflict');
   facts.forEach((fact, i) => text.push(`  ${i + 1}. ${fact}`));
-  if (lines.length === 0) text.push('It is so in the first state: no step is needed.');
+  if (lines.length === 0) text.push('No step is needed.');
   else if (shrunk.isMinimal)
     text.push('', 'Without any one of these steps the violation does not happen.');
   return `${text.join('\n')}\n`;

@@ -1,5 +1,6 @@
 /** The schema for editors: the loader's own, as JSON Schema of draft 7, which all of them know. */
 import { z } from 'zod';
+import { coreMakesProgress } from '../../faults/index.ts';
 import type { Catalogue } from '../catalogue.ts';
 import { scenarioSchema } from './scenario.ts';
 
@@ -19,7 +20,11 @@ export function jsonSchema(catalogue: Catalogue): Json {
   suggest(items(properties['mutants']), ids(protocols.map(({ mutants }) => mutants)));
   suggest(
     items(properties['invariants']),
-    ids([...protocols.map(({ invariants }) => invariants), catalogue.historyInvariants]),
+    ids([
+      ...protocols.map(({ invariants }) => invariants),
+      [coreMakesProgress],
+      catalogue.historyInvariants,
+    ]),
   );
   // The loader moves a fault model from `faults` to `allowed_faults` before it checks the shape.
   properties['faults'] = {
