@@ -85,9 +85,10 @@ function* minimizing(found: Failure, options: MinimizeOptions): Work<Minimized> 
 
 /** As a standstill or by its events alone, whichever is more likely to repeat it first. */
 function* shrinkEvents(
-  { timeline: _, ...found }: Failure,
+  given: Failure,
   { signal }: MinimizeOptions,
 ): Work<{ readonly failure: Failure; readonly shrunk: Shrunk } | null> {
+  const { timeline: _, ...found } = given;
   for (const isStandstill of needsTime(found) ? [true, false] : [false, true]) {
     const failure = isStandstill ? asStandstill(found) : found;
     const shrunk = failure && (yield failure);

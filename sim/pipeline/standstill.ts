@@ -80,7 +80,7 @@ function replay({ subject, seed, steps: given }: Failure): { steps: Step[]; worl
       const step = steps.pop() as Step;
       // The end of a fault that lasts `forUs` is a step of its own.
       const { forUs: _, ...fault } = resolvedFault(step.fault as FaultAction, done);
-      if (!('skipped' in done)) steps.push({ ...step, fault: fault as FaultAction });
+      if (!('skipped' in done)) steps.push({ ...step, fault });
     },
   };
   followSteps(world, given);
