@@ -181,7 +181,7 @@ function dropOptional(start: Selection, { weaken, isInvalid, isOver }: Steps): S
  * Puts back the writer of every value that an operation in conflict saw: without it the part says
  * that nobody wrote the value. As what may have happened it takes no conflict away.
  */
-function withWriters(core: Selection, { history, evidenceOf, weaken }: Shrinking): Selection {
+function withWriters(core: Selection, { history, evidenceOf }: Shrinking): Selection {
   const wanted = new Set<string>();
   for (const operation of core) {
     if (operation?.outcome === 'ok') for (const what of evidenceOf(operation).saw) wanted.add(what);
@@ -193,8 +193,7 @@ function withWriters(core: Selection, { history, evidenceOf, weaken }: Shrinking
   const full = [...core];
   for (const wantsFailed of [false, true]) {
     for (const [index, operation] of history.entries()) {
-      const hasFailed = operation.outcome === 'fail';
-      if (hasFailed !== wantsFailed || (hasFailed && !isSilent(operation, weaken))) continue;
+      if ((operation.outcome === 'fail') !== wantsFailed) continue;
       const { left } = evidenceOf(operation);
       if (!left.some((what) => wanted.has(what))) continue;
       for (const what of left) wanted.delete(what);

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, extname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'esbuild';
-import { moduleNamedIn, programsIn } from '../scenario/index.ts';
+import { filesNamedIn } from '../scenario/index.ts';
 import { CampaignError, digest, type Manifest } from './records.ts';
 
 let own: string | undefined;
@@ -22,7 +22,9 @@ export function engineCode(): string {
 /** Of a scenario, the files that it names, all that those import, and their packages' versions. */
 export async function scenarioCode(file: string): Promise<string> {
   const files = new Set([resolve(file)]);
-  const entryPoints = namedIn(readFileSync(file, 'utf8')).map((one) => resolve(dirname(file), one));
+  const entryPoints = filesNamedIn(readFileSync(file, 'utf8')).map((one) =>
+    resolve(dirname(file), one),
+  );
   if (entryPoints.length > 0) {
     const { build } = await import('esbuild');
     const output = { bundle: true, write: false, outdir: '.', entryNames: '[hash]' };
@@ -50,13 +52,6 @@ export async function checkCode(manifest: Manifest, targets = manifest.targets):
     `campaign ${id} began with other code:\n  ${problems.join('\n  ')}\n` +
       `Check out ${which}, or start a new campaign.`,
   );
-}
-
-function namedIn(text: string): string[] {
-  const { programs = {}, always, eventually } = programsIn(text) ?? {};
-  const runs = Object.values(programs).flatMap(({ run, next }) => [run, ...next]);
-  const files = runs.filter((run) => run.includes('/'));
-  return [moduleNamedIn(text), always, eventually, ...files].flatMap((name) => name ?? []);
 }
 
 /** Notes the files that are loaded. An installed package counts by its package.json alone. */

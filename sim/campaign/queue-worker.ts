@@ -10,6 +10,8 @@ export interface Service {
   readonly pool: PoolOptions;
   /** It ends with the first campaign that does, and when only campaigns of other code run. */
   readonly isOnce: boolean;
+  /** The files that a campaign will load; throws a `CampaignError` to refuse it. */
+  readonly admit: (manifest: Manifest) => readonly string[];
   readonly signal: AbortSignal;
 }
 
@@ -86,10 +88,12 @@ export async function serve(server: Server, service: Service): Promise<void> {
 
 /** Whether the campaign has come to an end. */
 async function serveOne(server: Server, manifest: Manifest, service: Service): Promise<boolean> {
+  const files = service.admit(manifest);
   await checkCode(manifest);
   const refusal = new AbortController();
   const leave = joinQueue(server, manifest, service.pool, (error) => refusal.abort(error));
   server.note(`working for campaign ${manifest.id}`);
+  for (const file of files) server.note(`loading ${file}`);
   try {
     while (!service.signal.aborted) {
       const notice = (await asked(noticeOf(server, manifest.id), service)) ?? 'running';

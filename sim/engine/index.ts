@@ -102,3 +102,4 @@ export type { NodeStatus, NodeView, Observer, SendRecord, WorldView } from './vi
 export type { Adversary, Counters, Director, WorldConfig } from './world-interface.ts';
 export { World } from './world.ts';
 export { dueAt, dueBefore } from './choices/in-time.ts';
+export { exactText } from './plain.ts';

@@ -3,6 +3,7 @@
  * `n2<-n1 AppendEntries#1a2b3c4d` (receiver, sender, type, hash of the content). The label is for
  * people: `n2<-n1 AppendEntries term=3 prev=4 +2`.
  */
+import { exactText } from './plain.ts';
 import { EventKind, type Answer, type FaultAction, type PendingEvent } from './event.ts';
 import { finish, hashPlain, hex32 } from './hash.ts';
 import type { AnyMessage, AnyProtocol, Command, Request } from './protocol.ts';
@@ -137,7 +138,7 @@ export function contentWords(protocol: AnyProtocol, event: PendingEvent): string
     case EventKind.response: {
       const { sequence, response } = payload as Answer;
       const value = response.type === 'ok' ? response.value : response.hint;
-      const shown = value === undefined || value === null ? '' : ` ${JSON.stringify(value)}`;
+      const shown = value === undefined || value === null ? '' : ` ${exactText(value)}`;
       return `seq=${sequence}${shown}`;
     }
     case EventKind.fault:
@@ -161,7 +162,7 @@ function scalars(value: object): string {
 /** A short value as text: scalars and lists; null for what would be long. */
 function scalar(content: unknown): string | null {
   if (typeof content === 'string') return content;
-  if (Number.isFinite(content)) return `${content as number}`;
+  if (typeof content === 'number') return `${content}`;
   if (typeof content === 'object' && content !== null && !Array.isArray(content)) return null;
-  return JSON.stringify(content).replaceAll('"', '');
+  return exactText(content).replaceAll('"', '');
 }

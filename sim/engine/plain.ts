@@ -69,3 +69,16 @@ function describe(value: unknown, place: string, above: readonly object[]): stri
   }
   return null;
 }
+
+/** As `JSON.stringify`, but `Infinity` and `NaN` are written as such, not as null. */
+export function exactText(value: unknown): string {
+  if (typeof value === 'number') return `${value}`;
+  const json = JSON.stringify(value);
+  if (typeof value !== 'object' || value === null || !json.includes('null')) return json;
+  if (Array.isArray(value)) return `[${value.map((item) => exactText(item ?? null)).join(',')}]`;
+  if ('toJSON' in value) return json;
+  const fields = Object.entries(value).flatMap(([name, field]) =>
+    field === undefined ? [] : [`${JSON.stringify(name)}:${exactText(field)}`],
+  );
+  return `{${fields.join(',')}}`;
+}

@@ -28,6 +28,8 @@ export interface LogLine {
 export class LogWriter implements Observer {
   private readonly sink: (line: string) => void;
   private world: World | null = null;
+  /** Nodes start, and log, while the world is made. */
+  private readonly early: [number, LogEvent][] = [];
 
   constructor(sink: (line: string) => void) {
     this.sink = sink;
@@ -35,13 +37,14 @@ export class LogWriter implements Observer {
 
   begin(world: World): void {
     this.world = world;
+    for (const [node, event] of this.early.splice(0)) this.onLog(node, event);
   }
 
   afterEvent(_world: unknown, _record: EventRecord): void {}
 
   onLog(node: number, event: LogEvent): void {
-    if (this.world === null) return;
-    this.sink(`${JSON.stringify(lineOf(this.world, node, event))}\n`);
+    if (this.world === null) this.early.push([node, event]);
+    else this.sink(`${JSON.stringify(lineOf(this.world, node, event))}\n`);
   }
 }
 

@@ -20,7 +20,7 @@ export interface Subject {
 }
 
 /** A scenario as a file would have it; without a name it is called after its protocol. */
-export type SubjectInput = Omit<ScenarioInput, 'name'> & { readonly name?: string };
+export type SubjectInput = ScenarioInput;
 
 /** The exports of a module with a protocol: `protocol`, `invariants`, `defaultOptions`. */
 export type ProtocolModule = Readonly<Record<string, unknown>>;

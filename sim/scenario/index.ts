@@ -16,7 +16,13 @@ export { formatProblems, sortProblems, type Problem } from './check/problems.ts'
 export { LONGEST_TEXT, readSource } from './check/source.ts';
 export { resolveFaults, statedFaults, type StatedFaults } from './fault-model.ts';
 export { liarsIn, mayLie } from './liars.ts';
-export { loadScenario, moduleNamedIn, type Loaded, type LoadOptions } from './load.ts';
+export {
+  filesNamedIn,
+  loadScenario,
+  moduleNamedIn,
+  type Loaded,
+  type LoadOptions,
+} from './load.ts';
 export { factsOf, prepare } from './prepare/prepare.ts';
 export type { Expectation, Prepared, PrepareOptions } from './prepare/prepare.ts';
 export { scriptSteps } from './prepare/script.ts';

@@ -11,7 +11,7 @@ import { beat } from './schema/lesson.ts';
 import { initialNode, scheduleStep } from './schema/schedule.ts';
 import { show } from '../values/index.ts';
 import { readSource } from './check/source.ts';
-import { withPrograms } from './with-programs.ts';
+import { programsIn, withPrograms } from './with-programs.ts';
 
 export interface LoadOptions {
   /** The name under which problems are reported. */
@@ -39,6 +39,7 @@ export function loadScenario(text: string, { file, catalogue }: LoadOptions): Lo
     const problem = source.locate({ path: [], at: 'value', message });
     return { ok: false, problems: [problem] };
   }
+  if (!('name' in data)) Object.assign(data, { name: nameOf(file) });
   assumeTransport(data as Record<string, unknown>, catalogue);
   const drawn = takeFaultModel(data as Record<string, unknown>);
   const first = scenarioSchema.safeParse(data);
@@ -58,6 +59,11 @@ export function loadScenario(text: string, { file, catalogue }: LoadOptions): Lo
   return { ok: true, scenario: { ...scenarioSchema.parse(data), ...drawn } };
 }
 
+/** `split-brain` of `scenarios/split-brain.yaml`. */
+function nameOf(file: string): string {
+  return file.replace(/^.*[\\/]/, '').replace(/\.(ya?ml|json)$/i, '') || 'scenario';
+}
+
 /** Moves a fault model from `faults` to `allowed_faults`; null when there is none to move. */
 function takeFaultModel(data: Record<string, unknown>): { readonly drawsFaults: true } | null {
   if (!isFaultModel(data['faults']) || 'allowed_faults' in data) return null;
@@ -72,6 +78,14 @@ export function moduleNamedIn(text: string): string | null {
   if (typeof data !== 'object' || data === null || !Object.hasOwn(data, 'protocol')) return null;
   const { protocol } = data as { protocol: unknown };
   return typeof protocol === 'string' && /^\.{1,2}\//.test(protocol) ? protocol : null;
+}
+
+/** Every file of code that a text names: its protocol, rules and programs. */
+export function filesNamedIn(text: string): string[] {
+  const { programs = {}, always, eventually } = programsIn(text) ?? {};
+  const runs = Object.values(programs).flatMap(({ run, next }) => [run, ...next]);
+  const files = runs.filter((run) => /[\\/]/.test(run));
+  return [moduleNamedIn(text), always, eventually, ...files].flatMap((name) => name ?? []);
 }
 
 /** Where a protocol's transport keeps order, links do unless the scenario says otherwise. */

@@ -96,9 +96,10 @@ test('the page needs no other file and shows text as text', async () => {
   expect(page).toContain('prefers-color-scheme:dark');
 });
 
-test('all problems of all files are told, and then nothing is checked', async () => {
+test('all problems of all files are told, and the readable ones are judged', async () => {
   const { code, out, err } = await cli(['check', path('good.log'), path('bad.log')]);
-  expect([code, out]).toEqual([2, '']);
+  expect(code).toBe(2);
+  expect(out).toMatch(/^✓ valid .*good\.log.*\n$/);
   expect(err).toContain('bad.log:1: :wrte: expected :read, :write or :cas');
   expect(err).toContain('bad.log:2: expected "jepsen.util - PROCESS');
 });

@@ -18,14 +18,19 @@ export interface World {
   /** Called between slices of a run, as if somebody pressed Ctrl-C at the first one. */
   readonly interrupt?: boolean;
   readonly clock?: () => number;
+  /** Leaves out `--allow-outside`, which code in a temporary folder needs. */
+  readonly isWary?: boolean;
 }
+
+const RUNS_CODE = /^(replay|shrink|view|trace export|trace refresh) .*\.msgpack/;
 
 /** Text without the folder of this test, so that it is the same everywhere. */
 export async function cli(args: readonly string[], world: World = {}): Promise<Result> {
   let out = '';
   let err = '';
   let code = 0;
-  await runCli(args, {
+  const isTrusted = world.isWary !== true && RUNS_CODE.test(args.join(' '));
+  await runCli(isTrusted ? [...args, '--allow-outside'] : args, {
     env: world.env ?? {},
     out: { isTty: world.isTty ?? false, columns: 100 },
     err: { isTty: world.isTty ?? false },

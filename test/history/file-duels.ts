@@ -37,7 +37,9 @@ const subjects: readonly Subject[] = [
 
 function verdictOf(file: string | Uint8Array, name: string): string {
   const io = { readInput: () => Buffer.from(file) } as unknown as Io;
-  const verdicts = readHistories(['-'], undefined, name, io).map(({ read }) => {
+  const { histories, problems } = readHistories(['-'], undefined, name, io);
+  if (problems.length > 0) throw new Error(problems.join('\n'));
+  const verdicts = histories.map(({ read }) => {
     const model = models[read.object ?? '']?.() ?? (name as TransactionModel);
     return judgeAsRead(read, true, (part) => check(part, model, { counterexample: false })).verdict;
   });

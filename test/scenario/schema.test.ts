@@ -68,7 +68,7 @@ test('the schema for editors refuses what the loader refuses by shape', () => {
     { ...base, faults: [{ at: '1s', when: 'converged', crash: 'n1' }] },
     { ...base, faults: [{ at: '1s', crash: [] }] },
     { ...base, workload: { operations: { kind: 'register', keys: 3 } } },
-    { protocol: 'raft', cluster_config: { nodes: 3 } },
+    { name: 7, protocol: 'raft', cluster_config: { nodes: 3 } },
   ];
   for (const scenario of wrong)
     expect(validate(schema, scenario), JSON.stringify(scenario)).not.toEqual([]);

@@ -115,9 +115,13 @@ export function availability(measured: Measured, patienceMs: number): number {
   return 1 - lost / total;
 }
 
-/** The longest pause that touches a time; 0: there was none. */
+/**
+ * The longest pause that touches a time; 0: there was none. An operation that was in flight when
+ * the time began ends no pause: its answer may have been sent before the fault.
+ */
 export function longestPause(measured: Measured, from: number, to: number): number {
-  const touching = gapsOf(measured).filter((gap) => gap.to > from && gap.from < to);
+  const served = measured.served.filter((one) => one.answeredMs <= from || one.invokedMs >= from);
+  const touching = gapsOf({ ...measured, served }).filter((gap) => gap.to > from && gap.from < to);
   return Math.max(0, ...touching.map((gap) => gap.to - gap.from));
 }
 

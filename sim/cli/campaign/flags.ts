@@ -1,5 +1,6 @@
 /** The flags of `schism campaign`. */
 import {
+  allowOutsideOption,
   faultsOption,
   type ExitCode,
   type GlobalOptions,
@@ -7,7 +8,7 @@ import {
 } from '../terminal/index.ts';
 
 export type CampaignFlags = GlobalOptions & {
-  readonly [Name in OptionName]?: Name extends 'json' | 'once' ? boolean : string;
+  readonly [Name in OptionName]?: Name extends 'json' | 'once' | 'allowOutside' ? boolean : string;
 };
 
 export type Run = (
@@ -29,6 +30,7 @@ export const options = {
   patience: ['--patience <duration>', 'how long one run may take (default: 60s)'],
   metrics: ['--metrics <where>', 'Prometheus metrics: a port, host:port, or a file'],
   once: ['--once', 'end with the campaign instead of waiting for the next'],
+  allowOutside: allowOutsideOption,
   since: ['--since <commit>', 'compare with the campaigns of a commit, or with one by its id'],
   junit: ['--junit <file>', 'write the result as JUnit XML'],
   sarif: ['--sarif <file>', 'write the findings as SARIF'],

@@ -3,6 +3,7 @@ import type { Finding } from '../../campaign/index.ts';
 import { packageVersion } from '../../package/index.ts';
 import type { Session, UserProblem } from '../terminal/index.ts';
 import { junitText, type TestCase } from '../../report/index.ts';
+import { pathInRepository } from './history.ts';
 import type { Review, Reviewed } from './review.ts';
 import { factsText } from './text.ts';
 
@@ -89,7 +90,7 @@ export function sarifOf(review: Review): string {
     return { id, shortDescription: { text: `${id} is violated` } };
   });
   const results = findings.map((finding) => {
-    const uri = finding.job.file.split('/').map(encodeURIComponent).join('/');
+    const uri = pathInRepository(finding.job.file).split('/').map(encodeURIComponent).join('/');
     // Brackets would be links, and braces placeholders.
     const text = linesOf(finding)
       .join('\n')
@@ -100,7 +101,8 @@ export function sarifOf(review: Review): string {
       level: 'error',
       message: { text },
       locations: [{ physicalLocation: { artifactLocation: { uri }, region: { startLine: 1 } } }],
-      partialFingerprints: { 'finding/v1': finding.id },
+      // GitHub reads no other fingerprint than the second.
+      partialFingerprints: { 'finding/v1': finding.id, primaryLocationLineHash: finding.id },
       baselineState: finding.novelty === 'known' ? 'unchanged' : 'new',
     };
   });

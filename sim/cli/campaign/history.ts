@@ -1,5 +1,6 @@
 /** The campaigns of a store: which one is meant, and with which ones it is compared. */
 import { spawnSync } from 'node:child_process';
+import { join, relative, sep } from 'node:path';
 import { campaignsIn, summaryOf } from '../../campaign/index.ts';
 import type { Campaign, Manifest, Summary } from '../../campaign/index.ts';
 import { UsageError, type Session } from '../terminal/index.ts';
@@ -83,6 +84,12 @@ export function presentCommit(): Manifest['commit'] {
   const hash = git('rev-parse', '--verify', 'HEAD');
   if (hash === null) return null;
   return { hash, isClean: git('status', '--porcelain', '--untracked-files=no') === '' };
+}
+
+/** A path as code hosts name it: from the root of the repository, if there is one. */
+export function pathInRepository(file: string): string {
+  const fromHere = relative('.', file);
+  return join(git('rev-parse', '--show-prefix') ?? '', fromHere).replaceAll(sep, '/');
 }
 
 function git(...args: string[]): string | null {

@@ -28,7 +28,7 @@ export function registerCampaign(program: Command, io: Io): void {
   const start = add('start', 'search until --runs, --time or Ctrl-C', starting);
   start.argument('<scenarios...>', 'scenario files, and folders of them');
   add('resume', 'go on where a campaign stopped', running).argument(...which);
-  add('work', 'work for the campaigns of a queue', [...working, 'once']);
+  add('work', 'work for the campaigns of a queue', [...working, 'once', 'allowOutside']);
   add('status', 'how far a campaign is', ['since', 'store', 'json']).argument(...which);
   add('list', 'the campaigns of the store', ['store', 'json']);
   add('report', 'write the page with findings and coverage', reporting).argument(...which);

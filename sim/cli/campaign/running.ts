@@ -16,13 +16,14 @@ import {
 } from '../terminal/index.ts';
 import { Mistakes } from '../input/index.ts';
 import { count, some } from '../../story/index.ts';
+import { admittedFiles } from './admit.ts';
 import type { CampaignFlags, Run } from './flags.ts';
 import { checkOutputs, conclude, printHead, resumeCall } from './conclude.ts';
 import { printLine } from './formats.ts';
 import { History, presentCommit, storeOf, type Baseline } from './history.ts';
 import { openMetrics } from './metrics.ts';
 import { Review } from './review.ts';
-import { planOf, settingsOf, type Settings } from './settings.ts';
+import { planOf, queueAddress, settingsOf, type Settings } from './settings.ts';
 import { targetsOf } from './targets.ts';
 import { Watch } from './watch.ts';
 
@@ -74,11 +75,16 @@ export const work: Run = async (_none, flags, { io }) => {
   if (queue === undefined) problems.push('--queue is missing: say redis://host:6379');
   if (pool.size === 0) problems.push('--jobs: a machine that works needs at least 1');
   if (queue === undefined || problems.length > 0) throw new Mistakes([], problems);
-  const server = await connect(queue, (text) => io.note(`${text}\n`));
+  const server = await connect(queueAddress(queue, io), (text) => io.note(`${text}\n`));
   const interruption = new Interruption(io, 'what is under way goes to other machines');
   try {
     io.note(`${count(pool.size, 'worker')} ready for campaigns\n`);
-    await serve(server, { pool, isOnce: once, signal: interruption.signal });
+    await serve(server, {
+      pool,
+      isOnce: once,
+      admit: (manifest: Manifest) => admittedFiles(manifest, flags.allowOutside === true),
+      signal: interruption.signal,
+    });
     return interruption.isOn ? ExitCode.interrupted : ExitCode.ok;
   } finally {
     interruption.ignore();
@@ -121,7 +127,8 @@ async function sit(order: Order, flags: CampaignFlags, session: Session): Promis
   const interruption = new Interruption(session.io, 'what was found is kept');
   let server: Server | null = null;
   try {
-    if (flags.queue !== undefined) server = await connect(flags.queue, note);
+    if (flags.queue !== undefined)
+      server = await connect(queueAddress(flags.queue, session.io), note);
     const campaign = order.open();
     const { folder } = campaign;
     const sitting = new Sitting(campaign, {

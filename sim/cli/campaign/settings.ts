@@ -1,7 +1,7 @@
 /** The flags of a campaign, checked. */
 import { availableParallelism } from 'node:os';
 import type { Manifest, PoolOptions } from '../../campaign/index.ts';
-import { attempts, chooseSeed, UsageError, type Session } from '../terminal/index.ts';
+import { attempts, chooseSeed, UsageError, type Session, type Io } from '../terminal/index.ts';
 import { milliseconds, MOST_RUNS, wholeNumber } from '../input/index.ts';
 import type { CampaignFlags } from './flags.ts';
 import { MOST_JOBS } from '../../threads/index.ts';
@@ -69,4 +69,13 @@ function shardOf(text: string): Manifest['shard'] {
   throw new UsageError(
     `--shard: expected i/n such as 2/4, with 1 ≤ i ≤ n ≤ ${MOST_SHARDS}, found "${text}"`,
   );
+}
+
+/** With the password of the environment, unless it has one: `ps` shows a command line to all. */
+export function queueAddress(queue: string, { env }: Pick<Io, 'env'>): string {
+  const url = new URL(queue);
+  const password = env['SCHISM_QUEUE_PASSWORD'];
+  if (password === undefined || url.password !== '') return queue;
+  url.password = encodeURIComponent(password);
+  return url.href;
 }

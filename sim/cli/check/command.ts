@@ -13,13 +13,13 @@ import { initialOf } from './initial.ts';
 import type { CheckFlags } from './flags.ts';
 import { pageOf } from './page.ts';
 import { jsonOf, textOf, type Checked } from './report.ts';
-import { ExitCode, UsageError, writeWhole, type Session } from '../terminal/index.ts';
+import { attempts, ExitCode, UsageError, writeWhole, type Session } from '../terminal/index.ts';
 import { type NamedHistory, formatNames, readHistories } from './read-histories.ts';
 
 const transactionModels: readonly string[] = ['list-append', 'rw-register'];
 const modelNames = [...Object.keys(models), ...transactionModels, ...Object.keys(otherNames)];
 
-/** Checks every file; when one cannot be used, all problems are told and nothing is checked. */
+/** Judges every file that can be used; then throws with the problems of the others. */
 export function checkCommand(
   files: readonly string[],
   flags: CheckFlags,
@@ -31,8 +31,13 @@ export function checkCommand(
   if (flags.page !== undefined && files.length > 1) {
     throw new UsageError('--page takes one history: name a single file');
   }
-  const histories = readHistories(files, flags.format, flags.model, io);
-  const checked = histories.map((history) => checkOne(history, flags));
+  const { histories, problems } = readHistories(files, flags.format, flags.model, io);
+  const checked = histories.flatMap((history) => {
+    const own: string[] = [];
+    const one = attempts(own)(() => checkOne(history, flags));
+    problems.push(...own.map((text) => (files.length > 1 ? `${history.file}: ${text}` : text)));
+    return one ?? [];
+  });
   for (const each of checked) {
     io.print(flags.json === true ? `${toJson(jsonOf(each))}\n` : textOf(each, session));
   }
@@ -40,6 +45,7 @@ export function checkCommand(
   if (flags.page !== undefined && first !== undefined) {
     writeWhole(flags.page, pageOf(first), files);
   }
+  if (problems.length > 0) throw new UsageError(problems.join('\n'));
   const verdicts = checked.map(({ result }) => result.verdict);
   if (verdicts.includes('invalid')) return ExitCode.violated;
   return verdicts.includes('unknown') ? ExitCode.inconclusive : ExitCode.ok;

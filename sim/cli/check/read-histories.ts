@@ -11,13 +11,13 @@ export interface NamedHistory {
   readonly read: ReadHistory;
 }
 
-/** Throws with the problems of all files, the first ones of each. */
+/** The histories that can be read, and the first problems of each of the other files. */
 export function readHistories(
   files: readonly string[],
   format: string | undefined,
   model: string | undefined,
   io: Io,
-): NamedHistory[] {
+): { histories: NamedHistory[]; problems: string[] } {
   const problems: string[] = [];
   const histories = files.flatMap((file): NamedHistory[] => {
     const text = attempts(problems)(() => textOf(file, io));
@@ -28,10 +28,9 @@ export function readHistories(
     if (read.problems.length >= mostProblems) {
       problems.push(`${file}: these are the first ${mostProblems} problems; there may be more`);
     }
-    return [{ file, read }];
+    return read.problems.length > 0 ? [] : [{ file, read }];
   });
-  if (problems.length > 0) throw new UsageError(problems.join('\n'));
-  return histories;
+  return { histories, problems };
 }
 
 export const formatNames: readonly string[] = Object.keys(formats);

@@ -10,4 +10,4 @@ export {
   type Attempt,
   type Usable,
 } from './scenario-files.ts';
-export { readTraceBytes, readTraceFile, unusableTrace } from './trace-file.ts';
+export { admitCode, readTraceBytes, readTraceFile, unusableTrace } from './trace-file.ts';

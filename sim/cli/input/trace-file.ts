@@ -1,6 +1,9 @@
 /** Reads a trace file, or what of it can be used. */
+import { relative } from 'node:path';
+import { codeNamedIn, outsideProject } from '../../registry/index.ts';
 import { foreignFile, readPaged, type Trace } from '../../trace/index.ts';
-import { peek, readBytes, UsageError, type Session } from '../terminal/index.ts';
+import { printable } from '../../values/index.ts';
+import { peek, readBytes, UsageError, type Session, type TrustOptions } from '../terminal/index.ts';
 
 export interface TraceFile {
   readonly trace: Trace;
@@ -14,6 +17,24 @@ export function readTraceFile(path: string, session: Session): TraceFile {
   if (trace === null) throw unusableTrace(path, problem, session);
   if (problem !== null) session.io.note(`${path}: ${problem}\n`);
   return { trace, isWhole: problem === null };
+}
+
+/** Call it before the code that a trace names is run: it names the files, or refuses them. */
+export function admitCode(
+  { header }: Pick<Trace, 'header'>,
+  { allowOutside }: TrustOptions,
+  { io }: Session,
+): void {
+  const files = codeNamedIn(header.scenario.text, header.scenario.file);
+  const list = (paths: string[]) => printable(paths.map((path) => relative('.', path)).join(', '));
+  const outside = allowOutside === true ? [] : outsideProject(files);
+  if (outside.length > 0) {
+    throw new UsageError(
+      `the trace names code outside this project: ${list(outside)}\n` +
+        'It would run with your rights. If you trust it, add --allow-outside.',
+    );
+  }
+  if (files.length > 0) io.note(`loading ${list(files)}\n`);
 }
 
 /** A file that is no trace is refused by its first bytes. */

@@ -9,7 +9,7 @@ import { inspect } from './inspect.ts';
 import type { ReplayFlags } from './flags.ts';
 import { count } from '../../story/index.ts';
 import { openTrace } from '../../pipeline/index.ts';
-import { readTraceFile } from '../input/index.ts';
+import { admitCode, readTraceFile } from '../input/index.ts';
 import { packageVersion } from '../../package/index.ts';
 
 /** Returns the exit code. */
@@ -24,6 +24,7 @@ export async function replayCommand(
   if (header.engine !== version) {
     session.io.note(`the trace is by schism ${header.engine}, this is ${version}\n`);
   }
+  admitCode(trace, flags, session);
   const inspection = flags.inspect === true ? await inspect(trace, flags, session) : null;
   if (flags.at !== undefined && inspection === null) {
     throw new UsageError('--at: says where to stop for a debugger; add --inspect');

@@ -1,7 +1,7 @@
 /** The flags of `schism replay`. */
-import type { GlobalOptions } from '../terminal/index.ts';
+import type { TrustOptions } from '../terminal/index.ts';
 
-export interface ReplayFlags extends GlobalOptions {
+export interface ReplayFlags extends TrustOptions {
   readonly lenient?: boolean;
   readonly json?: boolean;
   /** Stop in the user's file for a debugger. */

@@ -1,6 +1,6 @@
 /** `schism replay`: its options. */
 import type { Command } from 'commander';
-import { sessionOf, type Io } from '../terminal/index.ts';
+import { allowOutsideOption, sessionOf, type Io } from '../terminal/index.ts';
 import type { ReplayFlags } from './flags.ts';
 
 export function registerReplay(program: Command, io: Io): void {
@@ -15,6 +15,7 @@ export function registerReplay(program: Command, io: Io): void {
     .option('--lenient', 'follow the names of the events as far as they exist, compare nothing')
     .option('--inspect', "wait for a debugger, and stop in the program's own file at an event")
     .option('--at <event>', 'that event (default: the one in which something was violated)')
+    .option(...allowOutsideOption)
     .option('--json', 'print the result as JSON and nothing else')
     .addHelpText('after', help)
     .action(async (path: string, _flags: object, command: Command) => {

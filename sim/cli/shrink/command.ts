@@ -9,7 +9,7 @@ import { editScenario } from '../../scenario/index.ts';
 import { storyOf, storyText, type Shrunk } from '../../shrink/index.ts';
 import { attempts, ExitCode, Interruption, LiveLine, UsageError } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
-import { jobsOf, readTraceFile, wholeNumber } from '../input/index.ts';
+import { admitCode, jobsOf, readTraceFile, wholeNumber } from '../input/index.ts';
 import type { ShrinkFlags } from './flags.ts';
 
 /** A longer run is not told step by step: `schism explain` shows it. */
@@ -26,7 +26,9 @@ export async function shrinkCommand(
   const wanted = attempts(problems)(() => wholeNumber('--polish', flags.polish, 1000));
   const jobs = attempts(problems)(() => jobsOf(flags.jobs));
   if (wanted === null || jobs === null) throw new UsageError(problems.join('\n'));
-  const failure = await failureIn(readTraceFile(path, session).trace);
+  const { trace: given } = readTraceFile(path, session);
+  admitCode(given, flags, session);
+  const failure = await failureIn(given);
   if (failure === null) {
     throw new UsageError(`${path}: no invariant is violated in this trace: nothing to shrink`);
   }

@@ -1,7 +1,7 @@
 /** The flags of `schism shrink`. */
-import type { GlobalOptions } from '../terminal/index.ts';
+import type { TrustOptions } from '../terminal/index.ts';
 
-export interface ShrinkFlags extends GlobalOptions {
+export interface ShrinkFlags extends TrustOptions {
   readonly out?: string;
   readonly polish: string;
   readonly jobs?: string;

@@ -1,6 +1,6 @@
 /** `schism shrink`: its options. */
 import type { Command } from 'commander';
-import { jobsOption, sessionOf, type Io } from '../terminal/index.ts';
+import { jobsOption, allowOutsideOption, sessionOf, type Io } from '../terminal/index.ts';
 import type { ShrinkFlags } from './flags.ts';
 
 export function registerShrink(program: Command, io: Io): void {
@@ -15,6 +15,7 @@ export function registerShrink(program: Command, io: Io): void {
     .option('-o, --out <path>', 'where scenario and trace go (default: <trace>-shrunk in out/)')
     .option('--polish <number>', 'search for others, shrink so many, keep the shortest', '1')
     .option(...jobsOption)
+    .option(...allowOutsideOption)
     .option('--json', 'print the result as JSON and nothing else')
     .addHelpText('after', help)
     .action(async (path: string, _flags: object, command: Command) => {

@@ -34,3 +34,4 @@ export { processIo } from './process-io.ts';
 export { sessionOf, type GlobalOptions, type Session } from './session.ts';
 export { isInOurs, ModuleMistake, thrownText } from './thrown.ts';
 export { wrapper } from './wrap.ts';
+export { allowOutsideOption, type TrustOptions } from './session.ts';

@@ -11,6 +11,16 @@ export interface GlobalOptions {
   readonly debug?: boolean;
 }
 
+/** The option of commands that run code which a trace or a queue names. */
+export const allowOutsideOption = [
+  '--allow-outside',
+  'run files outside this project, too',
+] as const;
+
+export interface TrustOptions extends GlobalOptions {
+  readonly allowOutside?: boolean;
+}
+
 export interface Session {
   readonly io: Io;
   /** The same without regard to who reads it: for files in a format, and for GitHub itself. */

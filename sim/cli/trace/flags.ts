@@ -1,12 +1,12 @@
 /** The flags of `schism trace`. */
-import type { GlobalOptions } from '../terminal/index.ts';
+import type { TrustOptions } from '../terminal/index.ts';
 
-export interface ExportFlags extends GlobalOptions {
+export interface ExportFlags extends TrustOptions {
   readonly format: (typeof formats)[number];
   readonly out?: string;
 }
 
-export interface RefreshFlags extends GlobalOptions {
+export interface RefreshFlags extends TrustOptions {
   readonly dryRun?: true;
 }
 

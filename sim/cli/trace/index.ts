@@ -1,6 +1,6 @@
 /** `schism trace`: info, diff, export, refresh. */
 import { Option, type Command } from 'commander';
-import { sessionOf, type GlobalOptions, type Io } from '../terminal/index.ts';
+import { allowOutsideOption, sessionOf, type GlobalOptions, type Io } from '../terminal/index.ts';
 import { formats, type ExportFlags, type RefreshFlags } from './flags.ts';
 
 export function registerTrace(program: Command, io: Io): void {
@@ -32,6 +32,7 @@ export function registerTrace(program: Command, io: Io): void {
     )
     .argument('<trace>', 'a trace (.msgpack)')
     .addOption(new Option('-f, --format <format>', 'the form').choices(formats).default('text'))
+    .option(...allowOutsideOption)
     .option('-o, --out <file>', 'where to write (default: the standard output)')
     .action(async (path: string, _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<ExportFlags>();
@@ -46,6 +47,7 @@ export function registerTrace(program: Command, io: Io): void {
         'violation is gone is left as it is; exits with 4 then.',
     )
     .argument('<traces...>', 'traces (.msgpack)')
+    .option(...allowOutsideOption)
     .option('--dry-run', 'say what would become of them, write nothing')
     .action(async (paths: readonly string[], _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<RefreshFlags>();

@@ -6,7 +6,7 @@ import { joinParts, replayPrepared, runScenario, type Trace } from '../../trace/
 import { ExitCode, Interruption, UsageError, writeWhole } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
 import type { RefreshFlags } from './flags.ts';
-import { readTraceFile } from '../input/index.ts';
+import { admitCode, readTraceFile } from '../input/index.ts';
 import { defaultJobs } from '../../threads/index.ts';
 
 /** What became of one trace. `bytes` is null when the file stays as it is. */
@@ -28,10 +28,11 @@ export async function refreshCommand(
     refreshed: paint.warn('↻'),
     lost: paint.bad(paint.no),
   };
-  const interruption = new Interruption(io, 'what was refreshed is kept');
   const counts = { same: 0, refreshed: 0, lost: 0 };
   // All of them are read before the first is written: a wrong name changes nothing.
   const traces = paths.map((path) => ({ path, trace: wholeTrace(path, session) }));
+  for (const { trace } of traces) admitCode(trace, flags, session);
+  const interruption = new Interruption(io, 'what was refreshed is kept');
   try {
     for (const { path, trace } of traces) {
       if (interruption.isOn) return ExitCode.interrupted;

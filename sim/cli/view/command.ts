@@ -1,4 +1,7 @@
 /** Shows traces: writes a page, or serves one. */
+import { resolve } from 'node:path';
+import { outsideProject } from '../../registry/index.ts';
+import { printable } from '../../values/index.ts';
 import { moduleNamedIn } from '../../scenario/index.ts';
 import { embedded, openStore, pageOf } from '../../viewer/index.ts';
 import { ExitCode, isFile, quoted, readBytes, UsageError, writeWhole } from '../terminal/index.ts';
@@ -6,7 +9,7 @@ import type { Session } from '../terminal/index.ts';
 import { catalogueOf, retold, taleLines } from '../../report/index.ts';
 import type { ViewFlags } from './flags.ts';
 import { requirePage } from './built-page.ts';
-import { readTraceBytes, unusableTrace } from '../input/index.ts';
+import { admitCode, readTraceBytes, unusableTrace } from '../input/index.ts';
 
 /** Returns the exit code, when the page is written or the server has been stopped. */
 export async function viewCommand(
@@ -31,8 +34,10 @@ export async function viewCommand(
   }
   requirePage();
   const files = paths.map((path) => open(path, session));
+  if (flags.story === true) for (const { store } of files) admitCode(store, flags, session);
   const own = await ownModuleIn(
     files.map(({ store }) => store.header.scenario.text),
+    flags,
     session,
   );
   const source = { replay: replayCommand(paths, session), ...own };
@@ -93,10 +98,15 @@ function open(path: string, session: Session) {
 /** The user's own protocol for the page, if a scenario names one, from the present folder. */
 async function ownModuleIn(
   scenarios: readonly string[],
+  { allowOutside }: ViewFlags,
   { io }: Session,
 ): Promise<{ own?: string }> {
   const name = scenarios.map(moduleNamedIn).find((one) => one !== null);
   if (name === undefined || name === null) return {};
+  if (allowOutside !== true && outsideProject([resolve(name)]).length > 0) {
+    io.note(`${printable(name)} is outside this project: --allow-outside puts it into the page\n`);
+    return {};
+  }
   const { ownScript } = await import('../../viewer/index.ts');
   const { script, note } = await ownScript(name);
   if (script !== null) return { own: script };

@@ -1,7 +1,7 @@
 /** The flags of `schism view`. */
-import type { GlobalOptions } from '../terminal/index.ts';
+import type { TrustOptions } from '../terminal/index.ts';
 
-export interface ViewFlags extends GlobalOptions {
+export interface ViewFlags extends TrustOptions {
   /** Write a page instead of serving one. */
   readonly story?: boolean;
   readonly html?: string;

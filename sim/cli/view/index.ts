@@ -1,6 +1,6 @@
 /** `schism view`: its options. */
 import type { Command } from 'commander';
-import { sessionOf, type Io } from '../terminal/index.ts';
+import { allowOutsideOption, sessionOf, type Io } from '../terminal/index.ts';
 import type { ViewFlags } from './flags.ts';
 
 export function registerView(program: Command, io: Io): void {
@@ -17,6 +17,7 @@ export function registerView(program: Command, io: Io): void {
     .option('--html <path>', 'write a self-contained page and end')
     .option('--port <number>', 'serve on this port (default: a free one)')
     .option('--story', 'tell the story of your own protocol or programs, too: this runs their code')
+    .option(...allowOutsideOption)
     .option('--no-open', 'do not open the browser')
     .option('--lessons [id]', 'list the lessons; with an id: play one')
     .addHelpText('after', help)

@@ -12,6 +12,7 @@ import {
   type Pair,
   type YAMLMap,
 } from 'yaml';
+import { keepAsTyped } from './as-typed.ts';
 import type { Located } from './issues.ts';
 import type { Problem } from './problems.ts';
 import { printable } from '../../values/index.ts';
@@ -173,6 +174,7 @@ function toData(document: Document.Parsed, at: At, problems: Problem[]): unknown
   });
   if (problems.length > 0) return undefined;
   try {
+    keepAsTyped(document);
     // The parser would count plain aliases, too; what matters is how much there is behind them.
     return normalise(document.toJS({ maxAliasCount: -1 }), { left: MOST_VALUES }, 0);
   } catch (error) {

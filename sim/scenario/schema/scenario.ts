@@ -23,7 +23,11 @@ const outcome = z
 
 export const scenarioSchema = z
   .strictObject({
-    name: z.string().min(1).describe('What happens, best as a sentence. It names the test.'),
+    name: z
+      .string()
+      .min(1)
+      .prefault('scenario')
+      .describe("What happens, best as a sentence. It names the test. Default: the file's name."),
     description: prose.optional().describe('What to watch, and why it happens.'),
     protocol: z
       .string()

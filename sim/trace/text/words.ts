@@ -1,5 +1,5 @@
 /** Small words that all texts about traces share. */
-import { hex32 } from '../../engine/index.ts';
+import { exactText, hex32 } from '../../engine/index.ts';
 import { nameOf, type TracedSend, type TraceHeader } from '../format.ts';
 
 /** Microseconds as `104.250ms`. */
@@ -23,7 +23,7 @@ export function sendText(header: TraceHeader, send: TracedSend): string {
 /** A value on one line, at most `limit` characters; `absent` when there is none. */
 export function valueText(value: unknown, limit = 60): string {
   if (value === undefined) return 'absent';
-  const text = JSON.stringify(value);
+  const text = exactText(value);
   return text.length <= limit ? text : `${text.slice(0, limit - 1)}…`;
 }
 

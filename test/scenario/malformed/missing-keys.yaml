@@ -1,1 +1,1 @@
-description: the three keys that every scenario needs are missing
+description: the two keys that every scenario needs are missing
