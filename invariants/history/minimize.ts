@@ -92,7 +92,7 @@ export function shrink(shrinking: Shrinking): Omit<Counterexample, 'because'> {
     break;
   }
   core = weakenOneByOne(weakenByHalves(core, steps), steps);
-  const shown = withWriters(dropOptional(core, steps), shrinking);
+  const shown = withWriters(dropOptional(core, steps), shrinking, steps);
   const positions = shown.flatMap((operation, index) => (operation === null ? [] : [index]));
   return {
     history: positions.map((index) => item(history, index)),
@@ -181,7 +181,11 @@ function dropOptional(start: Selection, { weaken, isInvalid, isOver }: Steps): S
  * Puts back the writer of every value that an operation in conflict saw: without it the part says
  * that nobody wrote the value. As what may have happened it takes no conflict away.
  */
-function withWriters(core: Selection, { history, evidenceOf }: Shrinking): Selection {
+function withWriters(
+  core: Selection,
+  { history, evidenceOf }: Shrinking,
+  { weaken, isInvalid }: Steps,
+): Selection {
   const wanted = new Set<string>();
   for (const operation of core) {
     if (operation?.outcome === 'ok') for (const what of evidenceOf(operation).saw) wanted.add(what);
@@ -197,7 +201,12 @@ function withWriters(core: Selection, { history, evidenceOf }: Shrinking): Selec
       const { left } = evidenceOf(operation);
       if (!left.some((what) => wanted.has(what))) continue;
       for (const what of left) wanted.delete(what);
-      full[index] ??= wantsFailed ? operation : asInfo(operation);
+      if (full[index] !== null) continue;
+      full[index] = asInfo(operation);
+      // That it failed is kept where the conflict needs it.
+      if (wantsFailed && (isSilent(operation, weaken) || !isInvalid(compact(full)))) {
+        full[index] = operation;
+      }
     }
   }
   return full;

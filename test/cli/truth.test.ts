@@ -64,7 +64,7 @@ test('check judges the readable files, and names a failed transaction that appen
     const { code, out, err } = await cli(['check', join(folder, 'missing.edn'), file]);
     expect(code).toBe(2);
     expect(err).toContain('missing.edn');
-    expect(out).toMatch(/whose\s+transaction\s+failed/);
+    expect(out).toMatch(/append\W+x\W+7/);
     expect(out).not.toContain('nobody');
   }
 });
