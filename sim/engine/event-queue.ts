@@ -2,10 +2,19 @@
  * A priority queue of events by (time, insertion), as a binary heap over one packed number:
  * (time - base) * 2^20 + sequence. Equal times leave in the order in which they came in.
  */
-import { assert } from './assert.ts';
+import { EndlessError } from './steps.ts';
 
 const SEQUENCES = 0x100000;
 const SPAN = 0x200000000;
+/** Below `SEQUENCES` by a margin: a queue that is nearly full would be renumbered at every push. */
+const MOST_PENDING = 1_000_000;
+const TOO_MANY =
+  'more than 1,000,000 events are pending at once, the limit of the simulator: use fewer nodes, ' +
+  'clients or requests per second. Where every node writes to every other, as in PBFT, one ' +
+  'request takes 2 × nodes² messages, so the limit is one request on about 700 nodes';
+const TOO_FAR =
+  'an event lies more than 2.3 hours ahead, the limit of the simulator: ' +
+  'lower the latency or the delay, or raise the requests per second';
 
 export class EventQueue {
   private keys: Float64Array;
@@ -37,7 +46,7 @@ export class EventQueue {
   push(at: number, slot: number): void {
     if (this.sequence === SEQUENCES || at - this.base >= SPAN) this.renumber();
     if (this.length === this.keys.length) this.grow();
-    assert(at - this.base < SPAN, 'an event lies within 2.3 hours of the next');
+    if (!(at - this.base < SPAN)) throw new EndlessError(TOO_FAR);
     const key = Math.max(0, at - this.base) * SEQUENCES + this.sequence++;
     const { keys, slots } = this;
     let i = this.length++;
@@ -99,6 +108,7 @@ export class EventQueue {
 
   /** Starts the sequence numbers and the base afresh; the order stays. */
   private renumber(): void {
+    if (this.length >= MOST_PENDING) throw new EndlessError(TOO_MANY);
     const order = Array.from({ length: this.length }, (_, i) => i);
     order.sort((a, b) => (this.keys[a] as number) - (this.keys[b] as number));
     const oldKeys = this.keys.slice(0, this.length);
@@ -112,6 +122,5 @@ export class EventQueue {
       this.slots[to] = oldSlots[from] as number;
     });
     this.sequence = this.length;
-    assert(this.sequence < SEQUENCES, 'fewer than a million events are pending at once');
   }
 }

@@ -1,7 +1,7 @@
 /** Steps of a run, where a protocol may watch over them: people's own code may never return. */
 import type { AnyProtocol } from './protocol.ts';
 
-/** A step never ends: nothing can be said of this run, for what it needs is real time. */
+/** A step never ends, or the run passes a limit of the simulator: nothing can be said of it. */
 export class EndlessError extends Error {
   override readonly name = 'EndlessError';
 }

@@ -6,6 +6,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { NodeId, Plain } from '../engine/index.ts';
 import type { DiskImage } from './disk-image.ts';
+import { HeapWatch } from './heap.ts';
 import { nameOfPart } from './words/parts.ts';
 import type { Instance } from './inside/instance.ts';
 import type { Birth } from './inside/running.ts';
@@ -146,6 +147,7 @@ export class Memory {
   private readonly mostPrograms: number;
   /** The turn that is being played, for somebody who wants to know why it takes so long. */
   underWay: (() => string) | null = null;
+  readonly heap = new HeapWatch();
 
   constructor(nodes: number) {
     this.mostPrograms = 2 * nodes + SPARE_PROGRAMS;

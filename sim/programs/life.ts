@@ -186,7 +186,7 @@ function since(from: Entry | null, to: Entry): Entry[] {
   return entries.reverse();
 }
 
-function play({ realm }: Origin, it: Instance, input: Input, moment: Moment): Deeds {
+function play({ realm, memory }: Origin, it: Instance, input: Input, moment: Moment): Deeds {
   const deeds = new Deeds();
   it.world = deeds;
   it.diskError = moment.diskError;
@@ -196,7 +196,13 @@ function play({ realm }: Origin, it: Instance, input: Input, moment: Moment): De
   if (input.kind === 'wake' || it.timers.next < moment.steady - 1) fire(realm, it, moment);
   it.plan();
   it.world = silent;
-  return deeds;
+  const excess =
+    it.excess === null
+      ? memory.heap.afterTurn(it.id)
+      : `${it.id} ${it.excess}, the limit for a program: look for a loop, or shorten the duration`;
+  if (excess === null) return deeds;
+  it.dispose();
+  throw new EndlessError(`at ${Math.round(moment.steady)} ms ${excess}`);
 }
 
 function give({ doors }: Realm, it: Instance, input: Input): void {

@@ -1,5 +1,5 @@
 /** Runs a prepared scenario: its script, then freely; recorded or not, watched or not. */
-import { run, runPrefix, timed, World } from '../engine/index.ts';
+import { EndlessError, run, runPrefix, timed, World } from '../engine/index.ts';
 import type { EndReason, EventRecord, FaultAction, LogEvent, Observer } from '../engine/index.ts';
 import type { Completion, PendingEvent, PrefixFailure, SendRecord } from '../engine/index.ts';
 import type { Strategy, Violation, WorldView } from '../engine/index.ts';
@@ -68,9 +68,16 @@ export function* runInSlices(
   recorder?.begin(world);
   for (const observer of observers) observer.begin?.(world);
 
-  const script = yield* perform(prepared, world, interrupted);
-  const reason =
-    script !== null ? 'interrupted' : yield* continued(prepared, world, interrupted, sliceEvents);
+  let script: PrefixFailure | null;
+  let reason: EndReason = 'interrupted';
+  try {
+    script = yield* perform(prepared, world, interrupted);
+    if (script === null) reason = yield* continued(prepared, world, interrupted, sliceEvents);
+  } catch (error) {
+    // The events before a limit show how it was reached.
+    if (error instanceof EndlessError) recorder?.finish(reason, settle(world, reason));
+    throw error;
+  }
   const verdicts = settle(world, reason);
   const { events } = world.counters;
   const hash = recorder?.finish(reason, verdicts) ?? (digest as Digest).value;

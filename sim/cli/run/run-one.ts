@@ -1,6 +1,6 @@
 /** One run of one scenario: told, recorded, interruptible. */
 import { readFileSync } from 'node:fs';
-import type { World } from '../../engine/index.ts';
+import { EndlessError, type World } from '../../engine/index.ts';
 import { LogWriter, Metrics } from '../../observe/index.ts';
 import { outcomeOf, type RunEnding, type Subject } from '../../run/index.ts';
 import { PROGRAMS, type Prepared } from '../../scenario/index.ts';
@@ -71,6 +71,10 @@ export async function runOne(
     return { plan, prepared, run, outcome, tale, seconds, trace: isTold ? read() : null };
   } catch (error) {
     if (error instanceof UsageError) throw error;
+    if (error instanceof EndlessError && world !== null && trace !== null) {
+      keep(trace);
+      io.note(`trace: ${trace.path}\n`);
+    }
     const index = (world as World | null)?.eventIndex ?? -1;
     throw new RunError(error, `${file}, seed ${seed}, event ${index}`);
   } finally {

@@ -20,6 +20,7 @@ import type {
 } from '../protocol.ts';
 import { signAs } from './signatures.ts';
 import type { World } from '../world-interface.ts';
+import { EndlessError } from '../steps.ts';
 
 export class NodeActions implements Effects<AnyMessage, string> {
   private readonly world: World;
@@ -121,6 +122,13 @@ export class NodeActions implements Effects<AnyMessage, string> {
     const range = Math.round(atMostMs * 1000) - least;
     // Written so that NaN, from an option that does not exist, is refused as well.
     if (!(range >= 0 && least + range <= LONGEST_US)) {
+      // A correct protocol gets here too, when it derives its timeouts from a huge latency.
+      if (range >= 0 && least + range < Infinity) {
+        throw new EndlessError(
+          `timer ${timer}: expected at most 2 hours, the limit of the simulator; found ` +
+            `${(least + range) / 1000} ms: lower the timeout, or the latency from which it follows`,
+        );
+      }
       const found = `${atLeastMs} to ${atMostMs} ms`;
       throw new Error(`timer ${timer}: expected at most 2 hours, the least first; found ${found}`);
     }

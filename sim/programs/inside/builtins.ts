@@ -58,7 +58,7 @@ function output(kind: Output): Writable {
     decodeStrings: false,
     write(text: unknown, _encoding, done) {
       // A shared package may have kept this stream, and writes for whoever calls it.
-      running().world.print(kind, String(text).replace(/\n$/, ''));
+      running().print(kind, String(text).replace(/\n$/, ''));
       done();
     },
   });
@@ -70,7 +70,7 @@ function createConsole(it: Running): Builtins['console'] {
   const say =
     (kind: Output) =>
     (...given: unknown[]) =>
-      it.world.print(kind, indent + format(...given));
+      it.print(kind, indent + format(...given));
   const log = say('stdout');
   const warn = say('stderr');
   const counts = new Map<string, number>();

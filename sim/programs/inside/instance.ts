@@ -10,6 +10,7 @@ import type { Birth, Builtins, Holding, Listening, OpenSocket, Running } from '.
 import { stackOf } from './errors.ts';
 import { writtenImage, type Tree } from './fs/tree.ts';
 import { isWaiting } from './idle.ts';
+import { limits, type Limit } from './limits.ts';
 import { Machine } from './machine.ts';
 import { emit } from './process.ts';
 import { Timers, type Call, type Immediate } from './timer-queue.ts';
@@ -28,6 +29,10 @@ export class Instance extends Machine implements Running {
   end: End | null = null;
   /** Once it has ended: all that its machine has still to write to the disk. */
   written: DiskImage | null = null;
+  /** The limit that it has passed, in words; null: none. */
+  excess: string | null = null;
+  private printed = 0;
+  private lines = 0;
   isDiskFull = false;
   /** What its disk answers at this moment; null: it works. */
   diskError: 'ENOSPC' | 'EIO' | null = null;
@@ -169,6 +174,18 @@ export class Instance extends Machine implements Running {
   exit(code: number): never {
     this.finish({ code });
     throw EXIT;
+  }
+  /** Past a limit the program ends at once and unheard, and its run with it. */
+  checkLimit(limit: Limit, amount: number): void {
+    if (amount <= limits[limit].most) return;
+    this.excess ??= limits[limit].words;
+    this.dispose();
+    throw EXIT;
+  }
+  print(stream: 'stdout' | 'stderr', text: string): void {
+    this.checkLimit('printed', (this.printed += text.length));
+    this.checkLimit('lines', ++this.lines);
+    this.world.print(stream, text);
   }
   /** The program ends by itself, and hears of it. */
   finish(end: End): void {

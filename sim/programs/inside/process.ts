@@ -87,7 +87,7 @@ const common: Record<PropertyKey, unknown> = {
   availableMemory: () => 1e9,
   getActiveResourcesInfo: () => [],
   emitWarning(warning: unknown) {
-    running().world.print('stderr', `(node) ${String(warning)}`);
+    running().print('stderr', `(node) ${String(warning)}`);
   },
   // Packages try this one, and do without.
   binding() {

@@ -2,6 +2,7 @@
 import type { NodeId, OpenStream, Plain } from '../../engine/index.ts';
 import type { DiskImage } from '../disk-image.ts';
 import type { EventEmitter } from 'node:events';
+import type { Limit } from './limits.ts';
 import type { Machine } from './machine.ts';
 import type { End, Part, World } from './part.ts';
 import type { Call, Immediate, Timers } from './timer-queue.ts';
@@ -29,6 +30,8 @@ export interface Running extends Machine {
   fail(error: unknown): void;
   rejected(reason: unknown, promise: unknown): void;
   exit(code: number): never;
+  checkLimit(limit: Limit, amount: number): void;
+  print(stream: 'stdout' | 'stderr', text: string): void;
   finish(end: End): void;
   signal(name: string): void;
   persist(image: DiskImage, waits: boolean, done: () => void): void;

@@ -14,6 +14,7 @@ import type { BeatConfig } from '../schema/lesson.ts';
 import { hostNames } from '../schema/programs.ts';
 import type { InitialNodeConfig, ScheduleStepConfig } from '../schema/schedule.ts';
 import { hint } from '../suggest.ts';
+import { PROGRAMS } from '../with-programs.ts';
 
 /** The sections whose shape is right; others are absent. */
 export type Sections = Partial<Scenario>;
@@ -35,6 +36,7 @@ export function checkMeaning(
 ): Located[] {
   const problems = [
     ...checkCluster(raw, sections),
+    ...checkPrograms(sections),
     ...checkLiars({ sections, ...parts }),
     ...checkProtocol(raw, sections, catalogue),
   ];
@@ -64,6 +66,23 @@ function checkFaultModel(sections: Sections, nodes: number, entry?: ProtocolEntr
   if (stated === undefined) return [];
   const cluster = { programs, nodes, versions: entry?.create([]).versions };
   return resolveFaults(stated, cluster, ['allowed_faults']).problems;
+}
+
+/** Programs decide the protocol and the number of nodes; a scenario may only repeat them. */
+function checkPrograms(sections: Sections): Located[] {
+  const { programs, protocol, cluster_config: cluster, workload } = sections;
+  if (programs === undefined) return [];
+  if (protocol !== undefined && protocol !== PROGRAMS) {
+    return [at(['protocol'], 'a scenario runs a protocol or programs: leave one of them out')];
+  }
+  const noWorkload = 'programs do not receive a workload: leave it out, and add a client program';
+  const problems = (workload?.clients ?? 0) > 0 ? [at(['workload'], noWorkload, 'key')] : [];
+  const { length } = hostNames(programs);
+  if (cluster === undefined || cluster.nodes === length) return problems;
+  const message =
+    `each copy of a program is one node, which makes ${length}, not ${cluster.nodes}: leave ` +
+    'nodes out, and ask for copies with programs: { app: { run: ./app.ts, count: 3 } }';
+  return [...problems, at(['cluster_config', 'nodes'], message)];
 }
 
 function checkCluster(raw: Record<string, unknown>, sections: Sections): Located[] {

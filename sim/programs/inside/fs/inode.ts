@@ -1,5 +1,6 @@
 /** Files and directories of one disk, and how much of them has been synced. */
 import type { DiskImage, ImageEntry } from '../../disk-image.ts';
+import { turn } from '../../turn.ts';
 
 export type Kind = 'file' | 'directory' | 'link';
 
@@ -49,9 +50,10 @@ export class Inode {
   }
 
   write(data: Uint8Array, at: number, now: number): void {
+    const end = at + data.length;
+    turn.current?.checkLimit('fileSize', end);
     this.isCode = false;
     this.uncut ??= this.size;
-    const end = at + data.length;
     // What has been synced stays as it is: only bytes behind it are written in place.
     const isKept = this.synced?.buffer === this.bytes.buffer && at < this.synced.length;
     if (!this.isOwned || isKept || end > this.bytes.length) {
@@ -67,6 +69,7 @@ export class Inode {
     this.changed = now;
   }
   truncate(size: number, now: number): void {
+    turn.current?.checkLimit('fileSize', size);
     if (size > this.size) this.write(new Uint8Array(size - this.size), this.size, now);
     else if (size < this.size) {
       this.isCode = false;

@@ -53,7 +53,9 @@ export class Link {
     this.peer = peer;
     this.key = key;
     this.isOpener = opening !== null;
-    running().sockets.set(this.name, this.socket);
+    const it = running();
+    it.checkLimit('connections', it.sockets.size + 1);
+    it.sockets.set(this.name, this.socket);
     this.say(opening ?? true);
   }
   private say(item: Item): void {

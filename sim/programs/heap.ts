@@ -1,0 +1,62 @@
+/**
+ * Programs share the heap of this process, and Node aborts when it is full. So it is looked at
+ * between turns, and a run ends while there is still room to say why.
+ */
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+
+const MB = 1024 * 1024;
+/** Node's limit includes the young generation, in which nothing can be kept. */
+const YOUNG = 200 * MB;
+/** Real milliseconds between two looks: one for each short turn would slow runs down. */
+const PAUSE = 2;
+
+const { heap_size_limit: whole } = getHeapStatistics();
+/** Bytes, those of buffers included. */
+export const heap = { most: Math.max(whole / 2, 0.8 * (whole - YOUNG)) };
+
+let lookedAt = 0;
+let usedThen = 0;
+/** What was left by the last collection that found room. */
+let alive = 0;
+
+function used(): number {
+  const { used_heap_size: objects, external_memory: buffers } = getHeapStatistics();
+  return objects + buffers;
+}
+
+function usedAfterCollecting(): number {
+  setFlagsFromString('--expose-gc');
+  const collect = runInNewContext('gc') as () => void;
+  // Buffers are counted as free only by the collection after the one that found them unused.
+  collect();
+  collect();
+  return used();
+}
+
+/** Whose turns made the heap grow, in one cluster. */
+export class HeapWatch {
+  private readonly grown = new Map<string, number>();
+
+  /** Call it after each turn. Says what is wrong when the heap is nearly full; else null. */
+  afterTurn(id: string): string | null {
+    const now = performance.now();
+    if (now - lookedAt < PAUSE) return null;
+    lookedAt = now;
+    const bytes = used();
+    const growth = usedThen === 0 ? 0 : Math.max(0, bytes - usedThen);
+    this.grown.set(id, (this.grown.get(id) ?? 0) + growth);
+    usedThen = bytes;
+    // The margin keeps a heap just below the limit from being collected after every turn.
+    if (bytes <= Math.max(heap.most, alive + heap.most / 20)) return null;
+    usedThen = usedAfterCollecting();
+    alive = usedThen <= heap.most ? usedThen : 0;
+    if (usedThen <= heap.most) return null;
+    const [greediest] = [...this.grown].reduce((a, b) => (b[1] > a[1] ? b : a));
+    return (
+      `the run needs more than ${Math.round(heap.most / MB)} MB of memory, the limit in this ` +
+      `process, and ${greediest} has allocated most: look for a leak, shorten the duration, or ` +
+      'raise the limit with NODE_OPTIONS=--max-old-space-size=<MB>'
+    );
+  }
+}

@@ -1,0 +1,11 @@
+/** What one life of a program may use; docs/programs.md states the same. See also `../heap.ts`. */
+const MB = 1024 * 1024;
+
+export const limits = {
+  printed: { most: 128 * MB, words: 'prints more than 128 MB' },
+  lines: { most: 1_000_000, words: 'prints more than 1,000,000 times' },
+  fileSize: { most: 256 * MB, words: 'writes a file of more than 256 MB' },
+  connections: { most: 20_000, words: 'has more than 20,000 connections open' },
+} as const;
+
+export type Limit = keyof typeof limits;
