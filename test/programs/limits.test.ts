@@ -13,7 +13,7 @@ let files = 0;
 
 function run(text: string, more = ''): Promise<Result> {
   const name = `greedy-${files++}`;
-  const calm = `import net from 'node:net'; net.createServer().listen(80); setInterval(() => {}, 5);`;
+  const calm = `import net from 'net'; net.createServer().listen(80); setInterval(() => {}, 5);`;
   writeFileSync(join(folder, 'calm.mjs'), calm);
   writeFileSync(join(folder, `${name}.mjs`), text);
   const programs = `programs: { calm: { run: ./calm.mjs }, greedy: { run: ./${name}.mjs } }`;
