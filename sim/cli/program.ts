@@ -93,7 +93,7 @@ export function complain(error: unknown, args: readonly string[], io: Io): ExitC
     if (isModule && args.includes('--debug')) io.note(`${cause.stack ?? ''}\n`);
     return ExitCode.usage;
   }
-  if (cause instanceof Error && cause.name === 'EndlessError') {
+  if (cause instanceof Error && ['EndlessError', 'NotSimulatedError'].includes(cause.name)) {
     io.note(`inconclusive: ${text}\n`);
     return ExitCode.inconclusive;
   }

@@ -96,7 +96,8 @@ export type {
 } from './protocol.ts';
 export { run, runPrefix } from './run.ts';
 export type { EndReason, Limits, PrefixFailure, PrefixStep, RunResult } from './run.ts';
-export { EndlessError, takeSteps } from './steps.ts';
+export { LEAST_HANG_US, lossFactor, OPERATIONS_END, timeoutsMs } from './bounds.ts';
+export { EndlessError, NotSimulatedError, takeSteps } from './steps.ts';
 export { endingIn } from './verdict.ts';
 export type { NodeStatus, NodeView, Observer, SendRecord, WorldView } from './view.ts';
 export type { Adversary, Counters, Director, WorldConfig } from './world-interface.ts';

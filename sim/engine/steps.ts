@@ -1,8 +1,13 @@
 /** Steps of a run, where a protocol may watch over them: people's own code may never return. */
 import type { AnyProtocol } from './protocol.ts';
 
+/** A limit of Schism ends the run. That is neither a violation nor a pass. */
+export class NotSimulatedError extends Error {
+  override readonly name: string = 'NotSimulatedError';
+}
+
 /** A step never ends: nothing can be said of this run, for what it needs is real time. */
-export class EndlessError extends Error {
+export class EndlessError extends NotSimulatedError {
   override readonly name = 'EndlessError';
 }
 

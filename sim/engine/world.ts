@@ -27,7 +27,7 @@ import { NodeRuntime, timerId, type ClientRuntime, type Timers } from './nodes/n
 import type { AnyProtocol, LogEvent, NodeId } from './protocol.ts';
 import { signatureCheck } from './nodes/signatures.ts';
 import { isTimer, PendingEvents } from './pending-events.ts';
-import { EndlessError, takeSteps } from './steps.ts';
+import { NotSimulatedError, takeSteps } from './steps.ts';
 import type { HeldPart } from './event.ts';
 import type { Strategy } from './choices/strategy.ts';
 import { Transport } from './network/transport.ts';
@@ -291,7 +291,7 @@ class Cluster implements World {
       if (error instanceof AssertionError && this.adversary === null) throw error;
       // A mistake beside the handlers is no deed of a node; to start again is a reaction, too.
       if (error instanceof ModuleError && error.what !== 'start') throw error;
-      if (error instanceof EndlessError) throw error;
+      if (error instanceof NotSimulatedError) throw error;
       // A liar that breaks down breaks nothing else.
       if (this.isByzantine(event.actor)) return null;
       this.thrown = error;

@@ -1,5 +1,5 @@
 /** Shrinks a timed run by its faults: fewer, earlier and shorter ones. It stays a timed run. */
-import { EndlessError, EventKind, eventStem, ModuleError } from '../engine/index.ts';
+import { NotSimulatedError, EventKind, eventStem, ModuleError } from '../engine/index.ts';
 import type { Observer, Violation, World } from '../engine/index.ts';
 import { programOf } from '../faults/index.ts';
 import type { RunTimeline } from '../search/index.ts';
@@ -108,7 +108,7 @@ function* unlessRefused(attempt: Generator<void, Run | null, unknown>) {
   try {
     return yield* attempt;
   } catch (error) {
-    if (error instanceof ModuleError || error instanceof EndlessError) return null;
+    if (error instanceof ModuleError || error instanceof NotSimulatedError) return null;
     throw error;
   }
 }

@@ -6,6 +6,7 @@ import { BundleError } from './code/index.ts';
 import type { Invariant } from '../engine/index.ts';
 import { hostNames, PROGRAMS } from '../scenario/index.ts';
 import type { ProgramConfig, ProgramsConfig, ProtocolEntry } from '../scenario/index.ts';
+import { operationsEnd, stopsInTime } from './hangs.ts';
 import { makeReady, type Ready } from './host.ts';
 import { always, eventually, type Rules } from './judges.ts';
 import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
@@ -105,7 +106,8 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
       endsWell,
       misusesNothing,
       comesBack,
-      ...(isJudged ? [cluster.histories] : []),
+      stopsInTime,
+      ...(isJudged ? [cluster.histories, operationsEnd] : []),
     ],
     mutants: [],
   };

@@ -7,18 +7,25 @@ import type { ProgramState } from './protocol.ts';
 export type Shown = { readonly id: string } & Readonly<Record<string, unknown>>;
 /** By the names of the programs; what is down shows nothing. */
 export type Programs = Readonly<Record<string, readonly Shown[]>>;
+/** Virtual time, in milliseconds. */
+export interface RuleTime {
+  /** Since the run began. */
+  readonly nowMs: number;
+  /** Since the last fault ended; 0 while a fault is in force or still to come. */
+  readonly sinceFaultMs: number;
+}
 /** True: it holds. False, or a sentence that says why not: it does not. */
-export type Rule = (programs: Programs) => boolean | string;
+export type Rule = (programs: Programs, time: RuleTime) => boolean | string;
 /** Rules by the sentences that they check. */
 export type Rules = Readonly<Record<string, Rule>>;
 
 const SOURCE = 'the rules of the scenario';
 
 /** A rule that returns nothing has forgotten to: that says nothing about the programs. */
-function ask(rule: Rule, world: WorldView, names: readonly string[]): boolean | string {
+function ask(rule: Rule, world: WorldView, names: readonly string[], time: RuleTime): boolean | string {
   let said: unknown;
   try {
-    said = rule(seen(world, names));
+    said = rule(seen(world, names), time);
   } catch (error) {
     const down = world.nodes.filter((node) => !isRunning(stateOf(node))).map(({ id }) => id);
     if (error instanceof Error && down.length > 0) {
@@ -49,7 +56,28 @@ function seen(world: WorldView, names: readonly string[]): Programs {
 class Memory {
   private shown: readonly unknown[] = [];
   private since: readonly number[] = [];
+  /** The time at which the rule last read the clock; null: its answer does not depend on it. */
+  private clockReadAt: number | null = null;
 
+  /** The clock for the next call of the rule. */
+  time({ now, lastFaultAt, faultsPending }: WorldView): RuleTime {
+    this.clockReadAt = null;
+    const read = (us: number) => {
+      this.clockReadAt = now;
+      return us / 1000;
+    };
+    return {
+      get nowMs() {
+        return read(now);
+      },
+      get sinceFaultMs() {
+        return read(faultsPending > 0 ? 0 : now - lastFaultAt);
+      },
+    };
+  }
+  isClockStale({ now }: WorldView): boolean {
+    return this.clockReadAt !== null && this.clockReadAt !== now;
+  }
   /** Whether there is anything new to look at. */
   look(world: WorldView): boolean {
     const shown = world.nodes.map((node) => {
@@ -57,7 +85,7 @@ class Memory {
       return isRunning(state) ? state.shown : undefined;
     });
     if (shown.length === this.shown.length && shown.every((one, i) => one === this.shown[i])) {
-      return false;
+      return this.isClockStale(world);
     }
     this.since = shown.map((one, i) =>
       one === this.shown[i] ? (this.since[i] ?? world.eventIndex) : world.eventIndex,
@@ -78,6 +106,7 @@ class Memory {
     const copy = new Memory();
     copy.shown = this.shown;
     copy.since = this.since;
+    copy.clockReadAt = this.clockReadAt;
     return copy;
   }
   hash(): number {
@@ -106,10 +135,14 @@ class Always implements Monitor {
   }
   afterEvent(world: WorldView): Finding | null {
     if (!this.memory.look(world)) return null;
-    const said = ask(this.rule, world, this.names);
+    const said = ask(this.rule, world, this.names, this.memory.time(world));
     if (said === true) return null;
     const message = typeof said === 'string' ? said : `it does not hold: ${this.title}`;
     return { message, facts: this.memory.facts(world) };
+  }
+  /** A program that hangs causes no more events. */
+  atStop(world: WorldView): Finding | null {
+    return this.memory.isClockStale(world) ? this.afterEvent(world) : null;
   }
   fork(): Always {
     return new Always(this.title, this.rule, this.names, this.memory.fork());
@@ -142,10 +175,11 @@ class Eventually implements Monitor {
   afterEvent(world: WorldView): null {
     if (!this.memory.look(world)) return null;
     if (this.said === true) this.heldUntil = world.now;
-    this.said = ask(this.rule, world, this.names);
+    this.said = ask(this.rule, world, this.names, this.memory.time(world));
     return null;
   }
   atEnd(world: WorldView): Finding | null {
+    if (this.memory.isClockStale(world)) this.afterEvent(world);
     const { now, lastFaultAt, faultsPending } = world;
     const holds = this.said === true || this.heldUntil > (lastFaultAt + now) / 2;
     this.judged = holds || (faultsPending === 0 && now >= lastFaultAt + PATIENCE_US);

@@ -17,6 +17,7 @@ import type { Hosts } from './inside/running.ts';
 import type { Datagram, End, Part } from './inside/part.ts';
 import { Memory, type Input, type Moment } from './history.ts';
 import { Life } from './life.ts';
+import { checkSimulated } from './not-simulated.ts';
 import { Operations, type Note } from './operations.ts';
 import { shortText } from './words/index.ts';
 
@@ -208,6 +209,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
     else sync.ends.push(structuredClone(note));
   }
   if (shown !== null) state.shown = shown;
+  checkSimulated(state, end, effects.self);
   if (end !== null) {
     state.ended = end;
     // Nobody starts again what has done all that it had to do.

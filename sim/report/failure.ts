@@ -49,6 +49,7 @@ export function failureText(trace: Trace, isWanted: boolean, { paint, io }: Styl
         `${ms(violation.at)}${where}`,
     ),
     `    ${violation.message}`,
+    ...byzantineNote(trace),
     ...(facts.length === 0 ? [] : ['', '  Facts in conflict', ...facts]),
     '',
     `  Why  (${beforeText(trace, found)})`,
@@ -57,6 +58,13 @@ export function failureText(trace: Trace, isWanted: boolean, { paint, io }: Styl
     ...cycleLines(trace),
     '',
   ].join('\n');
+}
+
+/** Without this note, a lie that breaks these protocols reads like a bug in them. */
+function byzantineNote({ header: { protocol }, events }: Trace): string[] {
+  if (protocol !== 'raft' && protocol !== 'multi-paxos') return [];
+  if (!events.some(({ fault }) => fault?.kind === 'byzantine' || fault?.kind === 'lie')) return [];
+  return [`    Note: ${protocol} does not promise to tolerate Byzantine nodes; pbft does.`];
 }
 
 /** What went round and round, when time is what was violated. */

@@ -1,5 +1,5 @@
 /** The report of a failure that a search has found or a shrink has made: one for all callers. */
-import type { Violation } from '../engine/index.ts';
+import { OPERATIONS_END, type Violation } from '../engine/index.ts';
 import { list } from '../faults/index.ts';
 import { number, quoted, table, type Style } from '../io/index.ts';
 import type { Shrunk } from '../shrink/index.ts';
@@ -64,6 +64,8 @@ export function shrinkText(reported: Reported): string {
     reported.endsFaultFree && 'After these steps, time passes without faults',
     violation.invariant.startsWith('eventually/') &&
       'If the programs wait for long timeouts, raise `duration`',
+    violation.invariant === OPERATIONS_END &&
+      `If the call may take this long, raise \`duration\` or set skip: ['${OPERATIONS_END}']`,
     kept === null && 'No trace: no scenario repeats this run',
   ];
   return lines.map((line) => (line ? `  ${line}\n` : '')).join('');

@@ -4,7 +4,7 @@
  * change each other are found by halving, and are no longer shared; a program that still does
  * something else is refused.
  */
-import { EndlessError, type World, type WorldView } from '../engine/index.ts';
+import { NotSimulatedError, type World, type WorldView } from '../engine/index.ts';
 import type { ProgramState } from '../programs/index.ts';
 import { loadScenario, PROGRAMS } from '../scenario/index.ts';
 import { runInSlices } from '../trace/index.ts';
@@ -62,8 +62,8 @@ export async function openRepeatable(
     const remarks = guilty.length === 0 ? [] : [`${guilty.join(', ')}: ${why}`];
     return { ok: true, open: { ...found, remarks } };
   } catch (error) {
-    // A loop without an end is told of the run itself, which comes to the same place at once.
-    if (error instanceof EndlessError) return { ok: true, open };
+    // The run itself reaches the same limit at once, and reports it.
+    if (error instanceof NotSimulatedError) return { ok: true, open };
     throw error;
   }
 }

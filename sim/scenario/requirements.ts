@@ -7,7 +7,7 @@ import { inFull } from './schema/clients.ts';
 
 /** As much of a scenario as the choice depends on; what is left out may be unreadable. */
 export type Wanted = Partial<
-  Pick<Scenario, 'invariants' | 'consistency_requirement' | 'workload' | 'options'>
+  Pick<Scenario, 'invariants' | 'skip' | 'consistency_requirement' | 'workload' | 'options'>
 >;
 
 /** Everything that can be checked of this protocol. */
@@ -33,7 +33,8 @@ export function chosenIds(
   const history = hasClients(wanted) && level !== undefined ? [`history/${level}`] : [];
   const counted = invariants === undefined && countsEffects(wanted) ? ['history/exactly-once'] : [];
   const known = catalogue.historyInvariants.map(({ id }) => id);
-  return [...new Set([...own, ...[...history, ...counted].filter((id) => known.includes(id))])];
+  const all = new Set([...own, ...[...history, ...counted].filter((id) => known.includes(id))]);
+  return [...all].filter((id) => wanted.skip?.includes(id) !== true);
 }
 
 function hasClients({ workload }: Wanted): boolean {

@@ -2,7 +2,7 @@
  * The state of one shrink: the shortest violating list of moves so far, with snapshots along it, so
  * that a candidate begins where it first differs and not at the beginning of the run.
  */
-import { EndlessError, EventKind, ModuleError, takeSteps } from '../engine/index.ts';
+import { NotSimulatedError, EventKind, ModuleError, takeSteps } from '../engine/index.ts';
 import type { FaultAction, PendingEvent, Violation, World } from '../engine/index.ts';
 import { findMove, isExactly, moveOf, type Move } from './move.ts';
 import { performNoted } from './note.ts';
@@ -66,7 +66,7 @@ function ifUsable<Result>(candidate: () => Result): Result | null {
   try {
     return candidate();
   } catch (error) {
-    if (error instanceof ModuleError || error instanceof EndlessError) return null;
+    if (error instanceof ModuleError || error instanceof NotSimulatedError) return null;
     throw error;
   }
 }

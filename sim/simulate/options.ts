@@ -4,7 +4,7 @@ import { basename, dirname, relative, resolve } from 'node:path';
 import { z } from 'zod';
 import type { FaultName } from '../faults/index.ts';
 import { strategiesWithinModel } from '../pipeline/index.ts';
-import type { Rule, Shown } from '../programs/index.ts';
+import type { Rule, RuleTime, Shown } from '../programs/index.ts';
 import { standIns, type StandIn } from '../programs/stand-ins/index.ts';
 import {
   consistencyRequirement,
@@ -39,6 +39,7 @@ export interface ProgramOptions {
  */
 type RuleOf<Name extends string> = (
   programs: Readonly<Record<Name, readonly Shown[]>>,
+  time: RuleTime,
 ) => boolean | string;
 
 /** `true`: the kind may hit any program. A host such as `worker-2` can be named too. */
@@ -60,6 +61,8 @@ export interface SimulateOptions<Name extends string = string> {
   readonly eventually?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
   /** What the history that programs record by `operation` is held to; default linearizable. */
   readonly consistency?: ScenarioInput['consistency_requirement'];
+  /** Ids of built-in checks to turn off, such as `'programs/no-uncaught-error'`. */
+  readonly skip?: readonly string[];
   /**
    * How long it may search and shrink, in real time; loading does not count. Left out:
    * SCHISM_TIME, or up to 4s, because Vitest stops a test after 5.
@@ -67,7 +70,7 @@ export interface SimulateOptions<Name extends string = string> {
   readonly time?: string;
   /** How many runs at most; default: as many as there is time for. */
   readonly runs?: number;
-  /** How long each run lasts, in virtual time; default `'10s'`. */
+  /** How long each run lasts, in virtual time; default `'10s'`, or `'20s'` with `stop`. */
   readonly duration?: string;
   /**
    * The seed of the first run; the next ones follow. Left out: SCHISM_SEED, or another each time.
@@ -88,6 +91,7 @@ export interface CheckedOptions {
   readonly always: Readonly<Record<string, Rule>>;
   readonly eventually: Readonly<Record<string, Rule>>;
   readonly consistency: z.output<typeof consistencyRequirement>;
+  readonly skip: readonly string[];
   /** Null: the default. */
   readonly timeMs: number | null;
   readonly runs: number;
@@ -114,9 +118,10 @@ const schema = z.strictObject({
   always: rules,
   eventually: rules,
   consistency: consistencyRequirement.default('linearizable'),
+  skip: z.array(z.string()).default([]),
   time: duration.optional(),
   runs: z.int().min(1).default(Number.MAX_SAFE_INTEGER),
-  duration: duration.default(10_000_000),
+  duration: duration.optional(),
   seed: z.int().min(0).max(Number.MAX_SAFE_INTEGER).optional(),
   strategy: z.enum(strategiesWithinModel).default('portfolio'),
   signal: z.instanceof(AbortSignal).optional(),
@@ -139,10 +144,16 @@ export function readOptions(options: unknown, folder: string): CheckedOptions {
     written: eachProgram(asWritten, withWord) as CheckedOptions['written'],
     programs: eachProgram(read.data.programs, withWord),
     timeMs: time === undefined ? null : time / 1000,
-    durationUs,
+    durationUs: durationUs ?? defaultDurationUs(rest.faults),
     seed,
     signal,
   };
+}
+
+/** A process that is stopped has 10 s to exit, so a run has to last longer than that. */
+function defaultDurationUs(faults: StatedFaults): number {
+  const hasStop = Array.isArray(faults) ? faults.includes('stop') : Boolean(faults.stop);
+  return hasStop ? 20_000_000 : 10_000_000;
 }
 
 /** Checked even when the programs have mistakes, as far as their names can be read. */

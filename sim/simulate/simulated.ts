@@ -2,11 +2,11 @@
 import { randomInt } from 'node:crypto';
 import { dirname, relative } from 'node:path';
 import { recordedHistory } from '../../invariants/history/index.ts';
-import { EndlessError, ModuleError } from '../engine/index.ts';
+import { EndlessError, ModuleError, NotSimulatedError } from '../engine/index.ts';
 import { RunError } from '../io/index.ts';
 import { find, integerSeed } from '../pipeline/index.ts';
 import { catalogue, movedText, withCluster } from '../registry/index.ts';
-import { openRepeatable, subjectOf, type Subject } from '../run/index.ts';
+import { openRepeatable, trySubject, type Subject } from '../run/index.ts';
 import { writeYaml } from '../scenario/index.ts';
 import { count } from '../story/index.ts';
 import { formatDuration } from '../values/index.ts';
@@ -79,9 +79,10 @@ function defaultTimeMs(loadingMs: number): number {
 function withSeed(error: unknown): never {
   if (!(error instanceof RunError)) throw error;
   const { cause, message } = error;
-  if (!(cause instanceof ModuleError || cause instanceof EndlessError)) throw error;
+  if (!(cause instanceof ModuleError || cause instanceof NotSimulatedError)) throw error;
   const seed = /\(seed (\d+)\)$/.exec(message)?.[1] ?? '';
-  const failed = `${cause.message}\n\n${againText(seed)}`;
+  const isLimit = cause instanceof NotSimulatedError && !(cause instanceof EndlessError);
+  const failed = `${isLimit ? 'inconclusive: ' : ''}${cause.message}\n\n${againText(seed)}`;
   throw new SimulationError(failed, { cause: cause.cause });
 }
 
@@ -109,10 +110,15 @@ async function scenarioOf(
     consistency_requirement: consistency,
     duration: formatDuration(durationUs),
     allowed_faults: faults,
+    ...(options.skip.length > 0 && { skip: options.skip }),
   };
   const text = movedText(writeYaml(scenario), folder, '.');
-  const open = async () =>
-    subjectOf(text, 'scenario.yaml', await withCluster(cluster, catalogue).catch(refused));
+  const open = async () => {
+    const known = await withCluster(cluster, catalogue).catch(refused);
+    const subject = trySubject(text, 'scenario.yaml', known);
+    if (typeof subject === 'string') throw new SimulationError(subject);
+    return subject;
+  };
   // A seed is worth something only if programs do the same when they are given the same.
   const opened = await openRepeatable(await open(), open).catch((error: unknown) => {
     if (!(error instanceof ModuleError)) throw error;

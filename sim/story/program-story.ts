@@ -5,6 +5,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { AnyMessage, EventRecord, FaultAction, LogEvent } from '../engine/index.ts';
 import { EventKind, type SendRecord, type Violation, type World } from '../engine/index.ts';
+import { OPERATIONS_END } from '../engine/index.ts';
 import { faultText, list, ms, verb } from '../faults/index.ts';
 import type { ProgramState } from '../programs/index.ts';
 import type { RunObserver } from '../trace/index.ts';
@@ -213,7 +214,8 @@ const isRunning = ({ process, ended }: Seen = DOWN): boolean => process !== null
 
 /** These rules are checked when the run is over: what they miss ended long before. */
 const isHang = ({ invariant }: Violation): boolean =>
-  invariant.startsWith('eventually/') || invariant === 'programs/comes-back';
+  invariant.startsWith('eventually/') ||
+  ['programs/comes-back', OPERATIONS_END].includes(invariant);
 
 function overview(lines: readonly Line[]): Set<Line> {
   const isMajor = ({ kind }: Line) => kind === 'fault' || kind === 'process';

@@ -1,5 +1,6 @@
 /** Bounded liveness: once faults are over, the cluster decides again before long. */
 import type { Fact, Invariant, NodeId, WorldView } from '../../../sim/engine/index.ts';
+import { timeoutsMs } from '../../../sim/engine/index.ts';
 import type { MultiPaxosState } from '../state.ts';
 import { nodeIdOf, ProgressMonitor, type Mark, type Progress } from '../../../invariants/index.ts';
 import { acceptQuorumOf, ballotText, optionsOf, stateOf } from './cluster.ts';
@@ -25,7 +26,7 @@ export const liveness = livenessWithin(defaultElectionTimeouts);
 
 function progressWithin(electionTimeouts: number): Progress {
   return {
-    boundMs: (world) => electionTimeouts * optionsOf(world).electionTimeoutMaxMs,
+    boundMs: (world) => timeoutsMs(world, electionTimeouts, optionsOf(world).electionTimeoutMaxMs),
     markOf: (world, node) => {
       const state = stateOf(world, node);
       const leads = state?.role === 'leader' ? state.ballot : 0;

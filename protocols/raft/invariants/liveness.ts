@@ -1,5 +1,6 @@
 /** Bounded liveness: once faults are over, the cluster works again before long. */
 import type { Fact, Invariant, WorldView } from '../../../sim/engine/index.ts';
+import { timeoutsMs } from '../../../sim/engine/index.ts';
 import type { ConfigurationAt } from '../membership/configuration.ts';
 import type { RaftOptions } from '../options.ts';
 import type { RaftState } from '../state.ts';
@@ -27,7 +28,7 @@ export const liveness = livenessWithin(defaultElectionTimeouts);
 
 function progressWithin(electionTimeouts: number): Progress {
   return {
-    boundMs: ({ options }) => electionTimeouts * (options as RaftOptions).electionTimeoutMaxMs,
+    boundMs: (world) => timeoutsMs(world, electionTimeouts, (world.options as RaftOptions).electionTimeoutMaxMs),
     markOf: (world, node) => {
       const state = raftState(world, node);
       return { leads: ledTerm(state), last: state?.log.lastIndex ?? 0 };

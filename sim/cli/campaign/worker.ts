@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import { CampaignError, checkCode } from '../../campaign/index.ts';
 import type { Job, Manifest, Target, WorkerReply } from '../../campaign/index.ts';
-import { EndlessError, ModuleError } from '../../engine/index.ts';
+import { NotSimulatedError, ModuleError } from '../../engine/index.ts';
 import { openScenario, type Subject } from '../../run/index.ts';
 import { catalogue } from '../../registry/index.ts';
 import { formatProblems } from '../../scenario/index.ts';
@@ -45,7 +45,7 @@ async function answer(manifest: Manifest, job: Job): Promise<WorkerReply> {
     const error = thrown instanceof RunError ? thrown.cause : thrown;
     const why = error instanceof Error ? error.message : String(error);
     if (error instanceof CampaignError) return { type: 'refused', why };
-    const isTheirs = error instanceof ModuleError || error instanceof EndlessError;
+    const isTheirs = error instanceof ModuleError || error instanceof NotSimulatedError;
     return { type: 'lost', why, isOurs: !isTheirs };
   }
 }

@@ -34,6 +34,7 @@ export function createBuiltins(it: Running): Builtins {
     files: new Map(),
     main: undefined,
     isLoadingPackage: false,
+    refused: null,
     patches: new Map(),
     changes: 0,
     releases: [],

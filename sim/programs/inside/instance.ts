@@ -182,7 +182,9 @@ export class Instance extends Machine implements Running {
     } catch {
       // It ends already; what its last words say changes nothing.
     }
-    this.hangUp({ ...end, code: Number(process.exitCode) });
+    const { refused } = this.own;
+    const isRefused = refused !== null && end.error?.includes(refused) === true;
+    this.hangUp({ ...end, code: Number(process.exitCode), ...(isRefused && { refused }) });
   }
   /** The process is gone; the machine lives on, and closes its connections. */
   hangUp(end: End): void {

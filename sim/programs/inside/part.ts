@@ -41,6 +41,8 @@ export interface End {
   readonly code: number;
   /** The stack of the error that nobody caught. */
   readonly error?: string;
+  /** The error is this refusal of the simulation's, and no bug of the program. */
+  readonly refused?: string;
   /** It had nothing left to do. */
   readonly isDone?: true;
 }

@@ -9,7 +9,7 @@ import { running, turn } from '../turn.ts';
 import type { Builtins } from './running.ts';
 import { fsModule } from './fs/index.ts';
 import { overlay } from './overlay.ts';
-import { refusal } from './refusal.ts';
+import { quietRefusal, refusal } from './refusal.ts';
 import type { Call } from './timer-queue.ts';
 
 const host = process;
@@ -91,7 +91,7 @@ const common: Record<PropertyKey, unknown> = {
   },
   // Packages try this one, and do without.
   binding() {
-    throw new Error('process.binding is not simulated: use the modules of Node');
+    throw quietRefusal('process.binding is not simulated: use the modules of Node');
   },
   dlopen: refuse('dlopen'),
   setUncaughtExceptionCaptureCallback: refuse('setUncaughtExceptionCaptureCallback'),

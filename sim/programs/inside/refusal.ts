@@ -12,5 +12,11 @@ export function advise(sentence: string): void {
 export function refusal(sentence: string): Error {
   // While they load, packages try what they can do without: a native add-on, for one.
   if (!running().own.isLoadingPackage) advise(sentence);
+  return quietRefusal(sentence);
+}
+
+/** If this error ends the process, the run is inconclusive. */
+export function quietRefusal(sentence: string): Error {
+  running().own.refused = sentence;
   return new Error(sentence);
 }

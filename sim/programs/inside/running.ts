@@ -134,6 +134,8 @@ export interface Builtins {
   readonly files: Map<Source, Module>;
   main: Module | undefined;
   isLoadingPackage: boolean;
+  /** The message of the last call that the simulation refused. */
+  refused: string | null;
   /** What it has put on modules of Node, and how often it changed anything that is overlaid. */
   readonly patches: Map<object, Record<PropertyKey, unknown>>;
   changes: number;

@@ -101,6 +101,10 @@ export const scenarioSchema = z
       .min(1)
       .optional()
       .describe('Ids of what is checked after every event. Left out: all of the protocol.'),
+    skip: z
+      .array(z.string())
+      .optional()
+      .describe('Ids of invariants that are not checked, such as `programs/no-uncaught-error`.'),
     expect: z
       .union(
         [

@@ -1,5 +1,6 @@
 /** What the strategies `timelines` and `aimed` share: timed runs as long as the scenario says. */
 import { endingIn, isEventual, run, timed, type World } from '../../engine/index.ts';
+import { LEAST_HANG_US, OPERATIONS_END } from '../../engine/index.ts';
 import type { Draw, FaultModel, FaultName, TimedFault } from '../../faults/index.ts';
 import { pick } from '../../faults/index.ts';
 import type { Arm, Played, SearchContext, Watch } from '../arm.ts';
@@ -78,14 +79,16 @@ function settingOf(context: SearchContext): Setting {
   const { protocol, clients, config, nodeIds } = world;
   const hasPut = clients.length === 0 && (protocol.takesPuts ?? !isLeaderless(world));
   const node = isLeaderless(world) ? '{any}' : '{leader}';
+  const lengths = scope.timed ?? { durationUs: config.lastsUs ?? 10_000_000, maxEvents: 100_000 };
+  const mayHang = (id: string) => id === OPERATIONS_END && lengths.durationUs > LEAST_HANG_US;
   const setting: Setting = {
     model: scope.faults ?? asynchronousModel(world),
     nodes: nodeIds,
-    ...(scope.timed ?? { durationUs: config.lastsUs ?? 10_000_000, maxEvents: 100_000 }),
+    ...lengths,
     // `programs/comes-back` needs only a second, and every program has it.
     needsEnd:
       config.invariants.some(isEventual) ||
-      endingIn(world).some((id) => !id.startsWith('programs/')),
+      endingIn(world).some((id) => !id.startsWith('programs/') || mayHang(id)),
     drawRequests(withinUs, draw) {
       if (!hasPut && scope.requests.length === 0) return [];
       return Array.from({ length: 2 * scope.operations }, (_, value) => {

@@ -4,6 +4,7 @@
  */
 import fs from 'node:fs';
 import { promisify } from 'node:util';
+import { quietRefusal } from '../refusal.ts';
 import { setImmediate } from '../timers.ts';
 import { calls } from './calls.ts';
 import * as files from './files.ts';
@@ -62,7 +63,7 @@ const exists = (given: PathLike, callback: (there: boolean) => void) =>
   void setImmediate(() => callback(existsSync(given)));
 
 const refuse = (name: string) => () => {
-  throw new Error(`fs.${name} is not simulated`);
+  throw quietRefusal(`fs.${name} is not simulated`);
 };
 
 const module_: Record<string, unknown> = {};

@@ -5,6 +5,7 @@ import { running } from '../../turn.ts';
 import type { Call } from '../timer-queue.ts';
 import { lookUp, networkError, notFound, ownAddress } from '../net/index.ts';
 import { ownerOf } from '../net/names.ts';
+import { quietRefusal } from '../refusal.ts';
 import type { Datagram } from '../part.ts';
 
 type Sent = (error: Error | null, bytes?: number) => void;
@@ -96,7 +97,7 @@ class Socket extends EventEmitter {
   setMulticastTTL(): void {}
   setMulticastLoopback(): void {}
   addMembership(): never {
-    throw new Error('multicast is not simulated: send to each node by its name');
+    throw quietRefusal('multicast is not simulated: send to each node by its name');
   }
 }
 

@@ -1,7 +1,11 @@
 /** From a client's words to the answer: what may run now, and who hears of it. */
+import { observe } from '../../observe.ts';
 import type { Client } from './client.ts';
 import type { Call, Command, Server } from './server.ts';
 import { errorReply, nothing, Refusal, status, type Reply } from './reply.ts';
+
+/** Commands of Redis and its modules. "Unknown command" would blame the client for our gap. */
+const MISSING = /^(?:fcall|function$|lcs$|geo(?:add|dist|hash|pos|radius|search)|(?:json|ft)\.)/;
 
 /** What a client with few rights may still say. */
 const withoutPassword = new Set(['auth', 'hello', 'quit', 'reset']);
@@ -57,6 +61,9 @@ export function findCommand(server: Server, name: string, args: readonly string[
   const { commands } = server;
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
   if (command === undefined) {
+    if (MISSING.test(name)) {
+      observe({ notSimulated: `the Redis command ${name.toUpperCase()} is not simulated` });
+    }
     const rest = args.slice(1).map((arg) => `'${arg.slice(0, 128)}' `);
     const shown = rest.join('').slice(0, 128);
     const called = (args[0] ?? '').slice(0, 128);

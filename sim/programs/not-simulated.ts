@@ -1,0 +1,28 @@
+/** Ends a run that has reached a limit of Schism, before any invariant can blame a program. */
+import { NotSimulatedError } from '../engine/index.ts';
+import type { End } from './inside/part.ts';
+import type { Life } from './life.ts';
+
+/** A stand-in may also end as its service does, on a full disk. These errors are our bugs. */
+const BUG = /^(?:Type|Range|Reference)Error\b.*/;
+
+interface Process {
+  readonly life: Life;
+  readonly shown: Readonly<Record<string, unknown>>;
+}
+
+export function checkSimulated({ life, shown }: Process, end: End | null, node: string): void {
+  if (end?.refused !== undefined) {
+    throw new NotSimulatedError(`${node} needs what Schism does not simulate: ${end.refused}`);
+  }
+  if (life.isUserCode) return;
+  const { notSimulated } = shown;
+  if (typeof notSimulated === 'string') {
+    throw new NotSimulatedError(`${node}: ${notSimulated}; use other commands in this test`);
+  }
+  const [bug] = BUG.exec(end?.error ?? '') ?? [];
+  if (bug === undefined) return;
+  throw new NotSimulatedError(
+    `the stand-in ${node} crashed (${bug}); this is a bug of Schism, please report it`,
+  );
+}

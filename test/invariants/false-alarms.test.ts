@@ -1,0 +1,25 @@
+/** Correct protocols are not blamed for what they do not promise. */
+import { expect, test } from 'vitest';
+import { catalogue } from '../../sim/registry/index.ts';
+import { subjectOf } from '../../sim/run/index.ts';
+import { runScenario } from '../../sim/trace/index.ts';
+
+function run(scenario: object) {
+  const all = { name: 'test', cluster_config: { nodes: 4 }, duration: '20s', ...scenario };
+  return runScenario(subjectOf(JSON.stringify(all), 'test.yaml', catalogue).prepare('1'), {});
+}
+
+test.each(['raft', 'multi-paxos', 'pbft'])('%s owes no progress at 95 %% loss', (protocol) => {
+  const workload = { clients: 1, operations: 'register' };
+  const { verdicts } = run({ protocol, workload, network_assumptions: { loss: 0.95 } });
+  expect(verdicts.find(({ id }) => id === `${protocol}/liveness`)?.outcome).toBe('unknown');
+});
+
+test('raft owes no progress when a round trip outlasts its election timeout', () => {
+  const { violation } = run({
+    protocol: 'raft',
+    options: { election_timeout_ms: [150, 300] },
+    network_assumptions: { latency_ms: 2000 },
+  });
+  expect(violation).toBe(null);
+});

@@ -1,0 +1,65 @@
+/** Hangs have verdicts of their own, and limits of Schism have none. */
+import { expect, test } from 'vitest';
+import { always } from '../../sim/programs/judges.ts';
+import type { WorldView } from '../../sim/engine/index.ts';
+import { runPrograms } from './run-programs.ts';
+
+const observe = new URL('../../sim/programs/observe.ts', import.meta.url).pathname;
+const calling = (type: string, ms: number) => `
+  import { operation } from '${observe}';
+  setInterval(() => {}, 1000);
+  await operation('${type}', 'x', () => new Promise((done) => setTimeout(done, ${ms}, null)));`;
+const long = { duration: '30s' };
+
+test('an operation that never ends is named', async () => {
+  const { violation } = await runPrograms({ one: calling('read', 1e6) }, long);
+  expect(violation).toBe(`one's operation {"type":"read","key":"x"} is still open after 30000 ms`);
+});
+
+test.each([
+  ['is slow', calling('read', 25_000), {}],
+  ['may block', calling('dequeue', 1e6), {}],
+  ['had a late fault', calling('read', 1e6), { faults: [{ at: '24s', pause: 'one', for: '1s' }] }],
+  ['is skipped', calling('read', 1e6), { skip: ['programs/operations-end'] }],
+])('an operation that %s is no hang', async (_why, one, rest) => {
+  expect((await runPrograms({ one }, { ...long, ...rest })).violation).toBe(null);
+});
+
+test('skip refuses an unknown id', async () => {
+  const run = runPrograms({ one: '' }, { skip: ['programs/stop-in-time'] });
+  await expect(run).rejects.toThrow('programs/stops-in-time');
+});
+
+const stop = { at: '1s', stop: { nodes: 'one', grace_ms: 2000 } };
+test.each([
+  [2500, [stop], 'one did not exit within 2000 ms of SIGTERM, and had to be killed'],
+  [1500, [stop], null],
+  [1500, [stop, { at: '2s', pause: 'one', for: '2s' }], null],
+  [2500, [stop, { at: '2s', kill: 'one' }], null],
+])('a shutdown of %i ms under %j', async (ms, faults, violation) => {
+  const one = `setInterval(() => {}, 1000);
+    process.on('SIGTERM', () => setTimeout(() => process.exit(0), ${ms}));`;
+  expect((await runPrograms({ one }, { faults })).violation).toBe(violation);
+});
+
+test('a rule that reads the clock is asked again though no state has changed', () => {
+  const at = (now: number) =>
+    ({ nodes: [], now, lastFaultAt: 1000, faultsPending: 0 }) as unknown as WorldView;
+  const [rule] = always({ soon: (_, { sinceFaultMs }) => sinceFaultMs < 5 || 'late' }, []);
+  const down = (now: number) => ({ ...at(now), nodes: [{ id: 'a', state: null }] }) as never;
+  const monitor = rule?.create(at(0));
+  expect(monitor?.afterEvent(down(5999), 0)).toBe(null);
+  expect(monitor?.atStop?.(down(6000))?.message).toBe('late');
+});
+
+test.each([
+  ["(await import('node:child_process')).spawn('true')", 'child_process.spawn cannot run'],
+  ["setTimeout(() => process.binding('fs'), 100)", 'process.binding is not simulated'],
+  ["(await import('net')).connect(6379, 'db').write('LCS a b\\r\\n')", 'LCS is not simulated'],
+])('%s is a limit of Schism', async (one, words) => {
+  const programs = { db: { run: 'redis' }, one: { run: './one.ts' } };
+  await expect(runPrograms({ one: `${one}; export {};` }, { programs })).rejects.toMatchObject({
+    name: 'NotSimulatedError',
+    message: expect.stringContaining(words) as string,
+  });
+});
