@@ -1,5 +1,5 @@
 /** Eventual properties: what must be true once nobody has done or broken anything for a while. */
-import { lossFactor, type Finding, type Monitor, type WorldView } from '../sim/engine/index.ts';
+import type { Finding, Monitor, WorldView } from '../sim/engine/index.ts';
 
 export interface Settling {
   /** Differs from before when the node with this state has begun something new; O(1). */
@@ -34,7 +34,7 @@ export class Settled implements Monitor {
 
   atStop(world: WorldView): Finding | null {
     const since = Math.max(this.activeAt, world.lastFaultAt);
-    const settleUs = this.settling.settleMs(world.options) * 1000 * lossFactor(world);
+    const settleUs = this.settling.settleMs(world.options) * 1000 * (world.network?.lossFactor ?? 1);
     const isQuiet = world.faultsPending === 0 && world.now >= since + settleUs;
     if (!isQuiet || world.nodes.some(({ status }) => status !== 'up')) return null;
     this.judged = true;

@@ -10,4 +10,12 @@ export {
   setAlonePackages,
   takeSharedPackages,
 } from '../programs/index.ts';
-export type { Cluster, Programs, ProgramState, Rule, Rules, RuleTime, Shown } from '../programs/index.ts';
+export type {
+  Cluster,
+  Programs,
+  ProgramState,
+  Rule,
+  Rules,
+  RuleTime,
+  Shown,
+} from '../programs/index.ts';

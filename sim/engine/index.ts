@@ -96,7 +96,7 @@ export type {
 } from './protocol.ts';
 export { run, runPrefix } from './run.ts';
 export type { EndReason, Limits, PrefixFailure, PrefixStep, RunResult } from './run.ts';
-export { LEAST_HANG_US, lossFactor, OPERATIONS_END, timeoutsMs } from './bounds.ts';
+export { LEAST_HANG_US, OPERATIONS_END } from './bounds.ts';
 export { EndlessError, NotSimulatedError, takeSteps } from './steps.ts';
 export { endingIn } from './verdict.ts';
 export type { NodeStatus, NodeView, Observer, SendRecord, WorldView } from './view.ts';

@@ -30,6 +30,13 @@ export interface WorldView {
   isSigned(signature: Signature, payload: Plain): boolean;
   /** Who asks what, and who takes it down; null: nobody. */
   readonly clientsConfig: ClientsConfig | null;
+  /** Its steady loss and latency; a view that is made by hand may have none. */
+  readonly network?: {
+    /** How many times longer progress takes under the loss; Infinity when nothing arrives. */
+    readonly lossFactor: number;
+    /** Between the most distant regions. */
+    readonly roundTripUs: number;
+  };
   /** Microseconds of virtual time. */
   readonly now: number;
   /** The index of the event that is happening, or of the last one; -1 before the first. */

@@ -1,6 +1,5 @@
 /** Bounded liveness for any protocol with a log and a leader, seen only through `observe()`. */
 import type { Fact, FaultAction, Finding, Invariant, Monitor, World } from '../engine/index.ts';
-import { lossFactor } from '../engine/index.ts';
 import { decidersOf } from './electorate.ts';
 import type { Fault, RequestFault } from './fault.ts';
 import { observe } from './nodes.ts';
@@ -70,7 +69,7 @@ class CoreProgress implements Monitor {
   }
 
   atStop(world: World): Finding | null {
-    if (this.unanswered < PROBES * lossFactor(world) || world.now < this.deadline) return null;
+    if (this.unanswered < PROBES * world.network.lossFactor || world.now < this.deadline) return null;
     if (world.faultsPending > 0) return null;
     const running = world.nodes.filter(({ status }) => status === 'up').map(({ index }) => index);
     if (!decidersOf(world)(running)) return null;

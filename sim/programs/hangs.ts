@@ -1,9 +1,9 @@
 /** Built-in checks for programs that hang: in a call, or in their shutdown. */
 import type { Finding, Invariant, Monitor, NodeView, World } from '../engine/index.ts';
-import { LEAST_HANG_US, lossFactor, OPERATIONS_END, type Plain } from '../engine/index.ts';
-import { ms, type Fault } from '../faults/index.ts';
+import { LEAST_HANG_US, OPERATIONS_END, type Plain } from '../engine/index.ts';
 import type { ProgramState } from './protocol.ts';
 
+const ms = (us: number) => `${Math.round(us / 1000)} ms`;
 const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
 
 /** A paused node or a faulty link is a good reason for any program to wait. */
@@ -66,7 +66,7 @@ class OpenOperations implements Monitor {
       return oldest ? [{ node: node.id, ...oldest }] : [];
     });
     // It grows with the run, so that a longer duration gives long timeouts their time.
-    const boundUs = Math.max(LEAST_HANG_US * lossFactor(world), now / 3);
+    const boundUs = Math.max(LEAST_HANG_US * world.network.lossFactor, now / 3);
     const isCalm = faultsPending === 0 && !isHeldUp(world) && nodes.every((one) => one.state);
     const hadTime = isCalm && now - lastFaultAt >= boundUs;
     this.judged = hadTime || waiting.length === 0;
@@ -148,7 +148,7 @@ class Shutdowns implements Monitor {
 
 /** A grace period that the `for` of a timeline has cut short is no promise of the program's. */
 function grantedUs(world: World): number {
-  const fault = world.lastFault as (Fault & { readonly forUs?: number }) | null;
+  const fault = world.lastFault as { kind: string; graceUs: number; forUs?: number } | null;
   if (fault?.kind !== 'stop' || isHeldUp(world)) return Infinity;
   const { graceUs, forUs } = fault;
   return graceUs === 0 || (graceUs === forUs && graceUs < LEAST_HANG_US) ? Infinity : graceUs;

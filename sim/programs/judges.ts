@@ -22,7 +22,12 @@ export type Rules = Readonly<Record<string, Rule>>;
 const SOURCE = 'the rules of the scenario';
 
 /** A rule that returns nothing has forgotten to: that says nothing about the programs. */
-function ask(rule: Rule, world: WorldView, names: readonly string[], time: RuleTime): boolean | string {
+function ask(
+  rule: Rule,
+  world: WorldView,
+  names: readonly string[],
+  time: RuleTime,
+): boolean | string {
   let said: unknown;
   try {
     said = rule(seen(world, names), time);

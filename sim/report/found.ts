@@ -65,7 +65,7 @@ export function shrinkText(reported: Reported): string {
     violation.invariant.startsWith('eventually/') &&
       'If the programs wait for long timeouts, raise `duration`',
     violation.invariant === OPERATIONS_END &&
-      `If the call may take this long, raise \`duration\` or set skip: ['${OPERATIONS_END}']`,
+      `If the call may take this long, raise \`duration\` or \`skip\` ${OPERATIONS_END}`,
     kept === null && 'No trace: no scenario repeats this run',
   ];
   return lines.map((line) => (line ? `  ${line}\n` : '')).join('');

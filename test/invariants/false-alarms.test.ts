@@ -1,8 +1,13 @@
 /** Correct protocols are not blamed for what they do not promise. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { catalogue } from '../../sim/registry/index.ts';
 import { subjectOf } from '../../sim/run/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
+import { cli, temporaryFolder } from '../cli/harness.ts';
+
+const folder = temporaryFolder();
 
 function run(scenario: object) {
   const all = { name: 'test', cluster_config: { nodes: 4 }, duration: '20s', ...scenario };
@@ -22,4 +27,13 @@ test('raft owes no progress when a round trip outlasts its election timeout', ()
     network_assumptions: { latency_ms: 2000 },
   });
   expect(violation).toBe(null);
+});
+
+test('the report says that raft does not promise to tolerate lies', async () => {
+  const file = join(folder, 'lies.yaml');
+  const faults = [{ at: '1ms', byzantine: { nodes: 'n3', behaviours: ['corrupt'] } }];
+  const scenario = { name: 'lies', protocol: 'raft', cluster_config: { nodes: 4 }, faults };
+  writeFileSync(file, JSON.stringify({ ...scenario, network_assumptions: { byzantine: true } }));
+  const { out } = await cli(['run', file, '--seed', '1', '--no-trace', '--no-html']);
+  expect(out).toContain('raft does not promise to tolerate Byzantine nodes');
 });

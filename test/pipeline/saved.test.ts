@@ -149,6 +149,32 @@ test('stop lets a process finish its shutdown, and finds one that does not', asy
   expect((await clean(worker('quits', 'process.exit(0)'))).message).toContain('receives SIGTERM');
 });
 
+test('a process that ignores SIGTERM fails its test, unless that check is skipped', async () => {
+  const deaf = program('deaf', "setInterval(() => {}, 1000); process.on('SIGTERM', () => {});");
+  const options = { programs: { deaf }, faults: ['stop'], duration: '20s' } as const;
+  const { message, scenario } = await failure(options);
+  expect(message).toContain('deaf did not exit within 10000 ms of SIGTERM');
+  expect((await cli(['run', scenario, ...out])).out).toContain('programs/stops-in-time');
+  expect((await failure({ ...options, skip: ['programs/stops-in-time'] })).message).toBe('passed');
+  expect((await failure({ ...options, skip: ['stops'] })).message).toContain('no invariant');
+});
+
+test('a call that never returns is reported with its line', async () => {
+  const stuck = program(
+    'stuck',
+    `import { operation } from 'schism/observe'; setInterval(() => {}, 1000);
+    await operation('read', 'x', () => new Promise(() => {}));`,
+  );
+  const { message } = await failure({ programs: { stuck }, faults: [], duration: '20s' });
+  expect(message).toMatch(/is still open[^]*waiting at \S*stuck.mjs:2/);
+});
+
+test('a refused module makes a test inconclusive', async () => {
+  const forks = program('forks', "(await import('node:child_process')).fork('x');");
+  const { message } = await failure({ programs: { forks } });
+  expect(message).toMatch(/^inconclusive: forks needs what Schism does not simulate/);
+});
+
 test('timed runs of a search last as long as the scenario says', async () => {
   const late = program('late', 'setTimeout(() => observe({ isLate: true }), 61_000);');
   writeFileSync(join(folder, 'rules.mjs'), 'export const early = ({ late }) => !late[0]?.isLate;');

@@ -1,8 +1,7 @@
 /** Bounded liveness: once faults are over, the cluster decides again before long. */
 import type { Fact, Invariant, NodeId, WorldView } from '../../../sim/engine/index.ts';
-import { timeoutsMs } from '../../../sim/engine/index.ts';
 import type { MultiPaxosState } from '../state.ts';
-import { nodeIdOf, ProgressMonitor, type Mark, type Progress } from '../../../invariants/index.ts';
+import { nodeIdOf, ProgressMonitor, timeoutsMs, type Mark, type Progress } from '../../../invariants/index.ts';
 import { acceptQuorumOf, ballotText, optionsOf, stateOf } from './cluster.ts';
 
 /** In the longest election timeouts without back-off; duelling proposers need a few of them. */

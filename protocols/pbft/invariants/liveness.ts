@@ -1,5 +1,5 @@
 /** Bounded liveness: once faults are over, what waits is executed before long. */
-import { lossFactor, mix, mixNumber } from '../../../sim/engine/index.ts';
+import { mix, mixNumber } from '../../../sim/engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { PbftOptions } from '../options.ts';
 import type { PbftState } from '../state.ts';
@@ -113,7 +113,7 @@ class LivenessMonitor implements Monitor {
     const longest = viewChangeMs << Math.min(12, Math.max(0, ...failures));
     this.since = since;
     const timeoutMs = Math.max(viewChangeMs, LEAST_TIMEOUT_MS);
-    this.deadline = since + (this.timeouts * timeoutMs + 4 * longest) * 1000 * lossFactor(world);
+    this.deadline = since + (this.timeouts * timeoutMs + 4 * longest) * 1000 * (world.network?.lossFactor ?? 1);
   }
 
   private judge(world: WorldView): Finding | null {

@@ -1,10 +1,9 @@
 /** Bounded liveness: once faults are over, the cluster works again before long. */
 import type { Fact, Invariant, WorldView } from '../../../sim/engine/index.ts';
-import { timeoutsMs } from '../../../sim/engine/index.ts';
 import type { ConfigurationAt } from '../membership/configuration.ts';
 import type { RaftOptions } from '../options.ts';
 import type { RaftState } from '../state.ts';
-import { nodeIdOf, ProgressMonitor, type Mark, type Progress } from '../../../invariants/index.ts';
+import { nodeIdOf, ProgressMonitor, timeoutsMs, type Mark, type Progress } from '../../../invariants/index.ts';
 import { ledTerm, raftState } from './cluster.ts';
 
 /** A majority that hears itself elects in one or two; ten leave room for split votes and loss. */
@@ -28,7 +27,8 @@ export const liveness = livenessWithin(defaultElectionTimeouts);
 
 function progressWithin(electionTimeouts: number): Progress {
   return {
-    boundMs: (world) => timeoutsMs(world, electionTimeouts, (world.options as RaftOptions).electionTimeoutMaxMs),
+    boundMs: (world) =>
+      timeoutsMs(world, electionTimeouts, (world.options as RaftOptions).electionTimeoutMaxMs),
     markOf: (world, node) => {
       const state = raftState(world, node);
       return { leads: ledTerm(state), last: state?.log.lastIndex ?? 0 };

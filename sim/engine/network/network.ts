@@ -168,6 +168,17 @@ export class Network {
     return latencyOf(shape, this.medianUs(from, to), spread, draw);
   }
 
+  /** A step of progress takes two round trips, so four messages in a row have to arrive. */
+  get lossFactor(): number {
+    const arrives = 1 - this.config.lossPpm / 1_000_000;
+    return Math.floor(1 / (arrives * arrives * arrives * arrives));
+  }
+
+  get roundTripUs(): number {
+    const { latencyUs, regionLatencyUs } = this.config;
+    return 2 * Math.max(...(regionLatencyUs?.flat() ?? [latencyUs]));
+  }
+
   fork(): Network {
     const copy = new Network(
       this.config,

@@ -154,18 +154,24 @@ function checkInvariants(
   const chosen = chosenIds(sections, entry, catalogue);
   const unknown = (id: string): string | null =>
     known.includes(id) ? null : `there is no invariant "${id}" for ${entry.name}${hint(id, known)}`;
-  const problems = (['invariants', 'skip'] as const).flatMap((key) => (sections[key] ?? []).flatMap((id, i) => {
-    const message = unknown(id);
-    return message === null ? [] : [at([key, i], message)];
-  }));
+  const problems = (['invariants', 'skip'] as const).flatMap((key) =>
+    (sections[key] ?? []).flatMap((id, i) => {
+      const message = unknown(id);
+      return message === null ? [] : [at([key, i], message)];
+    }),
+  );
   if (sections.skip !== undefined && chosen.length === 0) {
     problems.push(at(['skip'], 'nothing is left to check: skip fewer invariants'));
   }
   const { expect } = sections;
   if (typeof expect !== 'object') return problems;
   const expected = Object.keys(expect).flatMap((id) => {
+    const remedy = sections.skip?.includes(id) ? 'remove it from skip' : 'add it to invariants';
     const message =
-      unknown(id) ?? (chosen.includes(id) ? null : `${id} is not checked: ${sections.skip?.includes(id) ? 'remove it from skip' : 'add it to invariants'}`);
+      unknown(id) ??
+      (chosen.includes(id)
+        ? null
+        : `${id} is not checked: ${remedy}`);
     return message === null ? [] : [at(['expect', id], message, 'key')];
   });
   return [...problems, ...expected];
