@@ -34,7 +34,8 @@ export class Settled implements Monitor {
 
   atStop(world: WorldView): Finding | null {
     const since = Math.max(this.activeAt, world.lastFaultAt);
-    const settleUs = this.settling.settleMs(world.options) * 1000 * (world.network?.lossFactor ?? 1);
+    const settleUs =
+      this.settling.settleMs(world.options) * 1000 * (world.network?.lossFactor ?? 1);
     const isQuiet = world.faultsPending === 0 && world.now >= since + settleUs;
     if (!isQuiet || world.nodes.some(({ status }) => status !== 'up')) return null;
     this.judged = true;

@@ -69,7 +69,8 @@ class CoreProgress implements Monitor {
   }
 
   atStop(world: World): Finding | null {
-    if (this.unanswered < PROBES * world.network.lossFactor || world.now < this.deadline) return null;
+    if (this.unanswered < PROBES * world.network.lossFactor || world.now < this.deadline)
+      return null;
     if (world.faultsPending > 0) return null;
     const running = world.nodes.filter(({ status }) => status === 'up').map(({ index }) => index);
     if (!decidersOf(world)(running)) return null;

@@ -14,7 +14,7 @@ function run(scenario: object) {
   return runScenario(subjectOf(JSON.stringify(all), 'test.yaml', catalogue).prepare('1'), {});
 }
 
-test.each(['raft', 'multi-paxos', 'pbft'])('%s owes no progress at 95 %% loss', (protocol) => {
+test.each(['raft', 'multi-paxos', 'pbft'])('%s owes no progress when most is lost', (protocol) => {
   const workload = { clients: 1, operations: 'register' };
   const { verdicts } = run({ protocol, workload, network_assumptions: { loss: 0.95 } });
   expect(verdicts.find(({ id }) => id === `${protocol}/liveness`)?.outcome).toBe('unknown');
@@ -31,8 +31,8 @@ test('raft owes no progress when a round trip outlasts its election timeout', ()
 
 test('the report says that raft does not promise to tolerate lies', async () => {
   const file = join(folder, 'lies.yaml');
-  const faults = [{ at: '1ms', byzantine: { nodes: 'n3', behaviours: ['corrupt'] } }];
-  const scenario = { name: 'lies', protocol: 'raft', cluster_config: { nodes: 4 }, faults };
+  const workload = { clients: 2, operations: 'register' };
+  const scenario = { name: 'lies', protocol: 'raft', cluster_config: { nodes: 4 }, workload };
   writeFileSync(file, JSON.stringify({ ...scenario, network_assumptions: { byzantine: true } }));
   const { out } = await cli(['run', file, '--seed', '1', '--no-trace', '--no-html']);
   expect(out).toContain('raft does not promise to tolerate Byzantine nodes');

@@ -1,7 +1,13 @@
 /** Bounded liveness: once faults are over, the cluster decides again before long. */
 import type { Fact, Invariant, NodeId, WorldView } from '../../../sim/engine/index.ts';
 import type { MultiPaxosState } from '../state.ts';
-import { nodeIdOf, ProgressMonitor, timeoutsMs, type Mark, type Progress } from '../../../invariants/index.ts';
+import {
+  nodeIdOf,
+  ProgressMonitor,
+  timeoutsMs,
+  type Mark,
+  type Progress,
+} from '../../../invariants/index.ts';
 import { acceptQuorumOf, ballotText, optionsOf, stateOf } from './cluster.ts';
 
 /** In the longest election timeouts without back-off; duelling proposers need a few of them. */

@@ -113,7 +113,8 @@ class LivenessMonitor implements Monitor {
     const longest = viewChangeMs << Math.min(12, Math.max(0, ...failures));
     this.since = since;
     const timeoutMs = Math.max(viewChangeMs, LEAST_TIMEOUT_MS);
-    this.deadline = since + (this.timeouts * timeoutMs + 4 * longest) * 1000 * (world.network?.lossFactor ?? 1);
+    this.deadline =
+      since + (this.timeouts * timeoutMs + 4 * longest) * 1000 * (world.network?.lossFactor ?? 1);
   }
 
   private judge(world: WorldView): Finding | null {

@@ -3,7 +3,13 @@ import type { Fact, Invariant, WorldView } from '../../../sim/engine/index.ts';
 import type { ConfigurationAt } from '../membership/configuration.ts';
 import type { RaftOptions } from '../options.ts';
 import type { RaftState } from '../state.ts';
-import { nodeIdOf, ProgressMonitor, timeoutsMs, type Mark, type Progress } from '../../../invariants/index.ts';
+import {
+  nodeIdOf,
+  ProgressMonitor,
+  timeoutsMs,
+  type Mark,
+  type Progress,
+} from '../../../invariants/index.ts';
 import { ledTerm, raftState } from './cluster.ts';
 
 /** A majority that hears itself elects in one or two; ten leave room for split votes and loss. */

@@ -167,11 +167,7 @@ function checkInvariants(
   if (typeof expect !== 'object') return problems;
   const expected = Object.keys(expect).flatMap((id) => {
     const remedy = sections.skip?.includes(id) ? 'remove it from skip' : 'add it to invariants';
-    const message =
-      unknown(id) ??
-      (chosen.includes(id)
-        ? null
-        : `${id} is not checked: ${remedy}`);
+    const message = unknown(id) ?? (chosen.includes(id) ? null : `${id} is not checked: ${remedy}`);
     return message === null ? [] : [at(['expect', id], message, 'key')];
   });
   return [...problems, ...expected];

@@ -104,6 +104,8 @@ function isViolated({ programs, always = {} }: Pair, observed: string): boolean 
   return lines.some((line) => {
     const view = JSON.parse(line) as Shown;
     views[view.id] = [view];
-    return Object.values(always).some((rule) => rule(views, { nowMs: 0, sinceFaultMs: 0 }) !== true);
+    return Object.values(always).some(
+      (rule) => rule(views, { nowMs: 0, sinceFaultMs: 0 }) !== true,
+    );
   });
 }
