@@ -1,0 +1,3 @@
+/** The check for calls that hang, and the time that it needs. A search gives it whole runs. */
+export const OPERATIONS_END = 'programs/operations-end';
+export const LEAST_HANG_US = 10_000_000;

@@ -1,0 +1,39 @@
+/** Correct protocols are not blamed for what they do not promise. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { catalogue } from '../../sim/registry/index.ts';
+import { subjectOf } from '../../sim/run/index.ts';
+import { runScenario } from '../../sim/trace/index.ts';
+import { cli, temporaryFolder } from '../cli/harness.ts';
+
+const folder = temporaryFolder();
+
+function run(scenario: object) {
+  const all = { name: 'test', cluster_config: { nodes: 4 }, duration: '20s', ...scenario };
+  return runScenario(subjectOf(JSON.stringify(all), 'test.yaml', catalogue).prepare('1'), {});
+}
+
+test.each(['raft', 'multi-paxos', 'pbft'])('%s owes no progress when most is lost', (protocol) => {
+  const workload = { clients: 1, operations: 'register' };
+  const { verdicts } = run({ protocol, workload, network_assumptions: { loss: 0.95 } });
+  expect(verdicts.find(({ id }) => id === `${protocol}/liveness`)?.outcome).toBe('unknown');
+});
+
+test('raft owes no progress when a round trip outlasts its election timeout', () => {
+  const { violation } = run({
+    protocol: 'raft',
+    options: { election_timeout_ms: [150, 300] },
+    network_assumptions: { latency_ms: 2000 },
+  });
+  expect(violation).toBe(null);
+});
+
+test('the report says that raft does not promise to tolerate lies', async () => {
+  const file = join(folder, 'lies.yaml');
+  const workload = { clients: 2, operations: 'register' };
+  const scenario = { name: 'lies', protocol: 'raft', cluster_config: { nodes: 4 }, workload };
+  writeFileSync(file, JSON.stringify({ ...scenario, network_assumptions: { byzantine: true } }));
+  const { out } = await cli(['run', file, '--seed', '1', '--no-trace', '--no-html']);
+  expect(out).toContain('raft does not promise to tolerate Byzantine nodes');
+});
