@@ -7,6 +7,7 @@ export type {
   ProgramOptions,
   Searched,
   SearchOptions,
+  Covered,
   Simulated,
   SimulateOptions,
 } from './simulate/index.ts';

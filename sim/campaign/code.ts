@@ -53,10 +53,12 @@ export async function checkCode(manifest: Manifest, targets = manifest.targets):
 }
 
 function namedIn(text: string): string[] {
-  const { programs = {}, always, eventually } = programsIn(text) ?? {};
+  const { programs = {}, always, eventually, sometimes } = programsIn(text) ?? {};
   const runs = Object.values(programs).flatMap(({ run, next }) => [run, ...next]);
   const files = runs.filter((run) => run.includes('/'));
-  return [moduleNamedIn(text), always, eventually, ...files].flatMap((name) => name ?? []);
+  return [moduleNamedIn(text), always, eventually, sometimes, ...files].flatMap(
+    (name) => name ?? [],
+  );
 }
 
 /** Notes the files that are loaded. An installed package counts by its package.json alone. */

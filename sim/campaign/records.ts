@@ -1,6 +1,14 @@
 /** What a campaign writes down and sends to other machines: its manifest, jobs and outcomes. */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
+import type { Scenario } from '../scenario/index.ts';
+
+const scenarioParts = z.object({
+  faults: z.array(z.object({})),
+  schedule: z.array(z.unknown()),
+  network_assumptions: z.object({}),
+  cluster_config: z.object({}),
+});
 
 const whole = z.int().min(0);
 const text = z.string();
@@ -19,6 +27,8 @@ const target = z.object({
   probes: z.array(z.object({ id: text, title: text })),
   /** How far a run goes, in words. */
   bounds: text,
+  /** As it was read, for the verdict: its file may be gone by then. Older campaigns have none. */
+  scenario: z.custom<Scenario>((value) => scenarioParts.safeParse(value).success).optional(),
 });
 
 export const manifestSchema = z.object({
@@ -71,6 +81,7 @@ const played = z.object({
   events: whole,
   states: z.array(whole),
   probes: z.record(text, whole),
+  tally: z.record(text, z.number()).optional(),
   failures: z.array(failure),
   cpuMs: z.number(),
 });

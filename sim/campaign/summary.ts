@@ -1,4 +1,5 @@
 /** What the entries of a journal add up to. */
+import { addTally } from '../run/index.ts';
 import { Findings } from './findings.ts';
 import type { Ending, Entry, Job, Lost, Manifest, Played, Target } from './records.ts';
 import { StateSample } from './state-sample.ts';
@@ -17,6 +18,8 @@ export interface Coverage extends Tally {
   readonly states: StateSample;
   /** Those that held at the end of some run: of how many. */
   readonly probes: Map<string, number>;
+  /** What happened in its runs; see `doubtsOf`. */
+  readonly happened: Record<string, number>;
   isRetired: boolean;
 }
 
@@ -53,7 +56,7 @@ export class Summary {
   constructor(manifest: Manifest) {
     this.manifest = manifest;
     for (const target of manifest.targets) {
-      const sets = { arms: new Map(), states: new StateSample(), probes: new Map() };
+      const sets = { arms: new Map(), states: new StateSample(), probes: new Map(), happened: {} };
       this.scenarios.set(target.file, { ...nothing(), ...sets, target, isRetired: false });
     }
   }
@@ -109,6 +112,7 @@ export class Summary {
       tally.cpuMs += played.cpuMs;
       for (const { count } of played.failures) tally.failures += count;
     }
+    addTally(coverage.happened, played.tally ?? {});
     coverage.states.take(played.states, job.level);
     for (const [id, runs] of Object.entries(played.probes)) {
       coverage.probes.set(id, (coverage.probes.get(id) ?? 0) + runs);

@@ -38,6 +38,7 @@ export interface World extends WorldView {
   heldParts: readonly HeldPart[];
   observer: Observer | null;
   counters: Counters;
+  readonly struck: Struck | null;
   draws: Draws;
   watchers: readonly Watcher[];
   violation: Violation | null;
@@ -125,6 +126,12 @@ export interface WorldConfig {
   readonly initialDurable: readonly (object | null)[] | null;
   /** Freezes every message on its way, so that a handler that changes one is found out. */
   readonly careful: boolean;
+}
+
+/** The faults that have happened, the latest first; forks share the earlier ones. */
+interface Struck {
+  readonly action: FaultAction;
+  readonly before: Struck | null;
 }
 
 export interface Counters {

@@ -54,6 +54,7 @@ class Cluster implements World {
   director: Director | null;
   adversary: Adversary | null = null;
   lastFaultAt = 0;
+  struck: World['struck'] = null;
   lastFault: FaultAction | null = null;
   nextLookAt = LOOK_US;
   heldParts: readonly HeldPart[] = [];
@@ -112,6 +113,7 @@ class Cluster implements World {
       this.adversary = parent.adversary?.fork() ?? null;
       this.lastFaultAt = parent.lastFaultAt;
       this.lastFault = parent.lastFault;
+      this.struck = parent.struck;
       this.nextLookAt = parent.nextLookAt;
       this.heldParts = parent.heldParts;
       this.counters = { ...parent.counters, byKind: parent.counters.byKind.slice() };
@@ -275,6 +277,7 @@ class Cluster implements World {
   }
 
   private strike(fault: PendingEvent): void {
+    this.struck = { action: fault.payload as FaultAction, before: this.struck };
     const lives = livesOf(this.nodes);
     const threw = this.handle(fault);
     if (this.heldParts.length > 0) this.transport.retry();

@@ -66,6 +66,17 @@ export class Recorder implements HistorySink {
     );
   }
 
+  /** How many operations have each outcome; cheaper than `history`. Open ones are `info`. */
+  outcomes(): { ok: number; fail: number; info: number } {
+    let [begun, ok, fail] = [0, 0, 0];
+    for (let note = this.last; note !== null; note = note.previous) {
+      if (!note.isEnd) begun++;
+      else if (note.what.type === 'ok') ok++;
+      else if (note.what.type === 'fail') fail++;
+    }
+    return { ok, fail, info: begun - ok - fail };
+  }
+
   /** O(1): past notes are shared. */
   fork(): Recorder {
     return new Recorder(this.last, this.answers);

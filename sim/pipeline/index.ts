@@ -31,6 +31,6 @@ export {
   unsearchable,
   type Target,
 } from './target.ts';
-export { summaryOf } from './summary.ts';
+export { coveredIn, doubtsIn, summaryOf } from './summary.ts';
 export { tuned } from './tuning.ts';
 export { variantWorld } from './variants.ts';

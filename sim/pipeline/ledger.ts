@@ -1,4 +1,5 @@
 /** What a search has seen so far, block by block. */
+import { addTally, type Tally } from '../run/index.ts';
 import type { Account, Exploration, Found } from '../search/index.ts';
 
 export class Ledger {
@@ -9,6 +10,9 @@ export class Ledger {
   readonly states = new Set<number>();
   /** By id of the probe: in how many runs it held at the end. */
   readonly probes = new Map<string, number>();
+  readonly tally: Tally = {};
+  /** The number of runs after the last block that reached a new state. */
+  lastNewAt = 0;
 
   /** Blocks have to come in their order. */
   take(exploration: Exploration): void {
@@ -23,7 +27,10 @@ export class Ledger {
       known.hits += account.hits;
       this.arms.set(name, known);
     }
+    const before = this.states.size;
     for (const state of states) this.states.add(state);
+    if (this.states.size > before) this.lastNewAt = this.runs;
+    addTally(this.tally, exploration.tally ?? {});
     for (const [id, held] of probes) this.probes.set(id, (this.probes.get(id) ?? 0) + held);
   }
 }

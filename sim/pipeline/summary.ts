@@ -1,9 +1,10 @@
 /** The result of a search as data: what `schism search --json` prints and `search()` returns. */
+import { coveredBy, doubtsOf, type Covered } from '../run/index.ts';
 import { blockArmOf } from '../search/index.ts';
 import type { Ledger } from './ledger.ts';
 import { fastCheckPlace, integerSeed, type FastCheckPlace } from './run-seeds.ts';
 import type { Saved } from './save.ts';
-import { searchFor, type Target } from './target.ts';
+import { expectsViolation, hasPrograms, searchFor, type Target } from './target.ts';
 
 interface Result {
   readonly ledger: Ledger;
@@ -26,6 +27,8 @@ export function summaryOf(
     states: ledger.states.size,
     arms: Object.fromEntries(ledger.arms),
     probes: Object.fromEntries(ledger.probes),
+    covered: coveredIn(target, ledger),
+    doubts: saved === null ? doubtsIn(target, ledger) : [],
     fastCheck: placeInFastCheck(target, ledger),
     // A released field: no block is lost, because a dead worker's block is run again.
     lost: [],
@@ -43,6 +46,16 @@ export function summaryOf(
       trace: saved.paths?.trace ?? null,
     },
   };
+}
+
+/** Why a search that found nothing has not passed; empty when it has. */
+export function doubtsIn(target: Target, { runs, tally }: Ledger): string[] {
+  if (!expectsViolation(target)) return doubtsOf(target.subject.scenario, tally);
+  return [`what it expects was not shown in ${runs} runs of seed ${target.seed}`];
+}
+
+export function coveredIn({ subject }: Target, { runs, tally, lastNewAt }: Ledger): Covered {
+  return coveredBy(tally, hasPrograms(subject) ? null : lastNewAt > 0.9 * runs);
 }
 
 /** A run of a strategy that has a whole block depends on its number, which no arbitrary knows. */

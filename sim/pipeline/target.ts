@@ -1,7 +1,7 @@
 /** What is searched: a scenario with its rules and fault model, as worlds for the strategies. */
-import { isEventual, nodeName } from '../engine/index.ts';
-import { historyOf } from '../history/index.ts';
-import { wantsViolation, type Subject } from '../run/index.ts';
+import { isEventual, nodeName, type Invariant } from '../engine/index.ts';
+import { recorderOf } from '../history/index.ts';
+import { tallyRun, wantsViolation, type Subject } from '../run/index.ts';
 import { faultModelOf, mayLie, PROGRAMS } from '../scenario/index.ts';
 import {
   defaultPortfolio,
@@ -70,7 +70,8 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
       begin(tuned(subject, worldSeed), worldSeed, strategy, timeline).world,
     scope: scopeOf(subject, { ...suited, ...scope }),
     portfolio: portfolioFor(portfolio, about),
-    probes: probesOf(subject, about.hasClients),
+    probes: [...probesOf(subject, about.hasClients), ...world.invariants.flatMap(probeOfRule)],
+    count: (ended, tally) => void tallyRun(scenario, ended, tally),
     seed,
   };
 }
@@ -80,11 +81,17 @@ function probesOf(subject: Subject, hasClients: boolean): readonly Probe[] {
   return hasClients ? [...defaultProbes, confirmed] : defaultProbes;
 }
 
+/** A `sometimes` rule is a probe of the user's. */
+function probeOfRule({ id, title }: Invariant): Probe[] {
+  if (!id.startsWith('sometimes/')) return [];
+  return [{ id, title, holds: ({ unjudged }) => !unjudged.includes(id) }];
+}
+
 /** A history without a success is linearizable, whatever the nodes do. */
 const confirmed: Probe = {
   id: 'confirmed',
   title: 'an operation of a client succeeds',
-  holds: (world) => historyOf(world).some(({ outcome }) => outcome === 'ok'),
+  holds: (world) => (recorderOf(world)?.outcomes().ok ?? 0) > 0,
 };
 
 /** What may go wrong with messages where silence means a crash: nothing. */

@@ -7,7 +7,7 @@ import type { Invariant } from '../engine/index.ts';
 import { hostNames, PROGRAMS } from '../scenario/index.ts';
 import type { ProgramConfig, ProgramsConfig, ProtocolEntry } from '../scenario/index.ts';
 import { makeReady, type Ready } from './host.ts';
-import { always, eventually, type Rules } from './judges.ts';
+import { always, eventually, sometimes, type Rules } from './judges.ts';
 import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
 import { hostsOf, programsProtocol, type Seat } from './protocol.ts';
 import { missingPeer } from './stand-ins/peers.ts';
@@ -19,6 +19,7 @@ export interface Cluster {
   readonly folder: string;
   readonly always: Rules;
   readonly eventually: Rules;
+  readonly sometimes?: Rules;
   /** Judges what programs record of what they saw as clients. */
   readonly histories: Invariant;
 }
@@ -102,6 +103,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     invariants: [
       ...always(cluster.always, names),
       ...eventually(cluster.eventually, names),
+      ...sometimes(cluster.sometimes ?? {}, names),
       endsWell,
       misusesNothing,
       comesBack,

@@ -2,6 +2,7 @@
 import { finish, hashPlain } from '../engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, NodeView, WorldView } from '../engine/index.ts';
 import type { ProgramState } from './protocol.ts';
+import { valuesMissed } from './values-read.ts';
 
 /** What one running node shows by `observe`, and its host name as `id`. */
 export type Shown = { readonly id: string } & Readonly<Record<string, unknown>>;
@@ -49,6 +50,8 @@ function seen(world: WorldView, names: readonly string[]): Programs {
 class Memory {
   private shown: readonly unknown[] = [];
   private since: readonly number[] = [];
+  /** Every `program.field` that was shown in this run. Replaced, never changed: forks share it. */
+  private fields: ReadonlySet<string> = new Set();
 
   /** Whether there is anything new to look at. */
   look(world: WorldView): boolean {
@@ -62,8 +65,20 @@ class Memory {
     this.since = shown.map((one, i) =>
       one === this.shown[i] ? (this.since[i] ?? world.eventIndex) : world.eventIndex,
     );
+    world.nodes.forEach((node, i) => {
+      if (shown[i] === this.shown[i]) return;
+      for (const field of Object.keys(shown[i] ?? {})) {
+        const name = `${stateOf(node)?.program}.${field}`;
+        if (!this.fields.has(name)) this.fields = new Set(this.fields).add(name);
+      }
+    });
     this.shown = shown;
     return true;
+  }
+  /** What was shown, and what the rule reads in vain: another run may show that. */
+  tallied(rule: Rule, programs: Programs): string[] {
+    const missed = valuesMissed(rule, programs).map((name) => `read ${name}`);
+    return [...missed, ...[...this.fields].map((name) => `shown ${name}`)];
   }
   facts(world: WorldView): Fact[] {
     return world.nodes.flatMap(({ id }, i): Fact[] => {
@@ -78,6 +93,7 @@ class Memory {
     const copy = new Memory();
     copy.shown = this.shown;
     copy.since = this.since;
+    copy.fields = this.fields;
     return copy;
   }
   hash(): number {
@@ -92,11 +108,11 @@ function describe(shown: unknown): string {
     .join(', ');
 }
 
-class Always implements Monitor {
-  private readonly title: string;
-  private readonly rule: Rule;
-  private readonly names: readonly string[];
-  private readonly memory: Memory;
+abstract class RuleMonitor {
+  protected readonly title: string;
+  protected readonly rule: Rule;
+  protected readonly names: readonly string[];
+  protected readonly memory: Memory;
 
   constructor(title: string, rule: Rule, names: readonly string[], memory = new Memory()) {
     this.title = title;
@@ -104,6 +120,27 @@ class Always implements Monitor {
     this.names = names;
     this.memory = memory;
   }
+  tallied(world: WorldView): string[] {
+    return this.memory.tallied(this.rule, seen(world, this.names));
+  }
+}
+
+/** It is never violated: it counts as tested once it was true. */
+class Sometimes extends RuleMonitor implements Monitor {
+  judged = false;
+
+  afterEvent(world: WorldView): null {
+    if (this.memory.look(world)) this.judged ||= ask(this.rule, world, this.names) === true;
+    return null;
+  }
+  fork(): Sometimes {
+    const copy = new Sometimes(this.title, this.rule, this.names, this.memory.fork());
+    copy.judged = this.judged;
+    return copy;
+  }
+}
+
+class Always extends RuleMonitor implements Monitor {
   afterEvent(world: WorldView): Finding | null {
     if (!this.memory.look(world)) return null;
     const said = ask(this.rule, world, this.names);
@@ -123,22 +160,12 @@ class Always implements Monitor {
  * It must hold at some moment in the second half of the time after the last fault: before that, a
  * program may still show what was so until the fault.
  */
-class Eventually implements Monitor {
+class Eventually extends RuleMonitor implements Monitor {
   judged = false;
-  private readonly title: string;
-  private readonly rule: Rule;
-  private readonly names: readonly string[];
-  private readonly memory: Memory;
   /** When it last ceased to hold. */
   private heldUntil = -1;
   private said: boolean | string = false;
 
-  constructor(title: string, rule: Rule, names: readonly string[], memory = new Memory()) {
-    this.title = title;
-    this.rule = rule;
-    this.names = names;
-    this.memory = memory;
-  }
   afterEvent(world: WorldView): null {
     if (!this.memory.look(world)) return null;
     if (this.said === true) this.heldUntil = world.now;
@@ -178,7 +205,7 @@ const slug = (title: string) =>
     .replace(/^-|-$/g, '');
 
 /** Titles that differ only in their signs, `a < b` and `a > b`, get a number behind their ids. */
-function invariantsOf(kind: string, Judge: typeof Always | typeof Eventually) {
+function invariantsOf(kind: string, Judge: typeof Always | typeof Eventually | typeof Sometimes) {
   return (rules: Rules, names: readonly string[]): Invariant[] => {
     const taken = new Set<string>();
     return Object.entries(rules).map(([title, rule]) => {
@@ -192,3 +219,4 @@ function invariantsOf(kind: string, Judge: typeof Always | typeof Eventually) {
 }
 export const always = invariantsOf('always', Always);
 export const eventually = invariantsOf('eventually', Eventually);
+export const sometimes = invariantsOf('sometimes', Sometimes);

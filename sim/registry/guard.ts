@@ -209,6 +209,9 @@ function guardedMonitor(module: string, what: string, monitor: Monitor): Monitor
   if (monitor.atEnd !== undefined) {
     guarded.atEnd = (world) => safely(() => verdictOf(monitor.atEnd?.(world) ?? null));
   }
+  if (monitor.tallied !== undefined) {
+    guarded.tallied = (world) => safely(() => monitor.tallied?.(world) ?? []);
+  }
   if (monitor.hash !== undefined) {
     guarded.hash = (place) => safely(() => monitor.hash?.(place) ?? 0);
   }

@@ -44,23 +44,25 @@ export function withEntry(catalogue: Catalogue, entry: ProtocolEntry): Catalogue
 
 /** Programs are bundled, and the rules about them loaded; the runtime is loaded only then. */
 async function withPrograms(
-  { programs, always, eventually, consistency_requirement: level }: ProgramsSection,
+  { programs, always, eventually, sometimes, consistency_requirement: level }: ProgramsSection,
   folder: string,
   catalogue: Catalogue,
 ): Promise<Catalogue> {
   const failed = (why: string) => ({ ...catalogue, failures: new Map([[PROGRAMS, why]]) });
   const rules: Record<string, Rules> = {};
-  for (const [name, module] of Object.entries({ always, eventually })) {
+  for (const [name, module] of Object.entries({ always, eventually, sometimes })) {
     const found =
       module === undefined ? {} : await loadRules(name, module, resolve(folder, module));
     if (typeof found === 'string') return failed(found);
     rules[name] = found;
   }
   try {
-    const { always: all = {}, eventually: last = {} } = rules;
+    const { always: all = {}, eventually: last = {}, sometimes: once = {} } = rules;
     const histories = recordedHistory(level);
-    const cluster = { programs, folder, always: all, eventually: last, histories };
-    const modules = [...new Set([always, eventually])].filter((module) => module !== undefined);
+    const cluster = { programs, folder, always: all, eventually: last, sometimes: once, histories };
+    const modules = [...new Set([always, eventually, sometimes])].filter(
+      (module) => module !== undefined,
+    );
     return await withCluster(cluster, catalogue, modules.join(' and ') || undefined);
   } catch (error) {
     if (error instanceof Error && error.name === 'BundleError') {
@@ -117,13 +119,13 @@ function filesIn(text: string): { path: string[]; value: string | string[] }[] {
   if (protocol !== null) return [{ path: ['protocol'], value: protocol }];
   const cluster = programsIn(text);
   if (cluster === null) return [];
-  const { programs, always, eventually } = cluster;
+  const { programs, always, eventually, sometimes } = cluster;
   const isShort = !isWritten(text, ['programs']);
   const named = Object.entries(programs).flatMap(([name, { run, next }]) => [
     { path: isShort ? ['program'] : ['programs', name, 'run'], value: run },
     { path: ['programs', name, 'next'], value: next },
   ]);
-  const rules = Object.entries({ always, eventually }).flatMap(([name, value]) =>
+  const rules = Object.entries({ always, eventually, sometimes }).flatMap(([name, value]) =>
     value === undefined ? [] : [{ path: [name], value }],
   );
   const isRelative = (value: string | string[]) => /^\.{1,2}\//.test(String(value));

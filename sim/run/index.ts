@@ -1,7 +1,11 @@
 /** One scenario, from its text to a verdict. */
+export { coveredBy, coveredRows, type Covered } from './covered.ts';
+export { doubtsOf, missingRules } from './doubts.ts';
+export { addTally, tallyRun, type Tally } from './tally.ts';
 export {
+  doubtsOfRun,
+  endingOf,
   mayViolate,
-  missingRules,
   openIn,
   outcomeOf,
   wantsViolation,

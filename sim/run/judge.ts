@@ -1,6 +1,8 @@
 /** Compares how invariants ended with what a scenario expects of them. */
-import type { Expectation, Prepared, Scenario } from '../scenario/index.ts';
+import type { Expectation, Prepared } from '../scenario/index.ts';
 import type { ScenarioRun } from '../trace/index.ts';
+import { doubtsOf } from './doubts.ts';
+import { tallyRun } from './tally.ts';
 
 /** What a scenario asks for. */
 export type Asked = Pick<Prepared, 'expectation' | 'named'>;
@@ -64,29 +66,20 @@ export function wantsViolation(expectation: Expectation): boolean {
 /** `unusable`: a step of its script cannot be performed. */
 export type RunEnding = Judgement | 'interrupted' | 'unusable';
 
-/** How a run ended, held against what its scenario expects. */
-export function outcomeOf(
-  { script, reason, verdicts }: ScenarioRun,
-  prepared: Prepared,
-): RunEnding {
+/** How one of many runs ended: what it left untested, another may test. */
+export function endingOf({ script, reason, verdicts }: ScenarioRun, prepared: Prepared): RunEnding {
   if (script !== null) return 'unusable';
   if (reason === 'interrupted') return 'interrupted';
-  const judgement = judge(prepared, verdicts, reason !== 'events');
-  const isOpen = judgement === 'passed' && missingRules(prepared.scenario) !== null;
-  return isOpen ? 'inconclusive' : judgement;
+  return judge(prepared, verdicts, reason !== 'events');
 }
 
-/** Says which rules of a test its saved scenario cannot evaluate; null when there are none. */
-export function missingRules({ test, name }: Scenario): string | null {
-  // Released versions said this in the name.
-  const [, file] =
-    /^the programs of (.*) \(its rules are judged by the test only\)$/.exec(name) ?? [];
-  if (file !== undefined) return `the rules of ${file} cannot be evaluated here: run that test`;
-  if (test === undefined || test.rules.length === 0) return null;
-  const rules = test.rules.map((title) => `"${title}"`).join(', ');
-  const [what, uses] = test.rules.length === 1 ? ['rule', 'it uses'] : ['rules', 'they use'];
-  return (
-    `the ${what} ${rules} cannot be evaluated here, because ${uses} variables of ` +
-    `${test.file}: run that test`
-  );
+/** How a run that stands alone ended, held against what its scenario expects. */
+export function outcomeOf(run: ScenarioRun, prepared: Prepared): RunEnding {
+  const ending = endingOf(run, prepared);
+  return ending === 'passed' && doubtsOfRun(run, prepared).length > 0 ? 'inconclusive' : ending;
+}
+
+/** A violation ends a run, so what had not happened by then is no reason for doubt. */
+export function doubtsOfRun({ violation, world }: ScenarioRun, { scenario }: Prepared): string[] {
+  return violation === null ? doubtsOf(scenario, tallyRun(scenario, world)) : [];
 }

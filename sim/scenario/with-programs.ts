@@ -33,9 +33,11 @@ export function withPrograms(data: unknown): unknown {
 const section = z.object({
   name: z.string().optional().catch(undefined),
   programs: schema,
-  always: rulesModule.optional(),
-  eventually: rulesModule.optional(),
-  consistency_requirement: consistencyRequirement.default('linearizable'),
+  // A mistake in these is reported at its own line, and must not hide the programs.
+  always: rulesModule.optional().catch(undefined),
+  eventually: rulesModule.optional().catch(undefined),
+  sometimes: rulesModule.optional().catch(undefined),
+  consistency_requirement: consistencyRequirement.catch('linearizable'),
 });
 /** What a scenario says of programs. */
 export type ProgramsSection = z.output<typeof section>;

@@ -19,6 +19,8 @@ export interface Search {
   readonly portfolio: Portfolio;
   readonly seed: string;
   readonly probes?: readonly Probe[];
+  /** Adds what happened in a run to the counts of its batch. */
+  readonly count?: (world: World, tally: Record<string, number>) => void;
   /**
    * The seed of the run with this number. With it a run depends on its own seed alone, not on
    * `seed` or its number, except in the blocks of `Portfolio.blocks`.
@@ -59,6 +61,8 @@ export interface Exploration {
   readonly states: ReadonlySet<number>;
   /** By id: in how many runs it was so at the end. */
   readonly probes: ReadonlyMap<string, number>;
+  /** What `Search.count` counted. */
+  readonly tally?: Readonly<Record<string, number>>;
   readonly found: Found | null;
 }
 
@@ -128,6 +132,8 @@ export function merge(one: Exploration, other: Exploration): Exploration {
   }
   const probes = new Map(one.probes);
   for (const [id, count] of other.probes) probes.set(id, (probes.get(id) ?? 0) + count);
+  const tally = { ...one.tally };
+  for (const [name, n] of Object.entries(other.tally ?? {})) tally[name] = (tally[name] ?? 0) + n;
   const isFirst = other.found === null || (one.found?.run ?? Infinity) < other.found.run;
   return {
     runs: one.runs + other.runs,
@@ -135,6 +141,7 @@ export function merge(one: Exploration, other: Exploration): Exploration {
     arms,
     states: new Set([...one.states, ...other.states]),
     probes,
+    tally,
     found: isFirst ? one.found : other.found,
   };
 }
@@ -185,6 +192,7 @@ class Batches {
     const arms = new Map<string, Account>();
     const states = new Set<number>();
     const probes = new Map(this.probes.map(({ id }) => [id, 0]));
+    const tally: Record<string, number> = {};
     let playing = new Map<Arm, Runs>();
     let events = 0;
     let number = from;
@@ -205,12 +213,13 @@ class Batches {
         if (isLast) found = this.record(number, arm, played, played.violation);
       }
       states.add(abstractState(played.world));
+      this.search.count?.(played.world, tally);
       for (const probe of this.probes) {
         const { id } = probe;
         if (probe.holds(played.world)) probes.set(id, (probes.get(id) ?? 0) + 1);
       }
     }
-    return { runs: number - from, events, arms, states, probes, found };
+    return { runs: number - from, events, arms, states, probes, tally, found };
   }
 
   private armOf(number: number): Arm {

@@ -4,4 +4,5 @@ export type { Faults, ProgramOptions, SimulateOptions } from './options.ts';
 export { search } from './search.ts';
 export type { Searched, SearchOptions } from './searched.ts';
 export { simulate } from './simulate.ts';
+export type { Covered } from '../run/index.ts';
 export type { Simulated } from './simulated.ts';

@@ -58,6 +58,8 @@ export interface SimulateOptions<Name extends string = string> {
   readonly always?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
   /** What has to come true after the last fault. */
   readonly eventually?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
+  /** What has to be true at some moment of at least one run; otherwise the test is inconclusive. */
+  readonly sometimes?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
   /** What the history that programs record by `operation` is held to; default linearizable. */
   readonly consistency?: ScenarioInput['consistency_requirement'];
   /**
@@ -87,6 +89,7 @@ export interface CheckedOptions {
   readonly faults: StatedFaults;
   readonly always: Readonly<Record<string, Rule>>;
   readonly eventually: Readonly<Record<string, Rule>>;
+  readonly sometimes: Readonly<Record<string, Rule>>;
   readonly consistency: z.output<typeof consistencyRequirement>;
   /** Null: the default. */
   readonly timeMs: number | null;
@@ -113,6 +116,7 @@ const schema = z.strictObject({
   faults: statedFaults.default([...usual]),
   always: rules,
   eventually: rules,
+  sometimes: rules,
   consistency: consistencyRequirement.default('linearizable'),
   time: duration.optional(),
   runs: z.int().min(1).default(Number.MAX_SAFE_INTEGER),

@@ -4,7 +4,7 @@ import { chooseSeed, decodeText, plainStyle, readBytes, UsageError } from '../io
 import {
   checkPlace,
   DEFAULT_RUNS,
-  expectsViolation,
+  doubtsIn,
   find,
   placeOf,
   save,
@@ -14,7 +14,7 @@ import {
 } from '../pipeline/index.ts';
 import { catalogue } from '../registry/index.ts';
 import { causeText, keptText, shrinkText } from '../report/index.ts';
-import { missingRules, openScenario, type Subject } from '../run/index.ts';
+import { openScenario, type Covered, type Subject } from '../run/index.ts';
 import { formatProblems, hint, shapeProblems, statedFaults } from '../scenario/index.ts';
 import { MOST_JOBS } from '../threads/index.ts';
 import { duration } from '../values/index.ts';
@@ -68,9 +68,8 @@ export async function searched(file: string, options: SearchOptions): Promise<Se
   const saved = shortest && save(shortest, subject, place, style);
   if (saved === null) {
     signal?.throwIfAborted();
-    const unmet = `what it expects was not shown in ${ledger.runs} runs of seed ${seed}`;
-    const open = expectsViolation(target) ? unmet : missingRules(subject.scenario);
-    if (open !== null) throw new SimulationError(`${file}: ${open}`);
+    const doubts = doubtsIn(target, ledger).join('\n');
+    if (doubts !== '') throw new SimulationError(`inconclusive: ${file}: ${doubts}`);
   } else if (!saved.isExpected) {
     const { invariant, message } = saved.violation;
     const files = saved.paths === null ? notes.join('') : keptText(saved.paths, style);
@@ -111,6 +110,7 @@ export interface Searched {
   readonly seed: string;
   readonly runs: number;
   readonly events: number;
+  readonly covered: Covered;
   /** The violation that the scenario expects; null where it expects none. */
   readonly found: {
     readonly invariant: string;

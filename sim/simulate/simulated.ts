@@ -4,15 +4,14 @@ import { dirname, relative } from 'node:path';
 import { recordedHistory } from '../../invariants/history/index.ts';
 import { EndlessError, ModuleError } from '../engine/index.ts';
 import { RunError } from '../io/index.ts';
-import { find, integerSeed } from '../pipeline/index.ts';
+import { coveredIn, doubtsIn, find, integerSeed } from '../pipeline/index.ts';
 import { catalogue, movedText, withCluster } from '../registry/index.ts';
-import { openRepeatable, subjectOf, type Subject } from '../run/index.ts';
+import { openRepeatable, subjectOf, type Covered, type Subject } from '../run/index.ts';
 import { writeYaml } from '../scenario/index.ts';
 import { count } from '../story/index.ts';
 import { formatDuration } from '../values/index.ts';
 import { SimulationError } from './error.ts';
 import { againText, failureError, MORE_TIME } from './failure.ts';
-import { Conclusiveness } from './inconclusive.ts';
 import { readOptions, type CheckedOptions } from './options.ts';
 
 /** What was done while nothing was found. */
@@ -20,6 +19,7 @@ export interface Simulated {
   readonly runs: number;
   /** The seed of the first run. */
   readonly seed: number;
+  readonly covered: Covered;
 }
 
 /** What the files of a run take at most. */
@@ -38,33 +38,30 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   const [loaded, cpu] = [performance.now(), process.cpuUsage()];
   const until = loaded + (options.timeMs ?? defaultTimeMs(loaded - called)) - FOR_FILES_MS;
   const isOutOfTime = () => performance.now() > until;
-  const conclusiveness = new Conclusiveness(subject);
+  const target = { subject, seed: String(seed), strategy, hasConsecutiveSeeds: true };
   let cpuMs = 0;
-  const { ledger, shortest } = await find(
-    { subject, seed: String(seed), strategy, hasConsecutiveSeeds: true },
-    {
-      runs,
-      isOutOfTime,
-      ...(signal && { signal }),
-      probes: [conclusiveness],
-      shrink: { isOutOfTime },
-      onSearched() {
-        const { user, system } = process.cpuUsage(cpu);
-        cpuMs = (user + system) / 1000;
-      },
+  const { ledger, shortest } = await find(target, {
+    runs,
+    isOutOfTime,
+    ...(signal && { signal }),
+    shrink: { isOutOfTime },
+    onSearched() {
+      const { user, system } = process.cpuUsage(cpu);
+      cpuMs = (user + system) / 1000;
     },
-  ).catch(withSeed);
+  }).catch(withSeed);
   if (shortest !== null) {
     const runSeed = seed + (ledger.found?.run ?? 0);
     throw await failureError(shortest, { options, caller, runSeed, runs: ledger.runs, cpuMs });
   }
   signal?.throwIfAborted();
-  const { doubt } = conclusiveness;
-  if (doubt !== null) throw new SimulationError(`inconclusive: ${doubt}`);
+  const doubts = doubtsIn(target, ledger);
+  if (ledger.runs === 1 && runs > 1) doubts.push(`there was time for one run only. ${MORE_TIME}`);
+  if (doubts.length > 0) throw new SimulationError(`inconclusive: ${doubts.join('\n')}`);
   if (ledger.runs < Math.min(FEW_RUNS, runs)) {
     console.warn(`simulate had time for ${count(ledger.runs, 'run')} only. ${MORE_TIME}`);
   }
-  return { runs: ledger.runs, seed };
+  return { runs: ledger.runs, seed, covered: coveredIn(target, ledger) };
 }
 
 /**
@@ -101,8 +98,16 @@ async function scenarioOf(
   folder: string,
   caller: string | null,
 ): Promise<Subject> {
-  const { written, programs, always, eventually, consistency, faults, durationUs } = options;
-  const cluster = { programs, folder, always, eventually, histories: recordedHistory(consistency) };
+  const { written, programs, always, eventually, sometimes, consistency, faults, durationUs } =
+    options;
+  const cluster = {
+    programs,
+    folder,
+    always,
+    eventually,
+    sometimes,
+    histories: recordedHistory(consistency),
+  };
   const scenario = {
     name: `the programs of ${caller === null ? 'a test' : relative('.', caller)}`,
     programs: written,

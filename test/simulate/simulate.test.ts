@@ -131,7 +131,7 @@ test('a torn write breaks a file that is replaced in place, and none that is ren
   leftBy(message);
   expect(message).toMatch(/^store ended by an error that nobody caught: SyntaxError/);
   expect(message).toContain('careless.ts:3:');
-  expect(await store('safe', '/data/b')).toEqual({ runs: 20, seed: 1 });
+  expect(await store('safe', '/data/b')).toMatchObject({ runs: 20, seed: 1 });
 });
 
 test('an update lets old and new versions run side by side', async () => {

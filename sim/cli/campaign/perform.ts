@@ -62,7 +62,7 @@ async function play(job: Job, subject: Subject, onRun: () => void): Promise<Play
   const { expectation } = subject.prepare(job.seed);
   const failures = new Map<string, Failure>();
   const target = { subject, seed: job.seed, strategy: job.arm };
-  const { events, states, probes } = await search(target, {
+  const { events, states, probes, tally } = await search(target, {
     runs: job.runs,
     isWanted(run, violation) {
       onRun();
@@ -84,6 +84,7 @@ async function play(job: Job, subject: Subject, onRun: () => void): Promise<Play
     events,
     states: hasPrograms(subject) ? [] : sampled(states, job.level),
     probes: Object.fromEntries([...probes].filter(([, runs]) => runs > 0)),
+    tally,
     failures: [...failures.values()],
     cpuMs: Math.round((user + system) / 1000),
   };

@@ -6,6 +6,7 @@ import type { Coverage, Finding, Job, Novelty, Summary } from '../../campaign/in
 import { ExitCode, quoted, type Session } from '../terminal/index.ts';
 import { writeKept } from '../../pipeline/index.ts';
 import type { KeptPaths } from '../../report/index.ts';
+import { doubtsOf } from '../../run/index.ts';
 import { count } from '../../story/index.ts';
 import type { Baseline } from './history.ts';
 
@@ -150,8 +151,13 @@ function flagsOf({ arm, seed }: Job, faults?: string): string {
   return `--strategy ${arm} --seed ${quoted(seed)}${model}`;
 }
 
-function doubtOf({ isRetired, runs, target }: Coverage, isMet: boolean): string | null {
+function doubtOf(
+  { isRetired, runs, target, happened, failures }: Coverage,
+  isMet: boolean,
+): string | null {
   if (isRetired) return 'no longer searched, for one batch after the other was given up';
   if (runs === 0) return 'no run was played';
-  return target.expectsViolation && !isMet ? 'the violation that it expects was not found' : null;
+  if (target.expectsViolation) return isMet ? null : 'the violation that it expects was not found';
+  if (failures > 0 || target.scenario === undefined) return null;
+  return doubtsOf(target.scenario, happened).join('; ') || null;
 }

@@ -79,6 +79,7 @@ async function targetOf(file: string, subject: Subject, seed: string): Promise<T
     })),
     probes: (search.probes ?? []).map(({ id, title }) => ({ id, title })),
     bounds: boundsText(subject, search),
+    scenario: subject.scenario,
   };
 }
 

@@ -56,8 +56,9 @@ It is always printed: the same scenario, seed and version give the same run.
   { "scenario", "outcome": "passed" | "failed" | "inconclusive" | "interrupted",
     "seed", "events", "virtualMs", "hash", "trace": path or null,
     "invariants": [{ "id", "outcome": "holds" | "violated" | "unknown" }],
-    "violation": null or { "invariant", "message", "event", "virtualMs", "node", "facts" } }
-and with --runs { "scenario", "runs", "seed": the first,
+    "violation": null or { "invariant", "message", "event", "virtualMs", "node", "facts" },
+    "covered": { "runs", "virtualMs", "faults", "operations" }, "doubts": what never happened }
+and with --runs { "scenario", "runs", "seed": the first, "covered", "doubts",
   "violations": [{ "invariant", "expected", "runs", "seeds": the first ten }],
   "inconclusive": how many ended before it could be told, if any did,
   "unfinished": the seeds of interrupted runs, if there are any }

@@ -1,10 +1,16 @@
 /** One scenario with many seeds: how often something is violated, and which seed shows it. */
 import {
+  addTally,
+  coveredBy,
+  coveredRows,
+  doubtsOf,
+  endingOf,
   mayViolate,
-  missingRules,
-  outcomeOf,
+  tallyRun,
   wantsViolation,
+  type Covered,
   type Subject,
+  type Tally,
 } from '../../run/index.ts';
 import { runInSlices, type ScenarioRun } from '../../trace/index.ts';
 import {
@@ -15,6 +21,7 @@ import {
   noteDeath,
   quoted,
   RunError,
+  table,
   UsageError,
   type Session,
 } from '../terminal/index.ts';
@@ -76,6 +83,7 @@ export async function runMany(
     onDeath: noteDeath(io, (index: number) => `seed ${seedAfter(first, index)}`),
   });
   let done = 0;
+  const tally: Tally = {};
   for await (const ending of endings) {
     const seed = seedAfter(first, done + unfinished.length);
     if (ending === null) {
@@ -83,6 +91,7 @@ export async function runMany(
       continue;
     }
     const { invariant, isOpen } = ending;
+    addTally(tally, ending.tally);
     if (isOpen) cutShort.push(seed);
     if (invariant !== null) {
       const expected = mayViolate(expectation, invariant);
@@ -98,19 +107,24 @@ export async function runMany(
   interruption.ignore();
   const violations = [...found.values()].toSorted((a, b) => b.runs - a.runs);
   const isMissing = violations.length === 0 && wantsViolation(expectation);
+  const doubts = violations.length === 0 ? doubtsOf(open.scenario, tally) : [];
+  const covered = coveredBy(tally);
   if (flags.json === true) {
-    const result = { scenario: file, runs: done, seed: first, violations };
+    const result = { scenario: file, runs: done, seed: first, violations, covered, doubts };
     const early = cutShort.length === 0 ? {} : { inconclusive: cutShort.length };
     const gaps = unfinished.length === 0 ? {} : { unfinished };
     io.print(`${JSON.stringify({ ...result, ...early, ...gaps })}\n`);
   } else {
-    io.print(textOf({ file, first, done, violations, isMissing, cutShort, unfinished }, session));
+    io.print(
+      textOf(
+        { file, first, done, violations, isMissing, cutShort, unfinished, covered, doubts },
+        session,
+      ),
+    );
   }
-  const missing = missingRules(open.scenario);
-  if (missing !== null) io.note(`${missing}\n`);
   if (violations.some(({ expected }) => !expected)) return ExitCode.violated;
   if (interruption.isOn) return ExitCode.interrupted;
-  return isMissing || cutShort.length > 0 ? ExitCode.inconclusive : ExitCode.ok;
+  return isMissing || cutShort.length + doubts.length > 0 ? ExitCode.inconclusive : ExitCode.ok;
 }
 
 /** `7`, `8`, `9`; after a word `word`, `word-1`, `word-2`. */
@@ -123,6 +137,7 @@ interface Ending {
   readonly invariant: string | null;
   /** The run ended before it could be told whether it is as the scenario expects. */
   readonly isOpen: boolean;
+  readonly tally: Tally;
 }
 
 interface Input {
@@ -173,8 +188,12 @@ async function runSeed(
     if (run.script !== null)
       throw new UsageError(`${file}, seed ${seed}: ${scriptText(open, run)}`);
     if (run.reason === 'interrupted') return null;
-    const isOpen = run.violation === null && outcomeOf(run, prepared) === 'inconclusive';
-    return { invariant: run.violation?.invariant ?? null, isOpen };
+    const isOpen = run.violation === null && endingOf(run, prepared) === 'inconclusive';
+    return {
+      invariant: run.violation?.invariant ?? null,
+      isOpen,
+      tally: tallyRun(prepared.scenario, run.world),
+    };
   } catch (error) {
     if (error instanceof UsageError) throw error;
     throw new RunError(error, `${file}, seed ${seed}`);
@@ -192,6 +211,8 @@ interface Counted {
   readonly cutShort: readonly string[];
   /** The seeds of runs that were interrupted. They are not among `done`. */
   readonly unfinished: readonly string[];
+  readonly covered: Covered;
+  readonly doubts: readonly string[];
 }
 
 function textOf(counted: Counted, session: Session): string {
@@ -212,7 +233,9 @@ function textOf(counted: Counted, session: Session): string {
     `  ${paint.warn(paint.open)} ${count(cutShort.length, 'run')} ended before it could be told: ` +
     `${some(cutShort.map((seed) => `seed ${seed}`))}\n`;
   if (cutShort.length > 0) lines.push(early);
-  if (lines.length === 0 && done > 0) lines.push(nothing);
+  for (const doubt of counted.doubts)
+    lines.push(`  ${paint.warn(paint.open)} inconclusive: ${doubt}\n`);
+  if (lines.length === 0 && done > 0) lines.push(nothing, table(coveredRows(counted.covered)));
   if (unfinished.length > 0) {
     const seeds = some(unfinished.map((seed) => `seed ${seed}`));
     lines.push(`  ${paint.warn(paint.open)} interrupted and not counted: ${seeds}\n`);

@@ -1,8 +1,9 @@
 /** The result of a run for machines. */
+import { coveredBy, doubtsOfRun, tallyRun } from '../../run/index.ts';
 import type { RunReport } from './run-one.ts';
 
 /** See the help of `schism run`. */
-export function jsonOf({ plan, run, outcome }: RunReport): object {
+export function jsonOf({ plan, run, outcome, prepared }: RunReport): object {
   const { violation } = run;
   return {
     scenario: plan.file,
@@ -13,6 +14,8 @@ export function jsonOf({ plan, run, outcome }: RunReport): object {
     hash: run.hash,
     trace: plan.trace?.path ?? null,
     invariants: run.verdicts.map(({ id, outcome: verdict }) => ({ id, outcome: verdict })),
+    covered: coveredBy(tallyRun(prepared.scenario, run.world)),
+    doubts: doubtsOfRun(run, prepared),
     violation:
       violation === null
         ? null

@@ -1,5 +1,6 @@
 /** The result of a run for people: story, verdicts, what to do next. */
-import { quoted, thrownText, type Session } from '../terminal/index.ts';
+import { quoted, table, thrownText, type Session } from '../terminal/index.ts';
+import { coveredBy, coveredRows, tallyRun } from '../../run/index.ts';
 import { eventLines } from './event-lines.ts';
 import { failureText, taleText } from '../../report/index.ts';
 import type { RunFlags } from './flags.ts';
@@ -50,7 +51,11 @@ export function printResult(outcome: RunReport, flags: RunFlags, session: Sessio
     io.print(`\n${failureText(trace, outcome.outcome === 'passed', session)}`);
   }
   io.print(thrown);
-  io.print(`\n${verdictLine(outcome, session)}\n\n${commands(outcome, flags, session)}`);
+  io.print(`\n${verdictLine(outcome, session)}\n\n`);
+  if (outcome.outcome === 'passed' && run.violation === null) {
+    io.print(table(coveredRows(coveredBy(tallyRun(plan.open.scenario, run.world))), 8));
+  }
+  io.print(commands(outcome, flags, session));
   io.print(`\n${receipt(outcome)}\n`);
 }
 

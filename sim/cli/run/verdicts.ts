@@ -1,6 +1,6 @@
 /** The verdict of every invariant, and the one sentence that sums them up. */
 import { handlersDoNotThrow } from '../../engine/index.ts';
-import { mayViolate, missingRules, openIn } from '../../run/index.ts';
+import { doubtsOfRun, mayViolate, openIn } from '../../run/index.ts';
 import type { RunReport } from './run-one.ts';
 import type { Verdict } from '../../trace/index.ts';
 import { wrapper, type Session } from '../terminal/index.ts';
@@ -85,8 +85,10 @@ export function whyOf({ outcome, run, prepared }: RunReport): string {
       if (id !== undefined && !mayViolate(prepared.expectation, id)) return `${id} is violated`;
       return `the scenario expects ${expected(prepared.expectation)} to be violated, and it is not`;
     }
-    case 'inconclusive':
-      return missingRules(prepared.scenario) ?? openText(run, prepared);
+    case 'inconclusive': {
+      const doubts = run.reason === 'events' ? [] : doubtsOfRun(run, prepared);
+      return doubts.join('\n  ') || openText(run, prepared);
+    }
     case 'interrupted':
       return `after ${count(events, 'event')}, at ${ms(virtualUs)}; nothing of this is final`;
     case 'unusable':

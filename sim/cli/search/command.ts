@@ -1,15 +1,7 @@
 /** `schism search`: gives the pipeline its flags, and prints the result. */
-import {
-  checkPlace,
-  expectsViolation,
-  find,
-  placeOf,
-  save,
-  summaryOf,
-} from '../../pipeline/index.ts';
+import { checkPlace, doubtsIn, find, placeOf, save, summaryOf } from '../../pipeline/index.ts';
 import { ExitCode, Interruption, LiveLine, noteDeath, type Session } from '../terminal/index.ts';
 import { shrinkProgressText } from '../../report/index.ts';
-import { missingRules } from '../../run/index.ts';
 import type { SearchFlags } from './flags.ts';
 import { planSearch } from './plan.ts';
 import { progressText } from './progress.ts';
@@ -51,9 +43,8 @@ export async function searchCommand(
   return exitCodeOf(result);
 }
 
-function exitCodeOf({ saved, isInterrupted, plan }: SearchResult): ExitCode {
+function exitCodeOf({ saved, isInterrupted, plan, ledger }: SearchResult): ExitCode {
   if (isInterrupted) return ExitCode.interrupted;
   if (saved !== null) return saved.isExpected ? ExitCode.ok : ExitCode.violated;
-  const isOpen = expectsViolation(plan) || missingRules(plan.subject.scenario) !== null;
-  return isOpen ? ExitCode.inconclusive : ExitCode.ok;
+  return doubtsIn(plan, ledger).length > 0 ? ExitCode.inconclusive : ExitCode.ok;
 }

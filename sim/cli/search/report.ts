@@ -3,13 +3,15 @@ import { endingIn } from '../../engine/index.ts';
 import {
   begin,
   boundsText,
+  coveredIn,
+  doubtsIn,
   expectsViolation,
   hasPrograms,
   searchFor,
 } from '../../pipeline/index.ts';
 import type { Ledger, Saved } from '../../pipeline/index.ts';
 import { causeText, keptText, shrinkText } from '../../report/index.ts';
-import { missingRules } from '../../run/index.ts';
+import { coveredRows } from '../../run/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
 import { count } from '../../story/index.ts';
@@ -75,14 +77,14 @@ function verdict(result: SearchResult, { paint }: Session): string {
     const text = `${nothing}, and the scenario expects one`;
     return `${paint.warn(`${paint.open} ${why || 'inconclusive'}`)}: ${text}`;
   }
-  const missing = missingRules(plan.subject.scenario);
-  if (missing !== null) return `${paint.warn(`${paint.open} inconclusive`)}: ${missing}`;
   if (why !== '' && isInterrupted) return `${paint.warn(`${paint.open} ${why}`)}: ${nothing}`;
+  const doubts = doubtsIn(plan, result.ledger).join('\n  ');
+  if (doubts !== '') return `${paint.warn(`${paint.open} inconclusive`)}: ${doubts}`;
   return `${paint.good(paint.yes)} ${nothing}`;
 }
 
 /** How much was looked at, and what was not. */
-function explored({ ledger, plan }: SearchResult): string {
+function explored({ ledger, plan, saved }: SearchResult): string {
   const never = (searchFor(plan).probes ?? []).filter(
     ({ id }) => (ledger.probes.get(id) ?? 0) === 0,
   );
@@ -101,6 +103,7 @@ function explored({ ledger, plan }: SearchResult): string {
           ? ''
           : `, ${number(ledger.states.size)} distinct abstract states at their ends`),
     ],
+    ...(saved === null ? coveredRows(coveredIn(plan, ledger)) : []),
     ['Bounds', boundsText(plan.subject, searchFor(plan))],
     [
       'Not tried',

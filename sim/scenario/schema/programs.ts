@@ -48,7 +48,7 @@ export const programs = z
   );
 
 export const rulesModule = z
-  .string()
+  .string({ error: 'expected the name of a module that exports the rules: ./rules.ts' })
   .regex(/^\.{1,2}\//, { error: 'expected a module beside the scenario: ./rules.ts' });
 
 export type ProgramConfig = z.output<typeof programConfig>;

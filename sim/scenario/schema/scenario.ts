@@ -40,6 +40,9 @@ export const scenarioSchema = z
     eventually: rulesModule
       .optional()
       .describe('A module whose `eventually` says what must come true after the last fault.'),
+    sometimes: rulesModule
+      .optional()
+      .describe('A module whose `sometimes` says what must be true in at least one run.'),
     test: z
       .strictObject({
         file: z.string().describe('The test file.'),
@@ -105,6 +108,7 @@ export const scenarioSchema = z
       .union(
         [
           outcome,
+          z.literal('standstill').describe('As holds, and no operation has to be confirmed.'),
           z
             .record(z.string().describe('The id of an invariant.'), outcome)
             .describe('What becomes of each invariant named; all others have to hold.'),

@@ -1,0 +1,51 @@
+/** What runs covered, as data and as text: a pass is worth only as much as this. */
+import { formatDuration } from '../values/index.ts';
+import { countsOf, type Tally } from './tally.ts';
+
+export interface Covered {
+  readonly runs: number;
+  /** The virtual time of all runs together. */
+  readonly virtualMs: number;
+  /** How many faults were injected, by kind. */
+  readonly faults: Readonly<Record<string, number>>;
+  /** Operations of clients by outcome: `ok`, `failed`, `unknown`. */
+  readonly operations: Readonly<Record<string, number>>;
+  /** Whether the last tenth of the runs still reached new states; null: not measured. */
+  readonly newStates: boolean | null;
+}
+
+export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = null): Covered {
+  return {
+    runs: tally['runs'] ?? 0,
+    virtualMs: Math.round((tally['us'] ?? 0) / 1000),
+    faults: faultsIn(tally),
+    operations: countsOf(tally, 'operation'),
+    newStates,
+  };
+}
+
+/** The end of a fault and the request of an administrator are scheduled like faults. */
+const ENDS = /^(?:heal|restart|resume|end|request)\b/;
+
+export function faultsIn(tally: Readonly<Tally>): Record<string, number> {
+  const all = Object.entries(countsOf(tally, 'fault'));
+  return Object.fromEntries(all.filter(([kind]) => !ENDS.test(kind)));
+}
+
+/** Two or three rows for a table. */
+export function coveredRows(covered: Covered): (readonly [string, string])[] {
+  const { runs, virtualMs, faults, operations, newStates } = covered;
+  const listed = (counts: Covered['faults']) =>
+    Object.entries(counts)
+      .map(([name, n]) => `${n.toLocaleString('en')} ${name}`)
+      .join(', ');
+  const time = formatDuration((runs > 1 ? Math.ceil(virtualMs / 1000) * 1000 : virtualMs) * 1000);
+  const states = `; the last runs ${newStates ? 'still reached' : 'reached no'} new states`;
+  const played = `${runs.toLocaleString('en')} ${runs === 1 ? 'run' : 'runs'}`;
+  const rows = [
+    ['Covered', `${played}, ${time} of virtual time${newStates === null ? '' : states}`],
+    ['Faults', listed(faults) || 'none'],
+    ['Requests', listed(operations)],
+  ] as const;
+  return rows.filter(([, text]) => text !== '');
+}

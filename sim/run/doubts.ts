@@ -1,0 +1,112 @@
+/**
+ * The one rule for "inconclusive": runs without a violation pass only if everything that the
+ * scenario asks for happened in at least one of them. Every entry point asks `doubtsOf`.
+ */
+import { liarsIn, mayLie, type Scenario } from '../scenario/index.ts';
+import { formatDuration } from '../values/index.ts';
+import { faultsIn } from './covered.ts';
+import { countsOf, type Tally } from './tally.ts';
+
+type Check = (scenario: Scenario, tally: Readonly<Tally>) => readonly string[];
+
+/** What was asked for and never happened, each with its likely cause and remedy. */
+export function doubtsOf(scenario: Scenario, tally: Readonly<Tally>): string[] {
+  const missing = missingRules(scenario);
+  if (missing !== null) return [missing];
+  if ((tally['runs'] ?? 0) === 0) return ['no run was completed'];
+  if (tally['cut'] === tally['runs']) {
+    const events = `${scenario.max_events} events (max_events)`;
+    return [`every run is cut short after ${events}; give it a shorter duration`];
+  }
+  return [operations, faults, liars, rules, values].flatMap((check) => check(scenario, tally));
+}
+
+const operations: Check = (scenario, tally) => {
+  const { workload, programs, duration, consistency_requirement: level } = scenario;
+  if (scenario.expect === 'standstill') return [];
+  const hasClients = (workload?.clients ?? 0) > 0;
+  const outcomes = countsOf(tally, 'operation');
+  if (programs !== undefined && !hasClients) {
+    const isOpen = tally[`open programs/${level}`] === tally['runs'];
+    if (!isOpen || Object.keys(outcomes).length === 0) return [];
+    return [
+      `no run recorded operations that can be judged as ${level}; ` +
+        'are the names of hosts right, and are both writes and reads answered?',
+    ];
+  }
+  if (!hasClients || 'ok' in outcomes) return [];
+  if (programs !== undefined) {
+    return [
+      'no operation was confirmed: the clients of a workload do not reach programs; ' +
+        'write a client as a program that calls `operation` from schism/observe',
+    ];
+  }
+  const latency = scenario.network_assumptions.latency_ms;
+  return [
+    `no operation was confirmed in ${formatDuration(duration)} with latency_ms ${latency}; ` +
+      'raise the duration or ease the faults, or write `expect: standstill` if that is meant',
+  ];
+};
+
+const faults: Check = ({ faults: entries, random_faults: random, duration }, tally) => {
+  const lasts = formatDuration(duration);
+  // Entries with a condition wait for the one before them, so the first is the cause.
+  const index = entries.findIndex((_, i) => tally[`entry ${i}`] === undefined);
+  const entry = entries[index];
+  if (entry !== undefined) {
+    const why =
+      entry.when === undefined
+        ? `no run reached ${formatDuration(entry.at ?? 0)}; move it earlier`
+        : `"when: ${entry.when}" did not come true early enough in ${lasts}; use "at" instead`;
+    return [`entry ${index + 1} of faults never struck: ${why}, or raise the duration`];
+  }
+  if (random === undefined || Object.keys(faultsIn(tally)).length > 0) return [];
+  return [`none of random_faults struck in ${lasts}; lower "every", or raise the duration`];
+};
+
+const liars: Check = (scenario, tally) => {
+  if (!mayLie(scenario.network_assumptions) || tally['lied'] !== undefined) return [];
+  const { named, drawn } = liarsIn(scenario);
+  const remedy =
+    named.length + drawn === 0
+      ? `${scenario.cluster_config.nodes} nodes tolerate no liar here; use 4 or more with a ` +
+        'failure_tolerance of at least 1, or name a liar and set beyond_tolerance: true'
+      : 'add a `byzantine` entry to faults, raise the duration, or search the scenario';
+  return [`byzantine nodes were asked for and none misbehaved: ${remedy}`];
+};
+
+const rules: Check = (_, tally) =>
+  Object.entries(countsOf(tally, 'open')).flatMap(([id, runs]) => {
+    if (runs !== tally['runs']) return [];
+    if (id.startsWith('sometimes/')) {
+      return [`${id} was true in no run; allow the faults that lead to it, or play more runs`];
+    }
+    return id.startsWith('eventually/')
+      ? [`${id} never came true, and had less than a second for it; give runs a longer duration`]
+      : [];
+  });
+
+const values: Check = (_, tally) => {
+  const read = Object.keys(countsOf(tally, 'read'));
+  const unseen = read.filter((name) => tally[`shown ${name}`] === undefined);
+  if (unseen.length === 0) return [];
+  return [
+    `rules read ${unseen.join(', ')}, which no program ever showed; check the spelling and ` +
+      'that the program gets as far as its `observe`, or show a first value when it starts',
+  ];
+};
+
+/** Says which rules of a test its saved scenario cannot evaluate; null when there are none. */
+export function missingRules({ test, name }: Scenario): string | null {
+  // Released versions said this in the name.
+  const [, file] =
+    /^the programs of (.*) \(its rules are judged by the test only\)$/.exec(name) ?? [];
+  if (file !== undefined) return `the rules of ${file} cannot be evaluated here: run that test`;
+  if (test === undefined || test.rules.length === 0) return null;
+  const rules = test.rules.map((title) => `"${title}"`).join(', ');
+  const [what, uses] = test.rules.length === 1 ? ['rule', 'it uses'] : ['rules', 'they use'];
+  return (
+    `the ${what} ${rules} cannot be evaluated here, because ${uses} variables of ` +
+    `${test.file}: run that test`
+  );
+}

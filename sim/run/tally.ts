@@ -1,0 +1,81 @@
+/** Counts what happened in a run. Tallies of many runs add up, across threads and machines. */
+import type { FaultAction, World } from '../engine/index.ts';
+import { recorderOf } from '../history/index.ts';
+import type { ProgramState } from '../programs/index.ts';
+import { faultOf, type Scenario } from '../scenario/index.ts';
+
+/**
+ * Counts by name: `runs`, `us` (virtual time), `cut` (runs that used up `max_events`), `lied`,
+ * `fault KIND`, `entry INDEX` (of the timeline), `operation OUTCOME`, `open ID` (runs that left an
+ * invariant untested), and what monitors give as their `tallied`.
+ */
+export type Tally = Record<string, number>;
+
+export function addTally(sum: Tally, part: Readonly<Tally>): void {
+  for (const [name, n] of Object.entries(part)) add(sum, name, n);
+}
+
+function add(tally: Tally, name: string, n = 1): void {
+  tally[name] = (tally[name] ?? 0) + n;
+}
+
+/** The counts whose names begin with this word, by the rest of their names, in a fixed order. */
+export function countsOf(tally: Readonly<Tally>, word: string): Record<string, number> {
+  const found = Object.entries(tally).filter(([name, n]) => n > 0 && name.startsWith(`${word} `));
+  const sorted = found.toSorted(([a, m], [b, n]) => n - m || (a < b ? -1 : 1));
+  return Object.fromEntries(sorted.map(([name, n]) => [name.slice(word.length + 1), n]));
+}
+
+const LIES = new Set(['byzantine', 'lie', 'amnesia', 'twin']);
+
+/** Adds a run that has ended. A search calls this for every run, so it has to stay cheap. */
+export function tallyRun(scenario: Scenario, world: World, tally: Tally = {}): Tally {
+  add(tally, 'runs');
+  add(tally, 'us', world.now);
+  if (world.counters.events >= scenario.max_events) add(tally, 'cut');
+  const struck: FaultAction[] = [];
+  for (let link = world.struck; link !== null; link = link.before) struck.push(link.action);
+  for (const { kind } of struck) add(tally, `fault ${kind}`);
+  const hasLiars = world.correctNodes.length < world.nodes.length;
+  if (hasLiars && struck.some(({ kind }) => LIES.has(kind))) add(tally, 'lied');
+  scenario.faults.forEach((entry, i) => {
+    const fault = faultOf(entry);
+    const place = struck.findIndex((action) => isSame(fault, action));
+    if (place < 0) return;
+    // Two equal entries need two strikes.
+    struck.splice(place, 1);
+    add(tally, `entry ${i}`);
+  });
+  const { ok, fail, info } = outcomesOf(scenario, world);
+  add(tally, 'operation ok', ok);
+  add(tally, 'operation failed', fail);
+  add(tally, 'operation unknown', info);
+  for (const { id, monitor } of world.watchers) {
+    if (monitor.judged === false) add(tally, `open ${id}`);
+    if (monitor.tallied !== undefined) for (const mark of monitor.tallied(world)) add(tally, mark);
+  }
+  return tally;
+}
+
+/** The timeline adds `forUs` to a fault, and may shorten its grace. */
+function isSame(declared: FaultAction, action: FaultAction): boolean {
+  const text = (fault: object) => JSON.stringify({ ...fault, forUs: 0, graceUs: 0 }, inOrder);
+  return declared.kind === action.kind && text(declared) === text(action);
+}
+
+function inOrder(key: string, value: object): unknown {
+  return key === '' ? Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)) : value;
+}
+
+/** Of programs, the operations of their present lives: a crash takes its record along. */
+function outcomesOf({ programs }: Scenario, world: World) {
+  const outcomes = recorderOf(world)?.outcomes() ?? { ok: 0, fail: 0, info: 0 };
+  if (programs === undefined) return outcomes;
+  for (const { state } of world.nodes) {
+    for (const { input, outcome } of (state as ProgramState | null)?.operations.since(0) ?? []) {
+      outcomes.info += input === null ? -1 : 1;
+      if (input === null) outcomes[outcome]++;
+    }
+  }
+  return outcomes;
+}
