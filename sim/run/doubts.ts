@@ -24,9 +24,8 @@ export function doubtsOf(scenario: Scenario, tally: Readonly<Tally>): string[] {
 const operations: Check = (scenario, tally) => {
   const { workload, programs, duration, consistency_requirement: level } = scenario;
   if (scenario.expect === 'standstill') return [];
-  const hasClients = (workload?.clients ?? 0) > 0;
   const outcomes = countsOf(tally, 'operation');
-  if (programs !== undefined && !hasClients) {
+  if (programs !== undefined) {
     const isOpen = tally[`open programs/${level}`] === tally['runs'];
     if (!isOpen || Object.keys(outcomes).length === 0) return [];
     return [
@@ -34,13 +33,7 @@ const operations: Check = (scenario, tally) => {
         'are the names of hosts right, and are both writes and reads answered?',
     ];
   }
-  if (!hasClients || 'ok' in outcomes) return [];
-  if (programs !== undefined) {
-    return [
-      'no operation was confirmed: the clients of a workload do not reach programs; ' +
-        'write a client as a program that calls `operation` from schism/observe',
-    ];
-  }
+  if ((workload?.clients ?? 0) === 0 || 'ok' in outcomes) return [];
   const latency = scenario.network_assumptions.latency_ms;
   return [
     `no operation was confirmed in ${formatDuration(duration)} with latency_ms ${latency}; ` +
@@ -92,7 +85,8 @@ const values: Check = (_, tally) => {
   if (unseen.length === 0) return [];
   return [
     `rules read ${unseen.join(', ')}, which no program ever showed; check the spelling and ` +
-      'that the program gets as far as its `observe`, or show a first value when it starts',
+      'that the program gets as far as its `observe`. ' +
+      "For a value that appears only when something is wrong, ask with `'name' in program`",
   ];
 };
 

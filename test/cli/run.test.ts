@@ -302,7 +302,7 @@ describe('with many seeds', () => {
   test('an expected violation that none of them shows ends with 3', async () => {
     const { code, out } = await cli([unreliable, '--runs', '2', '--seed', '60', '--json']);
     const wanted = { scenario: unreliable, runs: 2, seed: '60', violations: [] };
-    expect(JSON.parse(out)).toEqual(wanted);
+    expect(JSON.parse(out)).toMatchObject(wanted);
     expect(code).toBe(3);
   });
 

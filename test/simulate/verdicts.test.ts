@@ -65,6 +65,15 @@ const options = () => ({
   duration: '2s',
 });
 
+test('a workload beside programs, and a rule in place of a module, are refused', async () => {
+  file('counter.mjs', counter);
+  const text = `name: slips\nprogram: ./counter.mjs\n${clients}\nalways: { up: 'true' }\n`;
+  const { code, err } = await run(file('slips.yaml', text));
+  expect(code).toBe(2);
+  expect(err).toContain('a workload does not reach programs');
+  expect(err).not.toContain('there is no protocol');
+});
+
 test('a sometimes rule has to be true in some run', async () => {
   const reaches = (n: number) =>
     simulate({ ...options(), sometimes: { far: ({ one }) => one[0]?.['n'] === n } });

@@ -3,5 +3,7 @@ import type { Rules } from 'schism/programs';
 
 export const always: Rules = {
   'a message is sent until the broker has it': ({ sensor: [sensor] = [] }) =>
-    sensor?.['gaveUp'] === undefined || `the client gives up message ${sensor['gaveUp']}`,
+    sensor === undefined ||
+    !('gaveUp' in sensor) ||
+    `the client gives up message ${sensor['gaveUp']}`,
 };

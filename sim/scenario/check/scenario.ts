@@ -101,11 +101,17 @@ function checkProtocol(
     sections.options === undefined || options === undefined
       ? []
       : shapeProblems(entry.optionsSchema.strict(), options, ['options']);
+  const hasPrograms = sections.programs !== undefined;
   const clients =
-    entry.create([]).client === undefined && catalogue.defaultClient === null
+    hasPrograms || (entry.create([]).client === undefined && catalogue.defaultClient === null)
       ? (sections.workload?.clients ?? 0)
       : 0;
-  const noClients = at(['workload', 'clients'], `${name} has no clients: leave the workload out`);
+  const noClients = at(
+    ['workload', 'clients'],
+    hasPrograms
+      ? 'a workload does not reach programs: write a client program that calls `operation`'
+      : `${name} has no clients: leave the workload out`,
+  );
   return [
     ...shape,
     ...(shape.length > 0 ? [] : checkOptions(sections, entry)),
