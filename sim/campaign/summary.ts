@@ -1,5 +1,4 @@
 /** What the entries of a journal add up to. */
-import { addTally } from '../run/index.ts';
 import { Findings } from './findings.ts';
 import type { Ending, Entry, Job, Lost, Manifest, Played, Target } from './records.ts';
 import { StateSample } from './state-sample.ts';
@@ -112,7 +111,9 @@ export class Summary {
       tally.cpuMs += played.cpuMs;
       for (const { count } of played.failures) tally.failures += count;
     }
-    addTally(coverage.happened, played.tally ?? {});
+    for (const [name, n] of Object.entries(played.tally ?? {})) {
+      coverage.happened[name] = (coverage.happened[name] ?? 0) + n;
+    }
     coverage.states.take(played.states, job.level);
     for (const [id, runs] of Object.entries(played.probes)) {
       coverage.probes.set(id, (coverage.probes.get(id) ?? 0) + runs);

@@ -61,7 +61,10 @@ export const layers: readonly Layer[] = [
     may: [...sim('scenario faults history engine programs compiled'), 'protocols', 'invariants'],
     packages: ['fastest-levenshtein', 'tsx', 'zod'],
   },
-  { folder: 'sim/run', may: sim('registry programs compiled trace scenario engine') },
+  {
+    folder: 'sim/run',
+    may: sim('registry programs compiled trace scenario history values engine'),
+  },
   { folder: 'sim/story', may: sim('registry programs trace scenario faults history engine') },
   { folder: 'sim/search', may: sim('trace faults engine') },
   { folder: 'sim/model-checker', may: sim('engine') },
