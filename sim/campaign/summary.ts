@@ -17,6 +17,8 @@ export interface Coverage extends Tally {
   readonly states: StateSample;
   /** Those that held at the end of some run: of how many. */
   readonly probes: Map<string, number>;
+  /** What happened in its runs; see `doubtsOf`. */
+  readonly happened: Record<string, number>;
   isRetired: boolean;
 }
 
@@ -53,7 +55,7 @@ export class Summary {
   constructor(manifest: Manifest) {
     this.manifest = manifest;
     for (const target of manifest.targets) {
-      const sets = { arms: new Map(), states: new StateSample(), probes: new Map() };
+      const sets = { arms: new Map(), states: new StateSample(), probes: new Map(), happened: {} };
       this.scenarios.set(target.file, { ...nothing(), ...sets, target, isRetired: false });
     }
   }
@@ -108,6 +110,9 @@ export class Summary {
       tally.events += played.events;
       tally.cpuMs += played.cpuMs;
       for (const { count } of played.failures) tally.failures += count;
+    }
+    for (const [name, n] of Object.entries(played.tally ?? {})) {
+      coverage.happened[name] = (coverage.happened[name] ?? 0) + n;
     }
     coverage.states.take(played.states, job.level);
     for (const [id, runs] of Object.entries(played.probes)) {

@@ -8,7 +8,7 @@ import { hostNames, PROGRAMS } from '../scenario/index.ts';
 import type { ProgramConfig, ProgramsConfig, ProtocolEntry } from '../scenario/index.ts';
 import { operationsEnd, stopsInTime } from './hangs.ts';
 import { makeReady, type Ready } from './host.ts';
-import { always, eventually, type Rules } from './judges.ts';
+import { always, eventually, sometimes, type Rules } from './judges.ts';
 import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
 import { hostsOf, programsProtocol, type Seat } from './protocol.ts';
 import { missingPeer } from './stand-ins/peers.ts';
@@ -20,6 +20,7 @@ export interface Cluster {
   readonly folder: string;
   readonly always: Rules;
   readonly eventually: Rules;
+  readonly sometimes?: Rules;
   /** Judges what programs record of what they saw as clients. */
   readonly histories: Invariant;
 }
@@ -103,6 +104,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     invariants: [
       ...always(cluster.always, names),
       ...eventually(cluster.eventually, names),
+      ...sometimes(cluster.sometimes ?? {}, names),
       endsWell,
       misusesNothing,
       comesBack,

@@ -117,5 +117,6 @@ function shrunkLine({ shrunk, faults, endsFaultFree }: Reported): string {
   const none = faults ? 'it fails without any fault' : noStep;
   const each = faults ? 'each fault is needed' : 'each of them is needed';
   const least = (faults?.after ?? steps.length) === 0 ? none : each;
-  return `Shrunk ${what} (${number(replays)} ${replays === 1 ? 'try' : 'tries'}); ${isMinimal ? least : 'stopped early'}`;
+  const tries = `${number(replays)} ${replays === 1 ? 'try' : 'tries'}`;
+  return `Shrunk ${what} (${tries}); ${isMinimal ? least : 'stopped early'}`;
 }

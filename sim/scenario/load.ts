@@ -82,10 +82,12 @@ export function moduleNamedIn(text: string): string | null {
 
 /** Every file of code that a text names: its protocol, rules and programs. */
 export function filesNamedIn(text: string): string[] {
-  const { programs = {}, always, eventually } = programsIn(text) ?? {};
+  const { programs = {}, always, eventually, sometimes } = programsIn(text) ?? {};
   const runs = Object.values(programs).flatMap(({ run, next }) => [run, ...next]);
   const files = runs.filter((run) => /[\\/]/.test(run));
-  return [moduleNamedIn(text), always, eventually, ...files].flatMap((name) => name ?? []);
+  return [moduleNamedIn(text), always, eventually, sometimes, ...files].flatMap(
+    (name) => name ?? [],
+  );
 }
 
 /** Where a protocol's transport keeps order, links do unless the scenario says otherwise. */

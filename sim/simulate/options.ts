@@ -59,6 +59,8 @@ export interface SimulateOptions<Name extends string = string> {
   readonly always?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
   /** What has to come true after the last fault. */
   readonly eventually?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
+  /** What has to be true at some moment of at least one run; otherwise the test is inconclusive. */
+  readonly sometimes?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
   /** What the history that programs record by `operation` is held to; default linearizable. */
   readonly consistency?: ScenarioInput['consistency_requirement'];
   /** Ids of built-in checks to turn off, such as `'programs/no-uncaught-error'`. */
@@ -90,6 +92,7 @@ export interface CheckedOptions {
   readonly faults: StatedFaults;
   readonly always: Readonly<Record<string, Rule>>;
   readonly eventually: Readonly<Record<string, Rule>>;
+  readonly sometimes: Readonly<Record<string, Rule>>;
   readonly consistency: z.output<typeof consistencyRequirement>;
   readonly skip: readonly string[];
   /** Null: the default. */
@@ -117,6 +120,7 @@ const schema = z.strictObject({
   faults: statedFaults.default([...usual]),
   always: rules,
   eventually: rules,
+  sometimes: rules,
   consistency: consistencyRequirement.default('linearizable'),
   skip: z.array(z.string()).default([]),
   time: duration.optional(),

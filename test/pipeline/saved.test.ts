@@ -181,7 +181,8 @@ test('timed runs of a search last as long as the scenario says', async () => {
   const scenario = join(folder, 'late.yaml');
   writeFileSync(
     scenario,
-    `name: late\nprograms: { late: { run: ${late.run} } }\nalways: ./rules.mjs\nduration: 70s\nfaults: [clock]\n`,
+    `name: late\nprograms: { late: { run: ${late.run} } }\n` +
+      'always: ./rules.mjs\nduration: 70s\nfaults: [clock]\n',
   );
   const { code, out: report } = await cli(['search', scenario, '-s1', '-n20', '-j1', ...out]);
   expect([code, report]).toEqual([1, expect.stringContaining('it fails without any fault')]);

@@ -64,7 +64,7 @@ test('the README shows an example and what it prints, and its run replays', asyn
   } else expect(`${message}\n`).toBe(printed.exec(readme)?.[0]);
   const replayed = await cli(replay.split(' '));
   expect(replayed.out).toContain('the same run');
-  expect(replayed.out).toContain('always/one-holder was violated');
+  expect(replayed.out).toContain('always/one-holder violated at event');
   expect(replayed.code).toBe(0);
   expect(readFileSync(scenario, 'utf8')).toContain('pause: worker-');
 });
@@ -131,7 +131,7 @@ test('a torn write breaks a file that is replaced in place, and none that is ren
   leftBy(message);
   expect(message).toMatch(/^store ended by an error that nobody caught: SyntaxError/);
   expect(message).toContain('careless.ts:3:');
-  expect(await store('safe', '/data/b')).toEqual({ runs: 20, seed: 1 });
+  expect(await store('safe', '/data/b')).toMatchObject({ runs: 20, seed: 1 });
 });
 
 test('an update lets old and new versions run side by side', async () => {
