@@ -18,4 +18,6 @@ export type {
   Rules,
   RuleTime,
   Shown,
+  TimedRule,
+  TimedRules,
 } from '../programs/index.ts';

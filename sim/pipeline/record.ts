@@ -137,7 +137,7 @@ function keepGoing(subject: Subject, run: Run, phase: FaultFreePhase, seed: stri
   const world = variantWorld(subject, variant, seed, violation);
   if (typeof bare === 'string' || world === null) return null;
   const steps = withPauses(bare.prepare(seed).world, run.steps);
-  const written = scheduleOf(world, steps);
+  const written = scheduleOf(world, oldestFirst(steps));
   const requests = requestsUnderWay(world);
   const closing = phase.faults.filter((fault) => changes(world, fault));
   // The invariant's time starts at a fault, so one stays even if it changes nothing.
@@ -158,6 +158,11 @@ function keepGoing(subject: Subject, run: Run, phase: FaultFreePhase, seed: stri
   const kept = told === null || typeof told === 'string' ? null : keepWhole(told, seed);
   if (kept?.trace.footer?.violation?.invariant === violation.invariant) return kept;
   return isEarly ? null : keepEveryEvent(subject, run, phase, seed);
+}
+
+/** A schedule can name only the oldest of equal messages. Callers check that it still fails. */
+function oldestFirst(steps: readonly Step[]): readonly Step[] {
+  return steps.map((step) => ({ ...step, nth: 0 }));
 }
 
 /** Performs the fault and says whether it had an effect. */
@@ -204,7 +209,7 @@ function keepAs(subject: Subject, run: Run, seed: string): Kept | null {
   const bare = write([]);
   if (typeof bare === 'string') return null;
   const steps = withPauses(bare.prepare(seed).world, run.steps);
-  const schedule = scheduleOf(new World(bare.prepare(seed).world, timed), steps);
+  const schedule = scheduleOf(new World(bare.prepare(seed).world, timed), oldestFirst(steps));
   const told = schedule === null ? null : write(schedule);
   // A step may speak of a node that the variant has lost: then it cannot be said in words.
   const isTold = told !== null && typeof told !== 'string';

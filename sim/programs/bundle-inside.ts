@@ -2,7 +2,7 @@
 import { build, type Plugin } from 'esbuild';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { cached } from './bundle-cache.ts';
+import { cached } from './code/bundle-cache.ts';
 
 /** A text in CommonJS, and the name under which its frames stand in stacks. */
 export interface Bundle {

@@ -8,7 +8,7 @@ import { hostNames, PROGRAMS } from '../scenario/index.ts';
 import type { ProgramConfig, ProgramsConfig, ProtocolEntry } from '../scenario/index.ts';
 import { operationsEnd, stopsInTime } from './hangs.ts';
 import { makeReady, type Ready } from './host.ts';
-import { always, eventually, sometimes, type Rules } from './judges.ts';
+import { always, eventually, sometimes, type TimedRules } from './judges.ts';
 import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
 import { hostsOf, programsProtocol, type Seat } from './protocol.ts';
 import { missingPeer } from './stand-ins/peers.ts';
@@ -18,9 +18,9 @@ export interface Cluster {
   readonly programs: ProgramsConfig;
   /** From where the files of the programs are named. */
   readonly folder: string;
-  readonly always: Rules;
-  readonly eventually: Rules;
-  readonly sometimes?: Rules;
+  readonly always: TimedRules;
+  readonly eventually: TimedRules;
+  readonly sometimes?: TimedRules;
   /** Judges what programs record of what they saw as clients. */
   readonly histories: Invariant;
 }

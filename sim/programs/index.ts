@@ -5,7 +5,7 @@ export { differenceIn } from './difference.ts';
 export type { DiskImage } from './disk-image.ts';
 export { programsEntry, type Cluster } from './entry.ts';
 export { inspectPrograms } from './inspect.ts';
-export type { Programs, Rule, Rules, RuleTime, Shown } from './judges.ts';
+export type { Programs, Rule, Rules, RuleTime, Shown, TimedRule, TimedRules } from './judges.ts';
 export type { ProgramState } from './protocol.ts';
 export {
   alonePackages,

@@ -16,15 +16,18 @@ export interface RuleTime {
   readonly sinceFaultMs: number;
 }
 /** True: it holds. False, or a sentence that says why not: it does not. */
-export type Rule = (programs: Programs, time: RuleTime) => boolean | string;
+export type TimedRule = (programs: Programs, time: RuleTime) => boolean | string;
+/** A rule that does not read the time. */
+export type Rule = (programs: Programs) => boolean | string;
 /** Rules by the sentences that they check. */
 export type Rules = Readonly<Record<string, Rule>>;
+export type TimedRules = Readonly<Record<string, TimedRule>>;
 
 const SOURCE = 'the rules of the scenario';
 
 /** A rule that returns nothing has forgotten to: that says nothing about the programs. */
 function ask(
-  rule: Rule,
+  rule: TimedRule,
   world: WorldView,
   names: readonly string[],
   time: RuleTime,
@@ -109,7 +112,7 @@ class Memory {
     return true;
   }
   /** What was shown, and what the rule reads in vain: another run may show that. */
-  tallied(rule: Rule, programs: Programs, time: RuleTime): string[] {
+  tallied(rule: TimedRule, programs: Programs, time: RuleTime): string[] {
     const missed = valuesMissed((watched) => rule(watched, time), programs).map(
       (name) => `read ${name}`,
     );
@@ -146,11 +149,11 @@ function describe(shown: unknown): string {
 
 abstract class RuleMonitor {
   protected readonly title: string;
-  protected readonly rule: Rule;
+  protected readonly rule: TimedRule;
   protected readonly names: readonly string[];
   protected readonly memory: Memory;
 
-  constructor(title: string, rule: Rule, names: readonly string[], memory = new Memory()) {
+  constructor(title: string, rule: TimedRule, names: readonly string[], memory = new Memory()) {
     this.title = title;
     this.rule = rule;
     this.names = names;
@@ -249,7 +252,7 @@ const slug = (title: string) =>
 
 /** Titles that differ only in their signs, `a < b` and `a > b`, get a number behind their ids. */
 function invariantsOf(kind: string, Judge: typeof Always | typeof Eventually | typeof Sometimes) {
-  return (rules: Rules, names: readonly string[]): Invariant[] => {
+  return (rules: TimedRules, names: readonly string[]): Invariant[] => {
     const taken = new Set<string>();
     return Object.entries(rules).map(([title, rule]) => {
       const first = `${kind}/${slug(title) || 'rule'}`;

@@ -9,7 +9,7 @@ import type { AnyProtocol, Invariant } from '../engine/index.ts';
 import { guardedEntry, guardedInvariants, guardedProtocol } from './guard.ts';
 import { editScenario, isWritten, moduleNamedIn, programsIn, PROGRAMS } from '../scenario/index.ts';
 import type { Catalogue, ProgramsSection, ProtocolEntry } from '../scenario/index.ts';
-import type { Cluster, Rules } from '../programs/index.ts';
+import type { Cluster, TimedRules } from '../programs/index.ts';
 import { recordedHistory } from '../../invariants/history/index.ts';
 import { watchCalls } from './watchdog.ts';
 
@@ -49,7 +49,7 @@ async function withPrograms(
   catalogue: Catalogue,
 ): Promise<Catalogue> {
   const failed = (why: string) => ({ ...catalogue, failures: new Map([[PROGRAMS, why]]) });
-  const rules: Record<string, Rules> = {};
+  const rules: Record<string, TimedRules> = {};
   for (const [name, module] of Object.entries({ always, eventually, sometimes })) {
     const found =
       module === undefined ? {} : await loadRules(name, module, resolve(folder, module));
@@ -88,12 +88,12 @@ export async function withCluster(
 }
 
 /** What a module says must hold: its export of that name, else all functions that it exports. */
-async function loadRules(name: string, module: string, path: string): Promise<Rules | string> {
+async function loadRules(name: string, module: string, path: string): Promise<TimedRules | string> {
   try {
     const exported = await importModule(path);
     const rules = isObject(exported[name]) ? exported[name] : exported;
     const found = Object.entries(rules).filter(([, rule]) => typeof rule === 'function');
-    if (found.length > 0) return Object.fromEntries(found) as Rules;
+    if (found.length > 0) return Object.fromEntries(found) as TimedRules;
     return `the module ${module} exports no function that says what must hold`;
   } catch (error) {
     return `the module ${module} cannot be loaded: ${adviceFor(error, path)}${lineOf(error)}`;

@@ -4,7 +4,7 @@ import { basename, dirname, relative, resolve } from 'node:path';
 import { z } from 'zod';
 import type { FaultName } from '../faults/index.ts';
 import { strategiesWithinModel } from '../pipeline/index.ts';
-import type { Rule, RuleTime, Shown } from '../programs/index.ts';
+import type { RuleTime, Shown, TimedRule } from '../programs/index.ts';
 import { standIns, type StandIn } from '../programs/stand-ins/index.ts';
 import {
   consistencyRequirement,
@@ -90,9 +90,9 @@ export interface CheckedOptions {
   readonly written: NonNullable<ScenarioInput['programs']>;
   readonly programs: ProgramsConfig;
   readonly faults: StatedFaults;
-  readonly always: Readonly<Record<string, Rule>>;
-  readonly eventually: Readonly<Record<string, Rule>>;
-  readonly sometimes: Readonly<Record<string, Rule>>;
+  readonly always: Readonly<Record<string, TimedRule>>;
+  readonly eventually: Readonly<Record<string, TimedRule>>;
+  readonly sometimes: Readonly<Record<string, TimedRule>>;
   readonly consistency: z.output<typeof consistencyRequirement>;
   readonly skip: readonly string[];
   /** Null: the default. */
@@ -106,7 +106,7 @@ export interface CheckedOptions {
 
 const usual: readonly FaultName[] = ['crash', 'partition', 'pause', 'clock'];
 
-const rule = z.custom<Rule>((value) => typeof value === 'function', {
+const rule = z.custom<TimedRule>((value) => typeof value === 'function', {
   error: 'expected a function: ({ worker }) => worker.length > 0',
 });
 const rules = z.record(z.string().min(1), rule).default({});

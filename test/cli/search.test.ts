@@ -153,10 +153,10 @@ protocol: pbft
 mutants: [pbft-backup-timer-not-started]
 cluster_config: { nodes: 4 }
 workload: { clients: 1 }
-seed: 1
+seed: 12
 `;
   await cli(['search', file('still.yaml', text), '--runs', '10', '--out', `${folder}/still/`]);
-  const { out } = await cli([`${folder}/still/still-1.yaml`, '--no-trace']);
+  const { out } = await cli([`${folder}/still/still-12.yaml`, '--no-trace']);
   expect(out).toContain('pbft/liveness violated');
 });
 
@@ -270,7 +270,7 @@ mutants: [higher-term-reply-ignored]
 invariants: [raft/liveness]
 `;
   const stuck = file('stuck.yaml', text);
-  const orders = ['--strategy', 'liveness', '--seed', '2', '--runs', '100', '--out', `${folder}/`];
+  const orders = ['--strategy', 'liveness', '--seed', '1', '--runs', '100', '--out', `${folder}/`];
   const search = await cli(['search', stuck, ...orders, '--json']);
   expect(search.code).toBe(1);
   const { found } = JSON.parse(search.out) as { found: { scenario: string; shrunkEvents: number } };

@@ -118,11 +118,11 @@ cluster_config: { nodes: 3 }\nduration: 1s\nseed: 1\n`,
     expect(code).toBe(0);
   });
 
-  test('is not broken by leaving out events: a shrunk run still has them', async () => {
+  test('shrinks to no steps where time alone violates it', async () => {
     const trace = join(folder, 'hungry.msgpack');
     await ran([hungry, '--out', trace]);
     const { out } = await cli(['shrink', trace, '--out', `${folder}/`, '--json']);
-    expect(JSON.parse(out)).toMatchObject({ outcome: 'minimal', after: 7 });
+    expect(JSON.parse(out)).toMatchObject({ outcome: 'minimal', after: 0 });
   });
 });
 

@@ -6,7 +6,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { cached } from '../../sim/programs/bundle-cache.ts';
+import { cached } from '../../sim/programs/code/bundle-cache.ts';
 import { listInputs } from '../../sim/programs/code/inputs.ts';
 
 let [folder, cache, builds] = ['', '', 0];

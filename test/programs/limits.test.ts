@@ -55,7 +55,7 @@ test('a program that leaks is named before the heap is full', async () => {
 
 test.for([
   ['cluster_config: { nodes: 3 }', 'which makes 2, not 3'],
-  ['workload: { clients: 1 }', 'programs do not receive a workload'],
+  ['workload: { clients: 1 }', 'a workload does not reach programs'],
   ['protocol: raft', 'a protocol or programs'],
 ] as const)('%s beside programs is refused', async ([more, words]) => {
   expect(await run('', more)).toMatchObject({ code: 2, err: expect.stringContaining(words) });

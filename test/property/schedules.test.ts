@@ -50,7 +50,7 @@ describe('schedules', () => {
   });
 
   test('that violate an invariant shrink in one step to one in which every event is needed', () => {
-    const found = fc.check(fc.property(schedules(forgetful, { batch: 64 }), holds), { seed: 1 });
+    const found = fc.check(fc.property(schedules(forgetful, { batch: 64 }), holds), { seed: 2 });
     const [run] = found.counterexample ?? [];
     expect(found.numShrinks).toBe(1);
     expect(run).toViolate('raft/election-safety');

@@ -54,7 +54,7 @@ test('the README shows an example and what it prints, and its run replays', asyn
       example.indexOf(';\n', example.indexOf('  simulate({')),
     ),
   );
-  const message = await patiently('19', oneWorker);
+  const message = await patiently('3', oneWorker);
   const { replay, scenario } = leftBy(message);
   if (process.env['UPDATE_GOLDEN'] === '1') {
     writeFileSync(
@@ -66,7 +66,7 @@ test('the README shows an example and what it prints, and its run replays', asyn
   expect(replayed.out).toContain('the same run');
   expect(replayed.out).toContain('always/one-holder violated at event');
   expect(replayed.code).toBe(0);
-  expect(readFileSync(scenario, 'utf8')).toContain('pause: worker-');
+  expect(readFileSync(scenario, 'utf8')).toContain('clock-step');
 });
 
 test('the guide shows the files that init writes, and what their test prints', async () => {

@@ -6,7 +6,7 @@ import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { cached } from '../bundle-cache.ts';
+import { cached } from './bundle-cache.ts';
 import type { Program, Source, Sources } from '../inside/running.ts';
 import type { Realm } from '../realm.ts';
 import { asNobody } from '../turn.ts';

@@ -68,21 +68,19 @@ function checkFaultModel(sections: Sections, nodes: number, entry?: ProtocolEntr
   return resolveFaults(stated, cluster, ['allowed_faults']).problems;
 }
 
-/** Programs decide the protocol and the number of nodes; a scenario may only repeat them. */
+/** Programs decide the protocol and the nodes. A shrunk scenario may keep only the first nodes. */
 function checkPrograms(sections: Sections): Located[] {
-  const { programs, protocol, cluster_config: cluster, workload } = sections;
+  const { programs, protocol, cluster_config: cluster } = sections;
   if (programs === undefined) return [];
   if (protocol !== undefined && protocol !== PROGRAMS) {
     return [at(['protocol'], 'a scenario runs a protocol or programs: leave one of them out')];
   }
-  const noWorkload = 'programs do not receive a workload: leave it out, and add a client program';
-  const problems = (workload?.clients ?? 0) > 0 ? [at(['workload'], noWorkload, 'key')] : [];
   const { length } = hostNames(programs);
-  if (cluster === undefined || cluster.nodes === length) return problems;
+  if (cluster === undefined || cluster.nodes <= length) return [];
   const message =
     `each copy of a program is one node, which makes ${length}, not ${cluster.nodes}: leave ` +
     'nodes out, and ask for copies with programs: { app: { run: ./app.ts, count: 3 } }';
-  return [...problems, at(['cluster_config', 'nodes'], message)];
+  return [at(['cluster_config', 'nodes'], message)];
 }
 
 function checkCluster(raw: Record<string, unknown>, sections: Sections): Located[] {

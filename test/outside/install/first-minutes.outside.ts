@@ -80,7 +80,7 @@ test('Raft with one rule changed is found out, and its page can fork', async () 
   const said = await project.run(blocks(page, 'sh')[0] ?? '', 1);
   expect(said).toContain('raft/leader-completeness is violated');
   const view = 'npx --no schism view --story --html page.html out/any-log-1.msgpack';
-  expect(await project.run(view)).toBe('page.html\n');
+  expect(await project.run(view)).toMatch(/^page\.html\n.*any-log\.mjs/);
 });
 
 test('the scenario of the guide holds', async () => {

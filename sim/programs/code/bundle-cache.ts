@@ -15,7 +15,7 @@ interface Entry<Value> {
   readonly files: readonly (readonly [path: string, stamp: string])[];
 }
 
-const top = import.meta.url.endsWith('.ts') ? '../..' : '../../..';
+const top = import.meta.url.endsWith('.ts') ? '../../..' : '../../../..';
 const ownFolder = fileURLToPath(new URL(`${top}/node_modules/.cache/schism`, import.meta.url));
 
 /** Entries of programs that were moved or deleted would otherwise stay for ever. */
