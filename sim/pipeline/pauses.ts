@@ -1,5 +1,5 @@
 /** Under a fault model a saved run shows every fault: a node that falls behind is paused. */
-import { dueAt, dueBefore, timed, World } from '../engine/index.ts';
+import { dueAt, dueBefore, eventIdentity, findPending, timed, World } from '../engine/index.ts';
 import type { FaultAction, WorldConfig } from '../engine/index.ts';
 import { findOldest, followSteps, wantedOf, type Step } from '../trace/index.ts';
 
@@ -17,7 +17,8 @@ export function withPauses(config: WorldConfig, steps: readonly Step[]): readonl
     const fault: FaultAction = { kind, nodes: world.nodeIds.slice(node, node + 1) };
     perform({ identity: '', fault });
   };
-  for (const step of steps) {
+  for (const given of steps) {
+    const step = byLabel(world, given);
     const wanted = step.fault === undefined ? wantedOf(world, step.identity) : null;
     if (wanted !== null && paused.delete(wanted.actor)) {
       if (world.nodes[wanted.actor]?.status === 'paused') inject('resume', wanted.actor);
@@ -35,4 +36,13 @@ export function withPauses(config: WorldConfig, steps: readonly Step[]): readonl
     perform(step);
   }
   return all;
+}
+
+/** Of several messages that carry renumbered requests, only the label still says which is meant. */
+function byLabel(world: World, step: Step): Step {
+  if (step.fault !== undefined || step.label === undefined) return step;
+  const wanted = wantedOf(world, step.identity);
+  if (wanted === null || findOldest(world, wanted) !== null) return step;
+  const event = findPending(world, step.label);
+  return event === null ? step : { ...step, identity: eventIdentity(world, event) };
 }

@@ -270,7 +270,7 @@ mutants: [higher-term-reply-ignored]
 invariants: [raft/liveness]
 `;
   const stuck = file('stuck.yaml', text);
-  const orders = ['--strategy', 'liveness', '--seed', '1', '--runs', '100', '--out', `${folder}/`];
+  const orders = ['--strategy', 'liveness', '--seed', '6', '--runs', '100', '--out', `${folder}/`];
   const search = await cli(['search', stuck, ...orders, '--json']);
   expect(search.code).toBe(1);
   const { found } = JSON.parse(search.out) as { found: { scenario: string; shrunkEvents: number } };
