@@ -39,7 +39,7 @@ export function withPauses(config: WorldConfig, steps: readonly Step[]): readonl
 }
 
 /** Of several messages that carry renumbered requests, only the label still says which is meant. */
-function byLabel(world: World, step: Step): Step {
+function byLabel(world: World, step: Step & { readonly label?: string }): Step {
   if (step.fault !== undefined || step.label === undefined) return step;
   const wanted = wantedOf(world, step.identity);
   if (wanted === null || findOldest(world, wanted) !== null) return step;
