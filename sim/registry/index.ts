@@ -5,4 +5,4 @@ export { faults } from './faults.ts';
 export { mutantScenario } from './mutant-scenarios.ts';
 export { scenarioFiles } from './scenarios.ts';
 export { catalogueFor, entryOf, movedText, withCluster, withEntry } from './user-modules.ts';
-export { codeNamedIn, outsideProject } from './named-code.ts';
+export { codeNamedIn, foreignFiles, outsideProject, rememberChosen } from './named-code.ts';

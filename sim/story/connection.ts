@@ -50,6 +50,8 @@ export class Connection {
   private readonly unanswered: Exchange[] = [];
   private isAccepted = false;
   private isBroken = false;
+  /** When a client with open requests learned of the break. */
+  private notice: Line | null = null;
   private closing: Line | null = null;
   /** When it was first closed, broken or lost by either side. */
   endedAt = Infinity;
@@ -118,6 +120,13 @@ export class Connection {
       receiver.isNotified = true;
       receiver.isGone ||= isReset;
       if (receiver !== this.client) continue;
+      if (
+        isReset &&
+        this.isBroken &&
+        this.exchanges.some((sent) => sent.isRequest && sent.isOpen)
+      ) {
+        this.notice = this.timeline.add('connection', [receiver.node, sender.node], '');
+      }
       if (isReset) this.failAll(this.isAccepted ? 'connection reset' : 'refused');
       else this.failAll(`${this.timeline.name(sender.node)} closed the connection`);
     }
@@ -198,6 +207,11 @@ export class Connection {
   write(isReconnect: boolean, isHang: boolean): void {
     const { exchanges, closing, decoder } = this;
     for (const exchange of exchanges) exchange.write(isHang);
+    // A hang often begins in the code that handles this error.
+    if (isHang && this.notice !== null) {
+      const [client, server] = this.notice.nodes.map((node) => this.timeline.name(node));
+      this.notice.text = `${client} learns that its connection to ${server} is reset`;
+    }
     // HTTP opens and closes connections all the time. That matters if it cuts off a request, or a
     // response that comes in pieces.
     if (decoder.isHttp) {

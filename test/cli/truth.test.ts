@@ -1,5 +1,5 @@
 /** What is printed and stored is true, and data does not run code unannounced. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync, renameSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { longestPause, type Measured } from '../../sim/advisor/rehearsal/measure.ts';
@@ -84,6 +84,10 @@ test('the log has the first start; a trace runs code outside only when allowed',
   const [trace, log] = [join(folder, 't.msgpack'), join(folder, 'log.jsonl')];
   await cli(['run', scenario, '--out', trace, '--log', log]);
   expect(readFileSync(log, 'utf8')).toContain('first words');
+  expect((await cli(['replay', trace], { isWary: true })).code).toBe(0);
+  // Now the trace names a file that nobody has chosen to run.
+  renameSync(join(folder, 'app.mjs'), join(folder, 'other.mjs'));
+  symlinkSync('other.mjs', join(folder, 'app.mjs'));
   for (const command of ['replay', 'shrink', 'trace refresh', 'trace export -f vitest']) {
     const { code, err } = await cli([...command.split(' '), trace], { isWary: true });
     expect(code).toBe(2);

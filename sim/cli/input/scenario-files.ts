@@ -1,5 +1,5 @@
 /** Opens the scenario files that a command is given, and gathers what is wrong with them. */
-import { catalogue } from '../../registry/index.ts';
+import { catalogue, codeNamedIn, rememberChosen } from '../../registry/index.ts';
 import { openScenario, type Subject } from '../../run/index.ts';
 import { LONGEST_TEXT, type Problem } from '../../scenario/index.ts';
 import {
@@ -18,13 +18,20 @@ export type Attempt =
   | { readonly file: string; readonly problems: readonly Problem[] }
   | { readonly file: string; readonly refusal: string };
 
+/** The user named this scenario, and so agreed to run the code that it names. */
+async function openChosen(text: string, file: string): ReturnType<typeof openScenario> {
+  const opened = await openScenario(text, file, catalogue);
+  if (opened.ok) rememberChosen(codeNamedIn(text, file));
+  return opened;
+}
+
 /** Reads and checks all files, whatever is wrong with one of them. */
 export async function openEach(files: readonly string[], session: Session): Promise<Attempt[]> {
   const attempts: Attempt[] = [];
   for (const file of files) {
     try {
       const text = scenarioText(file, session);
-      const result = await openScenario(text, file, catalogue);
+      const result = await openChosen(text, file);
       if (result.ok) attempts.push({ file, open: result.open });
       else attempts.push({ file, problems: result.problems });
     } catch (error) {
@@ -70,7 +77,7 @@ export async function openSubject(
 ): Promise<Subject | null> {
   const text = attempts(problems)(() => scenarioText(file, session));
   if (text === null) return null;
-  const opened = await openScenario(text, file, catalogue);
+  const opened = await openChosen(text, file);
   if (opened.ok) return opened.open;
   places.push(...opened.problems);
   return null;

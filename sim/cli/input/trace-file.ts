@@ -1,6 +1,6 @@
 /** Reads a trace file, or what of it can be used. */
 import { relative } from 'node:path';
-import { codeNamedIn, outsideProject } from '../../registry/index.ts';
+import { codeNamedIn, foreignFiles } from '../../registry/index.ts';
 import { foreignFile, readPaged, type Trace } from '../../trace/index.ts';
 import { printable } from '../../values/index.ts';
 import { peek, readBytes, UsageError, type Session, type TrustOptions } from '../terminal/index.ts';
@@ -27,7 +27,7 @@ export function admitCode(
 ): void {
   const files = codeNamedIn(header.scenario.text, header.scenario.file);
   const list = (paths: string[]) => printable(paths.map((path) => relative('.', path)).join(', '));
-  const outside = allowOutside === true ? [] : outsideProject(files);
+  const outside = allowOutside === true ? [] : foreignFiles(files);
   if (outside.length > 0) {
     throw new UsageError(
       `the trace names code outside this project: ${list(outside)}\n` +

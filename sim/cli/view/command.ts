@@ -1,6 +1,6 @@
 /** Shows traces: writes a page, or serves one. */
 import { resolve } from 'node:path';
-import { outsideProject } from '../../registry/index.ts';
+import { foreignFiles } from '../../registry/index.ts';
 import { printable } from '../../values/index.ts';
 import { moduleNamedIn } from '../../scenario/index.ts';
 import { embedded, openStore, pageOf } from '../../viewer/index.ts';
@@ -103,7 +103,7 @@ async function ownModuleIn(
 ): Promise<{ own?: string }> {
   const name = scenarios.map(moduleNamedIn).find((one) => one !== null);
   if (name === undefined || name === null) return {};
-  if (allowOutside !== true && outsideProject([resolve(name)]).length > 0) {
+  if (allowOutside !== true && foreignFiles([resolve(name)]).length > 0) {
     io.note(`${printable(name)} is outside this project: --allow-outside puts it into the page\n`);
     return {};
   }
