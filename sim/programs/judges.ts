@@ -1,6 +1,7 @@
 /** What is asked of programs: without a line of the user's, and with one. */
 import { finish, hashPlain } from '../engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, NodeView, WorldView } from '../engine/index.ts';
+import { nearest } from '../scenario/index.ts';
 import type { ProgramState } from './protocol.ts';
 import { valuesMissed } from './values-read.ts';
 
@@ -118,6 +119,18 @@ class Memory {
     );
     return [...missed, ...[...this.fields].map((name) => `shown ${name}`)];
   }
+  /** A misspelt name makes a rule false as easily as a bug does. */
+  spellingHint(rule: TimedRule, programs: Programs, time: RuleTime): string {
+    const hints = valuesMissed((watched) => rule(watched, time), programs).flatMap((name) => {
+      const dot = name.indexOf('.') + 1;
+      const known = [...this.fields].filter((one) => one.startsWith(name.slice(0, dot)));
+      const fields = known.map((one) => one.slice(dot));
+      const meant = known.includes(name) ? null : nearest(name.slice(dot), fields);
+      if (meant === null) return [];
+      return ` (it reads ${name}, which was never shown; did you mean ${meant}?)`;
+    });
+    return hints.join('');
+  }
   facts(world: WorldView): Fact[] {
     return world.nodes.flatMap(({ id }, i): Fact[] => {
       const shown = this.shown[i];
@@ -162,6 +175,11 @@ abstract class RuleMonitor {
   tallied(world: WorldView): string[] {
     return this.memory.tallied(this.rule, seen(world, this.names), new Memory().time(world));
   }
+  protected finding(message: string, world: WorldView): Finding {
+    const { memory, rule, names } = this;
+    const hint = memory.spellingHint(rule, seen(world, names), new Memory().time(world));
+    return { message: message + hint, facts: memory.facts(world) };
+  }
 }
 
 /** It is never violated: it counts as tested once it was true. */
@@ -187,7 +205,7 @@ class Always extends RuleMonitor implements Monitor {
     const said = ask(this.rule, world, this.names, this.memory.time(world));
     if (said === true) return null;
     const message = typeof said === 'string' ? said : `it does not hold: ${this.title}`;
-    return { message, facts: this.memory.facts(world) };
+    return this.finding(message, world);
   }
   /** A program that hangs causes no more events. */
   atStop(world: WorldView): Finding | null {
@@ -230,7 +248,7 @@ class Eventually extends RuleMonitor implements Monitor {
         ? `has not been true since ${ms(this.heldUntil)}`
         : `never came true in ${calm}`;
     const why = typeof this.said === 'string' ? `: ${this.said}` : '';
-    return { message: `"${this.title}" ${what}${why}`, facts: this.memory.facts(world) };
+    return this.finding(`"${this.title}" ${what}${why}`, world);
   }
   fork(): Eventually {
     const copy = new Eventually(this.title, this.rule, this.names, this.memory.fork());

@@ -262,18 +262,27 @@ function patchCompression(): void {
 
 /** What finds its way to the real world in spite of all is stopped here, and ends the program. */
 function shutDoors(): void {
+  const guarded = (open: Work, name: string): Work => {
+    const guard: Work = function (this: unknown, ...given: unknown[]) {
+      const { current } = turn;
+      if (current === null) return open.apply(this, given);
+      const error = new Error(`a program reached the real ${name}, outside of the simulation`);
+      current.finish({ code: 1, error: error.message });
+      throw error;
+    };
+    // Symbols tell util.promisify what `exec` or `lookup` resolve to, also in the user's own test.
+    for (const key of Object.getOwnPropertySymbols(open)) {
+      const value: unknown = Reflect.get(open, key);
+      const isOtherForm = typeof value === 'function' && value !== open;
+      Reflect.set(guard, key, isOtherForm ? guarded(value as Work, name) : value);
+    }
+    return guard;
+  };
   const shut = (owner: object, names: readonly string[]) => {
     const table = owner as Table;
     for (const name of names) {
       const open = table[name];
-      if (typeof open !== 'function') continue;
-      table[name] = function (...given) {
-        const { current } = turn;
-        if (current === null) return open.apply(this, given);
-        const error = new Error(`a program reached the real ${name}, outside of the simulation`);
-        current.finish({ code: 1, error: error.message });
-        throw error;
-      };
+      if (typeof open === 'function') table[name] = guarded(open, name);
     }
   };
   shut(net.Socket.prototype, ['connect']);

@@ -1,7 +1,10 @@
 /** A pass means that something was tested, at every entry point. */
+import childProcess from 'node:child_process';
 import { writeFileSync } from 'node:fs';
+import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { search, simulate } from '../../sim/index.ts';
+import type { Programs } from '../../sim/programs/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();
@@ -85,4 +88,22 @@ test('a rule that reads what nobody shows is inconclusive', async () => {
   await expect(
     simulate({ ...options(), always: { same: ({ one }) => one.every(({ m }) => m !== 0) } }),
   ).rejects.toThrow('rules read one.m, which no program ever showed');
+});
+
+test('a violation says when its rule reads a misspelt name', async () => {
+  const run = file(
+    'till.mjs',
+    `import { observe } from 'schism/observe'; observe({ charges: 1 });`,
+  );
+  const rules = { paid: ({ till }: Programs) => till?.[0]?.['chargs'] === 1 };
+  for (const kind of ['always', 'eventually']) {
+    await expect(
+      simulate({ programs: { till: { run } }, faults: [], runs: 2, seed: 1, [kind]: rules }),
+    ).rejects.toThrow('it reads till.chargs, which was never shown; did you mean charges?');
+  }
+});
+
+test("after a simulation, promisify still knows what the test's own exec resolves to", async () => {
+  await simulate(options());
+  expect(await promisify(childProcess.exec)('echo a')).toEqual({ stdout: 'a\n', stderr: '' });
 });
