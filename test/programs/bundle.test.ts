@@ -242,3 +242,32 @@ test('what does not compile is told by file and line, and so is a missing packag
     /^src\/missing\.ts:1:8: Could not resolve "no-such-package"/,
   );
 });
+
+const SHEBANG = '#!/usr/bin/env node\n';
+test.each([
+  ['bin/www', 'commonjs', `require('./other'); console.log(require.main === module);`],
+  ['bin/www.cjs', 'module', `console.log(typeof require);`],
+  ['bin/www.mjs', 'module', `import './other'; console.log(typeof import.meta.url);`],
+  ['bin/www', 'module', `import './other'; await 0; console.log(typeof import.meta.url);`],
+])('%s of type %s starts with a #! line, and keeps its line numbers', async (file, type, text) => {
+  const line = `console.log(/www[.a-z]*:(\\d+)/.exec(new Error().stack)[1]);`;
+  write({
+    'package.json': JSON.stringify({ type }),
+    'bin/other': `${SHEBANG}console.log('other');`,
+    [file]: `${SHEBANG}${text}\n${line}`,
+  });
+  expect(await simulated(file)).toEqual(inNode(file));
+});
+
+test.each(['', 'await 0;'])('JSON is imported with attributes: %s', async (waiting) => {
+  write({
+    'a.json': '{ "default": 1, "port": 80 }',
+    'b.json': '[1, 2]',
+    'main.mjs': `
+      import a from './a.json' with { type: 'json' };
+      ${waiting}
+      import('./b.json', { with: { type: 'json' } })
+        .then((b) => console.log(JSON.stringify([a, b.default])));`,
+  });
+  expect(await simulated('main.mjs')).toEqual(inNode('main.mjs'));
+});

@@ -80,7 +80,7 @@ function located(folders: Folders): Plugin {
   return {
     name: 'located',
     setup({ onLoad }) {
-      onLoad({ filter: /\.[cm]?[jt]sx?$/, namespace: 'file' }, ({ path }) => {
+      onLoad({ filter: /\.[cm]?[jt]sx?$|[\\/][^.\\/]+$/, namespace: 'file' }, ({ path }) => {
         const written = readFileSync(path, 'utf8');
         const text = withMetadata(path, written) ?? written;
         if (text === written && !ASKS.test(text)) return null;
@@ -89,7 +89,7 @@ function located(folders: Folders): Plugin {
           HEAD,
           (head) => `${head}var __place = __loader.at(${place}).meta;`,
         );
-        const loader = (/tsx?$/.exec(path)?.[0] ?? 'jsx') as Loader;
+        const loader = (/\.[cm]?(tsx?)$/.exec(path)?.[1] ?? 'jsx') as Loader;
         return { contents, loader, resolveDir: dirname(path) };
       });
     },

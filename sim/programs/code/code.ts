@@ -18,7 +18,8 @@ import { listInputs } from './inputs.ts';
 import { foldersOf, packageOf, pathOf, placeOf, type Folders } from './located.ts';
 
 const standInsPath = fileURLToPath(new URL('../stand-ins/', import.meta.url));
-const SCRIPT = /\.[cm]?[jt]sx?$/;
+/** Node takes a file without an extension, such as `bin/www`, for JavaScript. */
+const SCRIPT = /\.[cm]?[jt]sx?$|[\\/][^.\\/]+$/;
 const made = new Map<string, Code>();
 
 /** The same answer until somebody changes one of the files. */

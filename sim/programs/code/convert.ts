@@ -45,7 +45,8 @@ function fill(
     });
     const outputs = new Map(outputFiles.map(({ path, text }) => [basename(path), text]));
     for (const [i, path] of paths.entries()) {
-      const code = withInterop(outputs.get(`${i}.js`) ?? '');
+      // A #! line is valid only at the start of a script, and this text becomes a function.
+      const code = withInterop(outputs.get(`${i}.js`) ?? '').replace(/^#!/, '//');
       texts.set(path, { code, map: outputs.get(`${i}.js.map`) ?? '' });
     }
   } catch (error) {

@@ -42,7 +42,9 @@ export function graphOf(file: string, folders: Folders, external: readonly strin
           pathIn(root, path),
         ]),
       );
-      files.set(pathIn(root, input), { isModern: format === 'esm', imports });
+      const path = pathIn(root, input);
+      // esbuild calls JSON a module when it is imported with attributes.
+      files.set(path, { isModern: format === 'esm' && !path.endsWith('.json'), imports });
     }
     const isClient = /function operation\d*\(\.\.\.given/.test(outputFiles[0]?.text ?? '');
     return { files, isClient };
