@@ -1,19 +1,37 @@
-/** `npm run cores [-- cowsql-raft[=FOLDER] raft-rs[=FOLDER] own]`: compiles cores. */
-import { resolve } from 'node:path';
-import { buildLibrary, libraries, obstacles, type Library } from './libraries.ts';
+/** `npm run cores [-- NAME...]`: compiles the WebAssembly modules of the repository. */
 import { buildOwn, missingFor, ownCores } from './toolchains.ts';
 
-const names = Object.keys(libraries);
-const args = process.argv.slice(2);
-const jobs = (args.length > 0 ? args : names).map(jobOf);
+interface Recipe {
+  /** What has to be installed first; null: nothing. */
+  missing(): string | null;
+  build(): void;
+}
 
-const problems = jobs.flatMap((job) => job.problems);
+const recipes = new Map<string, Recipe>([
+  [
+    'own',
+    {
+      missing: () => missingFor('c'),
+      build: () => ownCores.forEach((core) => buildOwn(core, `${core}.wasm`)),
+    },
+  ],
+]);
+
+const args = process.argv.slice(2);
+const names = args.length > 0 ? args : ['own'];
+
+const problems = names.flatMap((name) => {
+  const recipe = recipes.get(name);
+  if (recipe === undefined) return `there is no core "${name}": ${[...recipes.keys()].join(', ')}`;
+  const missing = recipe.missing();
+  return missing === null ? [] : `${name} cannot be built yet: ${missing}`;
+});
 if (problems.length > 0) {
-  console.error([...problems, `One core alone: npm run cores -- ${names.join(' | ')}`].join('\n'));
+  console.error(problems.join('\n'));
   process.exit(2);
 }
 try {
-  for (const { build } of jobs) build?.();
+  for (const name of names) recipes.get(name)?.build();
 } catch (error) {
   if (!(error instanceof Error && 'status' in error)) throw error;
   console.error(error.message);
@@ -21,18 +39,4 @@ try {
     'The compiler has failed; docs/cores.md names the versions that are known to work.',
   );
   process.exit(2);
-}
-
-function jobOf(arg: string): { problems: string[]; build?: () => void } {
-  const [name = '', folder] = arg.split(/=(.*)/s);
-  if (name === 'own') {
-    const install = missingFor('c');
-    const build = () => ownCores.forEach((core) => buildOwn(core, `${core}.wasm`));
-    return { problems: install === null ? [] : [`own needs compilers: ${install}`], build };
-  }
-  if (!names.includes(name)) return { problems: [`there is no core "${name}"`] };
-  // npm runs scripts in the root, wherever it was called.
-  const checkout = folder && resolve(process.env['INIT_CWD'] ?? '.', folder);
-  const build = () => console.log(buildLibrary(name as Library, checkout));
-  return { problems: obstacles(name as Library, checkout), build };
 }

@@ -28,8 +28,6 @@ function read(path: string): Buffer | string {
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code !== 'ENOENT') return message;
-    return /out.cores.(?:cowsql-raft|raft-rs)\.wasm$/.test(path)
-      ? 'it is not built yet: run `npm run cores` in a checkout of Schism'
-      : `there is no file ${path}: compile it first, or go to the folder of the run`;
+    return `there is no file ${path}: compile it first, or go to the folder of the run`;
   }
 }

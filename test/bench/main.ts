@@ -77,10 +77,6 @@ const benches: Readonly<Record<string, Bench>> = {
     what: "people's own programs beside the same for the engine, and beside Node",
     run: async () => (await import('./programs.ts')).programsBench(),
   },
-  compiled: {
-    what: 'Rafts in C and Rust, compiled to WebAssembly, beside the native one',
-    run: async () => (await import('./compiled.ts')).compiledBench(),
-  },
   checkers: {
     what: 'CPU milliseconds of the history checkers',
     run: async () => (await import('./checkers.ts')).checkersBench(),
