@@ -97,7 +97,8 @@ export interface LogEvent {
     | 'partition_detected'
     | 'partition_healed'
     | 'conflict_resolved'
-    | 'printed';
+    | 'printed'
+    | 'machine';
   readonly term?: number;
   readonly context?: { readonly [field: string]: Plain };
 }

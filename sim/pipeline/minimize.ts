@@ -3,8 +3,9 @@ import { faultModelOf } from '../scenario/index.ts';
 import type { Shrunk } from '../shrink/index.ts';
 import type { Jobs } from '../threads/index.ts';
 import { needsTime, shrinkRequestOf, type Failure } from './failure.ts';
+import { shrinkMachine } from './machine/shrink.ts';
 import { shrinkInThreads, shrinkUntil, type InThreads } from './shrink-threads.ts';
-import { shrinkTimeline } from './shrink-timeline.ts';
+import { shrinkTimeline, type TimelineShrink } from './shrink-timeline.ts';
 import { asStandstill } from './standstill.ts';
 import { hasPrograms } from './target.ts';
 
@@ -64,12 +65,13 @@ export function lengthOf({ shrunk, failure }: Minimized): number {
 /** Yields nothing for a pause, and a failure to have it shrunk by its events. */
 type Work<Result> = Generator<Failure | void, Result, Shrunk | null | void>;
 
-function* minimizing(found: Failure, options: MinimizeOptions): Work<Minimized> {
-  const { subject, timeline } = found;
+function* minimizing(given: Failure, options: MinimizeOptions): Work<Minimized> {
+  const { subject, timeline } = given;
   const kind = hasPrograms(subject) ? 'programs' : 'protocol';
   const model = faultModelOf(subject.scenario);
   const limits = { budget: options.budget ?? TIMELINE_BUDGET[kind], isOver: () => isOver(options) };
-  const timed = timeline === undefined ? null : yield* shrinkTimeline(found, timeline, limits);
+  const found = yield* shrinkMachine(given, limits, timeline === undefined);
+  const timed = yield* shrinkTimed(found, limits);
   // To remove an event is to let its node fall behind, and that is a pause. Under a fault model the
   // report would name such pauses as if the bug needed them.
   if (timed !== null && (model !== null || isOver(options) || needsTime(found))) return timed;
@@ -78,6 +80,21 @@ function* minimizing(found: Failure, options: MinimizeOptions): Work<Minimized> 
   const before = found.steps.length;
   const replays = byEvents.shrunk.replays + (timed?.shrunk.replays ?? 0);
   return { ...byEvents, shrunk: { ...byEvents.shrunk, before, replays } };
+}
+
+/** Fewer faults may need less of the machine, and a milder machine fewer faults. */
+function* shrinkTimed(found: Failure, limits: TimelineShrink) {
+  const first = found.timeline && (yield* shrinkTimeline(found, found.timeline, limits));
+  if (!first) return null;
+  const milder = yield* shrinkMachine(first.failure, limits, true);
+  if (milder === first.failure || milder.timeline === undefined) return first;
+  const second = yield* shrinkTimeline(milder, milder.timeline, limits);
+  if (second === null) return first;
+  const { before, replays } = first.shrunk;
+  return {
+    ...second,
+    shrunk: { ...second.shrunk, before, replays: replays + second.shrunk.replays },
+  };
 }
 
 /** As a standstill or by its events alone, whichever is more likely to repeat it first. */

@@ -11,6 +11,7 @@ import type { Tale } from '../story/index.ts';
 import type { Shortest } from './find.ts';
 import type { Minimized } from './minimize.ts';
 import { keepFailure, type Kept } from './record.ts';
+import { machineNeeds } from './machine/shrink.ts';
 import { hasPrograms } from './target.ts';
 import { knobsIn } from './tuning.ts';
 
@@ -102,6 +103,7 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
     endsFaultFree: failure.faultFree !== undefined,
     lengths,
     knobs: kept === null ? [] : knobsIn(subject, kept.text),
+    machine: kept === null ? [] : machineNeeds(failure, kept.trace),
     kept,
     tale: kept && retold(kept.bytes, subject.catalogue),
     paths: null,

@@ -10,7 +10,7 @@ import { HeapWatch } from './heap.ts';
 import { nameOfPart } from './words/parts.ts';
 import type { Instance } from './inside/instance.ts';
 import type { Birth } from './inside/running.ts';
-import type { Datagram, End, Item, Part, World } from './inside/part.ts';
+import type { Datagram, End, HarshReport, Item, Part, World } from './inside/part.ts';
 import type { Note } from './operations.ts';
 
 /** All that can happen to a program. */
@@ -47,6 +47,7 @@ export class Deeds implements World {
   readonly said: string[] = [];
   /** What it did as a client. */
   readonly notes: Note[] = [];
+  readonly harsh: HarshReport[] = [];
   /** When it wants to run again; null: as it said before. */
   wakeAt: number | null = null;
   end: End | null = null;
@@ -80,6 +81,9 @@ export class Deeds implements World {
   }
   note(note: Note): void {
     this.notes.push(note);
+  }
+  reportHarsh(report: HarshReport): void {
+    this.harsh.push(report);
   }
 }
 
@@ -155,7 +159,7 @@ export class Memory {
 
   /** The beginning of a life: a known one when a program was born just so before. */
   begin(birth: Birth): Root {
-    const key = `${birth.id} ${birth.seed}`;
+    const key = `${birth.id} ${birth.seed} ${JSON.stringify(birth.harsh)}`;
     const alike = this.roots.get(key) ?? [];
     const found = alike.find(
       (root) => root.birth.program === birth.program && isSameDisk(root.birth.disk, birth.disk),

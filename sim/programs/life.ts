@@ -10,6 +10,7 @@ import type { DiskImage } from './disk-image.ts';
 import { placeOfLoop } from './endless.ts';
 import { Deeds, entryOf, known, type Entry, type Input, type Memory } from './history.ts';
 import type { Moment } from './history.ts';
+import type { HostPlan } from './inside/harsh.ts';
 import type { Instance } from './inside/instance.ts';
 import type { Birth } from './inside/running.ts';
 import { nobody as silent, type Realm } from './realm.ts';
@@ -115,6 +116,10 @@ export class Life implements Forkable {
   }
   get diskAtStart(): DiskImage {
     return this.origin.birth.disk;
+  }
+  /** The harsh behaviours of its machine in this run. */
+  get harsh(): HostPlan {
+    return this.origin.birth.harsh ?? {};
   }
   /** Whether it runs the user's code, not a simulated service. */
   get isUserCode(): boolean {

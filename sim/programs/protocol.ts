@@ -9,10 +9,12 @@ import type {
   Observation,
   Plain,
 } from '../engine/index.ts';
+import type { MachinePlan } from '../scenario/index.ts';
 import { settled, StoredDisk, type DiskImage } from './disk-image.ts';
 import { describePart } from './words/parts.ts';
 import { takeStepsInTime } from './endless.ts';
 import type { Ready } from './host.ts';
+import { planFor, type HostPlan } from './inside/harsh.ts';
 import type { Hosts } from './inside/running.ts';
 import type { Datagram, End, Part } from './inside/part.ts';
 import { Memory, type Input, type Moment } from './history.ts';
@@ -79,13 +81,13 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
     durable: ['disk'],
     start(
       durable: { readonly disk: StoredDisk } | null,
-      _options: unknown,
+      machine: MachinePlan,
       effects: Actions,
     ): ProgramState {
       const seat = byId.get(effects.self) as Seat;
       const disk = durable?.disk ?? new StoredDisk();
       const state: ProgramState = {
-        life: begin(seat, disk.image, effects, memory),
+        life: begin(seat, disk.image, planFor(machine, seat.id), effects, memory),
         program: seat.program,
         restartMs: seat.restartMs,
         disk,
@@ -103,7 +105,7 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       wake: (state: ProgramState, effects: Actions) => take(state, { kind: 'wake' }, effects),
       restart(state: ProgramState, effects: Actions): void {
         const seat = byId.get(effects.self) as Seat;
-        state.life = begin(seat, state.life.written(), effects, memory);
+        state.life = begin(seat, state.life.written(), state.life.harsh, effects, memory);
         state.ended = null;
         state.blocked = [];
         state.shown = NOTHING;
@@ -154,13 +156,28 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
 }
 
 /** A new life of the program that belongs to a node. */
-function begin(seat: Seat, disk: DiskImage, effects: Actions, memory: Memory): Life {
+function begin(
+  seat: Seat,
+  disk: DiskImage,
+  harsh: HostPlan,
+  effects: Actions,
+  memory: Memory,
+): Life {
   const { id, versions, env, args, hosts } = seat;
   const { realm, ...ready } = versions[
     Math.min(effects.version ?? 0, versions.length - 1)
   ] as Ready;
   const seed = effects.choose(0x1_0000_0000);
-  return Life.begin(realm, memory, { ...ready, id, env, args, hosts, seed, disk: settled(disk) });
+  return Life.begin(realm, memory, {
+    ...ready,
+    id,
+    env,
+    args,
+    hosts,
+    seed,
+    harsh,
+    disk: settled(disk),
+  });
 }
 
 /** Messages have the names of what they say, and one handler takes them all. */
@@ -190,7 +207,7 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
 function take(state: ProgramState, input: Input, effects: Actions): void {
   if (state.ended !== null) return;
   const moment = momentOf(effects);
-  const { acts, said, wakeAt, end, shown, notes } = state.life.take(input, moment);
+  const { acts, said, wakeAt, end, shown, notes, harsh } = state.life.take(input, moment);
   for (const act of acts) {
     if (act.kind === 'part') effects.send(act.to, act.message);
     else if (act.kind === 'datagram') {
@@ -201,6 +218,8 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
       if (act.waits) state.blocked.push({ token, ends: [] });
     }
   }
+  for (const one of harsh)
+    effects.log({ event: 'machine', context: { host: effects.self, ...one } });
   state.said = said;
   for (const text of said) effects.log({ event: 'printed', context: { text } });
   for (const note of notes) {

@@ -27,6 +27,8 @@ export interface Reported {
   readonly lengths: readonly number[];
   /** What it needs that the scenario leaves open: `max_entries: 1`. */
   readonly knobs: readonly string[];
+  /** The harsh behaviours of the machine that it needs, one line for each occasion. */
+  readonly machine: readonly string[];
   /** Null when no scenario leads to the violation. */
   readonly kept: { readonly trace: Trace; readonly hasSchedule: boolean } | null;
   readonly tale: Tale | null;
@@ -61,6 +63,7 @@ export function shrinkText(reported: Reported): string {
     lengths.length > 1 && `Lengths of ${lengths.length} violations: ${lengths.join(' ')}`,
     kept?.hasSchedule === false && 'No scenario: a schedule cannot name all steps of the trace',
     knobs.length > 0 && `Needs ${list(knobs)}, which the scenario leaves open`,
+    ...reported.machine.map((need) => `Needs ${need}`),
     reported.endsFaultFree && 'After these steps, time passes without faults',
     violation.invariant.startsWith('eventually/') &&
       'If the programs wait for long timeouts, raise `duration`',

@@ -23,6 +23,7 @@ export {
   type Loaded,
   type LoadOptions,
 } from './load.ts';
+export { drawMachine } from './prepare/machine.ts';
 export { factsOf, prepare } from './prepare/prepare.ts';
 export type { Expectation, Prepared, PrepareOptions } from './prepare/prepare.ts';
 export { scriptSteps } from './prepare/script.ts';
@@ -39,6 +40,8 @@ export {
 export { conditionForms, parseCondition } from './schema/condition.ts';
 export { timelineEntry } from './schema/faults.ts';
 export { jsonSchema } from './schema/json-schema.ts';
+export { behaviourNames, machineBehaviours, machineConfig } from './schema/machine.ts';
+export type { MachineBehaviour, MachineConfig, MachinePlan } from './schema/machine.ts';
 export { milliseconds } from './schema/options.ts';
 export { hostNames, programConfig, programs } from './schema/programs.ts';
 export type { ProgramConfig, ProgramsConfig } from './schema/programs.ts';

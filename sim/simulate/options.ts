@@ -8,6 +8,7 @@ import type { RuleTime, Shown, TimedRule } from '../programs/index.ts';
 import { standIns, type StandIn } from '../programs/stand-ins/index.ts';
 import {
   consistencyRequirement,
+  machineConfig,
   nearest,
   programConfig,
   programs,
@@ -16,6 +17,7 @@ import {
   statedFaults,
 } from '../scenario/index.ts';
 import type { Located, ProgramsConfig, ScenarioInput, StatedFaults } from '../scenario/index.ts';
+import type { MachineBehaviour, MachineConfig } from '../scenario/index.ts';
 import { duration } from '../values/index.ts';
 import { SimulationError } from './error.ts';
 
@@ -55,6 +57,11 @@ export interface SimulateOptions<Name extends string = string> {
    * they may hit, `{ kill: ['worker'], pause: true }`. Default: crash, partition, pause and clock.
    */
   readonly faults?: Faults<NoInfer<Name>>;
+  /**
+   * Harsh behaviours of a real machine, such as TCP writes that arrive in several chunks. Default
+   * `'harsh'`: each run draws some. `'mild'`: none. `{ split_writes: false }` decides for one.
+   */
+  readonly machine?: 'harsh' | 'mild' | { readonly [Behaviour in MachineBehaviour]?: boolean };
   /** What has to be so at every moment, by the sentence that says it. */
   readonly always?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
   /** What has to come true after the last fault. */
@@ -90,6 +97,7 @@ export interface CheckedOptions {
   readonly written: NonNullable<ScenarioInput['programs']>;
   readonly programs: ProgramsConfig;
   readonly faults: StatedFaults;
+  readonly machine?: MachineConfig | undefined;
   readonly always: Readonly<Record<string, TimedRule>>;
   readonly eventually: Readonly<Record<string, TimedRule>>;
   readonly sometimes: Readonly<Record<string, TimedRule>>;
@@ -118,6 +126,7 @@ const schema = z.strictObject({
     .record(programs.keyType, programConfig.extend({ run: z.union([z.string(), service]) }))
     .refine((all) => Object.keys(all).length > 0, { error: 'expected at least one program' }),
   faults: statedFaults.default([...usual]),
+  machine: machineConfig.optional(),
   always: rules,
   eventually: rules,
   sometimes: rules,

@@ -115,6 +115,7 @@ async function scenarioOf(
     consistency_requirement: consistency,
     duration: formatDuration(durationUs),
     allowed_faults: faults,
+    ...(options.machine !== undefined && { machine: options.machine }),
     ...(options.skip.length > 0 && { skip: options.skip }),
   };
   const text = movedText(writeYaml(scenario), folder, '.');

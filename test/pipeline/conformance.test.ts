@@ -67,7 +67,7 @@ describe('a bug in programs', () => {
     'a retry is applied twice': {
       server: `${observe} import { createServer } from 'node:net';
         let applied = 0;
-        createServer((socket) => socket.on('error', () => {}).on('data', () => {
+        createServer((socket) => socket.on('error', () => {}).once('data', () => {
           observe({ applied: ++applied });
           socket.end('ok');
         })).listen(80);`,

@@ -47,7 +47,8 @@ async function inNode(): Promise<Lines> {
 
 async function simulated(): Promise<Lines> {
   const programs = { one: { run: './main.ts' } };
-  const scenario = { name: 'the same as in Node', programs, duration: '60s' };
+  // The cases print each chunk, so they need the chunks that an idle loopback gives.
+  const scenario = { name: 'the same as in Node', programs, duration: '60s', machine: 'mild' };
   const { said } = await runFile(JSON.stringify(scenario), main, '1');
   return byCase(said.map((line) => line.slice('one: '.length)));
 }

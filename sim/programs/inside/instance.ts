@@ -9,6 +9,7 @@ import { createBuiltins } from './builtins.ts';
 import type { Birth, Builtins, Holding, Listening, OpenSocket, Running } from './running.ts';
 import { stackOf } from './errors.ts';
 import { writtenImage, type Tree } from './fs/tree.ts';
+import { Harsh } from './harsh.ts';
 import { isWaiting } from './idle.ts';
 import { limits, type Limit } from './limits.ts';
 import { Machine } from './machine.ts';
@@ -36,6 +37,7 @@ export class Instance extends Machine implements Running {
   isDiskFull = false;
   /** What its disk answers at this moment; null: it works. */
   diskError: 'ENOSPC' | 'EIO' | null = null;
+  readonly harsh: Harsh = new Harsh(this);
   readonly timers = new Timers(this);
   immediates: Immediate[] = [];
   /** Calls of process.nextTick: functions and their arguments in turn. */

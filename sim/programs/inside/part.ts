@@ -47,6 +47,13 @@ export interface End {
   readonly isDone?: true;
 }
 
+/** One occasion on which the machine behaved harshly; see `harsh.ts`. */
+export type HarshReport = {
+  readonly behaviour: string;
+  readonly nth: number;
+  readonly text: string;
+};
+
 /** What the world offers to one program. */
 export interface World {
   send(to: NodeId, part: Part): void;
@@ -58,6 +65,7 @@ export interface World {
   observe(view: Readonly<Record<string, Plain>>): void;
   /** The program did something as a client of others. */
   note(note: Note): void;
+  reportHarsh(report: HarshReport): void;
   /**
    * The disk is to hold this. `waits`: the program stands still until it does, so nothing that it
    * says later may leave before.
@@ -74,5 +82,6 @@ export const nobody: World = {
   ended() {},
   observe() {},
   note() {},
+  reportHarsh() {},
   persist() {},
 };

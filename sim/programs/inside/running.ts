@@ -2,6 +2,7 @@
 import type { NodeId, OpenStream, Plain } from '../../engine/index.ts';
 import type { DiskImage } from '../disk-image.ts';
 import type { EventEmitter } from 'node:events';
+import type { Harsh, HostPlan } from './harsh.ts';
 import type { Limit } from './limits.ts';
 import type { Machine } from './machine.ts';
 import type { End, Part, World } from './part.ts';
@@ -13,6 +14,7 @@ export interface Running extends Machine {
   readonly world: World;
   readonly end: End | null;
   readonly diskError: 'ENOSPC' | 'EIO' | null;
+  readonly harsh: Harsh;
   readonly timers: Timers;
   readonly immediates: Immediate[];
   readonly talkative: OpenSocket[];
@@ -75,6 +77,8 @@ export interface Birth {
   /** Its files and packages; null: it has none. */
   readonly shared: Shared | null;
   readonly seed: number;
+  /** The harsh behaviours of its machine; absent: none. */
+  readonly harsh?: HostPlan;
   readonly hosts: Hosts;
   readonly env: Readonly<Record<string, string>>;
   readonly args: readonly string[];

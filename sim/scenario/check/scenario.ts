@@ -37,6 +37,7 @@ export function checkMeaning(
   const problems = [
     ...checkCluster(raw, sections),
     ...checkPrograms(sections),
+    ...checkMachine(raw, sections),
     ...checkLiars({ sections, ...parts }),
     ...checkProtocol(raw, sections, catalogue),
   ];
@@ -81,6 +82,22 @@ function checkPrograms(sections: Sections): Located[] {
     `each copy of a program is one node, which makes ${length}, not ${cluster.nodes}: leave ` +
     'nodes out, and ask for copies with programs: { app: { run: ./app.ts, count: 3 } }';
   return [at(['cluster_config', 'nodes'], message)];
+}
+
+function checkMachine(raw: Record<string, unknown>, { machine, programs }: Sections): Located[] {
+  if (machine === undefined) return [];
+  if (raw['programs'] === undefined) {
+    return [at(['machine'], '`machine` applies to programs only: leave it out')];
+  }
+  if (typeof machine === 'string' || programs === undefined) return [];
+  const hosts = hostNames(programs);
+  return Object.entries(machine).flatMap(([name, setting]) =>
+    Object.keys(typeof setting === 'object' ? setting : {})
+      .filter((host) => !hosts.includes(host))
+      .map((host) =>
+        at(['machine', name, host], `there is no host "${host}"${hint(host, hosts, 'there are')}`),
+      ),
+  );
 }
 
 function checkCluster(raw: Record<string, unknown>, sections: Sections): Located[] {

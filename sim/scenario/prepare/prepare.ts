@@ -19,6 +19,7 @@ import { ppm } from '../../values/index.ts';
 import type { InitialNodeConfig } from '../schema/schedule.ts';
 import { chosenIds, knownInvariants } from '../requirements.ts';
 import { parseStep, type ScriptStep } from '../schema/script-grammar.ts';
+import { drawMachine } from './machine.ts';
 import { scriptSteps } from './script.ts';
 import { directorOf, drawnTimeline, faultModelOf, faultOf } from './timeline.ts';
 
@@ -70,7 +71,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
     world: {
       seed,
       protocol,
-      options: protocolOptions,
+      options: scenario.programs === undefined ? protocolOptions : drawMachine(scenario, seed),
       nodes: scenario.cluster_config.nodes,
       ...(entry.hosts === undefined ? {} : { hosts: entry.hosts }),
       clients: client === null ? null : clientsOf(scenario, client, history),

@@ -12,6 +12,7 @@ import { duration, prose } from '../../values/index.ts';
 import { statedFaults } from '../fault-model.ts';
 import { timelineEntry } from './faults.ts';
 import { lesson } from './lesson.ts';
+import { machineConfig } from './machine.ts';
 import { randomFaults } from './random-faults.ts';
 import { retryConfig } from './retry.ts';
 import { programs, rulesModule } from './programs.ts';
@@ -38,6 +39,7 @@ export const scenarioSchema = z
       .optional()
       .describe('A single program (./server.ts): short for `programs` with nothing else.'),
     programs: programs.optional(),
+    machine: machineConfig.optional(),
     always: rulesModule
       .optional()
       .describe('A module whose `always` says what must hold of programs in every state.'),

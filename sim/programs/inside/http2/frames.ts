@@ -17,7 +17,11 @@ export interface Frame {
 }
 
 /** How each end begins. */
-export const PREFACE = '{"type":"SETTINGS"';
+const PREFACE = '{"type":"SETTINGS"';
+
+/** The first chunk of a connection may be shorter than the preface. */
+export const mayBePreface = (text: string): boolean =>
+  PREFACE.startsWith(text.slice(0, PREFACE.length));
 
 export const failure = (code: string, message: string): Error =>
   Object.assign(new Error(message), { code: `ERR_HTTP2_${code}` });

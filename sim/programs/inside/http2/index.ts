@@ -5,7 +5,7 @@ import { httpModule } from '../modules/http.ts';
 import { encrypt, tls } from '../modules/tls.ts';
 import { net, type Socket } from '../net/index.ts';
 import { NetServer } from '../net/server.ts';
-import { PREFACE } from './frames.ts';
+import { mayBePreface } from './frames.ts';
 import { Session } from './session.ts';
 
 type Listener = (...given: unknown[]) => void;
@@ -45,7 +45,7 @@ class Server extends NetServer {
   private serveEither(socket: Socket): void {
     socket.on('error', () => socket.destroy());
     socket.once('data', (bytes: Buffer) => {
-      if (bytes.toString('latin1').startsWith(PREFACE)) this.serve(socket);
+      if (mayBePreface(bytes.toString('latin1'))) this.serve(socket);
       else {
         const older = (httpModule as typeof http).createServer((...both) =>
           this.emit('request', ...both),

@@ -5,7 +5,7 @@ import { addAbortSignal } from 'node:stream';
 import { running } from '../../turn.ts';
 import type { Socket } from '../net/index.ts';
 import { setImmediate } from '../timers.ts';
-import { failure, PREFACE, type Frame, type Headers } from './frames.ts';
+import { failure, mayBePreface, type Frame, type Headers } from './frames.ts';
 import { Stream, type Sending } from './stream.ts';
 
 type Pinged = (error: Error | null, ms?: number, payload?: Buffer) => void;
@@ -26,8 +26,9 @@ export class Session extends EventEmitter {
   private readonly pings: Pinged[] = [];
   private readonly frames: Frame[] = [];
   private lastId = -1;
-  /** The beginning of a line; null: nothing has arrived yet. */
-  private rest: string | null = null;
+  /** The beginning of a line. */
+  private rest = '';
+  private hasPreface = false;
 
   constructor(socket: Socket, origin: URL | null, settings: object = {}) {
     super();
@@ -142,10 +143,12 @@ export class Session extends EventEmitter {
   }
   private read(text: string): void {
     if (this.destroyed) return;
-    if (this.rest === null && !text.startsWith(PREFACE))
+    const all = this.rest + text;
+    if (!this.hasPreface && !mayBePreface(all))
       return this.destroy(failure('ERROR', 'Protocol error'));
-    const lines = `${this.rest ?? ''}${text}`.split('\n');
+    const lines = all.split('\n');
     this.rest = lines.pop() ?? '';
+    this.hasPreface ||= lines.length > 0;
     for (const line of lines) {
       this.frames.push(JSON.parse(line) as Frame);
       // Who awaits one event has time to listen for the next.

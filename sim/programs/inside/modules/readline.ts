@@ -15,6 +15,7 @@ class Interface extends EventEmitter {
   private readonly input: Readable;
   private readonly output: Writable | undefined;
   private rest = '';
+  private endsInReturn = false;
   private question_: Answer | null = null;
   closed = false;
 
@@ -33,7 +34,10 @@ class Interface extends EventEmitter {
     });
   }
   private take(text: string): void {
-    const lines = (this.rest + text).split(/\r\n|\n|\r/);
+    // A chunk may end between the two characters of CRLF.
+    const fresh = this.endsInReturn && text.startsWith('\n') ? text.slice(1) : text;
+    this.endsInReturn = text.endsWith('\r');
+    const lines = (this.rest + fresh).split(/\r\n|\n|\r/);
     this.rest = lines.pop() ?? '';
     for (const line of lines) this.line(line);
   }

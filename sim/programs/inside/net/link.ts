@@ -5,6 +5,7 @@
 import type { NodeId, OpenStream } from '../../../engine/index.ts';
 import { running } from '../../turn.ts';
 import { PROBE, type Item, type Opening, type Part } from '../part.ts';
+import { setImmediate } from '../timers.ts';
 import type { KeepAlive } from './keep-alive.ts';
 import type { SocketEnd } from './socket-end.ts';
 import { transmit } from './loopback.ts';
@@ -31,6 +32,7 @@ export class Link {
   /** What has arrived and was not read yet. */
   private late: (string | null)[] = [];
   private isPaused = false;
+  private isBetweenChunks = false;
   private resumeWriter: (() => void) | null = null;
   hasEnded = false;
   private hasFinished = false;
@@ -138,14 +140,29 @@ export class Link {
       this.socket.read(0);
       return;
     }
-    if (item.length > CHUNK) this.late.unshift(item.slice(CHUNK));
-    const part = item.slice(0, CHUNK);
+    const part = item.slice(0, this.cut(Math.min(item.length, CHUNK)));
+    if (item.length > part.length) this.late.unshift(item.slice(part.length));
     this.read += part.length;
     if (!this.socket.gave(Buffer.from(part, 'latin1'))) this.isPaused = true;
     if (this.read - this.told >= WINDOW / 2) this.speakLater();
   }
+  /** The length of the next chunk. The rest follows in the same millisecond, after promises. */
+  private cut(length: number): number {
+    const { harsh, birth } = running();
+    const occasion = length < 2 || birth.isStandIn ? null : harsh.occasion('split_writes', 3);
+    if (occasion === null) return length;
+    const first = 1 + occasion.draw(length - 1);
+    occasion.report(`${length} bytes from ${this.peer} arrived in two chunks, cut after ${first}`);
+    this.isBetweenChunks = true;
+    setImmediate(() => {
+      this.isBetweenChunks = false;
+      if (!this.isClosed) this.giveLate();
+    });
+    return first;
+  }
   private get hasUnread(): boolean {
-    return this.late.some((item) => item !== null);
+    // The second chunk of a split counts as still in flight.
+    return !this.isBetweenChunks && this.late.some((item) => item !== null);
   }
   /** The reader wants more. */
   resume(): void {
@@ -154,7 +171,8 @@ export class Link {
     this.giveLate();
   }
   private giveLate(): void {
-    while (!this.isPaused && this.late.length > 0) this.give(this.late.shift() as string | null);
+    while (!this.isPaused && !this.isBetweenChunks && this.late.length > 0)
+      this.give(this.late.shift() as string | null);
   }
 
   reset(): void {

@@ -1,0 +1,68 @@
+/** Decides, occasion by occasion, when the machine of one process behaves harshly. */
+import type { MachineBehaviour, MachinePlan } from '../../scenario/index.ts';
+import { Machine } from './machine.ts';
+import type { World } from './part.ts';
+
+/** The behaviours of one host in one run: `true`, or the numbers of the only occasions. */
+export type HostPlan = Readonly<Partial<Record<MachineBehaviour, true | readonly number[]>>>;
+
+export function planFor(machine: MachinePlan, host: string): HostPlan {
+  const own = Object.entries(machine).map(([behaviour, setting]) => {
+    const here =
+      typeof setting === 'boolean' ? setting : Object.hasOwn(setting, host) && setting[host];
+    return [behaviour, here] as const;
+  });
+  return Object.fromEntries(own.filter(([, here]) => here !== false));
+}
+
+export interface Occasion {
+  /** An integer in [0, bound). */
+  draw(bound: number): number;
+  /** Says what happened. The shrinker can keep or remove only occasions that were reported. */
+  report(text: string): void;
+}
+
+interface Process {
+  readonly world: World;
+  readonly birth: { readonly seed: number; readonly harsh?: HostPlan };
+}
+
+export class Harsh {
+  private readonly process: Process;
+  private readonly counts = new Map<MachineBehaviour, number>();
+
+  constructor(process: Process) {
+    this.process = process;
+  }
+
+  isOn(behaviour: MachineBehaviour): boolean {
+    return this.process.birth.harsh?.[behaviour] !== undefined;
+  }
+
+  /**
+   * Counts an occasion, and takes one in `odds`; null: behave mildly. Draws depend only on the
+   * seed and the occasion's number, so removing one occasion does not change the others.
+   */
+  occasion(behaviour: MachineBehaviour, odds = 1): Occasion | null {
+    const { process, counts } = this;
+    const setting = process.birth.harsh?.[behaviour];
+    if (setting === undefined) return null;
+    const nth = (counts.get(behaviour) ?? 0) + 1;
+    counts.set(behaviour, nth);
+    if (setting !== true && !setting.includes(nth)) return null;
+    const source = new Machine(seedOf(process.birth.seed, `${behaviour} ${nth}`));
+    const draw = (bound: number) => Math.floor(source.random() * bound);
+    if (draw(odds) !== 0 && setting === true) return null;
+    return {
+      draw,
+      report: (text) => process.world.reportHarsh({ behaviour, nth, text }),
+    };
+  }
+}
+
+/** FNV-1a. The engine's hashes would bring the whole engine into the realm's bundle. */
+function seedOf(seed: number, name: string): number {
+  let hash = seed;
+  for (let i = 0; i < name.length; i++) hash = Math.imul(hash ^ name.charCodeAt(i), 0x0100_0193);
+  return hash;
+}

@@ -1,0 +1,16 @@
+/** Decides which harsh behaviours the machines have in one run. */
+import { mixString, valueOf } from '../../engine/index.ts';
+import { behaviourNames, machineBehaviours } from '../schema/machine.ts';
+import type { MachineBehaviour, MachinePlan } from '../schema/machine.ts';
+import type { Scenario } from '../schema/scenario.ts';
+
+/** Each behaviour has a draw of its own, so that a new one does not change the others. */
+export function drawMachine({ machine = 'harsh' }: Scenario, seed: string): MachinePlan {
+  const decide = (name: MachineBehaviour) => {
+    if (machine === 'mild') return false;
+    const stated = machine === 'harsh' ? undefined : machine[name];
+    const key = mixString(mixString(0x6d_6163, seed), name);
+    return stated ?? valueOf(key, 1000) < machineBehaviours[name].share * 1000;
+  };
+  return Object.fromEntries(behaviourNames.map((name) => [name, decide(name)])) as MachinePlan;
+}

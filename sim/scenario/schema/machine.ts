@@ -1,0 +1,49 @@
+/** `machine`: the harsh behaviours of a real machine that programs meet without any fault. */
+import { z } from 'zod';
+
+/** `share`: the share of runs that have the behaviour, unless the scenario decides. */
+export const machineBehaviours = {
+  split_writes: {
+    share: 0.5,
+    description: 'What was written to a TCP connection at once may arrive in several chunks.',
+  },
+} as const;
+
+export type MachineBehaviour = keyof typeof machineBehaviours;
+
+export const behaviourNames = Object.keys(machineBehaviours) as MachineBehaviour[];
+
+const setting = z.union(
+  [
+    z.boolean().describe('true: in every run. false: in none.'),
+    z
+      .record(
+        z.string().describe('The name of a host.'),
+        z.array(z.int().min(1).describe('The number of an occasion, counted per process.')),
+      )
+      .describe('Only on these occasions. A shrink writes this form.'),
+  ],
+  { error: 'expected true or false' },
+);
+
+const settings = Object.fromEntries(
+  behaviourNames.map((name) => [
+    name,
+    setting.optional().describe(machineBehaviours[name].description),
+  ]),
+) as Record<MachineBehaviour, z.ZodOptional<typeof setting>>;
+
+export const machineConfig = z
+  .union([z.enum(['harsh', 'mild']), z.strictObject(settings)], {
+    error: `expected harsh, mild, or true or false for each of ${behaviourNames.join(', ')}`,
+  })
+  .describe(
+    'How harsh the machines of programs are. harsh (default): the seed decides which behaviours ' +
+      'a run has. mild: none. A mapping decides for single behaviours.',
+  );
+
+export type MachineConfig = z.output<typeof machineConfig>;
+export type BehaviourSetting = z.output<typeof setting>;
+
+/** The behaviours of one run. */
+export type MachinePlan = Readonly<Record<MachineBehaviour, BehaviourSetting>>;
