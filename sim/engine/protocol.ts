@@ -96,6 +96,7 @@ export interface LogEvent {
     | 'commit_applied'
     | 'partition_detected'
     | 'partition_healed'
+    | 'message_forged'
     | 'conflict_resolved'
     | 'printed'
     | 'machine';

@@ -1,8 +1,10 @@
 /** What goes wrong: the kinds of faults, and the timelines and plans that make them happen. */
 export { liarsOf, makeLiars } from './byzantine/adversary.ts';
 export { behaviours, lieAbout, liesAbout } from './byzantine/behaviours.ts';
+export { withForgedFields } from './byzantine/forged.ts';
 export type { OwnLieContext, OwnLies } from './byzantine/liars.ts';
 export { leavesOf, valueAt } from './byzantine/structure.ts';
+export { honestAgain } from './byzantine/words.ts';
 export { combine } from './combine.ts';
 export { awaitCondition, holds, type Wait } from './condition.ts';
 export {
@@ -17,6 +19,7 @@ export {
   replicasOf,
   type Draw,
 } from './draw.ts';
+export { isLying } from './effects/liars.ts';
 export { cutsInForce } from './effects/partitions.ts';
 export { decidersOf } from './electorate.ts';
 export { behaviourNames } from './fault.ts';

@@ -43,6 +43,8 @@ export class LogWriter implements Observer {
   afterEvent(_world: unknown, _record: EventRecord): void {}
 
   onLog(node: number, event: LogEvent): void {
+    // Stories and traces name forged fields; the log keeps to its fixed set of events.
+    if (event.event === 'message_forged') return;
     if (this.world === null) this.early.push([node, event]);
     else this.sink(`${JSON.stringify(lineOf(this.world, node, event))}\n`);
   }

@@ -1,12 +1,32 @@
 /** Lies of a run: the first of each sort is told, the rest are counted. */
-import type { FaultAction } from '../engine/index.ts';
-import { list } from '../faults/index.ts';
+import type { FaultAction, LogEvent, World } from '../engine/index.ts';
+import { faultText, honestAgain, isLying, list, withForgedFields } from '../faults/index.ts';
 import { count } from './words.ts';
 
 export class Lies {
   private readonly sorts = new Set<string>();
   /** By liar: how often in which way. */
   private readonly ways = new Map<string, Map<string, number>>();
+  /** The logs of the current event, and whether a Byzantine fault was in force before it. */
+  private logs: LogEvent[] = [];
+  private wasLying = false;
+
+  before(world: World): void {
+    if (this.logs.length > 0) this.logs = [];
+    this.wasLying = isLying(world);
+  }
+
+  onLog(event: LogEvent): void {
+    this.logs.push(event);
+  }
+
+  /** Like `faultText`, with the fields that a lie changed and the end of the last Byzantine fault. */
+  describe(world: World, done: FaultAction): string | null {
+    if (done.kind === 'end' && done['what'] === 'byzantine' && !isLying(world)) {
+      return this.wasLying ? honestAgain : null;
+    }
+    return faultText(withForgedFields(done, this.logs), world.nodes.length);
+  }
 
   /** Takes down a fault; whether it is a lie like one that was told before. */
   isKnown(done: FaultAction): boolean {

@@ -4,8 +4,9 @@
  */
 import { EventKind, payloadType, type Completion, type EventRecord } from '../engine/index.ts';
 import type { FaultAction, PendingEvent, Violation, World, WorldView } from '../engine/index.ts';
+import type { LogEvent } from '../engine/index.ts';
 import type { RunObserver } from '../trace/index.ts';
-import { familyOf, faultText, kindsWith, list } from '../faults/index.ts';
+import { familyOf, kindsWith, list } from '../faults/index.ts';
 import { conflictOf } from './conflict.ts';
 import { Cuts, leaderOf, type Seen } from './cuts.ts';
 import { Elections } from './elections.ts';
@@ -44,6 +45,11 @@ export class Story implements RunObserver {
 
   beforeEvent(event: PendingEvent): void {
     this.elections.before(this.world, event);
+    this.lies.before(this.world);
+  }
+
+  onLog(_node: number, event: LogEvent): void {
+    this.lies.onLog(event);
   }
 
   onFault(done: FaultAction): void {
@@ -95,7 +101,7 @@ export class Story implements RunObserver {
     const { fault, seen } = this;
     this.fault = null;
     if (fault === null || this.lies.isKnown(fault)) return;
-    const about = faultText(fault, seen.length);
+    const about = this.lies.describe(this.world, fault);
     const before = seen.slice();
     if (about === null) return;
     this.tell(this.world.now, this.elections.failed());

@@ -77,3 +77,27 @@ test.each([
   expect(told).not.toContain('✗ violated');
   expect(told).toContain('✓ holds');
 });
+
+test('every forged message in a story names a changed field', async () => {
+  const told = await story('byzantine/equivocating-primary');
+  const lies = told.split('\n').filter((line) => line.includes(' lies to '));
+  expect(lies.length).toBeGreaterThan(10);
+  for (const line of lies) expect(line).toMatch(/, where [\w.]+ (is|has) /);
+  expect(told).toContain('Status view=0 executed=27 stable=16, where executed is 27 instead of 28');
+});
+
+test('a story says once that the lies are over, when the last Byzantine fault ends', async () => {
+  const input = `name: overlap
+protocol: pbft
+cluster_config: { nodes: 4 }
+network_assumptions: { byzantine: [n2] }
+duration: 600ms
+seed: 1
+faults:
+  - { at: 100ms, byzantine: n2, behaviours: [silent], for: 300ms }
+  - { at: 100ms, byzantine: n2, behaviours: [replay], for: 300ms }
+  - { at: 200ms, byzantine: n2, behaviours: [corrupt], for: 100ms }`;
+  const { out } = await cli(['run', '-', '--no-trace'], { input });
+  expect(out).toContain('300 ms  A Byzantine fault of n2 ends (corrupt)');
+  expect(out.match(/\d+ ms +Nobody lies/g)).toEqual(['400 ms  Nobody lies']);
+});

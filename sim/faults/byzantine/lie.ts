@@ -6,6 +6,7 @@ import type { LieFault } from '../fault.ts';
 import { findMessage } from '../effects/one-message.ts';
 import type { Performed } from '../performed.ts';
 import { liarsOf } from './adversary.ts';
+import { logForgery } from './forged.ts';
 import { delay, type Liars } from './liars.ts';
 import { resigned } from './signatures.ts';
 import { isAlterable, isEqual, typeOf, valueAt, withValue } from './structure.ts';
@@ -40,6 +41,7 @@ export function performLie(world: World, fault: LieFault): Performed {
   liars.mark(from);
   if (also !== true) world.schedule.remove(event);
   say(world, event, said);
+  logForgery(world, from, event.payload, said);
   const told = wordsOf(world, event, said);
   const [type, was] = [typeOf(said), typeOf(event.payload)];
   return { done: { ...done, told, ...(type === was ? {} : { as: type }) }, undo: null };

@@ -10,20 +10,32 @@ export function byzantineText({ nodes, behaviours }: Kind<'byzantine'>): string 
   return `${list(nodes)} ${verb(nodes.length, 'lies', 'lie')} from now on ${ways}`;
 }
 
-/**
- * `n1 lies to n2 (equivocate): AppendEntries term=4 +1 #1a2b, not term=3 +1 #5c6d`. Where their
- * types differ, both are told.
- */
+/** Other behaviours may still be in force, so this names only the ones that end. */
+export function byzantineEndText({ nodes, behaviours }: Kind<'byzantine'>): string {
+  const ways = behaviours.length > 4 ? `${behaviours.length} behaviours` : behaviours.join(', ');
+  return `a Byzantine fault of ${list(nodes)} ends (${ways})`;
+}
+
+/** `n1 lies to n2 (corrupt): AppendEntries term=4 +1, where term is 4 instead of 3`. */
 export function lieText(fault: Kind<'lie'>, done: FaultAction): string {
   const [who = '', type = ''] = fault.message.replace(/#[0-9a-f]{8}$/, '').split(' ');
   const [to = '', from = ''] = who.split('<-');
   if (fault.silence === true) return `${from} keeps its ${type} from ${to}`;
   if (fault.byUs !== undefined) return `${from} sends its ${type} to ${to} late (${fault.how})`;
   const { told = '', truth = '', as } = done as { told?: string; truth?: string; as?: string };
+  const { changed } = done as { changed?: string };
+  const start = `${from} lies to ${to} (${fault.how})`;
+  if (changed !== undefined) {
+    const message = `${as ?? type} ${told.replace(/#[0-9a-f]+$/, '')}`.trimEnd();
+    const also = fault.also === true ? '; the true message is sent too' : '';
+    return `${start}: ${message}, where ${changed}${also}`;
+  }
+  // Traces of earlier versions do not record the changed fields.
+  const field = fault.field === undefined ? '' : ` (${fault.field} differs)`;
   const relation = fault.also === true ? 'and' : 'not';
   const [said, was] =
     as === undefined ? [`${type} ${told}`, truth] : [`${as} ${told}`, `${type} ${truth}`];
-  return `${from} lies to ${to} (${fault.how}): ${said}, ${relation} ${was}`;
+  return `${start}: ${said}, ${relation} ${was}${field}`;
 }
 
 export function liarFaultText({ kind, nodes }: Kind<'amnesia'> | Kind<'twin'>): string {

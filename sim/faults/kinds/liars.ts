@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { duration, formatDuration, nodeRefs, ppm, probability } from '../../values/index.ts';
 import { endByzantine, performAmnesia, performByzantine, performTwin } from '../effects/liars.ts';
 import { performLie } from '../byzantine/lie.ts';
-import { byzantineText, honestAgain, liarFaultText, lieText } from '../byzantine/words.ts';
+import { byzantineEndText, byzantineText, liarFaultText, lieText } from '../byzantine/words.ts';
 import { behaviourNames, type Alteration, type BehaviourName, type LieFault } from '../fault.ts';
 import { form, type Rows } from './row.ts';
 
@@ -63,7 +63,7 @@ export const liarKinds = {
     },
     perform: performByzantine,
     text: byzantineText,
-    end: { perform: endByzantine, text: () => honestAgain },
+    end: { perform: endByzantine, text: byzantineEndText },
     need: 'a lie',
   },
   lie: {
