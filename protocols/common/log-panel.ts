@@ -39,7 +39,7 @@ export const logPanel: Panel = {
     const commit = [commitIndex, committed, stable].find((one) => typeof one === 'number') ?? 0;
     const cells = log.entries.map(({ term, request }, i): PanelCell => {
       const at = log.baseIndex + i + 1;
-      const text = requestText(request);
+      const text = request === null ? `no-op ${letterOf(term)}` : requestText(request);
       const stage = at <= commit ? 'decided' : 'held';
       return { at, epoch: term, text, stage, content: `${term} ${text}` };
     });
@@ -51,6 +51,13 @@ export const logPanel: Panel = {
   },
 };
 
+/** Each leader's no-op gets a letter of its own, so that two at one index read differently. */
+function letterOf(term: number): string {
+  return term < 1
+    ? ''
+    : letterOf(Math.floor((term - 1) / 26)) + String.fromCharCode(97 + ((term - 1) % 26));
+}
+
 /** A request in a few letters: `x=1` for a write, `no-op` for none. */
 export function requestText(request: unknown): string {
   if (typeof request !== 'object' || request === null) return 'no-op';
@@ -59,6 +66,8 @@ export function requestText(request: unknown): string {
   const plain = (one: unknown) => (typeof one === 'string' ? one : JSON.stringify(one));
   if (type === 'put') return `${plain(key)}=${plain(value)}`;
   const what = key === undefined ? JSON.stringify(rest).replaceAll(/[{}"]/g, '') : plain(key);
+  // A cell is narrow: the type would hide which servers change.
+  if (type === 'change-membership') return what.replaceAll(':', ' ');
   const end = value === undefined ? '' : `=${plain(value)}`;
   return `${type === undefined ? '' : plain(type)} ${what}${end}`.trim();
 }

@@ -3,9 +3,9 @@ name: a primary that tells its backups different things gets nothing of it execu
 protocol: pbft
 cluster_config: { nodes: 4 }
 disk: { sync_ms: 0 }
-network_assumptions: { latency_ms: 5, byzantine: true }
 duration: 3s
 seed: 1
+network_assumptions: { latency_ms: 5, byzantine: [n1] }
 schedule:
   - { byzantine: n1, behaviours: [equivocate] }
   - request n1 put x 1
@@ -60,8 +60,8 @@ lesson:
       focus: [n2, n3, n4]
   try:
     - say: 'Let a backup lie instead of the primary. Does it take longer?'
-      replace: 'byzantine: n1'
-      by: 'byzantine: n4'
+      replace: "[n1] }\nschedule:\n  - { byzantine: n1"
+      by: "[n4] }\nschedule:\n  - { byzantine: n4"
       shows: 'It is faster. n1, n2 and n3 are the three that are needed: after 13 ms n3 executes the request.'
   source:
     - 'Castro, Liskov: Practical Byzantine Fault Tolerance (1999), §4.2'

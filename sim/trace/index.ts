@@ -43,6 +43,7 @@ export type {
   TraceStart,
   Verdict,
 } from './format.ts';
+export { own } from './own.ts';
 export { Recorder, verdictsOf, type About } from './recorder.ts';
 export { endLike, replayTrace } from './replay.ts';
 export type { Divergence, MakeWorld, ReplayReport } from './replay.ts';

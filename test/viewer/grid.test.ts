@@ -26,7 +26,9 @@ test('the table of logs marks what is committed and what contradicts another log
     'held',
   ]);
   // What n1 believes of n3: it has everything up to 2.
-  expect(gridAt(figure8, 26).rows[2]?.marks.get(2)).toContain('match');
+  const [progress] = gridAt(figure8, 26).progress;
+  expect(progress).toMatchObject({ leader: 'n1', epoch: 4, words: ['match', 'next'] });
+  expect(progress?.values.get('n3')?.[0]).toBe(2);
 });
 
 test('of long logs the table shows the ends, and where they part', async () => {

@@ -8,7 +8,10 @@ export type Edit =
   | { readonly type: 'crash' | 'restart' | 'pause' | 'resume'; readonly node: string }
   /** Groups of nodes that do not hear one another. */
   | { readonly type: 'cut'; readonly sides: readonly (readonly string[])[] }
-  | { readonly type: 'heal' };
+  /** Ends all faults, or only the partitions. */
+  | { readonly type: 'heal'; readonly what?: 'partitions' }
+  /** A client's command, written as in a schedule: `put x 1`. */
+  | { readonly type: 'request'; readonly node: string; readonly command: string };
 
 /** How the run goes on behind the edits. */
 export type Onward =
@@ -29,7 +32,9 @@ export function editText(edit: Edit): string {
     case 'cut':
       return `cut ${edit.sides.map((side) => side.join(' ')).join(' | ')}`;
     case 'heal':
-      return 'heal all';
+      return `heal ${edit.what ?? 'all'}`;
+    case 'request':
+      return `request ${edit.node} ${edit.command}`;
     default:
       return `${edit.type} ${edit.node}`;
   }

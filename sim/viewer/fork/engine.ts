@@ -1,9 +1,10 @@
 /** Opens scenarios in the page: with the protocols that the page was built with. */
-import { valueOf, type DrawKey, type Strategy } from '../../engine/index.ts';
+import { assert, valueOf, type DrawKey, type Strategy } from '../../engine/index.ts';
+import type { RequestFault } from '../../faults/index.ts';
 import { catalogue, entryOf } from '../../registry/index.ts';
 import { editScenario, formatProblems, loadScenario, moduleNamedIn } from '../../scenario/index.ts';
 import { prepare, type Catalogue, type Prepared } from '../../scenario/index.ts';
-import type { TracedDraw } from '../../trace/index.ts';
+import type { TraceHeader } from '../../trace/index.ts';
 import { ownModuleOf } from '../model/own-module.ts';
 
 /** A scenario that is ready to run, or a sentence why it cannot. */
@@ -31,6 +32,23 @@ function catalogueIn(text: string): Catalogue | string {
   return { ...catalogue, protocols: new Map([...catalogue.protocols, [name, entry]]) };
 }
 
+/** The fault for `put x 1` at a node, checked like a step of a schedule; or what is wrong. */
+export function parseRequest(
+  header: TraceHeader,
+  node: string,
+  command: string,
+): RequestFault | string {
+  const { text, file } = header.scenario;
+  const known = catalogueIn(text);
+  if (typeof known === 'string') return known;
+  const edited = rewritten(text, { schedule: [`request ${node} ${command}`], lesson: undefined });
+  const loaded = loadScenario(edited, { file, catalogue: known });
+  if (!loaded.ok) return loaded.problems.map(({ message }) => message).join('; ');
+  const [step] = prepare(loaded.scenario, { seed: header.seed, catalogue: known }).steps;
+  assert(step?.type === 'fault' && step.fault.kind === 'request', 'the step is a request');
+  return step.fault;
+}
+
 /** The scenario's text with other values at its top. */
 export function rewritten(text: string, fields: Readonly<Record<string, unknown>>): string {
   return editScenario(
@@ -40,8 +58,10 @@ export function rewritten(text: string, fields: Readonly<Record<string, unknown>
 }
 
 /** Gives the draws that a trace knows, and the seed's own for all others. */
-export function knownDraws(order: Strategy['order'], draws: readonly TracedDraw[]): Strategy {
-  const known = new Map<DrawKey, number>(draws);
+export function knownDraws(
+  order: Strategy['order'],
+  known: ReadonlyMap<DrawKey, number>,
+): Strategy {
   return {
     name: 'fork',
     order,

@@ -1,5 +1,5 @@
 /** "Fork from here": the run up to a step, some edits, and the same seed from there on. */
-import { World } from '../../engine/index.ts';
+import { findPending, World } from '../../engine/index.ts';
 import type { EndReason, FaultAction, PendingEvent, Violation } from '../../engine/index.ts';
 import type { Prepared } from '../../scenario/index.ts';
 import {
@@ -12,9 +12,10 @@ import {
   verdictsOf,
   wantedOf,
   type TraceEvent,
+  type TraceHeader,
 } from '../../trace/index.ts';
 import { editText, type Edit } from './edit.ts';
-import { knownDraws, prepareText, rewritten } from './engine.ts';
+import { knownDraws, parseRequest, prepareText, rewritten } from './engine.ts';
 import type { ForkDone, ForkRequest, RunRequest, WorkerAnswer, WorkerRequest } from './request.ts';
 import { ScriptNotes } from './script.ts';
 
@@ -52,14 +53,14 @@ function fork(request: ForkRequest, version: string): WorkerAnswer {
   const parts: Uint8Array[] = [];
   const about = { engine: version, file, text, mutants: header.mutants };
   const draws = [request.start, ...before, ...request.after].flatMap((one) => one.draws ?? []);
-  const strategy = knownDraws(header.order, draws);
+  const strategy = knownDraws(header.order, new Map(draws));
   const recorder = new Recorder(about, strategy, (part) => void parts.push(part));
   const world = new World(prepared.world, recorder.strategy, recorder);
   recorder.begin(world);
   const branch = new Branch(world);
   const lost = branch.repeat(before);
   if (lost !== null) return failed(versionsDiffer(lost, header.engine, version));
-  const refused = branch.edit(request.edits);
+  const refused = branch.edit(request.edits, header);
   if (refused !== null) return failed(refused);
   if (request.onward === 'follow') branch.follow(request.after);
   const reason = request.onward === 'run' ? branch.runOn(prepared) : branch.stop();
@@ -86,6 +87,8 @@ function versionsDiffer(event: string, made: string, here: string): string {
   return `the run cannot be repeated here: ${event} is not pending${reason}`;
 }
 
+type RequestEdit = Extract<Edit, { type: 'request' }>;
+
 /** A world that is led along the old run, and then away from it. */
 class Branch {
   readonly script = new ScriptNotes();
@@ -111,10 +114,10 @@ class Branch {
   }
 
   /** A sentence when an edit cannot be made. */
-  edit(edits: readonly Edit[]): string | null {
+  edit(edits: readonly Edit[], header: TraceHeader): string | null {
     for (const edit of edits) {
       if (this.world.violation !== null) return 'the run has ended at its violation';
-      const problem = this.make(edit);
+      const problem = edit.type === 'request' ? this.request(edit, header) : this.make(edit);
       if (problem !== null) return `cannot ${editText(edit)}: ${problem}`;
     }
     return null;
@@ -161,7 +164,17 @@ class Branch {
     return this.world.finish() === null ? reason : 'violation';
   }
 
-  private make(edit: Edit): string | null {
+  /** As in a schedule, the node receives the request at once. */
+  private request({ node, command }: RequestEdit, header: TraceHeader): string | null {
+    const fault = parseRequest(header, node, command);
+    if (typeof fault === 'string') return fault;
+    this.fault(fault, this.world.now);
+    const arrival = findPending(this.world, `${node}<-script ${fault.command.type}`);
+    if (arrival !== null && this.world.violation === null) this.perform(arrival, true);
+    return null;
+  }
+
+  private make(edit: Exclude<Edit, RequestEdit>): string | null {
     const { world } = this;
     switch (edit.type) {
       case 'drop':
@@ -188,7 +201,7 @@ class Branch {
         this.fault({ kind: 'partition', sides: edit.sides }, world.now);
         return null;
       case 'heal':
-        this.fault({ kind: 'heal', what: 'all' }, world.now);
+        this.fault({ kind: 'heal', what: edit.what ?? 'all' }, world.now);
         return null;
       default:
         this.fault({ kind: edit.type, nodes: [edit.node] }, world.now);

@@ -41,5 +41,48 @@ interface ForkFailed {
   readonly problem: string;
 }
 
+/** Asks for the world after a step. The worker keeps the events that it was sent for `run`. */
+export interface ProbeRequest {
+  readonly type: 'probe';
+  readonly run: number;
+  /** The runs on the page; the worker forgets the others. */
+  readonly shown: readonly number[];
+  readonly header: TraceHeader;
+  readonly start: TraceStart;
+  /** The events up to the step that have not been sent before. */
+  readonly events: readonly TraceEvent[];
+  readonly step: number;
+}
+
+export interface ProbedNode {
+  readonly isByzantine: boolean;
+  /** What a crashed node will read at its restart; null if it runs or its disk is empty. */
+  readonly disk: unknown;
+  readonly timers: readonly {
+    readonly name: string;
+    readonly setAt: number;
+    readonly deadline: number;
+  }[];
+}
+
+/** Nodes are given by index, times in microseconds. */
+export interface Probed {
+  readonly type: 'probed';
+  readonly step: number;
+  readonly now: number;
+  readonly nodes: readonly ProbedNode[];
+  readonly messages: readonly {
+    readonly from: number;
+    readonly to: number;
+    readonly type: string;
+    readonly cause: number;
+    readonly sentAt: number;
+    readonly dueAt: number;
+  }[];
+  /** One for each direction that is cut. */
+  readonly cuts: readonly { readonly from: number; readonly to: number; readonly flaps: boolean }[];
+}
+
+export type ProbeAnswer = Probed | ForkFailed;
 export type WorkerRequest = ForkRequest | RunRequest;
 export type WorkerAnswer = ForkDone | ForkFailed;

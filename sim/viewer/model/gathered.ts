@@ -53,6 +53,8 @@ const CUTS = new Set(
   ]),
 );
 
+const BYZANTINE = new Set(['byzantine', 'lie', 'amnesia', 'twin']);
+
 export class Gathered {
   /** By node, in order. */
   readonly spans: Span[][];
@@ -137,11 +139,12 @@ export class Gathered {
       return;
     }
     const nodes = namesIn(fault['nodes'] ?? fault['node']);
+    if (BYZANTINE.has(kind) && !('skipped' in fault)) {
+      const names = kind === 'lie' ? namesIn(/<-(\S+)/.exec(String(fault['message']))?.[1]) : nodes;
+      for (const name of names) if (!this.liars.has(name)) this.liars.set(name, index);
+    }
     // Each lie is a fault of its own; one mark says enough.
     if (kind === 'lie') return;
-    if (kind === 'byzantine') {
-      for (const name of nodes) if (!this.liars.has(name)) this.liars.set(name, index);
-    }
     this.marks.push({ index, at, kind, nodes });
   }
 

@@ -1,7 +1,7 @@
 /** What all nodes know as one table: a row per node, a column per position, transaction or key. */
 import type { Panel, PanelCell, PanelRow } from '../../engine/index.ts';
 import type { TracedNode } from '../../trace/index.ts';
-import { projectionOf, type Projection } from './project.ts';
+import { isFields, projectionOf, type Projection } from './project.ts';
 
 export interface GridCell extends PanelCell {
   /** Another node has something else there. */
@@ -15,14 +15,24 @@ export interface GridRow extends Projection {
   readonly folded: number;
   /** The highest position of which the node knows. */
   readonly last: number;
-  /** Words at columns: the node's own marks, and what whoever leads believes of it. */
+  /** By column: the node's own marks, such as `commit`. */
   readonly marks: ReadonlyMap<number, readonly string[]>;
+}
+
+/** The indexes that one leader keeps for the other nodes, such as match and next. */
+export interface Progress {
+  readonly leader: string;
+  readonly epoch: number;
+  readonly words: readonly string[];
+  /** By node: one value for each word. */
+  readonly values: ReadonlyMap<string, readonly (number | undefined)[]>;
 }
 
 export interface Grid {
   /** `gap` stands where some are left out. */
   readonly columns: readonly (number | string)[];
   readonly rows: readonly GridRow[];
+  readonly progress: readonly Progress[];
 }
 
 /** In the place of columns that are left out. */
@@ -68,10 +78,11 @@ export function gridOf(
       cells: new Map(cells),
       folded: own.folded ?? 0,
       last: max(own.cells.map(({ at }) => (typeof at === 'number' ? at : 0))),
-      marks: marksOf(name, own, read),
+      marks: marksOf(own),
     };
   });
-  return { columns, rows };
+  const progress = rows.flatMap((row, i) => progressOf(row, read[i]?.others));
+  return { columns, rows, progress };
 }
 
 /** A step changes one node, mostly: the rows of the others are remembered. */
@@ -145,16 +156,37 @@ function partedOf(rows: readonly (PanelRow | null)[]): ReadonlySet<number | stri
   return parted;
 }
 
-function marksOf(
-  name: string,
-  own: PanelRow,
-  rows: readonly (PanelRow | null)[],
-): Map<number, string[]> {
+function marksOf(own: PanelRow): Map<number, string[]> {
   const marks = new Map<number, string[]>();
-  const believed = rows.flatMap((row) => Object.entries(row?.others?.[name] ?? {}));
-  for (const [word, position] of [...Object.entries(own.marks ?? {}), ...believed]) {
+  for (const [word, position] of Object.entries(own.marks ?? {})) {
     if (position <= 0) continue;
     marks.set(position, [...(marks.get(position) ?? []), word]);
   }
   return marks;
+}
+
+function progressOf({ node, epoch }: GridRow, others: PanelRow['others'] = {}): Progress[] {
+  const words = [...new Set(Object.values(others).flatMap(Object.keys))];
+  const values = Object.entries(others)
+    .filter(([name]) => name !== node)
+    .map(([name, kept]) => [name, words.map((word) => kept[word])] as const);
+  return values.length === 0 ? [] : [{ leader: node, epoch, words, values: new Map(values) }];
+}
+
+/**
+ * A crashed node's disk as a state that its panel can read: the durable fields, and the volatile
+ * ones as they were when the run began. Null if the panel cannot read it.
+ */
+export function stateOnDisk(panel: Panel, initial: unknown, disk: unknown): object | null {
+  if (!isFields(disk) || !isFields(initial)) return null;
+  const state = { ...initial, ...disk };
+  try {
+    panel.lead(state);
+    const row = panel.row(state);
+    // Marks, such as the commit index, are volatile or belong to a running leader.
+    known.set(state, row === null ? null : { cells: row.cells, folded: row.folded ?? 0 });
+    return state;
+  } catch {
+    return null;
+  }
 }

@@ -12,6 +12,8 @@ import {
   speed,
 } from './app-state.ts';
 import { Banners } from './banner.tsx';
+import { isClusterOpen } from './cluster/cluster-state.ts';
+import { ClusterView } from './cluster/cluster-view.tsx';
 import { spoken } from './event-words.ts';
 import { Help } from './help.tsx';
 import { Inspector } from './inspector/inspector.tsx';
@@ -89,6 +91,8 @@ function usePlaying(): void {
 }
 
 function Runs({ side: own }: { side: Side }) {
+  // There is room for two runs, or for one and the cluster.
+  const isShown = (number: number) => !isClusterOpen.value || number === active.value;
   return (
     <div class="runs">
       <LessonBar />
@@ -96,16 +100,20 @@ function Runs({ side: own }: { side: Side }) {
       <Banners side={own} />
       {!isTelling.value && <Overview side={own} />}
       <div class="pair">
-        {sides.value.map((one, number) => (
-          <section
-            key={one.name + number}
-            class={`run ${number === active.value ? 'active' : ''}`}
-            aria-label={one.name}
-          >
-            {sides.value.length > 1 && <h2>{one.name}</h2>}
-            <SpaceTime side={one} number={number} />
-          </section>
-        ))}
+        {sides.value.map(
+          (one, number) =>
+            isShown(number) && (
+              <section
+                key={one.name + number}
+                class={`run ${number === active.value ? 'active' : ''}`}
+                aria-label={one.name}
+              >
+                {sides.value.length > 1 && <h2>{one.name}</h2>}
+                <SpaceTime side={one} number={number} />
+              </section>
+            ),
+        )}
+        <ClusterView side={own} />
       </div>
     </div>
   );

@@ -1,6 +1,6 @@
 /** An event in words: a glyph and a line for the list, a sentence for those who listen. */
 import type { FaultAction } from '../../engine/index.ts';
-import { faultText } from '../../faults/index.ts';
+import { faultText, withForgedFields } from '../../faults/index.ts';
 import { consequences, milliseconds, resolvedLabel, type TraceEvent } from '../../trace/index.ts';
 import type { Side } from './side.ts';
 
@@ -14,7 +14,7 @@ export interface EventWords {
 
 export function wordsOf(side: Side, event: TraceEvent): EventWords {
   const { header, gathered } = side.store;
-  const text = faultIn(side, event) ?? arrowed(resolvedLabel(event));
+  const text = faultIn(side, event) ?? arrowed(labelIn(side, event));
   const rest = consequences(header, event).join('  ');
   const isLeader = gathered.elections.includes(event.index);
   if (event.violation !== undefined) return { glyph: '▲!', text, rest, tone: 'violation' };
@@ -38,8 +38,28 @@ export function wordsOf(side: Side, event: TraceEvent): EventWords {
 }
 
 /** What a fault did, as a sentence; null for other events. */
-function faultIn({ store }: Side, { fault }: TraceEvent): string | null {
-  return fault === undefined ? null : faultText(fault as FaultAction, store.header.nodes.length);
+function faultIn({ store }: Side, { fault, logs = [] }: TraceEvent): string | null {
+  if (fault === undefined) return null;
+  const logged = logs.map(({ event }) => event);
+  return faultText(withForgedFields(fault as FaultAction, logged), store.header.nodes.length);
+}
+
+/** For a message that a lie made: `forged: digest is "c0ffee" instead of "9a41"`; else null. */
+export function forgeryOf({ store }: Side, cause: number | undefined): string | null {
+  if (cause === undefined || cause < store.first) return null;
+  const { fault, logs = [] } = store.event(cause);
+  if (fault?.kind !== 'lie' || 'byUs' in fault) return null;
+  const logged = logs.map(({ event }) => event);
+  const { changed, field } = withForgedFields(fault as FaultAction, logged);
+  const what = changed ?? field;
+  return typeof what === 'string' ? `forged: ${what}` : 'forged';
+}
+
+/** The label of an event; a forged message also names its changed fields. */
+function labelIn(side: Side, event: TraceEvent): string {
+  const forgery = event.kind === 'fault' ? null : forgeryOf(side, event.cause);
+  if (forgery === null) return resolvedLabel(event);
+  return `⚑ ${event.stem} (${forgery}) ${event.words ?? ''}`.trimEnd();
 }
 
 /** `n2 ← n1 Vote`, without the hash that tells equal messages apart. */
@@ -49,7 +69,7 @@ export function arrowed(label: string): string {
 
 /** `step 61, 118.000ms, n1: violation raft/election-safety, …` */
 export function spoken(side: Side, event: TraceEvent): string {
-  const text = faultIn(side, event) ?? resolvedLabel(event);
+  const text = faultIn(side, event) ?? labelIn(side, event);
   const { rest } = wordsOf(side, event);
   const name = side.nameOf(event.actor);
   const bad = event.violation === undefined ? '' : `violation ${event.violation.invariant}, `;

@@ -3,7 +3,7 @@ import { signal, type Signal } from '@preact/signals';
 import type { Edit, Onward } from '../fork/edit.ts';
 import type { ForkDone, WorkerAnswer } from '../fork/request.ts';
 import { identityOf } from '../../trace/index.ts';
-import { divergence, go, openSide, say, showBeside, sides, tab } from './app-state.ts';
+import { divergence, go, openSide, say, show, showBeside, sides, tab } from './app-state.ts';
 import type { Side } from './side.ts';
 import { ask } from './worker-client.ts';
 
@@ -113,5 +113,5 @@ export function forget(): void {
   forkAt.value = null;
   forked.value = null;
   forkProblem.value = null;
-  if (first !== undefined) sides.value = [first];
+  if (first !== undefined) show([first]);
 }

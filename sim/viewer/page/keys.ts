@@ -1,6 +1,7 @@
 /** The keyboard: every key with what it does, for the help and for the page. */
 import { active, go, goRows, isHelpOpen, isPlaying, node, rowHeight } from './app-state.ts';
 import { say, side, sides, tab } from './app-state.ts';
+import { isClusterOpen, toggleCluster } from './cluster/cluster-state.ts';
 import { isAsking } from './lesson-state.ts';
 import { alongChain, otherEnd, sameActor, toViolation } from './moves.ts';
 import { filterText, slice } from './side.ts';
@@ -29,6 +30,7 @@ export const keys: readonly Key[] = [
   { keys: ['g'], what: 'go to a step', run: () => focusOn('step') },
   { keys: ['u'], what: 'run until', run: () => focusOn('until') },
   { keys: ['f'], what: 'fork from here', run: () => openTab('fork') },
+  { keys: ['r'], what: 'the ring of nodes', run: toCluster },
   { keys: ['i'], what: 'what this event did', run: () => openTab('step') },
   { keys: ['t'], what: 'state of the node', run: () => openTab('state') },
   { keys: ['c'], what: 'to the other trace', run: otherTrace },
@@ -80,6 +82,11 @@ function openTab(name: typeof tab.value): void {
   document.getElementById(`tab-${name}`)?.focus();
 }
 
+function toCluster(): void {
+  if (!isClusterOpen.value) toggleCluster();
+  focusOn('cluster');
+}
+
 function cycleSlice(): void {
   if ((side.value?.why.value ?? null) === null) return say('there is no violation to explain');
   slice.value = slice.value === 2 ? 0 : slice.value === 1 ? 2 : 1;
@@ -93,6 +100,8 @@ function otherTrace(): void {
   if (sides.value.length < 2) return say('there is one trace: fork it, or open a second one');
   active.value = 1 - active.value;
   focusOn('rows');
+  // Beside the cluster view, the other run's list appears only with the next render.
+  if (isClusterOpen.value) setTimeout(() => focusOn('rows'));
 }
 
 function zoom(by: number): void {

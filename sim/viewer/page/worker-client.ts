@@ -1,15 +1,17 @@
 /** Asks the worker: it is made of a text in this page, so that it works from file://, too. */
 import { source } from './app-state.ts';
-import type { WorkerAnswer, WorkerRequest } from '../fork/request.ts';
+import type { ProbeAnswer, ProbeRequest, WorkerAnswer, WorkerRequest } from '../fork/request.ts';
 
 /** The worker's script; defined by scripts/build-viewer.mjs. */
 declare const SCHISM_WORKER: string;
 
 let worker: Worker | null = null;
 let next = 0;
-const waiting = new Map<number, (answer: WorkerAnswer) => void>();
+const waiting = new Map<number, (answer: WorkerAnswer | ProbeAnswer) => void>();
 
-export function ask(request: WorkerRequest): Promise<WorkerAnswer> {
+export function ask(request: WorkerRequest): Promise<WorkerAnswer>;
+export function ask(request: ProbeRequest): Promise<ProbeAnswer>;
+export function ask(request: WorkerRequest | ProbeRequest): Promise<WorkerAnswer | ProbeAnswer> {
   worker ??= start();
   const id = next++;
   return new Promise((resolve) => {

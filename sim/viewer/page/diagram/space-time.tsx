@@ -6,6 +6,7 @@ import { coloursOf } from './colours.ts';
 import { spanAt, type Geometry } from './draw-lanes.ts';
 import { drawDiagram } from './draw-diagram.ts';
 import { EventRow } from './event-row.tsx';
+import { isByzantine } from '../cluster/cluster-state.ts';
 import { focused } from '../lesson-state.ts';
 import { useScrolling } from './scrolling.ts';
 import { slice, type Side } from '../side.ts';
@@ -89,7 +90,7 @@ export function SpaceTime({ side, number }: { side: Side; number: number }) {
               style={{ left: `${8 + laneWidth * i}px`, width: `${laneWidth}px` }}
             >
               {name}
-              {side.store.gathered.liars.has(name) && <abbr title="may lie">⚑</abbr>}
+              {isByzantine(side, i) && <abbr title="Byzantine">⚑</abbr>}
               <Standing side={side} lane={i} isNarrow={laneWidth < 36} />
             </span>
           ))}

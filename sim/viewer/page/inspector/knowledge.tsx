@@ -1,8 +1,16 @@
 /** What every node knows at the cursor, as one table: logs, slots, transactions. */
 import { signal } from '@preact/signals';
 import type { Panel } from '../../../engine/index.ts';
-import { gap, gridOf, type GridCell, type GridRow } from '../../model/grid.ts';
+import {
+  gap,
+  gridOf,
+  stateOnDisk,
+  type GridCell,
+  type Progress,
+  type GridRow,
+} from '../../model/grid.ts';
 import { termColour } from '../../model/palette.ts';
+import { disksOf, isByzantine } from '../cluster/cluster-state.ts';
 import { focused, isTelling } from '../lesson-state.ts';
 import type { Side } from '../side.ts';
 
@@ -19,11 +27,16 @@ function Gap() {
 
 export function Knowledge({ side }: { side: Side }) {
   const { panel, header } = side.store;
-  const grid = gridOf(panel, header.nodes, side.cluster.value, isWhole.value);
+  const disks = disksOf(side);
+  const cluster = side.cluster.value.map((node, i) => {
+    if (disks[i] === undefined) return node;
+    return { ...node, state: stateOnDisk(panel, side.states.at(-1)[i]?.state, disks[i]) };
+  });
+  const grid = gridOf(panel, header.nodes, cluster, isWhole.value);
   const last = typeof grid === 'object' ? grid?.columns.at(-1) : undefined;
   if (grid === null) return null;
   if (typeof grid === 'string') return <p class="quiet knowledge">{grid}</p>;
-  const { columns, rows } = grid;
+  const { columns, rows, progress } = grid;
   const words = [...new Set(rows.flatMap(({ marks }) => [...marks.values()].flat()))];
   const conflicts = rows.some(({ cells }) => columns.some((at) => cells.get(at)?.conflicts));
   return (
@@ -38,11 +51,24 @@ export function Knowledge({ side }: { side: Side }) {
                   {at === gap ? <Gap /> : at}
                 </th>
               ))}
+              {progress.map(({ leader, epoch, words: kept }) => (
+                <th key={leader} scope="col" class="progress">
+                  ★ {leader} {epoch < 0 ? '' : panel.epochText(epoch)}
+                  <div>{kept.join(' / ')}</div>
+                </th>
+              ))}
             </tr>
           </thead>
           <tbody>
-            {rows.map((row) => (
-              <Row key={row.node} row={row} columns={columns} side={side} />
+            {rows.map((row, i) => (
+              <Row
+                key={row.node}
+                row={row}
+                columns={columns}
+                side={side}
+                disk={disks[i]}
+                progress={progress}
+              />
             ))}
           </tbody>
         </table>
@@ -64,6 +90,9 @@ export function Knowledge({ side }: { side: Side }) {
         {words.length > 0 && (
           <p>Below a cell: {words.map((word) => `${letterOf(word)} ${word}`).join(' · ')}.</p>
         )}
+        {progress.length > 0 && (
+          <p>A ★ column holds the indexes that this leader keeps for each node.</p>
+        )}
       </details>
     </section>
   );
@@ -75,18 +104,25 @@ interface RowProps {
   readonly row: GridRow;
   readonly columns: readonly (number | string)[];
   readonly side: Side;
+  /** Of a crashed node; null: empty; undefined: not known. */
+  readonly disk: unknown;
+  readonly progress: readonly Progress[];
 }
 
-function Row({ row, columns, side }: RowProps) {
+function Row({ row, columns, side, disk, progress }: RowProps) {
   const { node, role, epoch, status, leads } = row;
-  const { panel } = side.store;
-  const word = status === 'up' ? role : status;
+  const { panel, header } = side.store;
+  const stored = disk === undefined ? '' : disk === null ? ', disk empty' : ', on disk:';
+  const word = status === 'up' ? role : status + stored;
   return (
     <tr class={`${status} ${focused.value.has(node) ? 'focused' : ''}`}>
       <th scope="row">
-        {leads ? '★ ' : ''}
+        {leads && status !== 'down' ? '★ ' : ''}
         {node} <small>{epoch < 0 ? '' : panel.epochText(epoch)}</small>
         <small class="role">{word}</small>
+        {isByzantine(side, header.nodes.indexOf(node)) && (
+          <small class="byzantine">⚑ Byzantine</small>
+        )}
       </th>
       {columns.map((at, i) => (
         <td key={i}>
@@ -96,6 +132,14 @@ function Row({ row, columns, side }: RowProps) {
               {row.marks.get(at)?.map(letterOf).join(' ')}
             </small>
           )}
+        </td>
+      ))}
+      {progress.map(({ leader, values }) => (
+        <td key={leader} class="progress">
+          {values
+            .get(node)
+            ?.map((value) => value ?? '–')
+            .join(' / ')}
         </td>
       ))}
     </tr>

@@ -3,6 +3,7 @@ import { pathText } from '../../../trace/index.ts';
 import { valueAt } from '../../model/project.ts';
 import { between, changesOf, treeOf } from '../../model/state-diff.ts';
 import { node, sides } from '../app-state.ts';
+import { disksOf } from '../cluster/cluster-state.ts';
 import { Fields, toWrite } from './changes.tsx';
 import type { Side } from '../side.ts';
 
@@ -23,6 +24,27 @@ function Against({ side }: { side: Side }) {
       <Fields side={side} changes={changes.slice(0, LISTED)} />
       {changes.length > LISTED && <p class="quiet">… and {changes.length - LISTED} more</p>}
       <h3>One node</h3>
+    </>
+  );
+}
+
+/** What a crashed node will read when it restarts. `disk` is undefined when it is not known. */
+function Disk({ name, disk }: { name: string; disk: unknown }) {
+  const stored = disk === undefined ? '' : disk === null ? ' Its disk is empty.' : ' On its disk:';
+  return (
+    <>
+      <p class="quiet">
+        {name} is down: nothing of it is in memory.{stored}
+      </p>
+      {disk !== undefined && disk !== null && (
+        <ul class="tree">
+          {treeOf(disk, new Set()).map(({ path, depth, name: field, value }) => (
+            <li key={pathText(path)} style={{ paddingLeft: `${depth * 14}px` }}>
+              <span class="quiet">{field}</span> <code>{value}</code>
+            </li>
+          ))}
+        </ul>
+      )}
     </>
   );
 }
@@ -58,7 +80,7 @@ export function StatePanel({ side }: { side: Side }) {
         <span class="quiet">{node.value === '' ? 'the node of the event' : 'stays here'}</span>
       </div>
       {shown?.state === null ? (
-        <p class="quiet">{name} is down: nothing of it is in memory.</p>
+        <Disk name={name} disk={disksOf(side)[number]} />
       ) : (
         <ul class="tree">
           {treeOf(valueAt(shown, ['state']), changed).map((line) => (

@@ -1,0 +1,101 @@
+/** The state behind the cluster view: whether it is open, and the replayed world at the cursor. */
+import { computed, effect, signal, untracked, type Signal } from '@preact/signals';
+import type { Edit } from '../../fork/edit.ts';
+import type { Probed } from '../../fork/request.ts';
+import { isPlaying, side, sides } from '../app-state.ts';
+import { edits, forkAt, isRunning, onward, runFork } from '../fork-state.ts';
+import type { Side } from '../side.ts';
+import { ask } from '../worker-client.ts';
+
+/** Null until the user chooses: open for one run, closed while two are compared. */
+const choice: Signal<boolean | null> = signal(null);
+export const isClusterOpen = computed(() => choice.value ?? sides.value.length < 2);
+
+export function toggleCluster(): void {
+  choice.value = !isClusterOpen.value;
+}
+
+/** Forks the run at the cursor with one edit, and stays in the cluster view. */
+export function forkWith(run: Side, edit: Edit): void {
+  if (isRunning.value) return;
+  choice.value = true;
+  isPlaying.value = false;
+  edits.value = [edit];
+  forkAt.value = run.step.value;
+  onward.value = 'run';
+  void runFork(run);
+}
+
+/** Later steps are not replayed: sending their events to the worker would stall the page. */
+const LAST_STEP = 20_000;
+
+interface Replay {
+  readonly id: number;
+  /** How many events the worker has. */
+  sent: number;
+  /** The latest answer, or why there is none. */
+  readonly result: Signal<Probed | string | null>;
+}
+
+const replays = new WeakMap<Side, Replay>();
+let nextId = 0;
+const isBusy = signal(false);
+
+function replayOf(run: Side): Replay {
+  const replay = replays.get(run) ?? { id: nextId++, sent: 0, result: signal(null) };
+  replays.set(run, replay);
+  return replay;
+}
+
+/** Why the run cannot be replayed up to the cursor; null if it can. */
+export function replayProblem(run: Side): string | null {
+  if (run.store.header.protocol === 'programs') return 'Node.js programs cannot run in a browser';
+  if (run.store.first > 0) return 'this page holds only the end of the run';
+  if (run.step.value > LAST_STEP) return `the page replays only the first ${LAST_STEP} steps`;
+  const result = replayOf(run).result.value;
+  return typeof result === 'string' ? result : null;
+}
+
+/** The latest replayed world. It lags behind the cursor while the worker is busy: see its `step`. */
+export function replayed(run: Side): Probed | null {
+  const result = replayOf(run).result.value;
+  return typeof result === 'string' || replayProblem(run) !== null ? null : result;
+}
+
+/** By node: the disk of a crashed node (null: empty), or undefined where it is not known. */
+export function disksOf(run: Side): readonly unknown[] {
+  const world = replayed(run);
+  if (world === null) return [];
+  const then = run.states.at(world.step);
+  return run.cluster.value.map(({ status, incarnation }, i) => {
+    const isSameCrash = then[i]?.status === 'down' && then[i].incarnation === incarnation;
+    return status === 'down' && isSameCrash ? world.nodes[i]?.disk : undefined;
+  });
+}
+
+/** Whether a node is Byzantine at the cursor. */
+export function isByzantine(run: Side, node: number): boolean {
+  const since = run.store.gathered.liars.get(run.nameOf(node)) ?? Infinity;
+  return since <= run.step.value || replayed(run)?.nodes[node]?.isByzantine === true;
+}
+
+/** One request at a time, so that a moving cursor does not queue up steps. */
+effect(() => {
+  const run = side.value;
+  if (run === null || isBusy.value || replayProblem(run) !== null) return;
+  if (replayed(run)?.step !== run.step.value) untracked(() => void replayTo(run));
+});
+
+async function replayTo(run: Side): Promise<void> {
+  const { store } = run;
+  const replay = replayOf(run);
+  const step = run.step.value;
+  const events = store.slice(replay.sent, step + 1);
+  replay.sent += events.length;
+  isBusy.value = true;
+  const shown = sides.value.map((one) => replayOf(one).id);
+  const { header, start } = store;
+  const answer = await ask({ type: 'probe', run: replay.id, shown, header, start, events, step });
+  replay.result.value = answer.type === 'failed' ? answer.problem : answer;
+  isBusy.value = false;
+}
