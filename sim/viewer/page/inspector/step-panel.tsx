@@ -89,7 +89,6 @@ function Led({ side, event }: { side: Side; event: TraceEvent }) {
             {arrow.fate === 'open' && <span class="quiet">on its way when the run ended</span>}
             {arrow.fate === 'lost' && <b class="bad"> ✕ the node is down</b>}
             {arrow.sort === 'twin' && ' (a second copy)'}
-            {arrow.sort === 'forged' && ' (forged)'}
           </li>
         ))}
         {others.slice(0, 20).map((index) => (
