@@ -20,7 +20,7 @@ export class Lies {
     this.logs.push(event);
   }
 
-  /** Like `faultText`, with the fields that a lie changed and the end of the last Byzantine fault. */
+  /** Like `faultText`, with a lie's changed fields and the end of the last Byzantine fault. */
   describe(world: World, done: FaultAction): string | null {
     if (done.kind === 'end' && done['what'] === 'byzantine' && !isLying(world)) {
       return this.wasLying ? honestAgain : null;

@@ -93,3 +93,10 @@ test('a request forks the run, and the saved scenario repeats the fork', async (
     problem: expect.stringContaining('cannot request n3 pot y 7: ') as string,
   });
 });
+
+test('a request may not write a key whose history the clients check', async () => {
+  const { store } = await replay(`${raft}workload: { clients: 1, operations: register }`);
+  const outcome = (command: string) => fork(store, 20, { type: 'request', node: 'n1', command });
+  expect(outcome('put k1 999')).toHaveProperty('problem', expect.stringContaining('another key'));
+  expect(outcome('put x 999')).toMatchObject({ type: 'done', violation: null });
+});

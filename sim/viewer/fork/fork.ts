@@ -87,6 +87,8 @@ function versionsDiffer(event: string, made: string, here: string): string {
   return `the run cannot be repeated here: ${event} is not pending${reason}`;
 }
 
+const WORKLOAD_KEY = /\bk\d+\b/;
+
 type RequestEdit = Extract<Edit, { type: 'request' }>;
 
 /** A world that is led along the old run, and then away from it. */
@@ -168,6 +170,10 @@ class Branch {
   private request({ node, command }: RequestEdit, header: TraceHeader): string | null {
     const fault = parseRequest(header, node, command);
     if (typeof fault === 'string') return fault;
+    // No history records this request: a client that read its value would seem to be lied to.
+    if (header.clients.length > 0 && WORKLOAD_KEY.test(command)) {
+      return "the workload's clients check the keys k1, k2, …: use another key, such as x";
+    }
     this.fault(fault, this.world.now);
     const arrival = findPending(this.world, `${node}<-script ${fault.command.type}`);
     if (arrival !== null && this.world.violation === null) this.perform(arrival, true);

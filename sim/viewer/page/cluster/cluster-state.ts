@@ -56,7 +56,7 @@ export function replayProblem(run: Side): string | null {
   return typeof result === 'string' ? result : null;
 }
 
-/** The latest replayed world. It lags behind the cursor while the worker is busy: see its `step`. */
+/** The latest replayed world. Its `step` lags behind the cursor while the worker is busy. */
 export function replayed(run: Side): Probed | null {
   const result = replayOf(run).result.value;
   return typeof result === 'string' || replayProblem(run) !== null ? null : result;

@@ -157,7 +157,8 @@ export function messageText(
   { from, to, type, cause }: Probed['messages'][number],
 ): string {
   const forgery = forgeryOf(side, cause);
-  return `${side.nameOf(from)} → ${side.nameOf(to)} ${type}${forgery === null ? '' : ` (${forgery})`}`;
+  const text = `${side.nameOf(from)} → ${side.nameOf(to)} ${type}`;
+  return forgery === null ? text : `${text} (${forgery})`;
 }
 
 function NodeButton({ side, world, fork, node }: RingProps & { node: number }) {
