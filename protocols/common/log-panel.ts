@@ -5,7 +5,11 @@ import type { Panel, PanelCell } from '../../sim/engine/index.ts';
 interface Traced {
   readonly log?: {
     readonly baseIndex: number;
-    readonly entries: readonly { readonly term: number; readonly request?: unknown }[];
+    readonly entries: readonly {
+      readonly term: number;
+      readonly request?: unknown;
+      readonly command?: unknown;
+    }[];
   };
   readonly role?: unknown;
   readonly currentTerm?: unknown;
@@ -37,9 +41,14 @@ export const logPanel: Panel = {
     const { log, commitIndex, committed, stable, lastApplied, applied } = state as Traced;
     if (!Array.isArray(log?.entries)) return null;
     const commit = [commitIndex, committed, stable].find((one) => typeof one === 'number') ?? 0;
-    const cells = log.entries.map(({ term, request }, i): PanelCell => {
+    const cells = log.entries.map(({ term, request, command }, i): PanelCell => {
       const at = log.baseIndex + i + 1;
-      const text = request === null ? `no-op ${letterOf(term)}` : requestText(request);
+      const text =
+        typeof command === 'string'
+          ? command
+          : request === null
+            ? `no-op ${letterOf(term)}`
+            : requestText(request);
       const stage = at <= commit ? 'decided' : 'held';
       return { at, epoch: term, text, stage, content: `${term} ${text}` };
     });

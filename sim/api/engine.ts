@@ -127,6 +127,7 @@ export type {
   NodeStatus,
   NodeView,
   Observation,
+  RaftObservation,
   Observer,
   OpenStream,
   Outcome,

@@ -46,6 +46,11 @@ export class Core {
     return this.compiled.outline.exports.has(name);
   }
 
+  /** Whether it reports a log of Raft. */
+  get isRaft(): boolean {
+    return this.compiled.outline.imports.some(({ name }) => name === 'observe_log');
+  }
+
   instanceFor(node: number): Instance {
     return (this.instances[node % INSTANCES] ??= new Instance(this.compiled));
   }

@@ -1,11 +1,13 @@
 /** A compiled core as an entry of the catalogue. */
 import { z } from 'zod';
+import { anyRaft } from '../../invariants/index.ts';
 import { erase } from '../engine/index.ts';
 import type { ProtocolEntry } from '../scenario/index.ts';
 import { MOST_BYTES, Refusal } from './binary/index.ts';
 import { fromText, toLine } from './bytes.ts';
 import { Core, DEFAULT_STEPS } from './core.ts';
 import { coreInvariants } from './invariants.ts';
+import type { CoreState } from './process.ts';
 import { coreProtocol } from './protocol.ts';
 
 const limits = { max_steps: DEFAULT_STEPS, max_growth_mb: 16 };
@@ -42,6 +44,13 @@ function entryOf(core: Core): ProtocolEntry {
   const own = Object.entries(options).map(
     ([name, value]) => [name, typeof value === 'number' ? z.number() : z.boolean()] as const,
   );
+  const raft = anyRaft(core.isRaft, {
+    read({ nodes }, node) {
+      const state = (nodes[node]?.state ?? null) as CoreState | null;
+      // A trap may have left the log half reported.
+      return state === null || state.failure !== null ? null : protocol.observe(state);
+    },
+  });
   return {
     name: core.name,
     description: protocol.paper,
@@ -52,7 +61,8 @@ function entryOf(core: Core): ProtocolEntry {
     exhaustion: () => ({ symmetric: false, timers: {}, states: 100_000 }),
     consistency,
     fifo,
-    invariants: coreInvariants,
+    invariants: [...raft.invariants, ...coreInvariants],
+    unpromised: raft.unpromised,
     mutants: [],
   };
 }

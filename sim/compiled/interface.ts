@@ -2,6 +2,7 @@
 import { clientName, deepFreeze, type NodeId, type Plain } from '../engine/index.ts';
 import { showBytes, toLine, toText, type Bytes } from './bytes.ts';
 import { deepError, type Host, type Imports } from './host.ts';
+import { observeEntry, observeLog } from './raft-log.ts';
 
 /** Functions may be added within a version; none is changed or removed. */
 export const VERSION = 1;
@@ -64,6 +65,16 @@ export function schismImports(host: Host): Imports {
     ],
     redirect: ['i32 i32 i32 ->', (client, sequence, to) => redirect(host, client, sequence, to)],
     observe: ['i32 i32 i32 ->', (role, epoch, leader) => observe(host, role, epoch, leader)],
+    observe_log: [
+      'i32 i32 i32 i32 ->',
+      (index, term, last, commit) =>
+        observeLog(host.state, [index >>> 0, term >>> 0], last >>> 0, commit >>> 0),
+    ],
+    observe_entry: [
+      'i32 i32 i32 i32 ->',
+      (index, term, at, size) =>
+        observeEntry(host.state, index >>> 0, term >>> 0, host.read(at, size)),
+    ],
     decide: ['i32 i32 i32 ->', (index, at, size) => decide(host, index >>> 0, host.read(at, size))],
     fail: [
       'i32 i32 ->',

@@ -1,10 +1,12 @@
 /** A core as a protocol of the engine: each event is one call of an export. */
+import { Log } from '../../protocols/common/index.ts';
 import type { Protocol } from '../engine/index.ts';
 import { fromText, toLine, type Bytes } from './bytes.ts';
 import type { Core } from './core.ts';
 import type { Export } from './interface.ts';
 import { Journal } from './journal.ts';
 import { Process, type CoreState } from './process.ts';
+import { missingEntries } from './raft-log.ts';
 import type { CoreEffects, CoreMessage, CoreOptions } from './state.ts';
 
 type CoreProtocol = Protocol<CoreState, CoreMessage, string, CoreOptions>;
@@ -20,6 +22,7 @@ export function coreProtocol(core: Core): CoreProtocol {
     start(durable, options, effects) {
       const index = effects.nodes.indexOf(effects.self);
       const state = firstState(core, index, options, durable?.disk ?? new Journal());
+      if (core.isRaft) Object.assign(state, { log: new Log(), lastIndex: 0 });
       // In every life: a runtime seeds its random numbers here.
       call(state, effects, '_initialize', '', 0);
       if (state.failure !== null) return state;
@@ -40,9 +43,11 @@ export function coreProtocol(core: Core): CoreProtocol {
       if (state.failure === null) call(state, effects, 'schism_persisted', '', write);
     },
     tear: (_state, syncing, choose) => syncing?.disk && { disk: syncing.disk.torn(choose) },
-    observe({ role, epoch, leads, leader, decided }) {
-      return { role, epoch, leads, leader, decided, applied: decided, log: null };
+    observe({ role, epoch, leads, leader, commitIndex, decided: highest, log = null }) {
+      const decided = commitIndex ?? highest;
+      return { role, epoch, leads, leader, decided, applied: decided, log };
     },
+    ...(core.isRaft && { epochName: 'term' }),
     describe: (message) => core.describe(message),
   };
 }
@@ -95,7 +100,7 @@ function call(
   const instance = process.enter();
   const { host, memory } = instance;
   host.begin(state, effects, input, context.options.max_steps);
-  state.failure = instance.call(name, a, b, input.length);
+  state.failure = instance.call(name, a, b, input.length) ?? missingEntries(state);
   process.bytes = memory.size;
   if (state.failure !== null) process.end();
   if (host.printed === '') return;

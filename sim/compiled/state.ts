@@ -1,4 +1,5 @@
 /** A node as the imports of its core see and change it. Types only. */
+import type { Log } from '../../protocols/common/index.ts';
 import type { Effects, NodeId } from '../engine/index.ts';
 import type { Bytes } from './bytes.ts';
 import type { Declaration } from './declaration.ts';
@@ -48,6 +49,10 @@ export interface NodeState {
   leads: boolean;
   leader: NodeId | null;
   decided: number;
+  /** Only a module that imports `observe_log` has these. */
+  log?: Log<{ readonly term: number; readonly command: string | null }>;
+  lastIndex?: number;
+  commitIndex?: number;
   /** Why the process has ended, in its own words. */
   failure: string | null;
   readonly disk: Journal;

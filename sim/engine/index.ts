@@ -82,7 +82,6 @@ export type {
   Forkable,
   Handlers,
   LogEvent,
-  LogView,
   NodeId,
   Observation,
   OpenStream,
@@ -104,3 +103,4 @@ export type { Adversary, Counters, Director, WorldConfig } from './world-interfa
 export { World } from './world.ts';
 export { dueAt, dueBefore } from './choices/in-time.ts';
 export { exactText } from './plain.ts';
+export type { LogView, RaftObservation } from './logs.ts';

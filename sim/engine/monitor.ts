@@ -57,6 +57,8 @@ export interface Monitor {
   atEnd?(world: WorldView): Finding | null;
   /** False while the run has not put the property to the test (absent: it always has). */
   readonly judged?: boolean;
+  /** In place of `judged`, for a monitor of several invariants: the ids of the untested ones. */
+  readonly unjudged?: readonly string[];
   /** Names of what the run has shown, asked when it is over; a search counts them. */
   tallied?(world: WorldView): readonly string[];
   fork(): Monitor;

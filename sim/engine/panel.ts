@@ -35,8 +35,8 @@ export interface Panel {
   readonly columns: string;
   /** One or two sentences: what the three stages mean here. */
   readonly legend: string;
-  /** The fields of the state that `lead` reads. */
-  readonly leadFields: readonly string[];
+  /** The fields of the state that `lead` reads. Left out: any. */
+  readonly leadFields?: readonly string[];
   /** Who this node is, in the protocol's words; an epoch of -1 is not shown. */
   lead(state: unknown): Pick<Observation, 'role' | 'epoch' | 'leads'>;
   /** An epoch as people write it: `t3`, `2.n1`. */

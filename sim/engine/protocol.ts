@@ -1,4 +1,5 @@
 /** The contract between the engine and a protocol. Types only: nothing here runs. */
+import type { LogView, RaftObservation } from './logs.ts';
 import type { AnyMessage } from './message.ts';
 
 export type { AnyMessage, StreamPart } from './message.ts';
@@ -159,13 +160,6 @@ export type Handlers<State, Message extends { type: string }, Timer extends stri
   ) => void;
 };
 
-/** A replicated log seen from outside: positions first..last are present. */
-export interface LogView {
-  readonly firstIndex: number;
-  readonly lastIndex: number;
-  termAt(index: number): number;
-}
-
 /** A node's state in the words that all protocols share. */
 export interface Observation {
   /** The protocol's own word: leader, follower, candidate, primary, acceptor, … */
@@ -189,7 +183,13 @@ export interface Observation {
   readonly eligible?: readonly NodeId[];
 }
 
-export interface Protocol<State, Message extends { type: string }, Timer extends string, Options> {
+export interface Protocol<
+  State,
+  Message extends { type: string },
+  Timer extends string,
+  Options,
+  Seen extends Observation | RaftObservation = Observation,
+> {
   readonly name: string;
   readonly paper: string;
   /** Fields that survive a crash, as of the last completed persist(). */
@@ -238,11 +238,10 @@ export interface Protocol<State, Message extends { type: string }, Timer extends
   readonly signsRequests?: true;
   /** How a client of this protocol behaves; default in protocols/common/client.ts. */
   readonly client?: ClientProtocol;
-  /**
-   * A pure projection of the state in shared words. It sees nothing else: a node that leads must
-   * have kept its own name, or that it leads, in its state.
-   */
-  observe(state: State): Observation;
+  /** A pure projection of the state, and of nothing else: the state has to say if it leads. */
+  observe(state: State): Seen;
+  /** What stories call an epoch. Left out: `epoch`, or the word of a shipped protocol. */
+  readonly epochName?: string;
   /**
    * A promise beside eventual consistency: so long after the last update and the last fault, in
    * milliseconds, all replicas answer alike. What clients read before is not judged. Left out: 0.

@@ -210,7 +210,9 @@ class Cluster implements World {
   }
 
   get unjudged(): readonly string[] {
-    return this.watchers.filter(({ monitor }) => monitor.judged === false).map(({ id }) => id);
+    return this.watchers.flatMap(
+      ({ id, monitor }) => monitor.unjudged ?? (monitor.judged === false ? [id] : []),
+    );
   }
 
   fork(strategy: Strategy = this.draws.strategy): World {

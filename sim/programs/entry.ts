@@ -11,6 +11,7 @@ import { makeReady, type Ready } from './host.ts';
 import { always, eventually, sometimes, type TimedRules } from './judges.ts';
 import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
 import { hostsOf, programsProtocol, type Seat } from './protocol.ts';
+import { raftInvariants } from './raft/servers.ts';
 import { missingPeer } from './stand-ins/peers.ts';
 import { standIns } from './stand-ins/index.ts';
 
@@ -23,6 +24,8 @@ export interface Cluster {
   readonly sometimes?: TimedRules;
   /** Judges what programs record of what they saw as clients. */
   readonly histories: Invariant;
+  /** The ids of the invariants that the scenario names. */
+  readonly named?: readonly string[];
 }
 
 interface Runnable {
@@ -93,6 +96,10 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   }
   const protocol = programsProtocol(seats);
   const isJudged = seats.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);
+  const raft = raftInvariants(
+    seats.some(({ versions }) => versions.some(({ mayBeRaft }) => mayBeRaft)),
+    cluster.named?.some((id) => id.startsWith('raft/')) === true,
+  );
   return {
     name: PROGRAMS,
     description: 'ordinary programs, each on a machine of its own',
@@ -105,12 +112,14 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
       ...always(cluster.always, names),
       ...eventually(cluster.eventually, names),
       ...sometimes(cluster.sometimes ?? {}, names),
+      ...raft.invariants,
       endsWell,
       misusesNothing,
       comesBack,
       stopsInTime,
       ...(isJudged ? [cluster.histories, operationsEnd] : []),
     ],
+    unpromised: raft.unpromised,
     mutants: [],
   };
 }

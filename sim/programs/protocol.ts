@@ -21,6 +21,7 @@ import { Memory, type Input, type Moment } from './history.ts';
 import { Life } from './life.ts';
 import { checkSimulated } from './not-simulated.ts';
 import { Operations, type Note } from './operations.ts';
+import { beforeSync, serverObservation, type BeforeSync } from './raft/servers.ts';
 import { shortText } from './words/index.ts';
 
 /** What runs on one node. */
@@ -52,7 +53,7 @@ export interface ProgramState {
   /** What it did as a client of others. */
   readonly operations: Operations;
   /** Syncs for which it would stand still, and the operations that end only after each. */
-  blocked: { readonly token: number; readonly ends: Note[] }[];
+  blocked: { readonly token: number; readonly ends: Note[]; readonly before?: BeforeSync }[];
   ended: End | null;
   /** It has been asked to end: when it does, its node is down. */
   isStopping?: true;
@@ -119,7 +120,8 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       }
       take(state, { kind: 'synced' }, effects);
     },
-    observe,
+    observe: (state: ProgramState) => serverObservation(state) ?? observe(state),
+    takesPuts: false,
     summary: ({ said }: ProgramState) => said.at(-1) ?? '',
     describe: ({ items = [], datagram, stream }: Message) =>
       datagram === undefined
@@ -215,7 +217,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
     } else {
       state.disk.replace(act.image);
       const token = effects.persist({ barrier: act.waits });
-      if (act.waits) state.blocked.push({ token, ends: [] });
+      if (act.waits) state.blocked.push({ token, ends: [], ...beforeSync(state.shown) });
     }
   }
   for (const one of harsh)

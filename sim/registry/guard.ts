@@ -2,11 +2,13 @@
  * What a user's module gives beside its handlers must not throw, nor return what it should not:
  * whose fault it is is said then. (A handler that throws is a violation, the engine's business.)
  */
+import { readRaftState } from '../../invariants/index.ts';
 import { ModuleError, oddityIn } from '../engine/index.ts';
 import type { AnyProtocol, Fact, Finding, Invariant, Monitor } from '../engine/index.ts';
 import type { Observation, WorldView } from '../engine/index.ts';
 import type { ProtocolEntry } from '../scenario/index.ts';
 import { counted } from './calls.ts';
+import { observesRaft } from './own-raft.ts';
 
 /** The same protocol; what it has beside its handlers says who it is when it fails. */
 export function guardedProtocol(module: string, protocol: AnyProtocol): AnyProtocol {
@@ -35,6 +37,7 @@ export function guardedProtocol(module: string, protocol: AnyProtocol): AnyProto
     observe: (state) =>
       attempt(module, 'observe', () => observationOf(module, protocol.observe(state) as unknown)),
     ...projections(module, protocol),
+    ...(observesRaft(protocol) && { epochName: 'term' }),
   };
   if (protocol.onPersisted !== undefined) {
     own.onPersisted = (state, token, effects) => {
@@ -99,6 +102,14 @@ const isAmount = (it: unknown) => typeof it === 'number' && it >= 0;
 function observationOf(module: string, found: unknown): Observation {
   if (typeof found !== 'object' || found === null) {
     throw new Error(`it returned ${shown(found)}, not an Observation`);
+  }
+  if (
+    !('decided' in found) &&
+    ('commitIndex' in found || Array.isArray(Reflect.get(found, 'log')))
+  ) {
+    const server = readRaftState(found as Readonly<Record<string, unknown>>);
+    if (typeof server === 'string') throw new Error(server);
+    return server;
   }
   const nobody = { role: 'node', epoch: 0, leads: false, leader: null, decided: 0, applied: 0 };
   const seen = { ...nobody, ...found } as Partial<Observation>;

@@ -11,6 +11,7 @@ import { editScenario, isWritten, moduleNamedIn, programsIn, PROGRAMS } from '..
 import type { Catalogue, ProgramsSection, ProtocolEntry } from '../scenario/index.ts';
 import type { Cluster, TimedRules } from '../programs/index.ts';
 import { recordedHistory } from '../../invariants/history/index.ts';
+import { observesRaft, withRaft } from './own-raft.ts';
 import { watchCalls } from './watchdog.ts';
 
 /**
@@ -44,7 +45,14 @@ export function withEntry(catalogue: Catalogue, entry: ProtocolEntry): Catalogue
 
 /** Programs are bundled, and the rules about them loaded; the runtime is loaded only then. */
 async function withPrograms(
-  { programs, always, eventually, sometimes, consistency_requirement: level }: ProgramsSection,
+  {
+    programs,
+    always,
+    eventually,
+    sometimes,
+    consistency_requirement: level,
+    invariants,
+  }: ProgramsSection,
   folder: string,
   catalogue: Catalogue,
 ): Promise<Catalogue> {
@@ -63,7 +71,11 @@ async function withPrograms(
     const modules = [...new Set([always, eventually, sometimes])].filter(
       (module) => module !== undefined,
     );
-    return await withCluster(cluster, catalogue, modules.join(' and ') || undefined);
+    return await withCluster(
+      { ...cluster, named: invariants },
+      catalogue,
+      modules.join(' and ') || undefined,
+    );
   } catch (error) {
     if (error instanceof Error && error.name === 'BundleError') {
       return failed(error.message.replaceAll(`${resolve(folder)}${sep}`, ''));
@@ -83,7 +95,11 @@ export async function withCluster(
 ): Promise<Catalogue> {
   const { programsEntry } = await import('../programs/index.ts');
   const entry = await programsEntry(cluster);
-  const guarded = { ...entry, invariants: guardedInvariants(rules, entry.invariants) };
+  // Those of Raft name the program whose observation is wrong; the rules have no part in that.
+  const invariants = entry.invariants.flatMap((one) =>
+    one.id.startsWith('raft/') ? [one] : guardedInvariants(rules, [one]),
+  );
+  const guarded = { ...entry, invariants };
   return { ...catalogue, protocols: new Map([...catalogue.protocols, [PROGRAMS, guarded]]) };
 }
 
@@ -164,7 +180,7 @@ export function entryOf(name: string, module: Module, known: Catalogue): Protoco
   if (isObject(entry) && 'create' in entry && 'options' in entry) {
     const missing = lacking(entry, entryParts);
     if (missing !== null) return `the "entry" of the module ${name} has no ${missing}`;
-    return guardedEntry(name, { ...(entry as unknown as ProtocolEntry), name });
+    return withRaft(guardedEntry(name, { ...(entry as unknown as ProtocolEntry), name }), false);
   }
   if (isObject(protocol) && 'onMessage' in protocol && 'start' in protocol) {
     const missing = lacking(protocol, protocolParts);
@@ -174,7 +190,8 @@ export function entryOf(name: string, module: Module, known: Catalogue): Protoco
     if (isWrong)
       return `the module ${name}: "invariants" has to be a list of { id, title, create }`;
     const own = wrap(name, protocol as unknown as AnyProtocol, invariants as Invariant[], module);
-    return 'defaultOptions' in module ? own : inheriting(own, known);
+    const whole = 'defaultOptions' in module ? own : inheriting(own, known);
+    return withRaft(whole, observesRaft(protocol as unknown as AnyProtocol));
   }
   return `the module ${name} exports neither "protocol" (a Protocol) nor "entry" (a ProtocolEntry)`;
 }

@@ -5,6 +5,7 @@
 import { liarsIn, mayLie, type Scenario } from '../scenario/index.ts';
 import { formatDuration } from '../values/index.ts';
 import { faultsIn } from './covered.ts';
+import { raftDoubts } from './raft-doubts.ts';
 import { countsOf, type Tally } from './tally.ts';
 
 type Check = (scenario: Scenario, tally: Readonly<Tally>) => readonly string[];
@@ -18,7 +19,9 @@ export function doubtsOf(scenario: Scenario, tally: Readonly<Tally>): string[] {
     const events = `${scenario.max_events} events (max_events)`;
     return [`every run is cut short after ${events}; give it a shorter duration`];
   }
-  return [operations, faults, liars, rules, values].flatMap((check) => check(scenario, tally));
+  return [operations, faults, liars, rules, values, raftDoubts].flatMap((check) =>
+    check(scenario, tally),
+  );
 }
 
 const operations: Check = (scenario, tally) => {

@@ -37,6 +37,7 @@ const section = z.object({
   always: rulesModule.optional().catch(undefined),
   eventually: rulesModule.optional().catch(undefined),
   sometimes: rulesModule.optional().catch(undefined),
+  invariants: z.array(z.string()).catch([]),
   consistency_requirement: consistencyRequirement.catch('linearizable'),
 });
 /** What a scenario says of programs. */

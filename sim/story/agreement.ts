@@ -8,7 +8,7 @@ import { count, epochWord, some } from './words.ts';
 export function agreement({ nodeIds, protocol }: World, seen: readonly Seen[]): string {
   const leader = leaderOf(seen);
   const one = seen[leader] ?? null;
-  const word = epochWord(protocol.name);
+  const word = epochWord(protocol);
   const who = one === null ? 'nobody leads' : `${nodeIds[leader]} leads ${word} ${one.epoch}`;
   const down = nodeIds.filter((_, node) => seen[node] === null);
   const downText = `${list(down)} ${down.length === 1 ? 'is' : 'are'} down`;

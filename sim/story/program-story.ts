@@ -13,6 +13,7 @@ import { causalPast, type Delivery } from './causes.ts';
 import { Files } from './files.ts';
 import { fold, joinBroadcasts } from './fold.ts';
 import { endText, waitTexts } from './places.ts';
+import { RAFT_FIELDS, RaftLines } from './raft-lines.ts';
 import { selectLines } from './select.ts';
 import { shownText, unchangedText, type View } from './shown.ts';
 import type { Tale } from './tale.ts';
@@ -37,6 +38,7 @@ export class ProgramStory implements RunObserver {
   private world!: World;
   private timeline!: Timeline;
   private traffic!: Traffic;
+  private raft!: RaftLines;
   private programs: string[] = [];
   private seen: Seen[] = [];
   private files: Files[] = [];
@@ -53,6 +55,7 @@ export class ProgramStory implements RunObserver {
     this.world = world;
     this.timeline = new Timeline(nodeIds);
     this.traffic = new Traffic(this.timeline);
+    this.raft = new RaftLines(this.timeline);
     this.programs = nodes.map(({ state }) => (state as ProgramState).program);
     this.seen = nodes.map(() => DOWN);
     this.files = nodes.map(() => new Files());
@@ -119,6 +122,7 @@ export class ProgramStory implements RunObserver {
   }
 
   private explain(lines: readonly Line[], violation: Violation): Set<Line> {
+    if (violation.invariant.startsWith('raft/')) return this.raft.select(lines, violation);
     return selectLines(lines, {
       message: violation.message,
       isHang: isHang(violation),
@@ -166,8 +170,12 @@ export class ProgramStory implements RunObserver {
       if (first !== '') timeline.add('log', [node], `${name} logs: ${first}${more}`);
     }
     this.printed = this.printed.filter((one) => one.node !== node);
-    if (state === null || state.shown === before.shown) return;
-    const news = shownText(isStart ? {} : before.shown, state.shown);
+    if (state === null) return;
+    const seen = this.world.protocol.observe(state);
+    this.raft.see(node, seen, isStart);
+    if (state.shown === before.shown) return;
+    const told = seen.log === null ? [] : RAFT_FIELDS;
+    const news = shownText(isStart ? {} : before.shown, state.shown, told);
     if (news === '') return;
     const line = timeline.add('state', [node], `${name} state: ${news}`);
     // What a process has recovered is not one more round of a loop.

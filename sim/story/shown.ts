@@ -9,8 +9,9 @@ const LONGEST = 60;
 const MOST_FIELDS = 4;
 
 /** `holding = true, of = "account"`; '' when nothing has changed. */
-export function shownText(before: View, now: View): string {
+export function shownText(before: View, now: View, omitted: readonly string[] = []): string {
   return Object.entries(now)
+    .filter(([name]) => !omitted.includes(name))
     .flatMap(([name, value]) => changes(name, before[name], value))
     .join(', ');
 }

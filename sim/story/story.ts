@@ -37,7 +37,7 @@ export class Story implements RunObserver {
     const { nodeIds } = world;
     this.seen = nodeIds.map(() => null);
     this.entries = new Entries(nodeIds.length);
-    this.elections = new Elections(nodeIds.length, epochWord(world.protocol.name));
+    this.elections = new Elections(nodeIds.length, epochWord(world.protocol));
     this.cuts = new Cuts(world, this.entries);
     this.tell(0, opening(world));
     nodeIds.forEach((_, node) => this.look(node, -1));
@@ -124,7 +124,7 @@ export class Story implements RunObserver {
     const leader = leaderOf(before);
     const name = this.world.nodeIds[leader];
     if (name === undefined || !(nodes as string[]).includes(name)) return '';
-    const word = epochWord(this.world.protocol.name);
+    const word = epochWord(this.world.protocol);
     const who = (nodes as string[]).length === 1 ? 'it' : name;
     return ` (${who} led ${word} ${before[leader]?.epoch})`;
   }
@@ -170,7 +170,7 @@ export class Story implements RunObserver {
     if (others.length === 0) return;
     entries.drop(others, logs);
     const terms = [...new Set(others.map(({ term }) => term))];
-    const word = epochWord(world.protocol.name);
+    const word = epochWord(world.protocol);
     const of = `${word}${terms.length === 1 ? '' : 's'} ${list(terms.map(String))}`;
     const what = `${which(others)} of ${of}`;
     const words = others.flatMap(({ request }) => (request === null ? [] : [request.words]));

@@ -35,11 +35,11 @@ export function capital(text: string, names: readonly string[]): string {
 }
 
 /** What a protocol calls the thing that grows when leadership may change. */
-export function epochWord(protocol: string): string {
+export function epochWord({ name, epochName }: { name: string; epochName?: string }): string {
   const words: Readonly<Record<string, string>> = {
     raft: 'term',
     'multi-paxos': 'ballot',
     pbft: 'view',
   };
-  return words[protocol] ?? 'epoch';
+  return epochName ?? words[name] ?? 'epoch';
 }

@@ -1,7 +1,7 @@
 /** The runner of golden conversations: what it says of wrong files and of wrong protocols. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { electionSafety } from '../../protocols/raft/invariants/election-safety.ts';
+import { electionSafety } from '../helpers/figure3.ts';
 import { raftMutants } from '../../protocols/raft/mutants/index.ts';
 import { paperRules, type RaftRules } from '../../protocols/raft/rules.ts';
 import { answer as answerIn, ConversationError, titleOf } from './conversation.ts';

@@ -42,7 +42,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/programs',
-    may: ['sim/scenario', 'sim/engine'],
+    may: ['sim/scenario', 'sim/engine', 'invariants'],
     packages: ['esbuild', 'undici', 'web-streams-polyfill', 'zod'],
   },
   {
@@ -50,7 +50,11 @@ export const layers: readonly Layer[] = [
     may: ['sim/programs/observe.ts'],
     packages: ['@electric-sql/pglite', 'aedes', 'zod'],
   },
-  { folder: 'sim/compiled', may: ['type sim/scenario', 'sim/engine'], packages: ['zod'] },
+  {
+    folder: 'sim/compiled',
+    may: ['type sim/scenario', 'sim/engine', 'invariants', 'protocols/common'],
+    packages: ['zod'],
+  },
   {
     folder: 'sim/trace',
     may: ['type sim/scenario', 'sim/history', 'sim/engine'],
@@ -71,7 +75,11 @@ export const layers: readonly Layer[] = [
   { folder: 'sim/shrink', may: sim('scenario search trace faults values engine') },
   {
     folder: 'sim/viewer',
-    may: [...sim('run registry compiled scenario faults trace engine package'), 'protocols'],
+    may: [
+      ...sim('run registry compiled scenario faults trace engine package'),
+      'protocols',
+      'invariants',
+    ],
     packages: ['preact', '@preact/signals', '@msgpack/msgpack'],
   },
   {

@@ -1,12 +1,10 @@
 /** The invariants of Raft: what every run of the protocol is checked against. */
 import type { Invariant } from '../../../sim/engine/index.ts';
-import { electionSafety } from './election-safety.ts';
+import { raftProperties } from '../../../invariants/index.ts';
+import { shipped } from './cluster.ts';
 import { inflightWindow } from './flow.ts';
 import { lastingVote } from './lasting-vote.ts';
-import { leaderAppendOnly } from './leader-append-only.ts';
-import { leaderCompleteness } from './leader-completeness.ts';
 import { liveness } from './liveness.ts';
-import { logMatching } from './log-matching.ts';
 import {
   configurationChange,
   jointIsLeft,
@@ -17,17 +15,13 @@ import {
 import { monotonicCommitIndex, monotonicLastApplied, monotonicTerm } from './monotonic.ts';
 import { matchBelowNext, matchOnDisk, monotonicMatchIndex } from './progress.ts';
 import { stableTerm } from './stable-term.ts';
-import { stateMachineSafety } from './state-machine-safety.ts';
 import { transferOfWholeLog, transferTarget } from './transfer.ts';
+import { raftInvariant } from './watch.ts';
 
 /** Figure 3 of the extended paper. */
-export const figure3: readonly Invariant[] = [
-  electionSafety,
-  leaderAppendOnly,
-  logMatching,
-  leaderCompleteness,
-  stateMachineSafety,
-];
+export const figure3: readonly Invariant[] = raftProperties.map((property) =>
+  raftInvariant(property, (world) => property.check(shipped, world)),
+);
 
 /** What must hold inside a server; many errors show here first. */
 export const internal: readonly Invariant[] = [

@@ -1,6 +1,7 @@
 /** What was last seen of a leader's progress table, server by server. */
+import { NONE } from '../../../invariants/index.ts';
 import type { WorldView } from '../../../sim/engine/index.ts';
-import { NONE, perNode } from './cluster.ts';
+import { perNode } from './cluster.ts';
 
 /**
  * How many servers of the table are looked at after each event of the leader: all of them in a

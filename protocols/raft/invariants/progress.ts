@@ -1,7 +1,7 @@
 /** What a leader knows of its followers: Figure 2, volatile state on leaders. */
 import type { RaftState } from '../state.ts';
-import { NONE, raftState } from './cluster.ts';
-import { nodeIdOf } from '../../../invariants/index.ts';
+import { raftState } from './cluster.ts';
+import { NONE, nodeIdOf } from '../../../invariants/index.ts';
 import { raftInvariant } from './watch.ts';
 
 const source = 'Raft (extended), Figure 2, volatile state on leaders';

@@ -1,20 +1,12 @@
 /** What a look at a server takes down, for the next look to compare with. */
+import { NONE, type Before } from '../../../invariants/index.ts';
 import type { NodeView } from '../../../sim/engine/index.ts';
-import type { LogCursor } from '../../common/index.ts';
 import type { ConfigurationAt } from '../membership/configuration.ts';
 import type { RaftState, Transfer } from '../state.ts';
-import { NONE } from './cluster.ts';
 
 /** What was seen of a server; as a cursor it says how far its log was read. */
-export interface Seen extends LogCursor {
-  incarnation: number;
+export interface Seen extends Before {
   term: number;
-  /** The term that it leads, or NONE. */
-  leads: number;
-  commitIndex: number;
-  lastApplied: number;
-  logVersion: number;
-  baseIndex: number;
   /** What its disk held. */
   durable: object | null;
   configurations: readonly ConfigurationAt[] | null;

@@ -1,8 +1,7 @@
 /** How terms begin: extended Raft paper, §5.1; Ongaro's dissertation, §9.6 for Pre-Vote. */
 import { mix, type Finding, type WorldView } from '../../../sim/engine/index.ts';
 import type { RaftState } from '../state.ts';
-import { NONE } from './cluster.ts';
-import { nodeIdOf } from '../../../invariants/index.ts';
+import { NONE, nodeIdOf } from '../../../invariants/index.ts';
 import { raftInvariant, type Change, type Checker } from './watch.ts';
 
 export const stableTerm = raftInvariant(

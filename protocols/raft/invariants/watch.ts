@@ -10,9 +10,16 @@ import {
   type NodeView,
   type WorldView,
 } from '../../../sim/engine/index.ts';
-import { ask, hooksOf, type Hooks } from '../../../invariants/index.ts';
+import {
+  ask,
+  checkChange,
+  hooksOf,
+  NONE,
+  raftHooks,
+  type Hooks,
+} from '../../../invariants/index.ts';
 import type { Progress, RaftState } from '../state.ts';
-import { NONE, perNode } from './cluster.ts';
+import { perNode } from './cluster.ts';
 import { firstInTurn, forkKnown, lastInTurn, nothingKnown, type Known } from './known-progress.ts';
 import { note, unseen, type Seen } from './seen.ts';
 
@@ -71,11 +78,13 @@ export interface RaftInvariant extends Invariant {
 
 /** An invariant from its description and its part of the watch. */
 export function raftInvariant(
-  description: Pick<Invariant, 'id' | 'title' | 'source'>,
+  { id, title, source }: Pick<Invariant, 'id' | 'title' | 'source'>,
   check: (world: WorldView) => Checker,
 ): RaftInvariant {
   const invariant: RaftInvariant = {
-    ...description,
+    id,
+    title,
+    source,
     check,
     create: (world) => watchTogether(world, [invariant]),
     together: watchTogether,
@@ -95,12 +104,7 @@ function watchTogether(world: WorldView, invariants: readonly Invariant[]): Moni
 }
 
 const hookNames = [
-  'onElected',
-  'onLog',
-  'onLeaderLog',
-  'onCompaction',
-  'onCommitIndex',
-  'onLastApplied',
+  ...raftHooks,
   'onTerm',
   'onDisk',
   'onFall',
@@ -171,28 +175,12 @@ class Watch implements Monitor {
 
   private changed(change: Change, leads: number): Answer {
     const { state, before } = change;
-    const { currentTerm, commitIndex, lastApplied, log, configurations } = state;
+    const { currentTerm, commitIndex, lastApplied, configurations } = state;
     const { hooks, checkers } = this;
-    let finding: Answer = null;
     if (leads !== before.leads && leads !== NONE) {
       this.known[change.node] = nothingKnown(change.world);
-      finding = ask(hooks.onElected, checkers, change);
     }
-    if (log.version !== before.logVersion) {
-      if (leads !== NONE && leads === before.leads) {
-        finding ??= ask(hooks.onLeaderLog, checkers, change);
-      }
-      if (log.baseIndex !== before.baseIndex) {
-        finding ??= ask(hooks.onCompaction, checkers, change);
-      }
-      finding ??= ask(hooks.onLog, checkers, change);
-    }
-    if (commitIndex !== before.commitIndex) {
-      finding ??= ask(hooks.onCommitIndex, checkers, change);
-    }
-    if (lastApplied !== before.lastApplied) {
-      finding ??= ask(hooks.onLastApplied, checkers, change);
-    }
+    let finding = checkChange<Change>(hooks, checkers, change, leads);
     if (currentTerm !== before.term) finding ??= ask(hooks.onTerm, checkers, change);
     if (configurations !== before.configurations)
       finding ??= ask(hooks.onConfiguration, checkers, change);

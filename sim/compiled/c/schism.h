@@ -66,6 +66,14 @@ SCHISM_IMPORT(redirect) void schism_redirect(uint32_t client, uint32_t sequence,
 
 /* A node that names itself leader claims the epoch: no other may. An event's last call counts. */
 SCHISM_IMPORT(observe) void schism_observe(uint32_t role, uint32_t epoch, uint32_t leader);
+/* For the five invariants of Raft, with the term as the epoch of schism_observe. The log follows a
+ * snapshot (0, 0: none) and ends at last_index. Call it when any of these has changed. */
+SCHISM_IMPORT(observe_log)
+void schism_observe_log(uint32_t snapshot_index, uint32_t snapshot_term, uint32_t last_index,
+                        uint32_t commit_index);
+/* Then each entry that is new or replaced, in order; after a start, all of them. */
+SCHISM_IMPORT(observe_entry)
+void schism_observe_entry(uint32_t index, uint32_t term, const void *command, uint32_t size);
 /* No node may ever decide other bytes at this position, which counts from 1. */
 SCHISM_IMPORT(decide) void schism_decide(uint32_t position, const void *bytes, uint32_t size);
 /* Ends the run with a violation, as a failed assert() does. */

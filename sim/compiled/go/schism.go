@@ -80,6 +80,17 @@ func Redirect(client, sequence, leader uint32)
 //go:wasmimport schism observe
 func Observe(role, epoch, leader uint32)
 
+// ObserveLog is for the five invariants of Raft, with the term as the epoch of Observe. The log
+// follows a snapshot (0, 0: none) and ends at lastIndex. Call it when any of these has changed.
+//
+//go:wasmimport schism observe_log
+func ObserveLog(snapshotIndex, snapshotTerm, lastIndex, commitIndex uint32)
+
+// ObserveEntry follows it for each entry that is new or replaced, in order; after a start, for all.
+//
+//go:wasmimport schism observe_entry
+func ObserveEntry(index, term uint32, command string)
+
 //go:wasmimport schism send_message
 func send(to, kind uint32, message string)
 

@@ -36,6 +36,7 @@ export async function codeOf(file: string, realm: Realm): Promise<Code> {
 export class Code implements Sources {
   readonly folders: Folders;
   isClient = false;
+  mayBeRaft = false;
   /** The files of packages that the program's own files name. */
   readonly imported = new Set<Source>();
   /** Which package names which. */
@@ -73,6 +74,7 @@ export class Code implements Sources {
     const starts = file.startsWith(standInsPath) ? [file.replace(/main(?=\.\w+$)/, 'start')] : [];
     const built = await cached(`program ${file} ${folders.join()}`, () => this.build(starts));
     this.isClient = built.isClient;
+    this.mayBeRaft = built.mayBeRaft;
     for (const [path, text] of built.texts) texts.set(path, text);
     for (const [path, isModern, imports] of built.listed) {
       listed.set(path, { isModern, imports: new Map(imports) });
@@ -114,6 +116,7 @@ export class Code implements Sources {
     }
     const value = {
       isClient: this.isClient,
+      mayBeRaft: this.mayBeRaft,
       inside: [...inside],
       texts: [...texts],
       listed: [...listed].map(([path, one]) => [path, one.isModern, [...one.imports]] as const),
@@ -128,8 +131,9 @@ export class Code implements Sources {
 
   /** Converts a file and all that it names; answers those that wait at their top. */
   private discover(file: string, external: readonly string[] = []): string[] {
-    const { files, isClient } = graphOf(file, this.folders, external);
+    const { files, isClient, mayBeRaft } = graphOf(file, this.folders, external);
     this.isClient ||= isClient;
+    this.mayBeRaft ||= mayBeRaft;
     const fresh = [...files].filter(([path]) => !this.listed.has(path));
     for (const [path, one] of fresh) this.listed.set(path, one);
     const paths = fresh

@@ -14,6 +14,8 @@ export interface Graph {
   readonly files: ReadonlyMap<string, Listed>;
   /** Whether anything in it calls `operation`. */
   readonly isClient: boolean;
+  /** Whether it calls `observe` and has the word `commitIndex`. */
+  readonly mayBeRaft: boolean;
 }
 
 const following = {
@@ -46,8 +48,10 @@ export function graphOf(file: string, folders: Folders, external: readonly strin
       // esbuild calls JSON a module when it is imported with attributes.
       files.set(path, { isModern: format === 'esm' && !path.endsWith('.json'), imports });
     }
-    const isClient = /function operation\d*\(\.\.\.given/.test(outputFiles[0]?.text ?? '');
-    return { files, isClient };
+    const text = outputFiles[0]?.text ?? '';
+    const isClient = /function operation\d*\(\.\.\.given/.test(text);
+    const mayBeRaft = text.includes('schism.program') && /\bcommitIndex\b/.test(text);
+    return { files, isClient, mayBeRaft };
   } catch (error) {
     const errors = errorsOf(error);
     const more = errors.flatMap((one) => leftToNode(one, folders) ?? []);

@@ -104,7 +104,7 @@ export function demandProgress(
   // Without a log only the world's own monitors know what progress is.
   const isKnown = () => haveJudged(world);
   pass(world, world.now + boundUs, isKnown);
-  if (!hasLog(world)) return world.finish();
+  if (!hasLog(world) || world.protocol.takesPuts === false) return world.finish();
   const since = world.now;
   let before = highestDecided(world);
   const isMade = () => highestDecided(world) > before;

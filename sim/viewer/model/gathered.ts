@@ -95,7 +95,9 @@ export class Gathered {
 
   private addChanges(event: TraceEvent): void {
     const isProjected = ({ path }: Patch) =>
-      path[0] !== 'state' || path.length === 1 || this.panel.leadFields.includes(String(path[1]));
+      path[0] !== 'state' ||
+      path.length === 1 ||
+      (this.panel.leadFields?.includes(String(path[1])) ?? true);
     const touched = event.changes?.filter(({ patches }) => patches.some(isProjected)) ?? [];
     if (touched.length === 0) return;
     // Only what the projection reads is kept up to date: the patches of those fields.

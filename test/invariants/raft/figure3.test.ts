@@ -1,10 +1,12 @@
 /** Figure 3 against states made by hand: silent when it holds, exact when it does not. */
 import { describe, expect, test } from 'vitest';
-import { electionSafety } from '../../../protocols/raft/invariants/election-safety.ts';
-import { leaderAppendOnly } from '../../../protocols/raft/invariants/leader-append-only.ts';
-import { leaderCompleteness } from '../../../protocols/raft/invariants/leader-completeness.ts';
-import { logMatching } from '../../../protocols/raft/invariants/log-matching.ts';
-import { stateMachineSafety } from '../../../protocols/raft/invariants/state-machine-safety.ts';
+import {
+  electionSafety,
+  leaderAppendOnly,
+  leaderCompleteness,
+  logMatching,
+  stateMachineSafety,
+} from '../../helpers/figure3.ts';
 import { Log } from '../../../protocols/common/log.ts';
 import { Cluster, noOp, put, told } from '../../helpers/raft-cluster.ts';
 
@@ -288,7 +290,7 @@ describe('State Machine Safety', () => {
     expect(cluster.apply(0, 1)).toBeNull();
     cluster.restart(0, { log: new Log([put(2, 9)]) });
     expect(told(cluster.apply(0, 1))[0]).toBe(
-      'n1, in two lives, applied different entries at index 1',
+      'n1, at two times, applied different entries at index 1',
     );
   });
 });

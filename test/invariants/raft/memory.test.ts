@@ -1,8 +1,7 @@
 /** What the monitors remember does not grow with the length of a run. */
 import { describe, expect, test } from 'vitest';
 import { raftInvariants } from '../../../protocols/raft/invariants/index.ts';
-import { logMatching } from '../../../protocols/raft/invariants/log-matching.ts';
-import { stateMachineSafety } from '../../../protocols/raft/invariants/state-machine-safety.ts';
+import { logMatching, stateMachineSafety } from '../../helpers/figure3.ts';
 import { run, type World } from '../../../sim/engine/index.ts';
 import { Cluster, noOp } from '../../helpers/raft-cluster.ts';
 import { raftWorld } from '../../helpers/worlds/raft.ts';

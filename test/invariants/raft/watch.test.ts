@@ -1,8 +1,7 @@
 /** Several invariants share one look at a server, and still answer each for itself. */
 import { describe, expect, test } from 'vitest';
 import { figure3, raftInvariants } from '../../../protocols/raft/invariants/index.ts';
-import { logMatching } from '../../../protocols/raft/invariants/log-matching.ts';
-import { stateMachineSafety } from '../../../protocols/raft/invariants/state-machine-safety.ts';
+import { logMatching, stateMachineSafety } from '../../helpers/figure3.ts';
 import { createWatchers, fingerprintText, run } from '../../../sim/engine/index.ts';
 import { Cluster, put } from '../../helpers/raft-cluster.ts';
 import { raftWorld } from '../../helpers/worlds/raft.ts';

@@ -18,6 +18,8 @@ pub(crate) mod raw {
         pub fn answer(client: u32, sequence: u32, json: *const u8, size: usize);
         pub fn redirect(client: u32, sequence: u32, leader: u32);
         pub fn observe(role: u32, epoch: u32, leader: u32);
+        pub fn observe_log(snapshot_index: u32, snapshot_term: u32, last: u32, commit: u32);
+        pub fn observe_entry(index: u32, term: u32, bytes: *const u8, size: usize);
         pub fn decide(position: u32, bytes: *const u8, size: usize);
         pub fn fail(text: *const u8, size: usize) -> !;
     }
@@ -82,6 +84,17 @@ pub fn redirect(client: u32, sequence: u32, leader: u32) {
 /// A node that names itself as leader claims the epoch: no other may.
 pub fn observe(role: u32, epoch: u32, leader: u32) {
     unsafe { raw::observe(role, epoch, leader) }
+}
+
+/// For the five invariants of Raft, with the term as the epoch of [`observe`]. The log follows a
+/// snapshot (0, 0: none) and ends at `last_index`. Call it when any of these has changed.
+pub fn observe_log(snapshot_index: u32, snapshot_term: u32, last_index: u32, commit_index: u32) {
+    unsafe { raw::observe_log(snapshot_index, snapshot_term, last_index, commit_index) }
+}
+
+/// Follows [`observe_log`] for each entry that is new or replaced, in order; after a start, for all.
+pub fn observe_entry(index: u32, term: u32, command: &[u8]) {
+    unsafe { raw::observe_entry(index, term, command.as_ptr(), command.len()) }
 }
 
 /// No node may ever decide another value at this position, which counts from 1.

@@ -1,9 +1,9 @@
 /** State Machine Safety: extended Raft paper, Figure 3. */
-import { finish, hashPlain, mix, type Finding, type WorldView } from '../../../sim/engine/index.ts';
-import type { Entry } from '../messages.ts';
-import { nodeIdOf, Positions } from '../../../invariants/index.ts';
-import { describeEntry, isSameEntry, lowestBase } from './cluster.ts';
-import { raftInvariant, type Change, type Checker } from './watch.ts';
+import { finish, hashPlain, mix, type Finding, type WorldView } from '../../sim/engine/index.ts';
+import { nodeIdOf } from '../nodes.ts';
+import { Positions } from '../positions.ts';
+import { isSameData, lowestBase } from './server.ts';
+import type { Change, Checker, Entry, Implementation, Property } from './server.ts';
 
 /** What was first applied at an index; of what came in a snapshot only the term is known. */
 interface Applied {
@@ -15,24 +15,25 @@ interface Applied {
   hash: number;
 }
 
-export const stateMachineSafety = raftInvariant(
-  {
-    id: 'raft/state-machine-safety',
-    title: 'no two servers ever apply different log entries for the same index',
-    source: 'Raft (extended), Figure 3, §5.4.3; §7 for snapshots',
-  },
-  () => new StateMachineSafety(new Positions()),
-);
+export const stateMachineSafety: Property = {
+  id: 'raft/state-machine-safety',
+  title: 'no two servers ever apply different log entries for the same index',
+  source: 'Raft (extended), Figure 3, §5.4.3; §7 for snapshots',
+  needs: 'commit',
+  check: (raft) => new StateMachineSafety(raft, new Positions()),
+};
 
 class StateMachineSafety implements Checker {
+  private readonly raft: Implementation;
   private readonly applied: Positions<Applied>;
 
-  constructor(applied: Positions<Applied>) {
+  constructor(raft: Implementation, applied: Positions<Applied>) {
+    this.raft = raft;
     this.applied = applied;
   }
 
   onCompaction({ world }: Change): null {
-    this.applied.forget(lowestBase(world));
+    this.applied.forget(lowestBase(this.raft, world));
     return null;
   }
 
@@ -56,7 +57,7 @@ class StateMachineSafety implements Checker {
   }
 
   fork(): Checker {
-    return new StateMachineSafety(this.applied.fork());
+    return new StateMachineSafety(this.raft, this.applied.fork());
   }
 
   hash(): number {
@@ -82,19 +83,25 @@ class StateMachineSafety implements Checker {
       this.applied.set(index, second);
       return null;
     }
-    return isSame(first, second) ? null : differ(world, index, first, second);
+    return isSame(first, second) ? null : differ(this.raft, world, index, first, second);
   }
 }
 
 function isSame(first: Applied, second: Applied): boolean {
   if (first.term !== second.term) return false;
   if (first.entry === null || second.entry === null) return true;
-  return isSameEntry(first.entry, second.entry);
+  return isSameData(first.entry, second.entry);
 }
 
-function differ(world: WorldView, index: number, first: Applied, second: Applied): Finding {
+function differ(
+  raft: Implementation,
+  world: WorldView,
+  index: number,
+  first: Applied,
+  second: Applied,
+): Finding {
   const names = [nodeIdOf(world, first.node), nodeIdOf(world, second.node)];
-  const who = names[0] === names[1] ? `${names[0]}, in two lives,` : `${names[0]} and ${names[1]}`;
+  const who = names[0] === names[1] ? `${names[0]}, at two times,` : `${names[0]} and ${names[1]}`;
   return {
     message: `${who} applied different entries at index ${index}`,
     facts: [first, second].map(({ term, entry, node, event }) => ({
@@ -102,7 +109,7 @@ function differ(world: WorldView, index: number, first: Applied, second: Applied
         entry === null
           ? `${nodeIdOf(world, node)} continues a snapshot ` +
             `that ends at index ${index} (term ${term})`
-          : `${nodeIdOf(world, node)} applied index ${index} (${describeEntry(entry)})`,
+          : `${nodeIdOf(world, node)} applied index ${index} (${raft.describe(entry)})`,
       node: nodeIdOf(world, node),
       event,
     })),

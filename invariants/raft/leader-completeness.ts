@@ -1,10 +1,8 @@
 /** Leader Completeness: extended Raft paper, Figure 3. */
-import { finish, mix, type Finding, type WorldView } from '../../../sim/engine/index.ts';
-import type { Log } from '../../common/index.ts';
-import type { Entry } from '../messages.ts';
-import { describeEntry, lowestTerm } from './cluster.ts';
-import { nodeIdOf } from '../../../invariants/index.ts';
-import { raftInvariant, type Change, type Checker } from './watch.ts';
+import { finish, mix, type Finding, type WorldView } from '../../sim/engine/index.ts';
+import type { Log } from '../../protocols/common/index.ts';
+import { nodeIdOf } from '../nodes.ts';
+import type { Change, Checker, Entry, Implementation, Property } from './server.ts';
 
 /**
  * The longest prefix known to be committed in some term or before: its last index, and the term of
@@ -33,32 +31,33 @@ interface Leader {
 /** How many leaders and commits are remembered while a server that lags behind needs them. */
 const REMEMBERED = 16;
 
-export const leaderCompleteness = raftInvariant(
-  {
-    id: 'raft/leader-completeness',
-    title: 'an entry committed in a term is in the logs of the leaders of all higher terms',
-    source: 'Raft (extended), Figure 3, §5.4',
-  },
-  () => new LeaderCompleteness([], []),
-);
+export const leaderCompleteness: Property = {
+  id: 'raft/leader-completeness',
+  title: 'an entry committed in a term is in the logs of the leaders of all higher terms',
+  source: 'Raft (extended), Figure 3, §5.4',
+  needs: 'commit',
+  check: (raft) => new LeaderCompleteness(raft, [], []),
+};
 
 class LeaderCompleteness implements Checker {
+  private readonly raft: Implementation;
   /** Both terms and indices grow from one to the next. */
   private readonly commits: Commit[];
   private readonly leaders: Leader[];
 
-  constructor(commits: Commit[], leaders: Leader[]) {
+  constructor(raft: Implementation, commits: Commit[], leaders: Leader[]) {
+    this.raft = raft;
     this.commits = commits;
     this.leaders = leaders;
   }
 
   onElected({ world, node, state }: Change): Finding | null {
     const { currentTerm: term, log } = state;
-    this.forget(lowestTerm(world));
+    this.forget(this.raft.lowestTerm(world));
     const leader = { term, log: log.fork(), node, event: world.eventIndex, hash: 0 };
     this.leaders.push(leader);
     const commit = this.commits[lastCommit(this.commits, term - 1)];
-    return commit === undefined ? null : compare(world, commit, leader);
+    return commit === undefined ? null : compare(this.raft, world, commit, leader);
   }
 
   /** A commit seen late counts for the leaders that were elected in the meantime, too. */
@@ -79,14 +78,14 @@ class LeaderCompleteness implements Checker {
     for (let i = 0; i < leaders.length; i++) {
       const leader = leaders[i] as Leader;
       if (leader.term <= inTerm) continue;
-      const finding = compare(world, commit, leader);
+      const finding = compare(this.raft, world, commit, leader);
       if (finding !== null) return finding;
     }
     return null;
   }
 
   fork(): Checker {
-    return new LeaderCompleteness(this.commits.slice(), this.leaders.slice());
+    return new LeaderCompleteness(this.raft, this.commits.slice(), this.leaders.slice());
   }
 
   hash(): number {
@@ -129,19 +128,24 @@ function lastCommit(commits: readonly Commit[], inTerm: number): number {
   return i;
 }
 
-function compare(world: WorldView, commit: Commit, leader: Leader): Finding | null {
+function compare(
+  raft: Implementation,
+  world: WorldView,
+  commit: Commit,
+  leader: Leader,
+): Finding | null {
   const { index, inTerm } = commit;
   const { log } = leader;
   // A compacted prefix was applied: State Machine Safety answers for it.
   if (index < log.baseIndex || log.termAt(index) === commit.term) return null;
   const who = nodeIdOf(world, commit.node);
   const name = nodeIdOf(world, leader.node);
-  const entry = commit.entry === undefined ? `term ${commit.term}` : describeEntry(commit.entry);
+  const entry = commit.entry === undefined ? `term ${commit.term}` : raft.describe(commit.entry);
   const other = log.at(index);
   const instead =
     index > log.lastIndex
       ? `a log that ends at index ${log.lastIndex}`
-      : `index ${index} (${other === undefined ? `term ${log.baseTerm}` : describeEntry(other)})`;
+      : `index ${index} (${other === undefined ? `term ${log.baseTerm}` : raft.describe(other)})`;
   const committed = `index ${index}, committed in term ${inTerm}`;
   return {
     message: `${name}, leader of term ${leader.term}, lacks ${committed}`,

@@ -1,10 +1,9 @@
 /** Log Matching: extended Raft paper, Figure 3. */
-import { finish, hashPlain, mix, type Finding, type WorldView } from '../../../sim/engine/index.ts';
-import type { Entry } from '../messages.ts';
-import type { RaftState } from '../state.ts';
-import { nodeIdOf, Positions } from '../../../invariants/index.ts';
-import { describeEntry, isSameEntry, lowestBase, NONE } from './cluster.ts';
-import { raftInvariant, type Change, type Checker } from './watch.ts';
+import { finish, hashPlain, mix, type Finding, type WorldView } from '../../sim/engine/index.ts';
+import { nodeIdOf } from '../nodes.ts';
+import { Positions } from '../positions.ts';
+import { isSameData, lowestBase, NONE } from './server.ts';
+import type { Change, Checker, Entry, Implementation, Property, Server } from './server.ts';
 
 /**
  * The one entry that an index and a term may have. Its predecessor's term names the entry before it
@@ -22,25 +21,26 @@ interface Link {
   hash: number;
 }
 
-export const logMatching = raftInvariant(
-  {
-    id: 'raft/log-matching',
-    title:
-      'if two logs contain an entry with the same index and term, then they are identical up to it',
-    source: 'Raft (extended), Figure 3, §5.3; §7 for the snapshot that a log continues',
-  },
-  () => new LogMatching(new Positions()),
-);
+export const logMatching: Property = {
+  id: 'raft/log-matching',
+  title:
+    'if two logs contain an entry with the same index and term, then they are identical up to it',
+  source: 'Raft (extended), Figure 3, §5.3; §7 for the snapshot that a log continues',
+  needs: 'entry',
+  check: (raft) => new LogMatching(raft, new Positions()),
+};
 
 class LogMatching implements Checker {
+  private readonly raft: Implementation;
   private readonly links: Positions<Link>;
 
-  constructor(links: Positions<Link>) {
+  constructor(raft: Implementation, links: Positions<Link>) {
+    this.raft = raft;
     this.links = links;
   }
 
   onCompaction({ world, node, state }: Change): Finding | null {
-    this.links.forget(lowestBase(world));
+    this.links.forget(lowestBase(this.raft, world));
     return compareWithSnapshot(world, node, state);
   }
 
@@ -60,7 +60,7 @@ class LogMatching implements Checker {
   }
 
   fork(): Checker {
-    return new LogMatching(this.links.fork());
+    return new LogMatching(this.raft, this.links.fork());
   }
 
   hash(): number {
@@ -97,10 +97,10 @@ class LogMatching implements Checker {
       ];
       return differ(world, index, entry, facts, 'predecessor');
     }
-    if (isSameEntry(link.entry, entry)) return null;
+    if (isSameData(link.entry, entry)) return null;
     const facts = [
-      [link.node, link.event, describeEntry(link.entry)] as const,
-      [node, world.eventIndex, describeEntry(entry)] as const,
+      [link.node, link.event, this.raft.describe(link.entry)] as const,
+      [node, world.eventIndex, this.raft.describe(entry)] as const,
     ];
     return differ(world, index, entry, facts, 'content');
   }
@@ -128,7 +128,7 @@ function differ(
 }
 
 /** §7: a snapshot stands for the log up to its last entry, so the log behind it continues it. */
-function compareWithSnapshot(world: WorldView, node: number, state: RaftState): Finding | null {
+function compareWithSnapshot(world: WorldView, node: number, state: Server): Finding | null {
   const { snapshot, log } = state;
   if (snapshot === null) return null;
   const { lastIncludedIndex, lastIncludedTerm } = snapshot;

@@ -1,8 +1,7 @@
 /** Election Safety: extended Raft paper, Figure 3. */
-import { finish, mix, type Finding } from '../../../sim/engine/index.ts';
-import { lowestTerm } from './cluster.ts';
-import { nodeIdOf } from '../../../invariants/index.ts';
-import { raftInvariant, type Change, type Checker } from './watch.ts';
+import { finish, mix, type Finding } from '../../sim/engine/index.ts';
+import { nodeIdOf } from '../nodes.ts';
+import type { Change, Checker, Implementation, Property } from './server.ts';
 
 /** Who was first seen to lead a term, and after which event. */
 interface Election {
@@ -10,20 +9,21 @@ interface Election {
   readonly event: number;
 }
 
-export const electionSafety = raftInvariant(
-  {
-    id: 'raft/election-safety',
-    title: 'at most one leader is elected in a term',
-    source: 'Raft (extended), Figure 3, §5.2',
-  },
-  () => new ElectionSafety(new Map()),
-);
+export const electionSafety: Property = {
+  id: 'raft/election-safety',
+  title: 'at most one leader is elected in a term',
+  source: 'Raft (extended), Figure 3, §5.2',
+  needs: 'leader',
+  check: (raft) => new ElectionSafety(raft, new Map()),
+};
 
 class ElectionSafety implements Checker {
+  private readonly raft: Implementation;
   /** Elections by term, as far back as somebody may still be elected. */
   private readonly elections: Map<number, Election>;
 
-  constructor(elections: Map<number, Election>) {
+  constructor(raft: Implementation, elections: Map<number, Election>) {
+    this.raft = raft;
     this.elections = elections;
   }
 
@@ -32,7 +32,7 @@ class ElectionSafety implements Checker {
     const first = this.elections.get(term);
     const second = { node, event: world.eventIndex };
     if (first === undefined) {
-      this.forget(lowestTerm(world));
+      this.forget(this.raft.lowestTerm(world));
       this.elections.set(term, second);
       return null;
     }
@@ -49,7 +49,7 @@ class ElectionSafety implements Checker {
   }
 
   fork(): Checker {
-    return new ElectionSafety(new Map(this.elections));
+    return new ElectionSafety(this.raft, new Map(this.elections));
   }
 
   hash(place = (node: number) => node): number {

@@ -1,0 +1,29 @@
+/** The invariants of Raft as an entry of the catalogue lists them. */
+import type { Invariant, WorldView } from '../../sim/engine/index.ts';
+import { observedLiveness } from './liveness.ts';
+import { observedProperties, type RaftSource } from './observed.ts';
+
+interface Listed {
+  readonly invariants: readonly Invariant[];
+  readonly unpromised: readonly Invariant[];
+}
+
+/** The `observe` of the protocol: every node is a server. */
+const everyNode: RaftSource = {
+  read({ nodes, protocol }: WorldView, node: number) {
+    const state = nodes[node]?.state ?? null;
+    return state === null ? null : protocol.observe(state);
+  },
+};
+
+/**
+ * The five are checked by default where the code is known to be a Raft, and elsewhere if a scenario
+ * names them. Liveness has to be named: its bound rests on assumptions about timeouts and members.
+ */
+export function anyRaft(isDefault: boolean, source = everyNode): Listed {
+  const five = observedProperties(source);
+  const liveness = observedLiveness(source);
+  return isDefault
+    ? { invariants: five, unpromised: [liveness] }
+    : { invariants: [], unpromised: [...five, liveness] };
+}

@@ -1,0 +1,120 @@
+/** Reads `{ role, term, commitIndex, log }`, as programs and protocol modules observe it. */
+import type { LogView, Observation, RaftObservation } from '../../sim/engine/index.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** An observation with what only the invariants of Raft read. */
+export type ServerObservation = Observation &
+  Pick<RaftObservation, 'cluster' | 'electionTimeoutMs'>;
+
+const RAFT_EXAMPLE =
+  "{ role: 'leader', term: 2, commitIndex: 1, log: [{ term: 1, command: 'x=1' }] }";
+
+const REQUIRED = ['role', 'term', 'commitIndex', 'log'];
+
+/** Whether it has all four fields, so that it is meant as the state of a Raft server. */
+export function isRaftState(shown: Fields): boolean {
+  return Array.isArray(shown['log']) && REQUIRED.every((field) => field in shown);
+}
+
+/** Whether it has enough of them to be a faulty attempt. A client may well have a `role`. */
+export function resemblesRaftState(shown: Fields): boolean {
+  return REQUIRED.filter((field) => field in shown).length >= 2;
+}
+
+/** The observation, or a sentence that names each wrong field and gives an example. */
+export function readRaftState(shown: Fields): ServerObservation | string {
+  const problems = fieldProblems(shown);
+  if (problems.length === 0) {
+    const seen = observationOf(shown as unknown as RaftObservation);
+    if (typeof seen !== 'string') return seen;
+    problems.push(seen);
+  }
+  return `${problems.join('; ')}. Example: ${RAFT_EXAMPLE}`;
+}
+
+/** What two servers must agree on: an entry's `command`, or else all but its term and index. */
+export function commandOf(entry: unknown): unknown {
+  if (!isFields(entry)) return null;
+  if ('command' in entry) return entry['command'];
+  const { term: _term, index: _index, ...rest } = entry;
+  return Object.keys(rest).length === 0 ? null : rest;
+}
+
+function observationOf(state: RaftObservation): ServerObservation | string {
+  const { term, commitIndex, log: entries, snapshot, cluster, electionTimeoutMs } = state;
+  const { lastIncludedIndex: base = 0, lastIncludedTerm: baseTerm = 0 } = snapshot ?? {};
+  const first = entries[0]?.index ?? base + 1;
+  const problem = logProblem(entries, first, base);
+  if (problem !== null) return problem;
+  const at = (index: number) => (index > base ? entries[index - first] : undefined);
+  const log: LogView = {
+    firstIndex: base + 1,
+    lastIndex: Math.max(base, first + entries.length - 1),
+    termAt: (index) => (index === base ? baseTerm : (at(index)?.term ?? -1)),
+    at,
+  };
+  const role = state.role.toLowerCase();
+  return {
+    role,
+    epoch: term,
+    leads: role === 'leader',
+    leader: null,
+    decided: commitIndex,
+    applied: state.lastApplied ?? commitIndex,
+    log,
+    ...(cluster !== undefined && { cluster }),
+    ...(electionTimeoutMs !== undefined && { electionTimeoutMs }),
+  };
+}
+
+const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
+const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
+const COUNT = 'a whole number, 0 or more';
+
+function fieldProblems(shown: Fields): string[] {
+  const { role, term, commitIndex, log, lastApplied, snapshot, cluster } = shown;
+  const timeout = shown['electionTimeoutMs'] ?? 1;
+  const problems: string[] = [];
+  const expect = (field: string, value: unknown, isRight: boolean, wanted: string) => {
+    if (!isRight) problems.push(wrong(field, value, wanted));
+  };
+  expect('role', role, typeof role === 'string', "'follower', 'candidate' or 'leader'");
+  expect('term', term, isCount(term), COUNT);
+  expect('commitIndex', commitIndex, isCount(commitIndex), `${COUNT} (the first index is 1)`);
+  expect('log', log, Array.isArray(log), 'an array of entries');
+  expect('lastApplied', lastApplied, isCount(lastApplied ?? 0), COUNT);
+  expect('cluster', cluster, typeof (cluster ?? '') === 'string', 'a name');
+  expect('electionTimeoutMs', timeout, typeof timeout === 'number' && timeout > 0, 'a number');
+  if (snapshot === undefined || snapshot === null) return problems;
+  for (const field of ['lastIncludedIndex', 'lastIncludedTerm']) {
+    const value = isFields(snapshot) ? snapshot[field] : undefined;
+    expect(`snapshot.${field}`, value, isCount(value), COUNT);
+  }
+  return problems;
+}
+
+/** A log that is off by one would be accused of violations that it does not have. */
+function logProblem(entries: readonly unknown[], first: number, base: number): string | null {
+  if (!isCount(first) || first > base + 1) {
+    const snapshot = 'snapshot: { lastIncludedIndex, lastIncludedTerm }';
+    return wrong('log[0].index', first, `${base + 1}, or ${snapshot} for the entries before it`);
+  }
+  for (const [i, entry] of entries.entries()) {
+    if (!isFields(entry)) return wrong(`log[${i}]`, entry, 'an entry with a term');
+    const { term } = entry;
+    const index = entry['index'] ?? first + i;
+    if (index !== first + i) return wrong(`log[${i}].index`, index, `${first + i}`);
+    if (first + i <= base) continue;
+    if (!isCount(term)) return wrong(`log[${i}].term`, term, 'a whole number, 1 or more');
+    if (term === 0 && entry['index'] === undefined) {
+      return wrong(`log[${i}].term`, 0, '1 or more: omit a placeholder entry, or give it an index');
+    }
+  }
+  return null;
+}
+
+function wrong(field: string, value: unknown, wanted: string): string {
+  const found = value === undefined ? 'missing' : JSON.stringify(value)?.slice(0, 40);
+  return `${field} is ${found}, expected ${wanted}`;
+}

@@ -1,0 +1,210 @@
+/** The five properties for any implementation, checked on copies of what its servers observe. */
+import { clone, mix, ModuleError } from '../../sim/engine/index.ts';
+import type { Finding, Invariant, LogView, Monitor, WorldView } from '../../sim/engine/index.ts';
+import { Log } from '../../protocols/common/index.ts';
+import { hooksOf, type Hooks } from '../hooks.ts';
+import { nodeIdOf } from '../nodes.ts';
+import { raftProperties } from './figure3.ts';
+import { commandOf, type ServerObservation } from './observation.ts';
+import { checkChange, hookNames, isSameData, NONE } from './server.ts';
+import type { Before, Checker, Entry, Implementation, Property, Server } from './server.ts';
+
+/** Where observations come from. */
+export interface RaftSource {
+  /** Null: the node is down, or no Raft server. */
+  read(world: WorldView, node: number): ServerObservation | null;
+  /** The code may be no Raft at all: a run without a server leaves nothing untested. */
+  readonly isGuess?: boolean;
+}
+
+interface Copied extends Entry {
+  readonly command: unknown;
+}
+
+/** A server at the last check. Never changed: forks share it. */
+interface Copy extends Server, Readonly<Before> {
+  readonly log: Log<Copied>;
+  readonly observation: ServerObservation | null;
+  /** Of an observed log that is a `Log`: it need not be compared while this stays the same. */
+  readonly sourceVersion: number;
+}
+
+export function observedProperties(source: RaftSource): Invariant[] {
+  const together = (_world: WorldView, invariants: readonly Invariant[]): Monitor => {
+    const chosen = invariants.flatMap(({ id }) => raftProperties.filter((one) => one.id === id));
+    return new Observed(source, chosen, [], new Map(), []);
+  };
+  return raftProperties.map(({ id, title, source: paper }) => {
+    const invariant: Invariant = {
+      id,
+      title,
+      source: paper,
+      create: (world) => together(world, [invariant]),
+      together,
+    };
+    return invariant;
+  });
+}
+
+interface Cluster {
+  readonly hooks: Hooks<Checker, (typeof hookNames)[number]>;
+  readonly checkers: readonly Checker[];
+}
+
+const implementation = (source: RaftSource): Implementation => ({
+  // The disk of a server that is down cannot be read, so it may come back in any term.
+  lowestTerm: () => 0,
+  bases: (world) => world.nodes.flatMap((_, i) => source.read(world, i)?.log ?? []).map(baseOf),
+  describe(entry) {
+    const text = JSON.stringify((entry as Copied).command ?? null);
+    if (text === 'null') return `term ${entry.term}`;
+    return `term ${entry.term}, ${text.length > 100 ? `${text.slice(0, 100)}…` : text}`;
+  },
+});
+
+class Observed implements Monitor {
+  private readonly source: RaftSource;
+  private readonly properties: readonly Property[];
+  private readonly copies: (Copy | undefined)[];
+  private readonly clusters: Map<string, Cluster>;
+  /** What has appeared in this run. Replaced, never changed. */
+  private seen: readonly Property['needs'][];
+
+  constructor(
+    source: RaftSource,
+    properties: readonly Property[],
+    copies: (Copy | undefined)[],
+    clusters: Map<string, Cluster>,
+    seen: readonly Property['needs'][],
+  ) {
+    this.source = source;
+    this.properties = properties;
+    this.copies = copies;
+    this.clusters = clusters;
+    this.seen = seen;
+  }
+
+  get unjudged(): readonly string[] {
+    return this.properties.filter(({ needs }) => !this.seen.includes(needs)).map(({ id }) => id);
+  }
+
+  tallied(): readonly string[] {
+    const open = this.properties.filter(({ needs }) => !this.seen.includes(needs));
+    if (this.clusters.size > 0) return open.map(({ id, needs }) => `lacks ${id} ${needs}`);
+    return this.source.isGuess === true ? [] : open.map(({ id }) => `lacks ${id} server`);
+  }
+
+  afterEvent(world: WorldView, node: number): Finding | null {
+    const observation = this.source.read(world, node);
+    const last = this.copies[node];
+    if (observation === null) {
+      this.copies[node] = undefined;
+      return null;
+    }
+    const incarnation = world.nodes[node]?.incarnation ?? 0;
+    const before = last?.incarnation === incarnation ? last : UNSEEN;
+    if (observation === before.observation) return null;
+    const state = copyOf(observation, before, incarnation, nodeIdOf(world, node));
+    this.copies[node] = state;
+    if (state.leads !== NONE) this.note('leader');
+    if (state.lastIndex > 0) this.note('entry');
+    if (state.commitIndex > 0) this.note('commit');
+    const { hooks, checkers } = this.clusterNamed(observation.cluster ?? '', world);
+    return checkChange(hooks, checkers, { world, node, state, before }, state.leads);
+  }
+
+  fork(): Monitor {
+    const clusters = new Map<string, Cluster>();
+    for (const [name, { hooks, checkers }] of this.clusters) {
+      clusters.set(name, { hooks, checkers: checkers.map((checker) => checker.fork()) });
+    }
+    return new Observed(this.source, this.properties, this.copies.slice(), clusters, this.seen);
+  }
+
+  hash(place?: (node: number) => number): number {
+    const checkers = [...this.clusters.values()].flatMap((cluster) => cluster.checkers);
+    return checkers.reduce((h, checker) => mix(h, checker.hash?.(place) ?? 0), 0);
+  }
+
+  private note(what: Property['needs']): void {
+    if (!this.seen.includes(what)) this.seen = [...this.seen, what];
+  }
+
+  private clusterNamed(name: string, world: WorldView): Cluster {
+    const known = this.clusters.get(name);
+    if (known !== undefined) return known;
+    const raft = implementation({
+      read: (now, node) => {
+        const seen = this.source.read(now, node);
+        return (seen?.cluster ?? '') === name ? seen : null;
+      },
+    });
+    const checkers = this.properties.map((property) => property.check(raft, world));
+    const cluster = { hooks: hooksOf(this.properties, checkers, hookNames), checkers };
+    this.clusters.set(name, cluster);
+    return cluster;
+  }
+}
+
+const UNSEEN: Copy = {
+  observation: null,
+  sourceVersion: NONE,
+  incarnation: NONE,
+  currentTerm: NONE,
+  leads: NONE,
+  commitIndex: NONE,
+  lastApplied: NONE,
+  log: new Log(),
+  snapshot: null,
+  logVersion: NONE,
+  baseIndex: NONE,
+  truncations: NONE,
+  lastIndex: NONE,
+};
+
+const baseOf = ({ firstIndex }: LogView): number => firstIndex - 1;
+
+function copyOf(seen: ServerObservation, before: Copy, incarnation: number, name: string): Copy {
+  const sourceVersion = seen.log instanceof Log ? seen.log.version : NONE;
+  const isSame = sourceVersion !== NONE && sourceVersion === before.sourceVersion;
+  const log = isSame || seen.log === null ? before.log : follow(before, seen.log, name);
+  // A snapshot is committed, and an index beyond the log counts once its entry is there.
+  const within = (index: number) => Math.min(Math.max(index, log.baseIndex), log.lastIndex);
+  return {
+    observation: seen,
+    sourceVersion,
+    incarnation,
+    currentTerm: seen.epoch,
+    leads: seen.leads ? seen.epoch : NONE,
+    commitIndex: within(seen.decided),
+    lastApplied: within(seen.applied),
+    log,
+    snapshot: null,
+    logVersion: log.version,
+    baseIndex: log.baseIndex,
+    truncations: log.truncations,
+    lastIndex: log.lastIndex,
+  };
+}
+
+/** The copy of a log, brought up to date. Every entry is compared: any may have been changed. */
+function follow(before: Copy, view: LogView, name: string): Log<Copied> {
+  const log = before === UNSEEN ? new Log<Copied>() : before.log.fork();
+  const base = baseOf(view);
+  const baseTerm = base === 0 ? 0 : view.termAt(base);
+  if (!(baseTerm >= 0)) {
+    const why = `log.termAt(${base}) is ${baseTerm}, expected the last term of the snapshot`;
+    throw new ModuleError(name, 'observe', why);
+  }
+  if (log.termAt(base) === baseTerm) log.compact(base);
+  else log.reset(base, baseTerm);
+  log.truncate(view.lastIndex);
+  for (let index = base + 1; index <= view.lastIndex; index++) {
+    const [term, command] = [view.termAt(index), commandOf(view.at?.(index))];
+    const known = log.at(index);
+    if (known?.term === term && isSameData(known.command, command)) continue;
+    log.truncate(index - 1);
+    log.append({ term, command: clone(command) });
+  }
+  return log;
+}
