@@ -95,11 +95,11 @@ export interface LogEvent {
     | 'leader_elected'
     | 'log_replicated'
     | 'commit_applied'
-    | 'partition_detected'
-    | 'partition_healed'
+    | `partition_${'detected' | 'healed'}`
     | 'message_forged'
     | 'conflict_resolved'
     | 'printed'
+    | `sql${'' | '_wait' | '_result'}`
     | 'machine';
   readonly term?: number;
   readonly context?: { readonly [field: string]: Plain };

@@ -12,6 +12,7 @@ import { always, eventually, sometimes, type TimedRules } from './judges.ts';
 import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
 import { hostsOf, programsProtocol, type Seat } from './protocol.ts';
 import { raftInvariants } from './raft/servers.ts';
+import { choosePostgres } from './servers/index.ts';
 import { missingPeer } from './stand-ins/peers.ts';
 import { standIns } from './stand-ins/index.ts';
 
@@ -34,7 +35,8 @@ interface Runnable {
 }
 
 /** A file of the user's, or a stand-in with its options as its first argument. */
-function runnable({ run, args, options }: ProgramConfig, folder: string): Runnable {
+function runnable(config: ProgramConfig, folder: string, host: string): Runnable {
+  const { run, args, options } = config;
   if (isFile(run)) return { file: resolve(folder, run), args };
   const schema = (standIns as Readonly<Record<string, ZodType>>)[run];
   if (schema === undefined) {
@@ -43,16 +45,20 @@ function runnable({ run, args, options }: ProgramConfig, folder: string): Runnab
       `there is no stand-in "${run}": a file begins with ./, and there are ${known}`,
     );
   }
-  const missing = missingPeer(run);
-  if (missing !== null) throw new BundleError(missing);
   const checked = schema.safeParse(options);
   if (!checked.success) {
     const [issue] = checked.error.issues;
     throw new BundleError(`options of ${run}: ${issue?.path.join('.')}: ${issue?.message}`);
   }
+  const { program, settings } =
+    run === 'postgres'
+      ? choosePostgres(standIns.postgres.parse(options), host)
+      : { program: run, settings: checked.data };
+  const missing = missingPeer(program);
+  if (missing !== null) throw new BundleError(missing);
   const ending = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-  const file = fileURLToPath(new URL(`./stand-ins/${run}/main.${ending}`, import.meta.url));
-  return { file, args: [JSON.stringify(checked.data), ...args] };
+  const file = fileURLToPath(new URL(`./stand-ins/${program}/main.${ending}`, import.meta.url));
+  return { file, args: [JSON.stringify(settings), ...args] };
 }
 
 const isFile = (run: string) => /^\.{0,2}\//.test(run);
@@ -81,7 +87,8 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   const hosts = hostsOf(hostNames(programs).map((id) => ({ id })));
   // One after the other: the realm evaluates packages.
   for (const [program, config] of Object.entries(programs)) {
-    const { file, args } = runnable(config, folder);
+    const ids = hostNames({ [program]: config });
+    const { file, args } = runnable(config, folder, ids[0] ?? program);
     const versions: Ready[] = [];
     for (const version of [file, ...config.next.map((one) => resolve(folder, one))]) {
       const settings = { env: config.env, args };
@@ -90,7 +97,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
       );
     }
     const restartMs = restartOf(config);
-    for (const id of hostNames({ [program]: config })) {
+    for (const id of ids) {
       seats.push({ id, program, versions, restartMs, env: config.env, args, hosts });
     }
   }

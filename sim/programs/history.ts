@@ -4,7 +4,7 @@
  * follow, and no program runs.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { NodeId, Plain } from '../engine/index.ts';
+import type { LogEvent, NodeId, Plain } from '../engine/index.ts';
 import type { DiskImage } from './disk-image.ts';
 import { HeapWatch } from './heap.ts';
 import { nameOfPart } from './words/parts.ts';
@@ -48,6 +48,7 @@ export class Deeds implements World {
   /** What it did as a client. */
   readonly notes: Note[] = [];
   readonly harsh: HarshReport[] = [];
+  readonly logs: LogEvent[] = [];
   /** When it wants to run again; null: as it said before. */
   wakeAt: number | null = null;
   end: End | null = null;
@@ -84,6 +85,9 @@ export class Deeds implements World {
   }
   reportHarsh(report: HarshReport): void {
     this.harsh.push(report);
+  }
+  log(event: LogEvent): void {
+    this.logs.push(event);
   }
 }
 

@@ -16,7 +16,8 @@ export function checkSimulated({ life, shown }: Process, end: End | null, node: 
     throw new NotSimulatedError(`${node} needs what Schism does not simulate: ${end.refused}`);
   }
   if (life.isUserCode) return;
-  const { notSimulated } = shown;
+  const { notSimulated, inconclusive } = shown;
+  if (typeof inconclusive === 'string') throw new NotSimulatedError(`${node}: ${inconclusive}`);
   if (typeof notSimulated === 'string') {
     throw new NotSimulatedError(`${node}: ${notSimulated}; use other commands in this test`);
   }

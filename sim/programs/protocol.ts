@@ -209,7 +209,7 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
 function take(state: ProgramState, input: Input, effects: Actions): void {
   if (state.ended !== null) return;
   const moment = momentOf(effects);
-  const { acts, said, wakeAt, end, shown, notes, harsh } = state.life.take(input, moment);
+  const { acts, said, wakeAt, end, shown, notes, harsh, logs } = state.life.take(input, moment);
   for (const act of acts) {
     if (act.kind === 'part') effects.send(act.to, act.message);
     else if (act.kind === 'datagram') {
@@ -224,6 +224,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
     effects.log({ event: 'machine', context: { host: effects.self, ...one } });
   state.said = said;
   for (const text of said) effects.log({ event: 'printed', context: { text } });
+  for (const one of logs) effects.log(one);
   for (const note of notes) {
     const sync = note.input === null ? state.blocked.at(-1) : undefined;
     if (sync === undefined) state.operations.add(note);

@@ -4,6 +4,7 @@
  */
 import type { Context } from 'node:vm';
 import type { Running } from './inside/running.ts';
+import type { TakeStep } from './stand-ins/bridge.ts';
 
 interface Turn {
   /** The program that runs at this moment; null: nobody's, the host's own code. */
@@ -20,6 +21,8 @@ interface Turn {
   context: Context;
   /** Large parts of the realm, evaluated when somebody first needs them. */
   loadPart: (name: string) => unknown;
+  /** Gives a step to the real server behind a stand-in; see `servers/`. */
+  takeStep: TakeStep | null;
   /** Where a place of a bundle is in people's own files. */
   sourcePlace: (file: string, line: number, column: number) => string | null;
   /** Called when a program connects or writes to a socket; set only while `waits.ts` replays. */
@@ -36,6 +39,7 @@ export const turn: Turn = {
   loadPart: () => {
     throw new Error('there is no realm yet');
   },
+  takeStep: null,
   sourcePlace: () => null,
   onSocketUse: null,
 };

@@ -1,7 +1,8 @@
 /** What programs that know of the simulation say to it; see `../observe.ts`. */
 import type { Plain } from '../../engine/index.ts';
 import { DOOR, type Door } from '../observe.ts';
-import { running } from '../turn.ts';
+import { BRIDGE, type Bridge } from '../stand-ins/bridge.ts';
+import { asNobody, running, turn } from '../turn.ts';
 
 /** Data as a trace can keep it; what is no data is refused where it is shown. */
 function plain(value: unknown, place: string, depth = 0): Plain {
@@ -61,3 +62,15 @@ const door: Door = {
   },
 };
 Object.defineProperty(globalThis, DOOR, { value: door });
+
+const bridge: Bridge = {
+  takeStep(...given) {
+    const { takeStep } = turn;
+    if (takeStep === null) throw new Error('no real server was prepared');
+    return asNobody(() => takeStep(...given));
+  },
+  log(event, context) {
+    running().world.log({ event, context: plain(context, event) as Record<string, Plain> });
+  },
+};
+Object.defineProperty(globalThis, BRIDGE, { value: bridge });

@@ -1,5 +1,5 @@
 /** What travels between two programs: parts of connections, as plain data. */
-import type { NodeId, Plain } from '../../engine/index.ts';
+import type { LogEvent, NodeId, Plain } from '../../engine/index.ts';
 import type { DiskImage } from '../disk-image.ts';
 import type { Note } from '../operations.ts';
 
@@ -66,6 +66,8 @@ export interface World {
   /** The program did something as a client of others. */
   note(note: Note): void;
   reportHarsh(report: HarshReport): void;
+  /** A stand-in adds a structured event to the trace. */
+  log(event: LogEvent): void;
   /**
    * The disk is to hold this. `waits`: the program stands still until it does, so nothing that it
    * says later may leave before.
@@ -83,5 +85,6 @@ export const nobody: World = {
   observe() {},
   note() {},
   reportHarsh() {},
+  log() {},
   persist() {},
 };

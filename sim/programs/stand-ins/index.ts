@@ -36,7 +36,7 @@ export const mqtt = (options: MqttOptions = {}): StandIn => ({
   options: mqttOptions.parse(options),
 });
 
-/** A Postgres server; the package @electric-sql/pglite has to be installed. */
+/** Postgres: the installed server if there is one, else the package @electric-sql/pglite. */
 export const postgres = (options: PostgresOptions = {}): StandIn => ({
   standIn: 'postgres',
   options: postgresOptions.parse(options),

@@ -6,3 +6,9 @@ export function misused(what: string): void {
   console.error(what);
   observe({ misuse: what });
 }
+
+/** Ends the run without a verdict, because the stand-in cannot answer as the service would. */
+export function inconclusive(why: string): void {
+  console.error(why);
+  observe({ inconclusive: why });
+}

@@ -14,7 +14,10 @@ const prelude = `
   }`;
 
 function run(text: string, faults: readonly object[] = [], options = { schema }) {
-  const programs = { db: { run: 'postgres', count: 2, options }, app: { run: './app.ts' } };
+  const programs = {
+    db: { run: 'postgres', count: 2, options: { ...options, engine: 'pglite' } },
+    app: { run: './app.ts' },
+  };
   return runPrograms({ app: prelude + text }, { programs, faults });
 }
 

@@ -43,3 +43,34 @@ export function int32(...values: readonly number[]): Buffer {
   for (const [index, value] of values.entries()) bytes.writeInt32BE(value, index * 4);
   return bytes;
 }
+
+/** A field of an error: `M` is its message, `C` its code, `P` its position in the statement. */
+export function errorField(body: Buffer, letter: string): string {
+  const fields = body.toString().split('\0');
+  return fields.find((field) => field.startsWith(letter))?.slice(1) ?? '';
+}
+
+/** Joins the chunks of one direction of a connection into messages. */
+export class MessageReader {
+  private chunks: Buffer[] = [];
+  private size = 0;
+  private needed = headerSize;
+
+  /** The letter of a message that has begun to arrive. */
+  get nextType(): string | null {
+    return this.chunks[0]?.toString('latin1', 0, 1) ?? null;
+  }
+
+  read(chunk: Buffer): Message[] {
+    this.chunks.push(chunk);
+    this.size += chunk.length;
+    if (this.size < this.needed) return [];
+    const bytes = this.chunks.length === 1 ? chunk : Buffer.concat(this.chunks);
+    const { messages, size } = decode(bytes);
+    const rest = bytes.subarray(size);
+    this.chunks = rest.length === 0 ? [] : [rest];
+    this.size = rest.length;
+    this.needed = rest.length < headerSize ? headerSize : 1 + rest.readUInt32BE(1);
+    return messages;
+  }
+}

@@ -1,10 +1,46 @@
 /** Which options a Postgres server takes. */
 import { z } from 'zod';
 
+/** Others could reach the host's files, or would let real time into the run. */
+const SETTINGS = [
+  'default_transaction_\\w+',
+  '(?:statement|lock|deadlock|transaction|idle_session|idle_in_transaction_session)_timeout',
+  'synchronous_commit|tcp_keepalives_idle|timezone|search_path|work_mem|enable_\\w+',
+  'max_(?:connections|prepared_transactions|locks_per_transaction)|\\w+\\.\\w+',
+];
+const isSetting = (name: string) => new RegExp(`^(?:${SETTINGS.join('|')})$`).test(name);
+const name = z.string().regex(/^[^\0]{1,63}$/, 'a name of 1 to 63 characters');
+
 export const postgresOptions = z.strictObject({
   port: z.int().min(1).max(65_535).default(5432).describe('Where it listens.'),
   directory: z.string().default('data').describe('Where it keeps what was committed.'),
   schema: z.string().default('').describe('SQL that runs once, when the database is new.'),
+  engine: z
+    .enum(['server', 'pglite'])
+    .optional()
+    .describe('Demands an engine. By default the real server if one is installed, else PGlite.'),
+  bin: z.string().optional().describe('The folder with the programs `postgres` and `initdb`.'),
+  extensions: z
+    .array(name)
+    .optional()
+    .describe('Extensions that a superuser creates before `schema` runs.'),
+  databases: z
+    .array(name)
+    .optional()
+    .describe('Separate databases, each with the schema. Other names share one database.'),
+  settings: z
+    .record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
+    .superRefine((settings, context) => {
+      for (const key of Object.keys(settings).filter((one) => !isSetting(one))) {
+        const message =
+          'not a setting that can be changed here; there are default_transaction_*, *_timeout, ' +
+          'enable_*, synchronous_commit, tcp_keepalives_idle, timezone, search_path, work_mem, ' +
+          'max_connections, max_prepared_transactions, max_locks_per_transaction';
+        context.addIssue({ code: 'custom', path: [key], message });
+      }
+    })
+    .optional()
+    .describe('Settings of the server, as in postgresql.conf.'),
 });
 
 export type PostgresOptions = z.input<typeof postgresOptions>;

@@ -3,16 +3,13 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { misused } from '../misuse.ts';
 import { openBackend } from './backend.ts';
 import { Database } from './database.ts';
-import { decode, encode, int32, type Message } from './messages.ts';
+import { greet, isCancelRequest, refuseClient } from './greeting.ts';
+import { encode, int32, MessageReader, type Message } from './messages.ts';
 import type { PostgresSettings } from './options.ts';
 import { Session, type Connection } from './session.ts';
 
-/** Numbers in the place of a version, for other wishes. */
-const [sslRequest, gssRequest, cancelRequest] = [80_877_103, 80_877_104, 80_877_102];
-const protocolMajor = 3;
 /** In a row, behind the number of its values and the length of the first. */
 const FIRST_VALUE = 6;
-const maxGreeting = 10_000;
 /** What a client may say after its greeting. */
 const known = new Set('QPBECDSHFXdcf');
 /** After these the client waits for an answer. */
@@ -63,42 +60,26 @@ function serve(session: Session, socket: Socket, id: number, greeting: Buffer): 
     settings: [],
     channels: new Set(),
   };
-  let rest: Buffer = Buffer.alloc(0);
-  let isGreeted = false;
+  const reader = new MessageReader();
   let request: Message[] = [];
-  socket.on('data', (chunk) => {
-    rest = Buffer.concat([rest, chunk]);
-    while (!isGreeted && rest.length >= 8) {
-      const [length, code] = [rest.readUInt32BE(0), rest.readUInt32BE(4)];
-      if (length < 8 || length > maxGreeting) return refuse(socket, 0);
-      if (rest.length < length) return;
-      rest = rest.subarray(length);
-      if (code === sslRequest || code === gssRequest) socket.write('N');
-      else if (code >>> 16 !== protocolMajor) return refuse(socket, code);
-      else {
-        isGreeted = true;
-        session.join(connection);
-        socket.write(greeting);
-      }
-    }
-    if (!isGreeted) return;
-    if (rest.length > 0 && !known.has(rest.toString('latin1', 0, 1))) return refuse(socket, 0);
-    const { messages, size } = decode(rest);
-    rest = rest.subarray(size);
-    for (const message of messages) {
-      if (message.type === 'X') return socket.end();
+  const onBytes = (bytes: Buffer) => {
+    for (const message of reader.read(bytes)) {
+      if (!known.has(message.type)) return refuseClient(socket);
+      if (message.type === 'X') return void socket.end();
       request.push(message);
       if (!endsRequest.has(message.type)) continue;
       session.ask(connection, request);
       request = [];
     }
+    if (reader.nextType !== null && !known.has(reader.nextType)) refuseClient(socket);
+  };
+  greet(socket, (startup) => {
+    if (isCancelRequest(startup)) socket.destroy();
+    else {
+      session.join(connection);
+      socket.write(greeting);
+    }
+    return onBytes;
   });
-  // A connection that breaks ends like any other.
-  socket.on('error', () => undefined);
   socket.on('close', () => session.leave(connection));
-}
-
-function refuse(socket: Socket, code: number): void {
-  if (code !== cancelRequest) misused('a client does not speak the protocol of Postgres');
-  socket.destroy();
 }

@@ -1,0 +1,11 @@
+/** What to do when Postgres cannot create an extension. */
+
+/** The remedy, to be put after the error's message; null: the error is about something else. */
+export function extensionAdvice(message: string): string | null {
+  if (message.startsWith('permission denied to create extension')) {
+    return '; name it in the option "extensions" of postgres(), and a superuser creates it';
+  }
+  const name = /^extension "(.*)" is not available/.exec(message)?.[1];
+  if (name === undefined) return null;
+  return `; install its package for this server (apt-cache search postgresql ${name})`;
+}

@@ -1,0 +1,128 @@
+/** Follows the messages of one connection, and logs its statements for reports. */
+import { bridge } from '../bridge.ts';
+import { errorField, MessageReader, textAt, type Message } from '../postgres/messages.ts';
+
+type Values = readonly (string | null)[];
+
+/** The context of the events `sql`, `sql_wait` and `sql_result`. */
+export interface Statement {
+  /** Numbered from 1 each time that the server starts. */
+  readonly connection: number;
+  /** The client's address and port. */
+  readonly client: string;
+  /** Numbered from 1 within the connection. */
+  readonly statement: number;
+  readonly text: string;
+  readonly parameters: Values;
+}
+
+/** `sql_result` has these too. A simple query with several commands has several results. */
+export interface Result {
+  /** `UPDATE 1`; absent after an error. */
+  readonly tag?: string;
+  readonly error?: { readonly code: string; readonly message: string };
+  /** The first rows; `tag` has the number of all. */
+  readonly rows: readonly Values[];
+}
+
+const [LONGEST_TEXT, LONGEST_VALUE, MOST_VALUES, MOST_ROWS] = [1000, 60, 12, 3];
+
+const cut = (text: string, most: number) => (text.length > most ? `${text.slice(0, most)}…` : text);
+
+/** A request that awaits its answer. A simple query has a statement and is a sync, too. */
+interface Request {
+  readonly statement: Statement | null;
+  readonly isSync: boolean;
+}
+
+export class Statements {
+  private readonly connection: number;
+  private readonly client: string;
+  private readonly readers = { up: new MessageReader(), down: new MessageReader() };
+  private readonly prepared = new Map<string, string>();
+  private readonly portals = new Map<string, { text: string; parameters: Values }>();
+  private readonly requests: Request[] = [];
+  private count = 0;
+  private lastAnswered: Statement | null = null;
+  private rows: Values[] = [];
+
+  constructor(connection: number, client: string) {
+    this.connection = connection;
+    this.client = client;
+  }
+
+  /** The statement that runs now; between statements, the last one. */
+  get current(): Statement | null {
+    return this.requests[0]?.statement ?? this.lastAnswered;
+  }
+
+  fromClient(bytes: Buffer): void {
+    for (const { type, body } of this.readers.up.read(bytes)) {
+      if (type === 'S') this.requests.push({ statement: null, isSync: true });
+      if (!'QPBE'.includes(type)) continue;
+      const first = textAt(body);
+      const second = textAt(body, first.end);
+      if (type === 'Q') this.begin({ text: first.text, parameters: [] }, true);
+      else if (type === 'P') this.prepared.set(first.text, second.text);
+      else if (type === 'E') this.begin(this.portals.get(first.text), false);
+      else {
+        const parameters = valuesAt(body, second.end + 2 + 2 * countAt(body, second.end));
+        this.portals.set(first.text, { text: this.prepared.get(second.text) ?? '', parameters });
+      }
+    }
+  }
+
+  /** Answers the errors among these bytes. */
+  fromServer(bytes: Buffer): Message[] {
+    const messages = this.readers.down.read(bytes);
+    for (const { type, body } of messages) {
+      if (type === 'D' && this.rows.length < MOST_ROWS) this.rows.push(valuesAt(body, 0));
+      else if (type === 'C') this.end({ tag: textAt(body).text });
+      else if (type === 'I' || type === 's') this.end({ tag: '' });
+      else if (type === 'E') {
+        this.end({ error: { code: errorField(body, 'C'), message: errorField(body, 'M') } });
+      } else if (type === 'Z') {
+        // After an error the server skips all requests up to the next sync.
+        this.requests.splice(0, this.requests.findIndex(({ isSync }) => isSync) + 1);
+      }
+    }
+    return messages.filter(({ type }) => type === 'E');
+  }
+
+  /** `by`: the connections that hold the lock, or are ahead in its queue. */
+  blocked(by: readonly number[]): void {
+    if (this.current !== null) bridge().log('sql_wait', { ...this.current, by });
+  }
+
+  private begin(sql: Pick<Statement, 'text' | 'parameters'> | undefined, isSync: boolean): void {
+    const { connection, client } = this;
+    const [text, parameters] = [cut(sql?.text ?? '', LONGEST_TEXT), sql?.parameters ?? []];
+    const statement = { connection, client, statement: ++this.count, text, parameters };
+    this.requests.push({ statement, isSync });
+    bridge().log('sql', statement);
+  }
+
+  private end(outcome: Omit<Result, 'rows'>): void {
+    const { current, rows } = this;
+    this.lastAnswered = current;
+    this.rows = [];
+    if (this.requests[0]?.isSync === false) this.requests.shift();
+    if (current !== null) bridge().log('sql_result', { ...current, ...outcome, rows });
+  }
+}
+
+const countAt = (body: Buffer, at: number) => (at + 2 <= body.length ? body.readUInt16BE(at) : 0);
+
+/** A count, then each value after its length. Binary values are shown in hexadecimal. */
+function valuesAt(body: Buffer, start: number): Values {
+  const values: (string | null)[] = [];
+  const count = Math.min(countAt(body, start), MOST_VALUES);
+  for (let at = start + 2; values.length < count && at + 4 <= body.length;) {
+    const length = body.readInt32BE(at);
+    const bytes = body.subarray(at + 4, at + 4 + Math.min(Math.max(length, 0), 4 * LONGEST_VALUE));
+    const text = bytes.some((byte) => byte < 9) ? `\\x${bytes.toString('hex')}` : bytes.toString();
+    values.push(length < 0 ? null : cut(text, LONGEST_VALUE));
+    at += 4 + Math.max(length, 0);
+  }
+  return values;
+}
