@@ -29,7 +29,7 @@ export function withForgedFields(
 }
 
 /** `digest is "c0ffee" instead of "9a41"`. A new signature is named only if nothing else is new. */
-export function changedFields(truth: Payload, forged: Payload): string {
+function changedFields(truth: Payload, forged: Payload): string {
   const [was, is] = [typeOf(truth), typeOf(forged)];
   if (was !== is) return `type is ${is} instead of ${was}`;
   const all = compare(truth, forged, '');
