@@ -7,9 +7,19 @@ import { edits, forkAt, isRunning, onward, runFork } from '../fork-state.ts';
 import type { Side } from '../side.ts';
 import { ask } from '../worker-client.ts';
 
-/** Null until the user chooses: open for one run, closed while two are compared. */
+/** More lanes than this need the whole width. */
+const MOST_LANES = 8;
+
+/** Null until the user chooses. */
 const choice: Signal<boolean | null> = signal(null);
-export const isClusterOpen = computed(() => choice.value ?? sides.value.length < 2);
+export const isClusterOpen = computed(() => choice.value ?? isOpenByDefault());
+
+function isOpenByDefault(): boolean {
+  const [first, second] = sides.value;
+  if (first === undefined || second !== undefined) return false;
+  const { protocol, nodes, clients } = first.store.header;
+  return protocol !== 'programs' && nodes.length + clients.length <= MOST_LANES;
+}
 
 export function toggleCluster(): void {
   choice.value = !isClusterOpen.value;
