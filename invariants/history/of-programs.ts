@@ -40,6 +40,8 @@ const silent = new Set([
   'transfer',
 ]);
 
+const MARKS = { ok: 'operation ok', fail: 'operation failed', info: 'operation unknown' };
+
 class Recorded implements Monitor {
   judged = false;
   private readonly consistency: string;
@@ -152,6 +154,10 @@ class Recorded implements Monitor {
     });
     const message = counterexample?.because.join(' ') ?? 'no order explains what the clients saw';
     return { message, facts, witness: object };
+  }
+
+  tallied(): string[] {
+    return this.operations.map(({ outcome }) => MARKS[outcome]);
   }
 
   fork(): Recorded {

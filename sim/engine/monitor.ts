@@ -59,6 +59,13 @@ export interface Monitor {
   readonly judged?: boolean;
   /** In place of `judged`, for a monitor of several invariants: the ids of the untested ones. */
   readonly unjudged?: readonly string[];
+  /**
+   * Asked when a run of a search is over: until when it has to go on before this monitor can judge
+   * what is still open. 0: nothing is.
+   */
+  overtimeUntil?(world: WorldView): number;
+  /** How often a condition of the user's has become true: a search aims faults there. */
+  readonly reached?: number;
   /** Names of what the run has shown, asked when it is over; a search counts them. */
   tallied?(world: WorldView): readonly string[];
   fork(): Monitor;

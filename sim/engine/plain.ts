@@ -82,3 +82,10 @@ export function exactText(value: unknown): string {
   );
   return `{${fields.join(',')}}`;
 }
+
+/** Valid JSON, which has no `Infinity` or `NaN`: they become strings, because null is a value. */
+export function exactJson(value: unknown, indent?: number): string {
+  const exact = (_: string, part: unknown) =>
+    typeof part === 'number' && !Number.isFinite(part) ? `${part}` : part;
+  return JSON.stringify(value, exact, indent);
+}

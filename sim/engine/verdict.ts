@@ -29,14 +29,19 @@ export function judgeAll(world: World, blamed: number): void {
 
 /** Asks the monitors that speak when a run stops; those about its end only if that has come. */
 export function judgeEnd(world: World, isTimeUp: boolean): Violation | null {
-  for (const { id, monitor } of world.watchers) {
-    report(world, id, -1, monitor.atStop?.(world) ?? null);
-  }
+  judgeStop(world);
   if (world.violation !== null || !hasEnded(world, isTimeUp)) return world.violation;
   for (const { id, monitor } of world.watchers) {
     report(world, id, -1, monitor.atEnd?.(world) ?? null);
   }
   return world.violation;
+}
+
+/** Asks only the monitors that speak wherever a run stops. */
+export function judgeStop(world: World): void {
+  for (const { id, monitor } of world.watchers) {
+    report(world, id, -1, monitor.atStop?.(world) ?? null);
+  }
 }
 
 /** In any order of events: what was due before the end and has not happened is still to come. */

@@ -38,7 +38,7 @@ export interface World extends WorldView {
   heldParts: readonly HeldPart[];
   observer: Observer | null;
   counters: Counters;
-  readonly struck: Struck | null;
+  struck: Struck | null;
   draws: Draws;
   watchers: readonly Watcher[];
   violation: Violation | null;
@@ -131,6 +131,8 @@ export interface WorldConfig {
 /** The faults that have happened, the latest first; forks share the earlier ones. */
 interface Struck {
   readonly action: FaultAction;
+  /** What it did, with placeholders resolved: it may have hit no node. */
+  readonly done: FaultAction;
   readonly before: Struck | null;
 }
 

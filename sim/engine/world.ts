@@ -279,7 +279,6 @@ class Cluster implements World {
   }
 
   private strike(fault: PendingEvent): void {
-    this.struck = { action: fault.payload as FaultAction, before: this.struck };
     const lives = livesOf(this.nodes);
     const threw = this.handle(fault);
     if (this.heldParts.length > 0) this.transport.retry();

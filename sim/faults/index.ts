@@ -41,6 +41,7 @@ export {
   familyOf,
   faultKinds,
   faultText,
+  isMiss,
   kindsWith,
   performFault,
   rowOf,

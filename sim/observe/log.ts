@@ -1,4 +1,5 @@
 /** The log of a run as JSON lines, in the schema of the specification ("Log Format"). */
+import { exactJson } from '../engine/index.ts';
 import type { EventRecord, LogEvent, Observer, Plain, World } from '../engine/index.ts';
 import { epochOf } from './epoch.ts';
 
@@ -46,7 +47,7 @@ export class LogWriter implements Observer {
     // Stories and traces name forged fields; the log keeps to its fixed set of events.
     if (event.event === 'message_forged') return;
     if (this.world === null) this.early.push([node, event]);
-    else this.sink(`${JSON.stringify(lineOf(this.world, node, event))}\n`);
+    else this.sink(`${exactJson(lineOf(this.world, node, event))}\n`);
   }
 }
 

@@ -11,7 +11,7 @@ export class Ledger {
   /** By id of the probe: in how many runs it held at the end. */
   readonly probes = new Map<string, number>();
   readonly tally: Tally = {};
-  /** The number of runs after the last block that reached a new state. */
+  /** After how many runs the last new state was reached. */
   lastNewAt = 0;
 
   /** Blocks have to come in their order. */
@@ -27,9 +27,11 @@ export class Ledger {
       known.hits += account.hits;
       this.arms.set(name, known);
     }
-    const before = this.states.size;
-    for (const state of states) this.states.add(state);
-    if (this.states.size > before) this.lastNewAt = this.runs;
+    for (const state of states) {
+      if (this.states.has(state)) continue;
+      this.states.add(state);
+      this.lastNewAt = 1 + (exploration.firstRuns?.get(state) ?? this.runs);
+    }
     addTally(this.tally, exploration.tally ?? {});
     for (const [id, held] of probes) this.probes.set(id, (this.probes.get(id) ?? 0) + held);
   }

@@ -63,6 +63,17 @@ export function replayKept({ text, trace }: Kept, { file, catalogue }: Subject):
 
 /** The scenario keeps its `expect`, so it fails for as long as the bug is there. */
 function keepTimeline({ subject, seed, violation }: Failure, timeline: RunTimeline): Kept | null {
+  const written = withTimeline(subject, seed, timeline);
+  const kept = written && keepWhole(written, seed);
+  return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
+}
+
+/** The scenario that runs this timeline with this seed; null when none can. */
+export function withTimeline(
+  subject: Subject,
+  seed: string,
+  timeline: RunTimeline,
+): Subject | null {
   const { faults, durationUs } = timeline;
   const own = readSource(subject.text, subject.file).data as { readonly faults?: object[] };
   const entries = [
@@ -76,8 +87,7 @@ function keepTimeline({ subject, seed, violation }: Failure, timeline: RunTimeli
     { path: ['faults'], value: entries.length === 0 ? undefined : entries },
   ]);
   const written = trySubject(text, subject.file, subject.catalogue);
-  const kept = typeof written === 'string' ? null : keepWhole(written, seed);
-  return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
+  return typeof written === 'string' ? null : written;
 }
 
 /** A violating run, shrunk or not. */

@@ -1,23 +1,28 @@
-/** Where a violating run is kept: its trace, and beside it its scenario and its page. */
+/** Where a failed run is kept: its trace, and beside it its scenario and its page. */
 import { basename, dirname, join } from 'node:path';
+import { EndlessError } from '../engine/index.ts';
 import { familyOf, type TimedFault } from '../faults/index.ts';
 import { discard, isFolder, openOutput, UsageError, writeWhole, type Style } from '../io/index.ts';
+import { RunError } from '../io/index.ts';
+import { packageVersion } from '../package/index.ts';
 import { movedText } from '../registry/index.ts';
 import { retold, writePageBeside, type KeptPaths, type Reported } from '../report/index.ts';
 import { mayViolate, type Subject } from '../run/index.ts';
 import type { Catalogue } from '../scenario/index.ts';
-import type { Found } from '../search/index.ts';
+import { runsOfErrors, type Found } from '../search/index.ts';
 import type { Tale } from '../story/index.ts';
+import { joinParts, runScenario } from '../trace/index.ts';
+import { withoutDrawnFaults } from './fault-model.ts';
 import type { Shortest } from './find.ts';
 import type { Minimized } from './minimize.ts';
-import { keepFailure, type Kept } from './record.ts';
+import { keepFailure, withTimeline, type Kept } from './record.ts';
 import { machineNeeds } from './machine/shrink.ts';
-import { hasPrograms } from './target.ts';
+import { hasPrograms, type Target } from './target.ts';
 import { knobsIn } from './tuning.ts';
 
 interface KeptRun extends Pick<Kept, 'text' | 'hasSchedule' | 'bytes'> {
-  /** For the page. Left out, it comes of a replay: with `catalogue` for code of the user's. */
-  readonly tale?: Tale;
+  /** For the page; null: no story. Left out, it comes of a replay, with `catalogue`. */
+  readonly tale?: Tale | null;
   readonly catalogue?: Catalogue;
 }
 
@@ -63,7 +68,7 @@ export function writeKept(
     style.io.note(`${error.message}\n`);
     return null;
   }
-  const page = writePageBeside(trace, tale ?? retold(bytes, catalogue), style);
+  const page = writePageBeside(trace, tale === undefined ? retold(bytes, catalogue) : tale, style);
   return { scenario, trace, page };
 }
 
@@ -115,4 +120,46 @@ export function save(shortest: Shortest, expecting: Subject, place: Place, style
   const saved = describe(shortest, expecting);
   const { kept, tale } = saved;
   return { ...saved, paths: kept && writeKept({ ...kept, ...(tale && { tale }) }, place, style) };
+}
+
+/**
+ * Saves the run in which a search met a limit of Schism, and returns the path of its trace. Null
+ * for any other error, or if the run does not meet the limit again.
+ */
+export function saveLimit(
+  error: unknown,
+  target: Target,
+  place: Place,
+  style: Style,
+): string | null {
+  if (!(error instanceof RunError && error.cause instanceof EndlessError)) return null;
+  // An untimed run has no timeline; most limits are met without any fault too.
+  const { worldSeed = target.seed, timeline } = runsOfErrors.get(error.cause) ?? {};
+  const subject = timeline
+    ? withTimeline(withoutDrawnFaults(target.subject), worldSeed, timeline)
+    : target.subject;
+  if (subject === null) return null;
+  const { text, file, scenario } = subject;
+  const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
+  const parts: Uint8Array[] = [];
+  let hasBegun = false;
+  const observers = [{ begin: () => void (hasBegun = true), afterEvent() {} }];
+  try {
+    runScenario(subject.prepare(worldSeed), {
+      observers,
+      record: { about, sink: (part) => void parts.push(part) },
+    });
+    return null;
+  } catch (again) {
+    if (!(again instanceof EndlessError) || !hasBegun) return null;
+  }
+  const kept = { text, hasSchedule: true, bytes: joinParts(parts), tale: null };
+  return writeKept(kept, place, style)?.trace ?? null;
+}
+
+/** For the `catch` of a search: the error of a limit goes on with the path of its trace. */
+export function throwWithTrace(error: unknown, target: Target, place: Place, style: Style): never {
+  const trace = saveLimit(error, target, place, style);
+  if (trace !== null) (error as Error).message += `\ntrace: ${trace}`;
+  throw error;
 }

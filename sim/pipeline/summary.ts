@@ -1,5 +1,5 @@
 /** The result of a search as data: what `schism search --json` prints and `search()` returns. */
-import { coveredBy, doubtsOf, type Covered } from '../run/index.ts';
+import { countsOf, coveredBy, doubtsOf, type Covered } from '../run/index.ts';
 import { blockArmOf } from '../search/index.ts';
 import type { Ledger } from './ledger.ts';
 import { fastCheckPlace, integerSeed, type FastCheckPlace } from './run-seeds.ts';
@@ -55,7 +55,8 @@ export function doubtsIn(target: Target, { runs, tally }: Ledger): string[] {
 }
 
 export function coveredIn({ subject }: Target, { runs, tally, lastNewAt }: Ledger): Covered {
-  return coveredBy(tally, hasPrograms(subject) ? null : lastNewAt > 0.9 * runs);
+  const hasStates = !hasPrograms(subject) || Object.keys(countsOf(tally, 'shown')).length > 0;
+  return coveredBy(tally, hasStates ? lastNewAt > 0.9 * runs : null);
 }
 
 /** A run of a strategy that has a whole block depends on its number, which no arbitrary knows. */

@@ -1,7 +1,7 @@
 /** What is searched: a scenario with its rules and fault model, as worlds for the strategies. */
 import { isEventual, nodeName, type Invariant } from '../engine/index.ts';
 import { recorderOf } from '../history/index.ts';
-import { tallyRun, wantsViolation, type Subject } from '../run/index.ts';
+import { shownState, tallyRun, wantsViolation, type Subject } from '../run/index.ts';
 import { faultModelOf, mayLie, PROGRAMS } from '../scenario/index.ts';
 import {
   defaultPortfolio,
@@ -71,7 +71,11 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     scope: scopeOf(subject, { ...suited, ...scope }),
     portfolio: portfolioFor(portfolio, about),
     probes: [...probesOf(subject, about.hasClients), ...world.invariants.flatMap(probeOfRule)],
-    count: (ended, tally) => void tallyRun(scenario, ended, tally),
+    count(ended, tally) {
+      tallyRun(scenario, ended, tally);
+      tally['searched'] = (tally['searched'] ?? 0) + 1;
+    },
+    ...(hasPrograms(subject) && { stateOf: shownState }),
     seed,
   };
 }

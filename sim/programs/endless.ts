@@ -5,7 +5,9 @@
 import { executionAsyncId } from 'node:async_hooks';
 import { Session, type Profiler } from 'node:inspector';
 import vm from 'node:vm';
-import { EndlessError } from '../engine/index.ts';
+import { EndlessError, NotSimulatedError } from '../engine/index.ts';
+import { abandonBuild } from './code/index.ts';
+import { watchAllocation } from './limits/allocation.ts';
 import { turn } from './turn.ts';
 
 /** Real milliseconds. A slice ends by itself after `slice`; a step may take `patience` longer. */
@@ -52,6 +54,7 @@ export function takeStepsInTime(step: () => boolean, explain: () => string): voi
     return;
   }
   isLimited = true;
+  watchAllocation();
   // The caller's ticks are put off once for all steps, not anew after each turn.
   const { settling } = turn;
   turn.settling = true;
@@ -63,7 +66,7 @@ export function takeStepsInTime(step: () => boolean, explain: () => string): voi
       while (!isOver && performance.now() < end);
     };
     for (;;) {
-      if (!endsWithin(limits.slice + limits.patience, slice)) throw new EndlessError(explain());
+      if (!endsWithin(limits.slice + limits.patience, slice)) throw cutOff(explain);
       if (isOver) return;
     }
   } finally {
@@ -71,6 +74,14 @@ export function takeStepsInTime(step: () => boolean, explain: () => string): voi
     turn.settling = settling;
     if (!settling) turn.settled();
   }
+}
+
+function cutOff(explain: () => string): NotSimulatedError {
+  if (!abandonBuild()) return new EndlessError(explain());
+  return new NotSimulatedError(
+    `compiling a module took more than ${limits.patience / 1000} s; the machine may be too busy: ` +
+      'run the test again',
+  );
 }
 
 /** Where `work`, which does not end, spends its time: `worker.ts:12`; null: in no program. */

@@ -9,6 +9,7 @@ import type { ProgramConfig, ProgramsConfig, ProtocolEntry } from '../scenario/i
 import { operationsEnd, stopsInTime } from './hangs.ts';
 import { makeReady, type Ready } from './host.ts';
 import { always, eventually, sometimes, type TimedRules } from './judges.ts';
+import { nothingRefused } from './not-simulated.ts';
 import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
 import { hostsOf, programsProtocol, type Seat } from './protocol.ts';
 import { raftInvariants } from './raft/servers.ts';
@@ -116,6 +117,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     consistency: 'nothing',
     hosts: seats.map(({ id }) => id),
     invariants: [
+      nothingRefused,
       ...always(cluster.always, names),
       ...eventually(cluster.eventually, names),
       ...sometimes(cluster.sometimes ?? {}, names),

@@ -10,6 +10,14 @@ const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as Program
 const isHeldUp = ({ nodes, network }: World): boolean =>
   network.inForce.length > 0 || nodes.some(({ status }) => status === 'paused');
 
+const isCalm = (world: World): boolean =>
+  world.faultsPending === 0 && !isHeldUp(world) && world.nodes.every((one) => one.state);
+
+/** A search lets a run go on if an operation has been open for this long at its end. */
+const SLOW_US = 1_000_000;
+/** Then the operation gets this long, which is more than the usual timeouts of 30 and 60 s. */
+const OVERTIME_US = 90_000_000;
+
 interface Call {
   readonly id: number;
   readonly input: Plain;
@@ -58,19 +66,39 @@ class OpenOperations implements Monitor {
     return null;
   }
 
-  atEnd(world: World): Finding | null {
-    const { nodes, now, lastFaultAt, faultsPending } = world;
-    const waiting = nodes.flatMap((node) => {
+  /** The oldest open operation of each running process. */
+  private waiting({ nodes }: World): (Call & { readonly node: string })[] {
+    return nodes.flatMap((node) => {
       const [state, calls] = [stateOf(node), this.calls[node.index]];
       const oldest = state?.ended === null && calls?.process === state.life.id && calls.open[0];
       return oldest ? [{ node: node.id, ...oldest }] : [];
     });
+  }
+
+  /** Since when an operation has been open without a fault to excuse it; Infinity: none is. */
+  private stalledSince(world: World): number {
+    const oldest = Math.min(...this.waiting(world).map(({ at }) => at));
+    return isCalm(world) ? Math.max(oldest, world.lastFaultAt) : Infinity;
+  }
+
+  overtimeUntil(world: World): number {
+    const since = this.stalledSince(world);
+    const patienceUs = Math.max(OVERTIME_US * world.network.lossFactor, since);
+    return world.now - since >= SLOW_US ? since + patienceUs : 0;
+  }
+
+  tallied(world: World): string[] {
+    return this.stalledSince(world) < world.now / 2 ? ['stalled'] : [];
+  }
+
+  atEnd(world: World): Finding | null {
+    const { now, lastFaultAt } = world;
+    const waiting = this.waiting(world);
     // It grows with the run, so that a longer duration gives long timeouts their time.
     const boundUs = Math.max(LEAST_HANG_US * world.network.lossFactor, now / 3);
-    const isCalm = faultsPending === 0 && !isHeldUp(world) && nodes.every((one) => one.state);
-    const hadTime = isCalm && now - lastFaultAt >= boundUs;
+    const hadTime = isCalm(world) && now - lastFaultAt >= boundUs;
     this.judged = hadTime || waiting.length === 0;
-    const hung = hadTime ? waiting.find(({ at }) => now - at >= boundUs) : undefined;
+    const hung = hadTime ? waiting.find(({ at }) => now - at > boundUs) : undefined;
     if (hung === undefined) return null;
     const { node, input, at, event } = hung;
     const call = `${node}'s operation ${JSON.stringify(input)}`;
@@ -112,6 +140,15 @@ class Shutdowns implements Monitor {
   /** A run that ends within a grace period cannot tell. */
   get judged(): boolean {
     return this.stops.every((stop) => stop === null);
+  }
+
+  overtimeUntil(): number {
+    const ends = this.stops.map((stop) => (stop === null ? 0 : stop.at + stop.graceUs));
+    return Math.max(0, ...ends.filter(Number.isFinite));
+  }
+
+  tallied({ now }: World): string[] {
+    return this.overtimeUntil() > now ? ['stopping'] : [];
   }
 
   afterEvent(world: World, node: number): Finding | null {

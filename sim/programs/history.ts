@@ -6,7 +6,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { LogEvent, NodeId, Plain } from '../engine/index.ts';
 import type { DiskImage } from './disk-image.ts';
-import { HeapWatch } from './heap.ts';
+import { HeapWatch } from './limits/heap.ts';
 import { nameOfPart } from './words/parts.ts';
 import type { Instance } from './inside/instance.ts';
 import type { Birth } from './inside/running.ts';
@@ -55,6 +55,8 @@ export class Deeds implements World {
   shown: Readonly<Record<string, Plain>> | null = null;
   /** The turn never ends: where it is, in a sentence. */
   endless: string | null = null;
+  /** What the simulation has refused to do for the program, in this turn or before. */
+  refused: string | null = null;
 
   send(to: NodeId, part: Part): void {
     const { key, up, reset, items, got } = part;

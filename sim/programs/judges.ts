@@ -3,7 +3,7 @@ import { finish, hashPlain } from '../engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, NodeView, WorldView } from '../engine/index.ts';
 import { nearest } from '../scenario/index.ts';
 import type { ProgramState } from './protocol.ts';
-import { valuesMissed } from './values-read.ts';
+import { programsMissed, valuesMissed } from './values-read.ts';
 
 /** What one running node shows by `observe`, and its host name as `id`. */
 export type Shown = { readonly id: string } & Readonly<Record<string, unknown>>;
@@ -38,7 +38,10 @@ function ask(
     said = rule(seen(world, names), time);
   } catch (error) {
     const down = world.nodes.filter((node) => !isRunning(stateOf(node))).map(({ id }) => id);
-    if (error instanceof Error && down.length > 0) {
+    const [unknown] = programsMissed((watched) => rule(watched, time), seen(world, names));
+    if (error instanceof Error && unknown !== undefined) {
+      error.message += `. No program is called ${unknown}; there are ${names.join(', ')}`;
+    } else if (error instanceof Error && down.length > 0) {
       error.message += `. Down at that time, and so absent from the lists: ${down.join(', ')}`;
     }
     throw error;
@@ -114,9 +117,9 @@ class Memory {
   }
   /** What was shown, and what the rule reads in vain: another run may show that. */
   tallied(rule: TimedRule, programs: Programs, time: RuleTime): string[] {
-    const missed = valuesMissed((watched) => rule(watched, time), programs).map(
-      (name) => `read ${name}`,
-    );
+    const asked = (watched: Programs) => rule(watched, time);
+    const names = [...programsMissed(asked, programs), ...valuesMissed(asked, programs)];
+    const missed = names.map((name) => `read ${name}`);
     return [...missed, ...[...this.fields].map((name) => `shown ${name}`)];
   }
   /** A misspelt name makes a rule false as easily as a bug does. */
@@ -184,17 +187,23 @@ abstract class RuleMonitor {
 
 /** It is never violated: it counts as tested once it was true. */
 class Sometimes extends RuleMonitor implements Monitor {
-  judged = false;
+  reached = 0;
+  private isTrue = false;
 
+  get judged(): boolean {
+    return this.reached > 0;
+  }
   afterEvent(world: WorldView): null {
-    if (this.memory.look(world)) {
-      this.judged ||= ask(this.rule, world, this.names, this.memory.time(world)) === true;
-    }
+    if (!this.memory.look(world)) return null;
+    const isTrue = ask(this.rule, world, this.names, this.memory.time(world)) === true;
+    if (isTrue && !this.isTrue) this.reached++;
+    this.isTrue = isTrue;
     return null;
   }
   fork(): Sometimes {
     const copy = new Sometimes(this.title, this.rule, this.names, this.memory.fork());
-    copy.judged = this.judged;
+    copy.reached = this.reached;
+    copy.isTrue = this.isTrue;
     return copy;
   }
 }

@@ -55,6 +55,10 @@ export class Life implements Forkable {
     }
     return lanes[lane === 0 ? 0 : 1];
   }
+  /** The first call that the simulation has refused; null: none. */
+  get refused(): string | null {
+    return this.last.deeds.refused;
+  }
   toPlain(): Plain {
     return { inputs: this.version };
   }
@@ -201,6 +205,7 @@ function play({ realm, memory }: Origin, it: Instance, input: Input, moment: Mom
   if (input.kind === 'wake' || it.timers.next < moment.steady - 1) fire(realm, it, moment);
   it.plan();
   it.world = silent;
+  deeds.refused = it.own.refusedInUse;
   const excess =
     it.excess === null
       ? memory.heap.afterTurn(it.id)

@@ -1,5 +1,5 @@
 /** Ends a run that has reached a limit of Schism, before any invariant can blame a program. */
-import { NotSimulatedError } from '../engine/index.ts';
+import { NotSimulatedError, type Invariant } from '../engine/index.ts';
 import type { End } from './inside/part.ts';
 import type { Life } from './life.ts';
 
@@ -27,3 +27,29 @@ export function checkSimulated({ life, shown }: Process, end: End | null, node: 
     `the stand-in ${node} crashed (${bug}); this is a bug of Schism, please report it`,
   );
 }
+
+const NOTHING_REFUSED = 'programs/nothing-refused';
+
+/**
+ * A program that catches a refusal takes a path that it would not take in production, so neither a
+ * pass nor a violation means anything. It is an invariant so that `skip` can turn it off.
+ */
+export const nothingRefused: Invariant = {
+  id: NOTHING_REFUSED,
+  title: 'no program catches the error of a call that Schism does not simulate',
+  source: 'the limits of the simulation',
+  create: () => ({
+    afterEvent({ nodes }, index) {
+      const node = nodes[index];
+      const life = (node?.state as Process | null | undefined)?.life;
+      if (life?.isUserCode !== true || life.refused === null) return null;
+      throw new NotSimulatedError(
+        `${node?.id} needs what Schism does not simulate: ${life.refused}. It caught that error; ` +
+          `if it works as well without the call, add '${NOTHING_REFUSED}' to skip`,
+      );
+    },
+    fork() {
+      return this;
+    },
+  }),
+};

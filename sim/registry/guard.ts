@@ -3,7 +3,7 @@
  * whose fault it is is said then. (A handler that throws is a violation, the engine's business.)
  */
 import { readRaftState } from '../../invariants/index.ts';
-import { ModuleError, oddityIn } from '../engine/index.ts';
+import { ModuleError, NotSimulatedError, oddityIn } from '../engine/index.ts';
 import type { AnyProtocol, Fact, Finding, Invariant, Monitor } from '../engine/index.ts';
 import type { Observation, WorldView } from '../engine/index.ts';
 import type { ProtocolEntry } from '../scenario/index.ts';
@@ -204,6 +204,9 @@ function guardedMonitor(module: string, what: string, monitor: Monitor): Monitor
     get judged() {
       return monitor.judged ?? true;
     },
+    get reached() {
+      return monitor.reached ?? 0;
+    },
     fork: () =>
       guardedMonitor(
         module,
@@ -219,6 +222,9 @@ function guardedMonitor(module: string, what: string, monitor: Monitor): Monitor
   }
   if (monitor.atEnd !== undefined) {
     guarded.atEnd = (world) => safely(() => verdictOf(monitor.atEnd?.(world) ?? null));
+  }
+  if (monitor.overtimeUntil !== undefined) {
+    guarded.overtimeUntil = (world) => safely(() => monitor.overtimeUntil?.(world) ?? 0);
   }
   if (monitor.tallied !== undefined) {
     guarded.tallied = (world) => safely(() => monitor.tallied?.(world) ?? []);
@@ -256,6 +262,6 @@ function attempt<Result>(module: string, what: string, action: () => Result): Re
   try {
     return counted(action);
   } catch (error) {
-    throw new ModuleError(module, what, error);
+    throw error instanceof NotSimulatedError ? error : new ModuleError(module, what, error);
   }
 }

@@ -115,7 +115,9 @@ function shrunkLine({ shrunk, faults, endsFaultFree }: Reported): string {
   if (shrunk === null) return 'Not shrunk: the run could not be repeated from its events';
   const { before, steps, replays, isMinimal } = shrunk;
   const events = `${before} → ${count(steps.length, 'event')}`;
-  const what = faults ? `${faults.before} → ${count(faults.after, 'fault')}, ${events}` : events;
+  const injected = faults && `${faults.before} → ${count(faults.after, 'fault')}`;
+  // A hang may need no event at all, only time.
+  const what = injected ? injected + (steps.length === 0 ? '' : `, ${events}`) : events;
   const noStep = endsFaultFree ? 'it needs only time' : 'it is so in the first state';
   const none = faults ? 'it fails without any fault' : noStep;
   const each = faults ? 'each fault is needed' : 'each of them is needed';

@@ -2,7 +2,8 @@
  * The one rule for "inconclusive": runs without a violation pass only if everything that the
  * scenario asks for happened in at least one of them. Every entry point asks `doubtsOf`.
  */
-import { liarsIn, mayLie, type Scenario } from '../scenario/index.ts';
+import { entriesOf, type FaultName } from '../faults/index.ts';
+import { faultModelOf, faultOf, liarsIn, mayLie, type Scenario } from '../scenario/index.ts';
 import { formatDuration } from '../values/index.ts';
 import { faultsIn } from './covered.ts';
 import { raftDoubts } from './raft-doubts.ts';
@@ -19,9 +20,8 @@ export function doubtsOf(scenario: Scenario, tally: Readonly<Tally>): string[] {
     const events = `${scenario.max_events} events (max_events)`;
     return [`every run is cut short after ${events}; give it a shorter duration`];
   }
-  return [operations, faults, liars, rules, values, raftDoubts].flatMap((check) =>
-    check(scenario, tally),
-  );
+  const checks = [operations, faults, faultKinds, liars, rules, hangs, values, raftDoubts];
+  return checks.flatMap((check) => check(scenario, tally));
 }
 
 const operations: Check = (scenario, tally) => {
@@ -30,7 +30,7 @@ const operations: Check = (scenario, tally) => {
   const outcomes = countsOf(tally, 'operation');
   if (programs !== undefined) {
     const isOpen = tally[`open programs/${level}`] === tally['runs'];
-    if (!isOpen || Object.keys(outcomes).length === 0) return [];
+    if (Object.keys(outcomes).length === 0 || (!isOpen && 'ok' in outcomes)) return [];
     return [
       `no run recorded operations that can be judged as ${level}; ` +
         'are the names of hosts right, and are both writes and reads answered?',
@@ -49,6 +49,13 @@ const faults: Check = ({ faults: entries, random_faults: random, duration }, tal
   // Entries with a condition wait for the one before them, so the first is the cause.
   const index = entries.findIndex((_, i) => tally[`entry ${i}`] === undefined);
   const entry = entries[index];
+  if (entry !== undefined && tally[`missed ${faultOf(entry).kind}`] !== undefined) {
+    return [
+      `entry ${index + 1} of faults never struck: it found no node to hit. {leader} means no ` +
+        'node before an election ("when: leader elected" waits for one), and a node that is ' +
+        'down cannot fail again',
+    ];
+  }
   if (entry !== undefined) {
     const why =
       entry.when === undefined
@@ -58,6 +65,33 @@ const faults: Check = ({ faults: entries, random_faults: random, duration }, tal
   }
   if (random === undefined || Object.keys(faultsIn(tally)).length > 0) return [];
   return [`none of random_faults struck in ${lasts}; lower "every", or raise the duration`];
+};
+
+/** One run draws only a few faults of its model, and repeats a seed: it owes no kind. */
+const faultKinds: Check = (scenario, tally) => {
+  const { runs = 0, searched } = tally;
+  if (runs === 1 || (searched === undefined && scenario.drawsFaults !== true)) return [];
+  const absent = Object.entries(faultModelOf(scenario) ?? {}).filter(([kind, targets]) => {
+    const draft = { kind: kind as FaultName, who: 0, atUs: 1_000_000, forUs: 1_000_000 };
+    const entries = entriesOf(draft, targets, targets);
+    return entries.some(({ fault }) => tally[`fault ${fault.kind}`] === undefined);
+  });
+  if (absent.length === 0) return [];
+  const kinds = absent.map(([kind]) => kind).join(', ');
+  return [`no fault of these kinds struck in ${runs} runs: ${kinds}; allow more runs or more time`];
+};
+
+const hangs: Check = ({ duration }, tally) => {
+  const isAlways = (name: string) => tally[name] === tally['runs'];
+  const lasts = formatDuration(duration);
+  return [
+    ...(isAlways('stalled')
+      ? [`an operation was open for most of the ${lasts}: too short to call it a hang`]
+      : []),
+    ...(isAlways('stopping')
+      ? [`a program that received SIGTERM was still within its grace period after ${lasts}`]
+      : []),
+  ].map((what) => `${what}; raise the duration`);
 };
 
 const liars: Check = (scenario, tally) => {

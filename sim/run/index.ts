@@ -1,7 +1,7 @@
 /** One scenario, from its text to a verdict. */
 export { coveredBy, coveredRows, type Covered } from './covered.ts';
 export { doubtsOf, missingRules } from './doubts.ts';
-export { addTally, tallyRun, type Tally } from './tally.ts';
+export { addTally, countsOf, tallyRun, type Tally } from './tally.ts';
 export {
   doubtsOfRun,
   endingOf,
@@ -15,3 +15,4 @@ export { openScenario } from './open.ts';
 export { openRepeatable } from './repeatable.ts';
 export { subject, subjectOf, trySubject } from './subject.ts';
 export type { ProtocolModule, Subject, SubjectInput } from './subject.ts';
+export { shownState } from './shown-state.ts';

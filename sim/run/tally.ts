@@ -1,13 +1,15 @@
 /** Counts what happened in a run. Tallies of many runs add up, across threads and machines. */
 import type { FaultAction, World } from '../engine/index.ts';
+import { familyOf, isMiss } from '../faults/index.ts';
 import { recorderOf } from '../history/index.ts';
 import type { ProgramState } from '../programs/index.ts';
 import { faultOf, type Scenario } from '../scenario/index.ts';
 
 /**
  * Counts by name: `runs`, `us` (virtual time), `cut` (runs that used up `max_events`), `lied`,
- * `fault KIND`, `entry INDEX` (of the timeline), `operation OUTCOME`, `open ID` (runs that left an
- * invariant untested), and what monitors give as their `tallied`.
+ * `searched` (runs of a search), `fault KIND`, `missed KIND` (faults that hit no node),
+ * `entry INDEX` (of the timeline), `operation OUTCOME`, `open ID` (runs that left an invariant
+ * untested), and what monitors give as their `tallied`.
  */
 export type Tally = Record<string, number>;
 
@@ -34,7 +36,11 @@ export function tallyRun(scenario: Scenario, world: World, tally: Tally = {}): T
   add(tally, 'us', world.now);
   if (world.counters.events >= scenario.max_events) add(tally, 'cut');
   const struck: FaultAction[] = [];
-  for (let link = world.struck; link !== null; link = link.before) struck.push(link.action);
+  for (let link = world.struck; link !== null; link = link.before) {
+    const { action, done } = link;
+    if (!isMiss(done) || familyOf(action.kind) === null) struck.push(action);
+    else if (scenario.faults.length > 0) add(tally, `missed ${action.kind}`);
+  }
   for (const { kind } of struck) add(tally, `fault ${kind}`);
   const hasLiars = world.correctNodes.length < world.nodes.length;
   if (hasLiars && struck.some(({ kind }) => LIES.has(kind))) add(tally, 'lied');
@@ -67,10 +73,14 @@ function inOrder(key: string, value: object): unknown {
   return key === '' ? Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)) : value;
 }
 
-/** Of programs, the operations of their present lives: a crash takes its record along. */
-function outcomesOf({ programs }: Scenario, world: World) {
+/**
+ * The history check of programs counts their operations itself. Without it only those since each
+ * program's last restart are known.
+ */
+function outcomesOf({ programs, consistency_requirement: level }: Scenario, world: World) {
   const outcomes = recorderOf(world)?.outcomes() ?? { ok: 0, fail: 0, info: 0 };
   if (programs === undefined) return outcomes;
+  if (world.watchers.some(({ id }) => id === `programs/${level}`)) return outcomes;
   for (const { state } of world.nodes) {
     for (const { input, outcome } of (state as ProgramState | null)?.operations.since(0) ?? []) {
       outcomes.info += input === null ? -1 : 1;

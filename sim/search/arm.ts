@@ -20,6 +20,9 @@ export interface RunTimeline {
   readonly durationUs: number;
 }
 
+/** The timed run in which an error was thrown, with the faults that it had until then. */
+export const runsOfErrors = new WeakMap<object, { worldSeed: string; timeline: RunTimeline }>();
+
 export interface Played {
   readonly events: number;
   readonly violation: Violation | null;

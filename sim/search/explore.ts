@@ -19,6 +19,8 @@ export interface Search {
   readonly portfolio: Portfolio;
   readonly seed: string;
   readonly probes?: readonly Probe[];
+  /** Tells the states in which runs end apart; left out: by roles, terms and logs. */
+  readonly stateOf?: (world: World) => number;
   /** Adds what happened in a run to the counts of its batch. */
   readonly count?: (world: World, tally: Record<string, number>) => void;
   /**
@@ -59,6 +61,8 @@ export interface Exploration {
   readonly arms: ReadonlyMap<string, Account>;
   /** Distinct abstract states in which runs ended. */
   readonly states: ReadonlySet<number>;
+  /** For each of `states`: the number of the first run that ended in it. */
+  readonly firstRuns?: ReadonlyMap<number, number>;
   /** By id: in how many runs it was so at the end. */
   readonly probes: ReadonlyMap<string, number>;
   /** What `Search.count` counted. */
@@ -134,12 +138,17 @@ export function merge(one: Exploration, other: Exploration): Exploration {
   for (const [id, count] of other.probes) probes.set(id, (probes.get(id) ?? 0) + count);
   const tally = { ...one.tally };
   for (const [name, n] of Object.entries(other.tally ?? {})) tally[name] = (tally[name] ?? 0) + n;
+  const firstRuns = new Map(one.firstRuns);
+  for (const [state, run] of other.firstRuns ?? []) {
+    firstRuns.set(state, Math.min(run, firstRuns.get(state) ?? run));
+  }
   const isFirst = other.found === null || (one.found?.run ?? Infinity) < other.found.run;
   return {
     runs: one.runs + other.runs,
     events: one.events + other.events,
     arms,
     states: new Set([...one.states, ...other.states]),
+    firstRuns,
     probes,
     tally,
     found: isFirst ? one.found : other.found,
@@ -190,7 +199,7 @@ class Batches {
   *play(from: number, to: number, isWanted: IsWanted = () => true): Playing {
     assert(from % BLOCK === 0, 'a batch begins where a block begins');
     const arms = new Map<string, Account>();
-    const states = new Set<number>();
+    const firstRuns = new Map<number, number>();
     const probes = new Map(this.probes.map(({ id }) => [id, 0]));
     const tally: Record<string, number> = {};
     let playing = new Map<Arm, Runs>();
@@ -212,14 +221,16 @@ class Batches {
         account.hits++;
         if (isLast) found = this.record(number, arm, played, played.violation);
       }
-      states.add(abstractState(played.world));
+      const state = (this.search.stateOf ?? abstractState)(played.world);
+      if (!firstRuns.has(state)) firstRuns.set(state, number);
       this.search.count?.(played.world, tally);
       for (const probe of this.probes) {
         const { id } = probe;
         if (probe.holds(played.world)) probes.set(id, (probes.get(id) ?? 0) + 1);
       }
     }
-    return { runs: number - from, events, arms, states, probes, tally, found };
+    const states = new Set(firstRuns.keys());
+    return { runs: number - from, events, arms, states, firstRuns, probes, tally, found };
   }
 
   private armOf(number: number): Arm {

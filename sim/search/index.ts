@@ -53,3 +53,4 @@ export { Rounds } from './strategies/rounds.ts';
 export { StaleLeader } from './strategies/stale-leader.ts';
 export { HEAL_AT_US, swarm, SWARM_US, swarmPlan } from './strategies/swarm.ts';
 export { faultWeights, ordinaryWeights, weighted, weightsOf, type Weights } from './weights.ts';
+export { runsOfErrors } from './arm.ts';

@@ -79,7 +79,7 @@ function tryToWrite(path: string, text: string): boolean {
 /** Files that this process has written: two tests may find something under the same seed. */
 const taken = new Set<string>();
 
-function fileNameOf(caller: string | null, seed: number): string {
+export function fileNameOf(caller: string | null, seed: number): string {
   const test =
     caller === null ? 'programs' : basename(caller).replace(/(?:\.(?:test|spec))?\.\w+$/, '');
   const name = `${test}-${seed}`;

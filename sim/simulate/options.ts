@@ -98,6 +98,8 @@ export interface CheckedOptions {
   readonly programs: ProgramsConfig;
   readonly faults: StatedFaults;
   readonly machine?: MachineConfig | undefined;
+  /** False: the test names no faults, and has the default ones. */
+  readonly hasOwnFaults: boolean;
   readonly always: Readonly<Record<string, TimedRule>>;
   readonly eventually: Readonly<Record<string, TimedRule>>;
   readonly sometimes: Readonly<Record<string, TimedRule>>;
@@ -151,11 +153,12 @@ export function readOptions(options: unknown, folder: string): CheckedOptions {
   ];
   if (!read.success || problems.length > 0) throw mistakes(problems);
   const { time, duration: durationUs, seed, signal, ...rest } = read.data;
-  const { programs: asWritten } = options as SimulateOptions;
+  const { programs: asWritten, faults } = options as SimulateOptions;
   return {
     ...rest,
     written: eachProgram(asWritten, withWord) as CheckedOptions['written'],
     programs: eachProgram(read.data.programs, withWord),
+    hasOwnFaults: faults !== undefined,
     timeMs: time === undefined ? null : time / 1000,
     durationUs: durationUs ?? defaultDurationUs(rest.faults),
     seed,
@@ -177,7 +180,7 @@ function faultProblems(options: unknown): Located[] {
   return data ? resolveFaults(data.faults, { ...data, nodes: 0 }, ['faults']).problems : [];
 }
 
-function mistakes(problems: readonly string[]): SimulationError {
+export function mistakes(problems: readonly string[]): SimulationError {
   const count = problems.length === 1 ? 'a mistake' : `${problems.length} mistakes`;
   return new SimulationError(`simulate was given ${count}:\n  ${problems.join('\n  ')}`);
 }

@@ -9,6 +9,7 @@ import {
   placeOf,
   save,
   summaryOf,
+  throwWithTrace,
   unsearchable,
   withFaultModel,
 } from '../pipeline/index.ts';
@@ -57,14 +58,14 @@ export async function searched(file: string, options: SearchOptions): Promise<Se
   checkPlace(place, file);
   const target = { file, subject, seed };
   const until = time === undefined ? Infinity : performance.now() + time / 1000;
+  const notes: string[] = [];
+  const style = plainStyle(notes);
   const { ledger, shortest } = await find(target, {
     runs: runs ?? (time === undefined ? DEFAULT_RUNS : Infinity),
     jobs: { threads: jobs ?? 1, isLazy: false },
     isOutOfTime: () => performance.now() >= until,
     ...(signal && { signal }),
-  });
-  const notes: string[] = [];
-  const style = plainStyle(notes);
+  }).catch((error: unknown) => throwWithTrace(error, target, place, style));
   const saved = shortest && save(shortest, subject, place, style);
   if (saved === null) {
     signal?.throwIfAborted();

@@ -2,17 +2,24 @@
 import { randomInt } from 'node:crypto';
 import { dirname, relative } from 'node:path';
 import { recordedHistory } from '../../invariants/history/index.ts';
-import { EndlessError, ModuleError, NotSimulatedError } from '../engine/index.ts';
-import { RunError } from '../io/index.ts';
-import { coveredIn, doubtsIn, find, integerSeed } from '../pipeline/index.ts';
+import { ModuleError, NotSimulatedError } from '../engine/index.ts';
+import { plainStyle, RunError } from '../io/index.ts';
+import {
+  coveredIn,
+  doubtsIn,
+  find,
+  integerSeed,
+  saveLimit,
+  type Target,
+} from '../pipeline/index.ts';
 import { catalogue, movedText, withCluster } from '../registry/index.ts';
 import { openRepeatable, trySubject, type Covered, type Subject } from '../run/index.ts';
 import { writeYaml } from '../scenario/index.ts';
 import { count } from '../story/index.ts';
 import { formatDuration } from '../values/index.ts';
 import { SimulationError } from './error.ts';
-import { againText, failureError, MORE_TIME } from './failure.ts';
-import { readOptions, type CheckedOptions } from './options.ts';
+import { againText, failureError, fileNameOf, MORE_TIME } from './failure.ts';
+import { mistakes, readOptions, type CheckedOptions } from './options.ts';
 
 /** What was done while nothing was found. */
 export interface Simulated {
@@ -49,13 +56,16 @@ export async function simulated(given: unknown, caller: string | null): Promise<
       const { user, system } = process.cpuUsage(cpu);
       cpuMs = (user + system) / 1000;
     },
-  }).catch(withSeed);
+  }).catch((error: unknown) => withSeed(error, target, caller));
   if (shortest !== null) {
     const runSeed = seed + (ledger.found?.run ?? 0);
     throw await failureError(shortest, { options, caller, runSeed, runs: ledger.runs, cpuMs });
   }
   signal?.throwIfAborted();
-  const doubts = doubtsIn(target, ledger);
+  // The test has not asked for each of the default faults.
+  const { allowed_faults: _, ...unasked } = subject.scenario;
+  const asked = options.hasOwnFaults ? subject : { ...subject, scenario: unasked };
+  const doubts = doubtsIn({ ...target, subject: asked }, ledger);
   if (ledger.runs === 1 && runs > 1) doubts.push(`there was time for one run only. ${MORE_TIME}`);
   if (doubts.length > 0) throw new SimulationError(`inconclusive: ${doubts.join('\n')}`);
   if (ledger.runs < Math.min(FEW_RUNS, runs)) {
@@ -73,13 +83,16 @@ function defaultTimeMs(loadingMs: number): number {
 }
 
 /** A rule that throws, or a program that never returns, fails the test with the run's seed. */
-function withSeed(error: unknown): never {
+function withSeed(error: unknown, target: Target, caller: string | null): never {
   if (!(error instanceof RunError)) throw error;
   const { cause, message } = error;
   if (!(cause instanceof ModuleError || cause instanceof NotSimulatedError)) throw error;
   const seed = /\(seed (\d+)\)$/.exec(message)?.[1] ?? '';
-  const isLimit = cause instanceof NotSimulatedError && !(cause instanceof EndlessError);
-  const failed = `${isLimit ? 'inconclusive: ' : ''}${cause.message}\n\n${againText(seed)}`;
+  const prefix = cause instanceof NotSimulatedError ? 'inconclusive: ' : '';
+  const place = { name: fileNameOf(caller, Number(seed)), out: undefined };
+  const trace = saveLimit(error, target, place, plainStyle([]));
+  const kept = trace === null ? '' : `\ntrace: ${trace}`;
+  const failed = `${prefix}${cause.message}${kept}\n\n${againText(seed)}`;
   throw new SimulationError(failed, { cause: cause.cause });
 }
 
@@ -122,8 +135,12 @@ async function scenarioOf(
   const open = async () => {
     const known = await withCluster(cluster, catalogue).catch(refused);
     const subject = trySubject(text, 'scenario.yaml', known);
-    if (typeof subject === 'string') throw new SimulationError(subject);
-    return subject;
+    if (typeof subject !== 'string') return subject;
+    // The user has never seen this scenario, so its lines mean nothing to them.
+    const problems = [...subject.matchAll(/^scenario\.yaml:[\d:]+ (.*)$/gm)].map(
+      ([, text]) => text ?? '',
+    );
+    throw problems.length > 0 ? mistakes(problems) : new SimulationError(subject);
   };
   // A seed is worth something only if programs do the same when they are given the same.
   const opened = await openRepeatable(await open(), open).catch((error: unknown) => {

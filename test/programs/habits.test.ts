@@ -122,7 +122,10 @@ test.each([
     'text',
   ],
 ])('%s', async (_name, text, expected) => {
-  const { said, violation } = await runPrograms({ one: head + text });
+  const { said, violation } = await runPrograms(
+    { one: head + text },
+    { skip: ['programs/nothing-refused'] },
+  );
   expect(violation).toBe(null);
   expect(said.map((line) => line.slice('one: '.length))).toEqual([
     typeof expected === 'string' ? expected : expect.stringMatching(expected),

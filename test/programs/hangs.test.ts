@@ -1,7 +1,11 @@
 /** Hangs have verdicts of their own, and limits of Schism have none. */
+import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { always } from '../../sim/programs/judges.ts';
 import type { WorldView } from '../../sim/engine/index.ts';
+import { checkSimulated } from '../../sim/programs/not-simulated.ts';
+import { simulate } from '../../sim/index.ts';
+import { temporaryFolder } from '../cli/harness.ts';
 import { runPrograms } from './run-programs.ts';
 
 const observe = new URL('../../sim/programs/observe.ts', import.meta.url).pathname;
@@ -23,6 +27,34 @@ test.each([
   ['is skipped', calling('read', 1e6), { skip: ['programs/operations-end'] }],
 ])('an operation that %s is no hang', async (_why, one, rest) => {
   expect((await runPrograms({ one }, { ...long, ...rest })).violation).toBe(null);
+});
+
+const folder = temporaryFolder();
+function searched(name: string, text: string, more = {}) {
+  const run = `${folder}/${name}.mjs`;
+  writeFileSync(run, text);
+  return simulate({
+    programs: { one: { run } },
+    faults: [],
+    runs: 2,
+    seed: 1,
+    time: '100s',
+    ...more,
+  });
+}
+
+test('a search lets a short run go on until an open operation has had its time', async () => {
+  await expect(searched('never', calling('read', 1e6))).rejects.toThrow('is still open after');
+  const slow = `${calling('read', 60_000)}
+    await operation({ type: 'write', key: 'x', value: 1 }, async () => {});`;
+  expect((await searched('slow', slow)).covered.operations).toEqual({ ok: 4 });
+});
+
+test('a search lets a run go on until a grace period is over', async () => {
+  const deaf = `setInterval(() => {}, 1000); process.on('SIGTERM', () => {});`;
+  await expect(
+    searched('deaf', deaf, { faults: ['stop'], duration: '3s', runs: 10 }),
+  ).rejects.toThrow('did not exit within 10000 ms of SIGTERM');
 });
 
 test('skip refuses an unknown id', async () => {
@@ -62,4 +94,11 @@ test.each([
     name: 'NotSimulatedError',
     message: expect.stringContaining(words) as string,
   });
+});
+
+test('a bug in a stand-in is a limit of Schism, and a full disk is not', () => {
+  const end = (error: string) => () =>
+    checkSimulated({ life: { isUserCode: false }, shown: {} } as never, { code: 1, error }, 'db');
+  expect(end('TypeError: x is not a function')).toThrow('the stand-in db crashed (TypeError');
+  expect(end('Error: ENOSPC: no space left on device')).not.toThrow();
 });

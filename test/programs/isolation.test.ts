@@ -51,8 +51,9 @@ const ways: readonly (readonly [code: string, gets: string])[] = [
 test.sequential('every known way out of the realm leads back, or is refused', async () => {
   const tries = ways.map(([code]) => `tell(() => (${code}));`);
   const timeZone = process.env['TZ'];
-  const { said } = await runPrograms({
-    one: `
+  const { said } = await runPrograms(
+    {
+      one: `
       import childProcess from 'node:child_process';
       import cluster from 'node:cluster';
       import { EventEmitter } from 'node:events';
@@ -68,7 +69,9 @@ test.sequential('every known way out of the realm leads back, or is refused', as
         try { console.log('=', String(work())); } catch { console.log('= refused'); }
       };
       ${tries.join('\n')}`,
-  });
+    },
+    { skip: ['programs/nothing-refused'] },
+  );
   const got = said
     .filter((line) => line.startsWith('one: = '))
     .map((line, i) => [ways[i]?.[0], line.slice('one: = '.length)]);

@@ -1,17 +1,17 @@
 /** Past a limit a run is inconclusive, names the program and the limit, and keeps its trace. */
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
 import { expect, onTestFinished, test } from 'vitest';
 import { EventQueue } from '../../sim/engine/index.ts';
-import { heap } from '../../sim/programs/heap.ts';
+import { heap } from '../../sim/programs/limits/heap.ts';
 import { cli, temporaryFolder, type Result } from '../cli/harness.ts';
 
 const folder = temporaryFolder();
 const trace = join(folder, 'run.msgpack');
 let files = 0;
 
-function run(text: string, more = ''): Promise<Result> {
+function run(text: string, more = '', command = ['run', '--no-html']): Promise<Result> {
   const name = `greedy-${files++}`;
   const calm = `import net from 'net'; net.createServer().listen(80); setInterval(() => {}, 5);`;
   writeFileSync(join(folder, 'calm.mjs'), calm);
@@ -19,7 +19,7 @@ function run(text: string, more = ''): Promise<Result> {
   const programs = `programs: { calm: { run: ./calm.mjs }, greedy: { run: ./${name}.mjs } }`;
   const file = join(folder, `${name}.yaml`);
   writeFileSync(file, `name: limits\n${programs}\nduration: 2s\nseed: 1\n${more}`);
-  return cli(['run', file, '--out', trace, '--no-html']);
+  return cli([...command, file, '--out', trace]);
 }
 
 test.for([
@@ -51,6 +51,21 @@ test('a program that leaks is named before the heap is full', async () => {
   );
   expect(err).toMatch(/more than \d+ MB of memory.* greedy has allocated most/);
   expect(code).toBe(3);
+});
+
+test('a search keeps the trace of the run that met a limit, with its faults', async () => {
+  const text = `import fs from 'node:fs';
+    if (fs.existsSync('/tmp/started')) fs.truncateSync('/tmp/started', 2e9);
+    fs.writeFileSync('/tmp/started', '');
+    setInterval(() => {}, 100);`;
+  const search = ['search', '--runs', '20', '--jobs', '1'];
+  const { code, err } = await run(text, 'faults: { kill: [greedy] }', search);
+  expect(err).toContain(`trace: ${trace}`);
+  expect(code).toBe(3);
+  expect(readFileSync(trace.replace('.msgpack', '.yaml'), 'utf8')).toMatch(
+    /^faults:\n +- at: [^]*kill/m,
+  );
+  expect(await cli(['replay', trace])).toMatchObject({ code: 0 });
 });
 
 test.for([

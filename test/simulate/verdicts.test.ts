@@ -28,6 +28,7 @@ test.each([
   [far, 'no operation was confirmed in 2s with latency_ms 900'],
   ['network_assumptions: { byzantine: true }', '3 nodes tolerate no liar'],
   ['faults: [{ when: leader elected, after: 5s, crash: n1 }]', 'entry 1 of faults never struck'],
+  ['faults: [{ at: 1ms, crash: "{leader}" }]', 'it found no node to hit'],
 ])('one run and many are inconclusive with %s', async (more, why) => {
   for (const flags of [[], ['--runs', '2']]) {
     const { code, out } = await run(raft(more), ...flags);
@@ -101,6 +102,95 @@ test('a violation says when its rule reads a misspelt name', async () => {
       simulate({ programs: { till: { run } }, faults: [], runs: 2, seed: 1, [kind]: rules }),
     ).rejects.toThrow('it reads till.chargs, which was never shown; did you mean charges?');
   }
+});
+
+test.for([
+  [`await operation('read', 'x', () => new Promise(() => {}));`, '', 'too short to call it a hang'],
+  [
+    `process.on('SIGTERM', () => {});`,
+    'faults: [{ at: 1s, stop: one }]',
+    'within its grace period',
+  ],
+])('a run that is too short to judge %s is inconclusive', async ([body, faults, why]) => {
+  const head = `import { operation } from 'schism/observe'; setInterval(() => {}, 500);`;
+  const name = `short-${faults?.length}.mjs`;
+  file(name, `${head} ${body}`);
+  const text = `programs: { one: { run: ./${name} } }\nduration: 3s\nseed: 1\n${faults}\n`;
+  expect(await run(file('short.yaml', text))).toMatchObject({
+    code: 3,
+    out: expect.stringContaining(why ?? ''),
+  });
+});
+
+test('each kind of fault that a test names has to strike', async () => {
+  const faults = ['crash', 'kill', 'pause', 'clock', 'disk', 'torn-write'] as const;
+  await expect(simulate({ ...options(), faults, runs: 2, strategy: 'timelines' })).rejects.toThrow(
+    /no fault of these kinds struck in 2 runs: \w+/,
+  );
+  expect((await simulate({ ...options(), faults, runs: 30 })).covered.runs).toBe(30);
+});
+
+test('a pass says whether the programs still showed new states', async () => {
+  const always = { counts: ({ one }: Programs) => one?.length !== 2 };
+  const { covered } = await simulate({ ...options(), always, faults: [] });
+  expect(covered.newStates).toBe(false);
+});
+
+test('a misspelt program in a rule, and an unknown id in skip, are named', async () => {
+  const throws = ({ won }: Programs) => (won as []).length > 0;
+  await expect(simulate({ ...options(), always: { throws } })).rejects.toThrow(
+    'No program is called won; there are one',
+  );
+  const holds = ({ won }: Programs) => (won ?? []).length < 2;
+  await expect(simulate({ ...options(), always: { holds } })).rejects.toThrow('rules read won,');
+  await expect(simulate({ ...options(), skip: ['programs/comes-bak'] })).rejects.toThrow(
+    /^simulate was given a mistake:\n.*did you mean .*programs\/comes-back/,
+  );
+});
+
+test('a refusal that the program catches is neither a pass nor a violation', async () => {
+  const run = file(
+    'spawns.mjs',
+    `import { execSync } from 'node:child_process';
+    import { observe } from 'schism/observe';
+    try { execSync('true'); observe({ ok: true }); } catch { observe({ ok: false }); }`,
+  );
+  const spawns = { ...options(), programs: { one: { run } } };
+  const always = { ok: ({ one }: Programs) => one?.[0]?.['ok'] !== false };
+  for (const rules of [{}, { always }]) {
+    await expect(simulate({ ...spawns, ...rules })).rejects.toThrow(
+      'inconclusive: one needs what Schism does not simulate: child_process.execSync',
+    );
+  }
+  await simulate({ ...spawns, skip: ['programs/nothing-refused'] });
+});
+
+test('faults are aimed at the moment at which a sometimes rule becomes true', async () => {
+  // Of 300 equal timer events, only a kill after one leaves the marker on the disk.
+  const run = file(
+    'window.mjs',
+    `import fs from 'node:fs';
+    import { observe } from 'schism/observe';
+    const isBroken = fs.existsSync('/tmp/marker');
+    observe({ isBroken, isMoving: false });
+    let n = 0;
+    const timer = setInterval(() => {
+      if (++n === 150) fs.writeFileSync('/tmp/marker', '');
+      if (n === 151) fs.rmSync('/tmp/marker');
+      if (n === 150 || n === 151) observe({ isBroken, isMoving: n === 150 });
+      if (n === 300) clearInterval(timer);
+    }, 1);`,
+  );
+  const test = {
+    ...options(),
+    programs: { one: { run } },
+    faults: ['kill'] as const,
+    runs: 12,
+    always: { whole: ({ one }: Programs) => one?.[0]?.['isBroken'] !== true },
+  };
+  const sometimes = { moving: ({ one }: Programs) => one?.[0]?.['isMoving'] === true };
+  await simulate(test);
+  await expect(simulate({ ...test, sometimes })).rejects.toThrow('always/whole');
 });
 
 test("after a simulation, promisify still knows what the test's own exec resolves to", async () => {

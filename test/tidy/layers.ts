@@ -67,7 +67,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/run',
-    may: sim('registry programs compiled trace scenario history values engine'),
+    may: sim('registry programs compiled trace scenario faults history values engine'),
   },
   { folder: 'sim/story', may: sim('registry programs trace scenario faults history engine') },
   { folder: 'sim/search', may: sim('trace faults engine') },

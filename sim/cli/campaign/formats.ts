@@ -1,4 +1,5 @@
 /** A campaign for machines: JSON, JUnit, SARIF, annotations. */
+import { coveredBy } from '../../run/index.ts';
 import type { Finding } from '../../campaign/index.ts';
 import { packageVersion } from '../../package/index.ts';
 import type { Session, UserProblem } from '../terminal/index.ts';
@@ -50,6 +51,7 @@ export function reviewJson(review: Review) {
     runs: one.runs,
     failures: one.failures,
     states: one.states.count,
+    covered: coveredBy(one.happened),
     probes: Object.fromEntries(one.target.probes.map(({ id }) => [id, one.probes.get(id) ?? 0])),
     arms: Object.fromEntries(
       one.target.arms.map(({ name }) => [name, one.arms.get(name)?.runs ?? 0]),

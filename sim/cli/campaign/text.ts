@@ -1,4 +1,5 @@
 /** A campaign in words, for the terminal and for the page. */
+import { addTally, coveredBy, coveredRows, type Tally } from '../../run/index.ts';
 import type { Finding, Manifest, Summary } from '../../campaign/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 import type { Doubt, Review, Reviewed } from './review.ts';
@@ -40,6 +41,10 @@ export function reviewText(
     passed: paint.good(`${paint.yes} passed`),
   }[outcome];
   const rows: (readonly [string, string])[] = [['Explored', exploredText(summary)]];
+  const all: Tally = {};
+  for (const { happened } of summary.scenarios.values()) addTally(all, happened);
+  // Journals of released versions have no counts.
+  if (outcome !== 'violated' && 'runs' in all) rows.push(...coveredRows(coveredBy(all)));
   if (since.length > 0) rows.push(['Since', since.join(', ')]);
   return [
     ...blocks,

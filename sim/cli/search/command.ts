@@ -1,5 +1,6 @@
 /** `schism search`: gives the pipeline its flags, and prints the result. */
 import { checkPlace, doubtsIn, find, placeOf, save, summaryOf } from '../../pipeline/index.ts';
+import { throwWithTrace } from '../../pipeline/index.ts';
 import { ExitCode, Interruption, LiveLine, noteDeath, type Session } from '../terminal/index.ts';
 import { shrinkProgressText } from '../../report/index.ts';
 import type { SearchFlags } from './flags.ts';
@@ -31,10 +32,12 @@ export async function searchCommand(
     onProgress: (seen) => line.show(() => progressText(plan, seen, io.clock() - since)),
     onDeath: noteDeath<string>(io, String),
     shrink: { onShrink: (progress) => line.show(() => shrinkProgressText(progress)) },
-  }).finally(() => {
-    line.clear();
-    interruption.ignore();
-  });
+  })
+    .finally(() => {
+      line.clear();
+      interruption.ignore();
+    })
+    .catch((error: unknown) => throwWithTrace(error, plan, place, session));
   const saved = shortest && save(shortest, plan.subject, place, session);
   const ending = { isInterrupted: interruption.isOn, isOutOfTime: isOutOfTime() };
   const result = { plan, ledger, saved, ...ending };

@@ -146,7 +146,7 @@ function mostOf(name: string): number {
 /** Time stands still, and nobody is a client: who judges by these has nothing to judge. */
 function partitioned(subject: Subject, seed: string) {
   const { invariants } = subject.prepare(seed).world;
-  const isTimed = (one: Invariant) => isEventual(one) || one.id.startsWith('history/');
+  const isTimed = (one: Invariant) => isEventual(one) || /^(?:history|sometimes)\//.test(one.id);
   const ending = endingIn(begin(subject, seed).world);
   const notAsked = invariants
     .filter((invariant) => isTimed(invariant) || ending.includes(invariant.id))

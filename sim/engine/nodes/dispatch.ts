@@ -17,8 +17,9 @@ export function dispatch(
   const { actor, kind } = event;
   if (kind === EventKind.fault) {
     world.lastFaultAt = world.now;
-    world.lastFault = event.payload as FaultAction;
-    const done = world.config.performFault(world, event.payload as FaultAction);
+    const action = (world.lastFault = event.payload as FaultAction);
+    const done = world.config.performFault(world, action);
+    world.struck = { action, done, before: world.struck };
     world.observer?.onFault?.(done);
     return;
   }

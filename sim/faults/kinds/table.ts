@@ -85,8 +85,13 @@ export function performFault(world: World, action: FaultAction): FaultAction {
 /** What a fault did, as a sentence; null when it changed nothing. `nodes` is how many there are. */
 export function faultText(done: FaultAction, nodes: number): string | null {
   const fault = done as Fault;
-  if ('skipped' in done || ('nodes' in fault && fault.nodes.length === 0)) return null;
-  return rowOf(fault.kind)?.text(fault, nodes) ?? null;
+  return isMiss(done) ? null : (rowOf(fault.kind)?.text(fault, nodes) ?? null);
+}
+
+/** Whether a performed fault hit nothing, such as a crash of `{leader}` while no node leads. */
+export function isMiss(done: FaultAction): boolean {
+  const fault = done as Fault;
+  return 'skipped' in done || ('nodes' in fault && fault.nodes.length === 0);
 }
 
 /**

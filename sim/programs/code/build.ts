@@ -1,5 +1,5 @@
 /** What all calls of esbuild have in common. */
-import type { BuildFailure, BuildOptions, Message } from 'esbuild';
+import { buildSync, stop, type BuildFailure, type BuildOptions, type Message } from 'esbuild';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -18,6 +18,26 @@ export interface Text {
 export const observePath = fileURLToPath(
   new URL(`../observe.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url),
 );
+
+let isBuilding = false;
+
+/** `buildSync` for calls within a program's turn, which the limit on a turn's time may cut off. */
+export const build: typeof buildSync = (options) => {
+  isBuilding = true;
+  try {
+    return buildSync(options);
+  } finally {
+    isBuilding = false;
+  }
+};
+
+/** Whether a build was cut off. esbuild would give its answer to the next call, so it is reset. */
+export function abandonBuild(): boolean {
+  if (!isBuilding) return false;
+  isBuilding = false;
+  void stop();
+  return true;
+}
 
 export const optionsIn = (root: string) =>
   ({

@@ -1,8 +1,8 @@
 /** TypeScript and ES modules as CommonJS, file by file. */
-import { buildSync, type BuildOptions } from 'esbuild';
+import type { BuildOptions } from 'esbuild';
 import { readFileSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { errorsOf, optionsIn, refusalOf, toRun, withInterop, type Text } from './build.ts';
+import { build, errorsOf, optionsIn, refusalOf, toRun, withInterop, type Text } from './build.ts';
 import { withMetadata } from './decorators.ts';
 
 /** Files with `await` at their top cannot be converted: they are missing from the answer. */
@@ -34,7 +34,7 @@ function fill(
 ): void {
   if (paths.length === 0) return;
   try {
-    const { outputFiles } = buildSync({
+    const { outputFiles } = build({
       ...inputs(paths),
       ...optionsIn(root),
       ...toRun,

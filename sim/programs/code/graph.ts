@@ -1,7 +1,7 @@
 /** Which files a file imports, as far as its text says it. */
-import { buildSync, type Message } from 'esbuild';
+import type { Message } from 'esbuild';
 import { dirname, resolve } from 'node:path';
-import { errorsOf, observePath, optionsIn, refusalOf } from './build.ts';
+import { build, errorsOf, observePath, optionsIn, refusalOf } from './build.ts';
 import { packageOf, type Folders } from './located.ts';
 
 export interface Listed {
@@ -29,7 +29,7 @@ const following = {
 export function graphOf(file: string, folders: Folders, external: readonly string[]): Graph {
   const [root] = folders;
   try {
-    const { metafile, outputFiles } = buildSync({
+    const { metafile, outputFiles } = build({
       ...optionsIn(root),
       ...following,
       entryPoints: [file],
@@ -79,7 +79,7 @@ const endings = ['.js', '.mjs', '.cjs', '.jsx', '.ts', '.mts', '.cts', '.tsx', '
 /** What `import` of that name means in a file; null: nothing. */
 export function importedPath(name: string, from: string, root: string): string | null {
   try {
-    const { metafile } = buildSync({
+    const { metafile } = build({
       ...optionsIn(root),
       ...following,
       stdin: { contents: `import(${JSON.stringify(name)})`, resolveDir: dirname(from) },

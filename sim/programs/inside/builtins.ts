@@ -35,6 +35,7 @@ export function createBuiltins(it: Running): Builtins {
     main: undefined,
     isLoadingPackage: false,
     refused: null,
+    refusedInUse: null,
     patches: new Map(),
     changes: 0,
     releases: [],

@@ -1,4 +1,4 @@
-/** What one life of a program may use; docs/programs.md states the same. See also `../heap.ts`. */
+/** What one life of a program may use; docs/programs.md states the same. See also `../limits/`. */
 const MB = 1024 * 1024;
 
 export const limits = {

@@ -15,8 +15,10 @@ export function refusal(sentence: string): Error {
   return quietRefusal(sentence);
 }
 
-/** If this error ends the process, the run is inconclusive. */
+/** The run is inconclusive, unless a package that is loading catches this error. */
 export function quietRefusal(sentence: string): Error {
-  running().own.refused = sentence;
+  const { own } = running();
+  own.refused = sentence;
+  if (!own.isLoadingPackage) own.refusedInUse ??= sentence;
   return new Error(sentence);
 }

@@ -143,6 +143,8 @@ export interface Builtins {
   isLoadingPackage: boolean;
   /** The message of the last call that the simulation refused. */
   refused: string | null;
+  /** The first one outside the loading of a package, where refusals only detect features. */
+  refusedInUse: string | null;
   /** What it has put on modules of Node, and how often it changed anything that is overlaid. */
   readonly patches: Map<object, Record<PropertyKey, unknown>>;
   changes: number;

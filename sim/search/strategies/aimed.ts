@@ -4,6 +4,7 @@
  * meets: between a request and its answer, inside a handshake, between two writes, just before a
  * timer. Every kind of event gets about the same share, so heartbeats do not crowd out what happens
  * once. After a fault all kinds count as new, which aims the next fault at the recovery.
+ * The moment at which a `sometimes` rule becomes true gets a fault in every other run.
  */
 import { EventKind, mix, mixString, payloadType, takeSteps } from '../../engine/index.ts';
 import type { PendingEvent, World } from '../../engine/index.ts';
@@ -21,31 +22,33 @@ import {
 } from '../../faults/index.ts';
 import type { Draw, FaultName, TimedFault } from '../../faults/index.ts';
 import { UnderSearch } from '../arm.ts';
-import { runUntil, SLICE, timedArm, type Setting } from './timed.ts';
+import { inOrder, overtime, runUntil, SLICE, timedArm, type Setting } from './timed.ts';
 
 export const aimed = timedArm(
   'aimed',
   'faults just before and after events (Schism), after Alagappan et al., PACE, OSDI 2016',
-  function* ({ context, setting, worldSeed, draw, watch }) {
-    const aimer = new Aimer(setting, draw);
+  function* ({ context, setting, worldSeed, draw, watch, faults }) {
+    const aimer = new Aimer(setting, draw, faults);
     const requests = setting.drawRequests(aimer.windowUs, draw);
+    faults.push(...requests);
     const full = setting.durationUs;
     const world = context.withTimeline(worldSeed, { faults: requests, durationUs: full });
     const own = world.director;
     world.director = new UnderSearch(own);
     watch?.(world);
     while (world.counters.events < setting.maxEvents && aimer.aim(world)) yield;
-    const { faults } = aimer;
     world.director = own;
-    if (faults.length > 0) {
+    if (aimer.hasStruck) {
       // From here on the run knows that no more faults will come, as a timeline would tell it.
       const rest = new Timeline([]);
       rest.begin(world);
       world.director = new UnderSearch(own).replacedBy(rest);
     }
     yield* runUntil(world, aimer.endUs(), setting.maxEvents);
-    const all = [...requests, ...faults].toSorted((a, b) => a.atUs - b.atUs);
-    const timeline = { faults: all, durationUs: full };
+    const timeline = {
+      faults: inOrder(faults),
+      durationUs: yield* overtime(world, full, setting.maxEvents),
+    };
     return {
       events: world.counters.events,
       violation: world.violation,
@@ -64,7 +67,8 @@ const ODDS = [3, 6, 12, 24];
 const LATE_SHARE = 0.95;
 
 class Aimer {
-  readonly faults: TimedFault[] = [];
+  hasStruck = false;
+  private readonly faults: TimedFault[];
   /** All faults are over by then. */
   readonly windowUs: number;
   private readonly setting: Setting;
@@ -82,8 +86,11 @@ class Aimer {
   private readonly seen = new Map<number, number>();
   /** The last event, with its kind of moment; null once that moment was considered. */
   private last: { readonly event: PendingEvent; readonly kind: number } | null = null;
+  /** How often `sometimes` rules have become true. */
+  private reached = 0;
 
-  constructor(setting: Setting, draw: Draw) {
+  constructor(setting: Setting, draw: Draw, faults: TimedFault[]) {
+    this.faults = faults;
     this.setting = setting;
     this.draw = draw;
     const all = Object.keys(setting.model) as FaultName[];
@@ -106,7 +113,7 @@ class Aimer {
   /** When the run ends. Most bugs show soon after their faults, so most runs end early. */
   endUs(): number {
     const { durationUs, needsEnd } = this.setting;
-    if (needsEnd || this.faults.length === 0 || this.draw(4) === 0) return durationUs;
+    if (needsEnd || !this.hasStruck || this.draw(4) === 0) return durationUs;
     return Math.min(durationUs, this.lastEndUs + Math.ceil(durationUs / 5));
   }
 
@@ -119,6 +126,7 @@ class Aimer {
     if (nextUs > now + 1 && now + 1 < this.windowUs) {
       const { last } = this;
       this.last = null;
+      if (last !== null && this.followRule(world, last.event)) return true;
       if (last !== null && this.consider(world, last.event, last.kind, now + 1)) return true;
       const isDue = this.isUnaimed && now < this.fromUs && this.fromUs < nextUs;
       if (isDue && this.fromUs < this.windowUs && this.strike(world, null, this.fromUs))
@@ -135,6 +143,15 @@ class Aimer {
       this.last = { event, kind: mix(mix(kind, 1 + counters.sent - sent), Number(isWriting)) };
     }
     return true;
+  }
+
+  /** Whether a fault was aimed at a `sometimes` rule that has just become true. */
+  private followRule(world: World, event: PendingEvent): boolean {
+    const before = this.reached;
+    this.reached = 0;
+    for (const { monitor } of world.watchers) this.reached += monitor.reached ?? 0;
+    if (this.reached === before || this.draw(2 + before) > 0) return false;
+    return this.strike(world, event, world.now + 1);
   }
 
   /** Whether a fault was aimed at this moment. */
@@ -190,6 +207,7 @@ class Aimer {
     );
     for (const entry of entries) scheduleTimed(world, entry);
     this.faults.push(...entries);
+    this.hasStruck ||= entries.length > 0;
     const endUs = atUs + (entries.some((one) => 'forUs' in one) || endsProcess(kind) ? forUs : 0);
     this.lastEndUs = Math.max(this.lastEndUs, endUs);
     return endUs;

@@ -1,9 +1,17 @@
 /** What the strategies `timelines` and `aimed` share: timed runs as long as the scenario says. */
-import { endingIn, isEventual, run, timed, type World } from '../../engine/index.ts';
-import { LEAST_HANG_US, OPERATIONS_END } from '../../engine/index.ts';
+import {
+  endingIn,
+  isEventual,
+  judgeStop,
+  run,
+  takeSteps,
+  timed,
+  type World,
+} from '../../engine/index.ts';
+import { LEAST_HANG_US, OPERATIONS_END, type PendingEvent } from '../../engine/index.ts';
 import type { Draw, FaultModel, FaultName, TimedFault } from '../../faults/index.ts';
 import { pick } from '../../faults/index.ts';
-import type { Arm, Played, SearchContext, Watch } from '../arm.ts';
+import { runsOfErrors, type Arm, type Played, type SearchContext, type Watch } from '../arm.ts';
 import { isLeaderless } from '../bounds.ts';
 import { Chance } from '../chance.ts';
 
@@ -25,6 +33,8 @@ export interface TimedRun {
   readonly worldSeed: string;
   readonly draw: Draw;
   readonly watch: Watch | undefined;
+  /** The faults of the run: the strategy adds each when it draws it. */
+  readonly faults: TimedFault[];
 }
 
 /** Events between two chances to abandon a run. */
@@ -44,15 +54,25 @@ export function timedArm(
     source,
     begin(context) {
       const setting = settingOf(context);
-      const inSlices = (number: number, watch?: Watch) => {
+      const inSlices = function* (number: number, watch?: Watch) {
         const chance = new Chance(context.seedOf(number));
         const draw = (bound: number) => chance.below(bound);
-        return play({ context, setting, worldSeed: context.timedSeedOf(number), draw, watch });
+        const [worldSeed, faults] = [context.timedSeedOf(number), [] as TimedFault[]];
+        try {
+          return yield* play({ context, setting, worldSeed, draw, watch, faults });
+        } catch (error) {
+          const timeline = { faults: inOrder(faults), durationUs: setting.durationUs };
+          if (error instanceof Error) runsOfErrors.set(error, { worldSeed, timeline });
+          throw error;
+        }
       };
       return { inSlices, run: (number, watch) => drain(inSlices(number, watch)) };
     },
   };
 }
+
+export const inOrder = (faults: readonly TimedFault[]): TimedFault[] =>
+  faults.toSorted((a, b) => a.atUs - b.atUs);
 
 function drain<Result>(slices: Generator<void, Result, void>): Result {
   for (;;) {
@@ -67,6 +87,37 @@ export function* runUntil(world: World, untilUs: number, maxEvents: number): Gen
     if (run(world, { untilUs, maxEvents: Math.min(left, SLICE) }).reason !== 'events') return;
     yield;
   }
+}
+
+/**
+ * Lets a run that is over go on for as long as a monitor waits for the same thing, such as a call
+ * that may hang. Returns the duration with which a timeline repeats the run.
+ */
+export function* overtime(
+  world: World,
+  durationUs: number,
+  maxEvents: number,
+): Generator<void, number> {
+  const waiting = world.watchers.filter(({ monitor }) => monitor.overtimeUntil !== undefined);
+  const wanted = () =>
+    Math.max(0, ...waiting.map(({ monitor }) => monitor.overtimeUntil?.(world) ?? 0));
+  const untilUs = world.violation === null ? wanted() : 0;
+  if (untilUs <= world.now) return durationUs;
+  const isWaiting = () => world.violation === null && wanted() === untilUs;
+  const hasNext = () =>
+    isWaiting() && world.nextTime() <= untilUs && world.counters.events < maxEvents;
+  while (hasNext()) {
+    const last = world.counters.events + SLICE;
+    takeSteps(world.protocol, () => {
+      world.perform(world.next() as PendingEvent);
+      return world.counters.events < last && hasNext();
+    });
+    yield;
+  }
+  const longerUs = Math.max(durationUs, 1000 * Math.ceil(untilUs / 1000));
+  if (isWaiting()) yield* runUntil(world, longerUs, maxEvents);
+  else judgeStop(world);
+  return longerUs;
 }
 
 const settings = new WeakMap<SearchContext, Setting>();

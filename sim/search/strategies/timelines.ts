@@ -1,6 +1,6 @@
 /** Timed runs with one to five faults at random times, drawn before the run begins. */
 import { drawTimeline, FAULTY_SHARE } from '../../faults/index.ts';
-import { runUntil, timedArm } from './timed.ts';
+import { inOrder, overtime, runUntil, timedArm } from './timed.ts';
 
 /** Three runs of four have their faults within this share of the usual time, and cost less. */
 const QUICK = 0.3;
@@ -8,19 +8,20 @@ const QUICK = 0.3;
 export const timelines = timedArm(
   'timelines',
   'random fault timelines; Groce et al., Swarm testing, ISSTA 2012',
-  function* ({ context, setting, worldSeed, draw, watch }) {
+  function* ({ context, setting, worldSeed, draw, watch, faults: drawn }) {
     const { model, nodes, needsEnd, maxEvents } = setting;
     const share = Object.keys(model).length > 0 && draw(4) > 0 ? QUICK : 1;
     const withinUs = setting.durationUs * FAULTY_SHARE * share;
-    const faults = [
+    drawn.push(
       ...drawTimeline(model, nodes, withinUs, draw),
       ...setting.drawRequests(withinUs, draw),
-    ].toSorted((a, b) => a.atUs - b.atUs);
+    );
+    const faults = inOrder(drawn);
     const durationUs = Math.ceil(setting.durationUs * (needsEnd ? 1 : share));
-    const timeline = { faults, durationUs };
-    const world = context.withTimeline(worldSeed, timeline);
+    const world = context.withTimeline(worldSeed, { faults, durationUs });
     watch?.(world);
     yield* runUntil(world, durationUs, maxEvents);
+    const timeline = { faults, durationUs: yield* overtime(world, durationUs, maxEvents) };
     return {
       events: world.counters.events,
       violation: world.violation,

@@ -1,4 +1,5 @@
 /** A trace for other eyes: text, JSON lines, a Mermaid diagram, a summary. */
+import { exactJson } from '../../engine/index.ts';
 import { explain } from '../explain.ts';
 import { identityOf, labelOf, nameOf, type Trace, type TraceEvent } from '../format.ts';
 import type { TraceFooter, TraceHeader } from '../format.ts';
@@ -17,7 +18,7 @@ export function traceJsonLines({ header, start, events, footer }: Trace): string
     values.push({ event: { identity: identityOf(event), label: labelOf(event), ...event } });
   }
   if (footer !== null) values.push({ footer });
-  return values.map((value) => `${JSON.stringify(value)}\n`).join('');
+  return values.map((value) => `${exactJson(value)}\n`).join('');
 }
 
 /** What a Mermaid diagram shows at most; more is no picture any more. */

@@ -1,5 +1,5 @@
 /** The one filter box: `node:n3 type:AppendEntries term>2 kind:drop "text" /re/`. */
-import { kindNames } from '../../engine/index.ts';
+import { exactText, kindNames } from '../../engine/index.ts';
 import { consequences, labelOf, nameOf } from '../../trace/index.ts';
 import { Flag } from './packed/columns.ts';
 import type { Store } from './store.ts';
@@ -108,8 +108,7 @@ function parseComparison(name: string, operator: string, value: string): Test | 
   return (store, index) => {
     const actual = fieldOf(store, index, name);
     if (actual === undefined) return false;
-    if (wanted === null)
-      return (typeof actual === 'string' ? actual : JSON.stringify(actual)) === value;
+    if (wanted === null) return (typeof actual === 'string' ? actual : exactText(actual)) === value;
     const number = Number(actual);
     switch (operator) {
       case '>':

@@ -1,4 +1,5 @@
 /** "Run until": `n3.role = leader`, `commitIndex >= 5`, `violation`, `fault`, `leader`. */
+import { exactText } from '../../engine/index.ts';
 import type { TracedNode } from '../../trace/index.ts';
 import { isFields, projectionOf, valueAt } from './project.ts';
 import type { States } from './states.ts';
@@ -63,7 +64,7 @@ function fieldOf({ panel }: Store, node: TracedNode, path: string): unknown {
 
 function compares(actual: unknown, operator: string, wanted: string): boolean {
   if (actual === undefined) return false;
-  const text = typeof actual === 'string' ? actual : JSON.stringify(actual);
+  const text = typeof actual === 'string' ? actual : exactText(actual);
   if (operator === '=') return text === wanted;
   if (operator === '!=') return text !== wanted;
   const [a, b] = [Number(actual), Number(wanted)];

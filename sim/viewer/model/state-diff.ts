@@ -1,4 +1,5 @@
 /** What one event changed, path by path, and the tree of a node's state with the changes marked. */
+import { exactText } from '../../engine/index.ts';
 import { differences, pathText, type ClusterState } from '../../trace/index.ts';
 import { isFields } from './project.ts';
 import type { States } from './states.ts';
@@ -67,7 +68,7 @@ export function treeOf(value: unknown, changed: ReadonlySet<string>): TreeLine[]
       const isChanged = [...changed].some(
         (one) => one === text || one.startsWith(`${text}.`) || one.startsWith(`${text}[`),
       );
-      const json = JSON.stringify(item) ?? 'undefined';
+      const json = exactText(item) ?? 'undefined';
       const isLeaf = typeof item !== 'object' || item === null || json.length <= WIDTH;
       const value = isLeaf ? json : '';
       lines.push({ path: own, depth, name: String(key), value, isChanged });

@@ -1,4 +1,5 @@
 /** A column of a packed block: every different value once, and who has which. */
+import { exactText } from '../../../engine/index.ts';
 
 /** `refs` has one number per event: see `Dictionary.add`. */
 export interface Column {
@@ -19,7 +20,7 @@ export class Dictionary {
 
   private refOf(value: unknown): number {
     // Numbers counted from the end stay small, and a compressor likes that.
-    const key = JSON.stringify(value);
+    const key = exactText(value);
     const id = this.known.get(key);
     if (id !== undefined) return this.values.length - id + 1;
     this.known.set(key, this.values.length);

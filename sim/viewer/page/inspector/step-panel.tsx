@@ -1,4 +1,5 @@
 /** The event at the cursor: what it is, what it changed, where it came from, what it led to. */
+import { exactJson, exactText } from '../../../engine/index.ts';
 import { milliseconds, ruleText, type TraceEvent } from '../../../trace/index.ts';
 import { sentBy } from '../../model/arrows.ts';
 import { Changes } from './changes.tsx';
@@ -34,13 +35,13 @@ export function StepPanel({ side }: { side: Side }) {
       {logs.map(({ node, event: log }, i) => (
         <p key={i}>
           {node < 0 ? 'The network' : side.nameOf(node)} logs <code>{log.event}</code>{' '}
-          <span class="quiet">{log.context === undefined ? '' : JSON.stringify(log.context)}</span>
+          <span class="quiet">{log.context === undefined ? '' : exactText(log.context)}</span>
         </p>
       ))}
       {payload !== undefined && payload !== null && (
         <>
           <h3>What it carries, {JSON.stringify(payload).length} bytes as JSON</h3>
-          <pre tabIndex={0}>{JSON.stringify(payload, null, 1)}</pre>
+          <pre tabIndex={0}>{exactJson(payload, 1)}</pre>
         </>
       )}
     </div>

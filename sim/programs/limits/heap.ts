@@ -20,12 +20,12 @@ let usedThen = 0;
 /** What was left by the last collection that found room. */
 let alive = 0;
 
-function used(): number {
+export function used(): number {
   const { used_heap_size: objects, external_memory: buffers } = getHeapStatistics();
   return objects + buffers;
 }
 
-function usedAfterCollecting(): number {
+export function usedAfterCollecting(): number {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
   // Buffers are counted as free only by the collection after the one that found them unused.
