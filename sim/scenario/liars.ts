@@ -1,4 +1,4 @@
-/** Who lies in a scenario: nodes that it names, and f more that are drawn from the run's seed. */
+/** The Byzantine nodes of a scenario: those that it names, and others drawn up to f in all. */
 import type { TimelineEntryConfig } from './schema/faults.ts';
 import type { Located, Path } from './check/issues.ts';
 import { plainNodeProblem } from './schema/nodes.ts';

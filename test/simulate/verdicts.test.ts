@@ -5,6 +5,9 @@ import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { search, simulate } from '../../sim/index.ts';
 import type { Programs } from '../../sim/programs/index.ts';
+import { timed, World } from '../../sim/engine/index.ts';
+import { catalogue } from '../../sim/registry/index.ts';
+import { subjectOf } from '../../sim/run/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();
@@ -41,6 +44,15 @@ test('a search is inconclusive by the same rule', async () => {
   const path = raft('network_assumptions: { byzantine: true }');
   expect(await cli(['search', path, '--runs', '8'])).toMatchObject({ code: 3 });
   await expect(search(path, { runs: 8 })).rejects.toThrow('none misbehaved');
+});
+
+test('a named Byzantine node counts toward f', () => {
+  const text = `name: a\nprotocol: pbft\ncluster_config: { nodes: 4 }
+network_assumptions: { byzantine: true }\nschedule: [{ byzantine: n2 }]`;
+  for (let seed = 1; seed <= 8; seed++) {
+    const { world } = subjectOf(text, 'a.yaml', catalogue).prepare(String(seed));
+    expect(new World(world, timed).correctNodes).toHaveLength(3);
+  }
 });
 
 test('a standstill can be expected', async () => {

@@ -28,6 +28,8 @@ export interface LiarsConfig {
   readonly named: readonly string[];
   /** So many are drawn from the run's seed. */
   readonly drawn: number;
+  /** Drawn nodes come on top of the named ones. Otherwise they fill up to `drawn` nodes. */
+  readonly isBeyondTolerance?: boolean;
   readonly own: OwnLies | null;
 }
 
@@ -79,12 +81,14 @@ export class Liars implements Adversary {
   }
 
   begin(world: World): void {
-    const { named, drawn } = this.config;
-    // Drawn from all nodes: whoever is named beside them changes nothing.
+    const { named, drawn, isBeyondTolerance = false } = this.config;
+    // The draws do not depend on the names, so naming a drawn node changes nothing.
     const stream = hashPlain(world.draws.streams.faults, 'liars');
     const draw = (bound: number) => world.draws.draw(stream, 0, bound);
-    for (const node of shuffled(world.nodes.length, draw).slice(0, drawn)) this.mark(node);
     for (const id of named) this.mark(world.nodeIds.indexOf(id));
+    for (const node of shuffled(world.nodes.length, draw).slice(0, drawn)) {
+      if (isBeyondTolerance || this.members.length < drawn) this.mark(node);
+    }
   }
 
   isByzantine(node: number): boolean {

@@ -83,7 +83,11 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       performFault,
       director,
       adversary: mayLie(scenario.network_assumptions)
-        ? makeLiars({ ...liarsIn(scenario), own: entry.lies ?? null })
+        ? makeLiars({
+            ...liarsIn(scenario),
+            isBeyondTolerance: scenario.beyond_tolerance,
+            own: entry.lies ?? null,
+          })
         : null,
       initialDurable: initialOf(scenario, entry, protocolOptions),
       careful,
