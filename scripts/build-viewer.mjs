@@ -22,7 +22,7 @@ const withoutNode = {
   name: 'without-node',
   enforce: 'pre',
   resolveId(id) {
-    if (id.endsWith('/programs/index.ts')) return '\0programs';
+    if (/\/(?:programs\/index|maelstrom\/entry)\.ts$/.test(id)) return '\0programs';
     return id.startsWith('node:') ? `\0none:${id}` : null;
   },
   async load(id) {

@@ -7,7 +7,7 @@ import { build } from 'esbuild';
 const root = join(import.meta.dirname, '..');
 
 /** Commands that never start quickly, and the runtime of programs: the bundle does without. */
-const elsewhere = /(?:command|programs\/index)\.ts$/;
+const elsewhere = /(?:command|programs\/index|maelstrom\/entry)\.ts$/;
 const needed = /\W(?:run|validate|search|replay|explain|shrink|trace)$/;
 
 /** zod would compile a checker for each schema, which does not pay for a few files. */

@@ -11,6 +11,7 @@ import { registerDoctor } from './doctor/index.ts';
 import { registerExplain } from './explain/index.ts';
 import { registerInit } from './init/index.ts';
 import { registerList } from './list/index.ts';
+import { registerMaelstrom } from './maelstrom/index.ts';
 import { registerMutants } from './mutants/index.ts';
 import { registerReplay } from './replay/index.ts';
 import { registerRun } from './run/index.ts';
@@ -61,6 +62,7 @@ export function createProgram(io: Io): Command {
   registerTrace(program, io);
   registerValidate(program, io);
   registerCheck(program, io);
+  registerMaelstrom(program, io);
   registerMutants(program, io);
   registerAdvise(program, io);
   registerDoctor(program, io);

@@ -66,7 +66,7 @@ function namesNoCode(argument: string): boolean {
   const text = isScenario ? fs.readFileSync(argument, 'latin1') : scenarioInTrace(argument);
   if (text === null) return false;
   const said = text.replaceAll(/^#.*/gm, '');
-  return ['./', '\\', '\0', 'program'].every((sign) => !said.includes(sign));
+  return ['./', '\\', '\0', 'program', 'maelstrom'].every((sign) => !said.includes(sign));
 }
 
 /** The header of a trace (docs/trace-format.md) from its scenario's text on; null: no trace. */

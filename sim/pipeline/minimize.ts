@@ -5,6 +5,7 @@ import type { Jobs } from '../threads/index.ts';
 import { needsTime, shrinkRequestOf, type Failure } from './failure.ts';
 import { shrinkMachine } from './machine/shrink.ts';
 import { shrinkInThreads, shrinkUntil, type InThreads } from './shrink-threads.ts';
+import { shrinkRequests } from './maelstrom/shrink.ts';
 import { shrinkTimeline, type TimelineShrink } from './shrink-timeline.ts';
 import { asStandstill } from './standstill.ts';
 import { hasPrograms } from './target.ts';
@@ -71,7 +72,7 @@ function* minimizing(given: Failure, options: MinimizeOptions): Work<Minimized> 
   const model = faultModelOf(subject.scenario);
   const limits = { budget: options.budget ?? TIMELINE_BUDGET[kind], isOver: () => isOver(options) };
   const found = yield* shrinkMachine(given, limits, timeline === undefined);
-  const timed = yield* shrinkTimed(found, limits);
+  const timed = yield* shrinkPlanned(found, limits);
   // To remove an event is to let its node fall behind, and that is a pause. Under a fault model the
   // report would name such pauses as if the bug needed them.
   if (timed !== null && (model !== null || isOver(options) || needsTime(found))) return timed;
@@ -80,6 +81,16 @@ function* minimizing(given: Failure, options: MinimizeOptions): Work<Minimized> 
   const before = found.steps.length;
   const replays = byEvents.shrunk.replays + (timed?.shrunk.replays ?? 0);
   return { ...byEvents, shrunk: { ...byEvents.shrunk, before, replays } };
+}
+
+/** Where requests are planned, they go first: they are what makes a run long. */
+function* shrinkPlanned(found: Failure, limits: TimelineShrink) {
+  const fewer = yield* shrinkRequests(found, limits);
+  const timed = yield* shrinkTimed(fewer?.failure ?? found, limits);
+  if (fewer === null || timed === null) return timed;
+  const { shrunk } = timed;
+  const isMinimal = shrunk.isMinimal && fewer.isMinimal;
+  return { ...timed, shrunk: { ...shrunk, isMinimal, replays: shrunk.replays + fewer.replays } };
 }
 
 /** Fewer faults may need less of the machine, and a milder machine fewer faults. */

@@ -5,6 +5,7 @@ import { familyOf, type TimedFault } from '../faults/index.ts';
 import { discard, isFolder, openOutput, UsageError, writeWhole, type Style } from '../io/index.ts';
 import { RunError } from '../io/index.ts';
 import { packageVersion } from '../package/index.ts';
+import { plannedOperations } from '../maelstrom/index.ts';
 import { movedText } from '../registry/index.ts';
 import { retold, writePageBeside, type KeptPaths, type Reported } from '../report/index.ts';
 import { mayViolate, type Subject } from '../run/index.ts';
@@ -104,6 +105,11 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
     faults: timeline && {
       before: countFaults((found?.timeline ?? timeline).faults),
       after: countFaults(timeline.faults),
+    },
+    requests: expecting.scenario.maelstrom && {
+      before: plannedOperations(expecting.scenario.maelstrom, seed).length,
+      after: plannedOperations(subject.scenario.maelstrom ?? expecting.scenario.maelstrom, seed)
+        .length,
     },
     endsFaultFree: failure.faultFree !== undefined,
     lengths,

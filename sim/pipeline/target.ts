@@ -2,7 +2,7 @@
 import { isEventual, nodeName, type Invariant } from '../engine/index.ts';
 import { recorderOf } from '../history/index.ts';
 import { shownState, tallyRun, wantsViolation, type Subject } from '../run/index.ts';
-import { faultModelOf, mayLie, PROGRAMS } from '../scenario/index.ts';
+import { drawnTimeline, faultModelOf, mayLie, PROGRAMS } from '../scenario/index.ts';
 import {
   defaultPortfolio,
   defaultProbes,
@@ -29,7 +29,10 @@ export interface Target {
 
 /** The search that every entry point runs for this target. */
 export function searchFor({ subject, seed, strategy, hasConsecutiveSeeds }: Target): Search {
-  const portfolio = portfolioNamed(strategy ?? defaultPortfolio.name);
+  // The nemesis of a Maelstrom test decides when faults happen.
+  const isNemesis =
+    subject.scenario.maelstrom && (strategy ?? defaultPortfolio.name) === defaultPortfolio.name;
+  const portfolio = portfolioNamed(isNemesis ? 'timelines' : (strategy ?? defaultPortfolio.name));
   const runSeedOf = hasConsecutiveSeeds ? (run: number) => Number(seed) + run : drawnRunSeeds(seed);
   return { ...searchOf(subject, { seed, portfolio }), runSeedOf };
 }
@@ -62,6 +65,9 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   const suited = {
     ...(faults && { faults }),
     timed: { durationUs: scenario.duration, maxEvents: scenario.max_events },
+    ...(scenario.maelstrom && {
+      faultsOf: (worldSeed: string) => drawnTimeline({ ...scenario, drawsFaults: true }, worldSeed),
+    }),
     ...(about.leansOnClocks ? patience(subject) : {}),
     ...(about.assumesSynchrony ? synchrony : {}),
   };

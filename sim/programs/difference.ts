@@ -37,6 +37,8 @@ function occasion(input: Input): string {
     case 'part':
     case 'datagram':
       return `when ${input.from} sends to it`;
+    case 'stdin':
+      return 'when it reads its input';
     case 'synced':
       return 'when its disk has written';
     case 'signal':
@@ -90,12 +92,14 @@ function differentActs([first, second]: readonly [Act | undefined, Act | undefin
 /** What is said in a part or a datagram; undefined: it is neither. */
 function textOf(act: Act | undefined): string | undefined {
   if (act?.kind === 'datagram') return act.datagram.data;
+  if (act?.kind === 'stdout') return act.text;
   if (act?.kind !== 'part') return undefined;
   return act.message.items.map((item) => (typeof item === 'string' ? item : '')).join('');
 }
 
 function actName(act: Act | undefined): string {
   if (act === undefined) return 'did nothing more';
+  if (act.kind === 'stdout') return 'wrote to its standard output';
   if (act.kind === 'disk') return `wrote ${act.image.size} files to its disk`;
   if (act.kind === 'datagram') return `sent ${act.to} a datagram to port ${act.datagram.port}`;
   return `sent ${act.to} ${act.message.type} on connection ${act.message.stream.key}`;

@@ -28,6 +28,8 @@ export interface Cluster {
   readonly histories: Invariant;
   /** The ids of the invariants that the scenario names. */
   readonly named?: readonly string[];
+  /** Makes the nodes out of one seat for each program, in place of `count`. */
+  readonly arrange?: (seats: readonly Seat[]) => Seat[];
 }
 
 interface Runnable {
@@ -101,6 +103,10 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     for (const id of ids) {
       seats.push({ id, program, versions, restartMs, env: config.env, args, hosts });
     }
+  }
+  if (cluster.arrange !== undefined) {
+    const arranged = cluster.arrange(seats.splice(0));
+    seats.push(...arranged.map((seat) => ({ ...seat, hosts: hostsOf(arranged) })));
   }
   const protocol = programsProtocol(seats);
   const isJudged = seats.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);

@@ -18,6 +18,7 @@ export type Input =
   | { readonly kind: 'start' | 'wake' | 'synced' | 'hang up' }
   | { readonly kind: 'part'; readonly from: NodeId; readonly part: Part }
   | { readonly kind: 'datagram'; readonly from: NodeId; readonly datagram: Datagram }
+  | { readonly kind: 'stdin'; readonly text: string }
   | { readonly kind: 'signal'; readonly name: string };
 
 /** When it happened, by the two clocks of the node. */
@@ -39,6 +40,7 @@ interface PartMessage {
 export type Act =
   | { readonly kind: 'part'; readonly to: NodeId; readonly message: PartMessage }
   | { readonly kind: 'datagram'; readonly to: NodeId; readonly datagram: Datagram }
+  | { readonly kind: 'stdout'; readonly text: string }
   | { readonly kind: 'disk'; readonly image: DiskImage; readonly waits: boolean };
 
 /** What a program did in one turn. */
@@ -75,6 +77,9 @@ export class Deeds implements World {
   }
   print(_stream: string, text: string): void {
     this.said.push(text);
+  }
+  pipe(text: string): void {
+    this.acts.push({ kind: 'stdout', text });
   }
   ended(end: End): void {
     this.end = end;

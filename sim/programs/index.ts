@@ -6,7 +6,7 @@ export type { DiskImage } from './disk-image.ts';
 export { programsEntry, type Cluster } from './entry.ts';
 export { inspectPrograms } from './inspect.ts';
 export type { Programs, Rule, Rules, RuleTime, Shown, TimedRule, TimedRules } from './judges.ts';
-export type { ProgramState } from './protocol.ts';
+export { writeToInput, type ProgramState, type Seat } from './protocol.ts';
 export {
   alonePackages,
   EVERY_PACKAGE,

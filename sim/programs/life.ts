@@ -3,6 +3,7 @@
  * cache of it: whoever goes on from a place where no program stands starts one and gives it the
  * same again, for a program that runs cannot be copied.
  */
+import type { Readable } from 'node:stream';
 import { isDeepStrictEqual } from 'node:util';
 import { EndlessError, finish, hashPlain, mix, mixNumber } from '../engine/index.ts';
 import type { Forkable, OpenStream, Plain } from '../engine/index.ts';
@@ -218,6 +219,7 @@ function play({ realm, memory }: Origin, it: Instance, input: Input, moment: Mom
 function give({ doors }: Realm, it: Instance, input: Input): void {
   if (input.kind === 'part') doors.receive(input.from, input.part);
   else if (input.kind === 'datagram') doors.receiveDatagram(input.from, input.datagram);
+  else if (input.kind === 'stdin') (it.own.process['stdin'] as Readable).push(input.text);
   else if (input.kind === 'signal') it.signal(input.name);
   else if (input.kind === 'synced') it.synced();
   else if (input.kind === 'start') it.start();

@@ -36,6 +36,8 @@ export interface Seat {
   readonly env: Readonly<Record<string, string>>;
   readonly args: readonly string[];
   readonly hosts: Hosts;
+  /** Reads its standard output; left out: that is logged. */
+  pipe?(this: void, state: ProgramState, text: string, effects: Effects<AnyMessage, string>): void;
 }
 
 /** A node's state; what the program itself holds, nobody can look at. */
@@ -170,16 +172,17 @@ function begin(
     Math.min(effects.version ?? 0, versions.length - 1)
   ] as Ready;
   const seed = effects.choose(0x1_0000_0000);
-  return Life.begin(realm, memory, {
-    ...ready,
-    id,
-    env,
-    args,
-    hosts,
-    seed,
-    harsh,
-    disk: settled(disk),
-  });
+  const birth = { ...ready, id, env, args, hosts, seed, harsh, disk: settled(disk) };
+  const life = Life.begin(realm, memory, { ...birth, isPiped: seat.pipe !== undefined });
+  pipes.set(life.id, seat.pipe);
+  return life;
+}
+
+/** By the id of a life: a state holds only data. */
+const pipes = new WeakMap<object, Seat['pipe']>();
+
+export function writeToInput(state: ProgramState, text: string, effects: Actions): void {
+  take(state, { kind: 'stdin', text }, effects);
 }
 
 /** Messages have the names of what they say, and one handler takes them all. */
@@ -212,6 +215,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   const { acts, said, wakeAt, end, shown, notes, harsh, logs } = state.life.take(input, moment);
   for (const act of acts) {
     if (act.kind === 'part') effects.send(act.to, act.message);
+    else if (act.kind === 'stdout') pipes.get(state.life.id)?.(state, act.text, effects);
     else if (act.kind === 'datagram') {
       effects.send(act.to, { type: 'Datagram', datagram: act.datagram });
     } else {

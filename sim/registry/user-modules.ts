@@ -45,17 +45,11 @@ export function withEntry(catalogue: Catalogue, entry: ProtocolEntry): Catalogue
 
 /** Programs are bundled, and the rules about them loaded; the runtime is loaded only then. */
 async function withPrograms(
-  {
-    programs,
-    always,
-    eventually,
-    sometimes,
-    consistency_requirement: level,
-    invariants,
-  }: ProgramsSection,
+  section: ProgramsSection,
   folder: string,
   catalogue: Catalogue,
 ): Promise<Catalogue> {
+  const { programs, always, eventually, sometimes, consistency_requirement: level } = section;
   const failed = (why: string) => ({ ...catalogue, failures: new Map([[PROGRAMS, why]]) });
   const rules: Record<string, TimedRules> = {};
   for (const [name, module] of Object.entries({ always, eventually, sometimes })) {
@@ -72,9 +66,10 @@ async function withPrograms(
       (module) => module !== undefined,
     );
     return await withCluster(
-      { ...cluster, named: invariants },
+      { ...cluster, named: section.invariants },
       catalogue,
       modules.join(' and ') || undefined,
+      section.maelstrom,
     );
   } catch (error) {
     if (error instanceof Error && error.name === 'BundleError') {
@@ -92,9 +87,12 @@ export async function withCluster(
   cluster: Cluster,
   catalogue: Catalogue,
   rules = 'the rules',
+  maelstrom?: ProgramsSection['maelstrom'],
 ): Promise<Catalogue> {
   const { programsEntry } = await import('../programs/index.ts');
-  const entry = await programsEntry(cluster);
+  const entry = await (maelstrom === undefined
+    ? programsEntry(cluster)
+    : (await import('../maelstrom/entry.ts')).maelstromEntry(maelstrom, cluster));
   // Those of Raft name the program whose observation is wrong; the rules have no part in that.
   const invariants = entry.invariants.flatMap((one) =>
     one.id.startsWith('raft/') ? [one] : guardedInvariants(rules, [one]),
@@ -145,7 +143,8 @@ function filesIn(text: string): { path: string[]; value: string | string[] }[] {
     value === undefined ? [] : [{ path: [name], value }],
   );
   const isRelative = (value: string | string[]) => /^\.{1,2}\//.test(String(value));
-  return [...named, ...rules].filter(({ value }) => isRelative(value));
+  const bin = cluster.maelstrom && [{ path: ['maelstrom', 'bin'], value: cluster.maelstrom.bin }];
+  return [...(bin ?? named), ...rules].filter(({ value }) => isRelative(value));
 }
 
 async function loadEntry(

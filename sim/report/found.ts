@@ -21,6 +21,8 @@ export interface Reported {
   readonly shrunk: Shrunk | null;
   /** Set when the result is a timeline: its faults before and after the shrink. */
   readonly faults: { readonly before: number; readonly after: number } | undefined;
+  /** Of a Maelstrom test: its requests before and after the shrink. */
+  readonly requests?: { readonly before: number; readonly after: number } | undefined;
   /** After its steps all faults end and time passes. */
   readonly endsFaultFree: boolean;
   /** The lengths of all failures that were shrunk. */
@@ -111,13 +113,17 @@ function factsText({ invariant, facts }: Violation): string {
   return `${facts.map(({ text }) => `${text.replaceAll(/^/gm, '  ')}\n`).join('')}\n`;
 }
 
-function shrunkLine({ shrunk, faults, endsFaultFree }: Reported): string {
+function shrunkLine({ shrunk, faults, requests, endsFaultFree }: Reported): string {
   if (shrunk === null) return 'Not shrunk: the run could not be repeated from its events';
   const { before, steps, replays, isMinimal } = shrunk;
-  const events = `${before} → ${count(steps.length, 'event')}`;
+  const events = requests
+    ? `${requests.before} → ${count(requests.after, 'request')}`
+    : `${before} → ${count(steps.length, 'event')}`;
   const injected = faults && `${faults.before} → ${count(faults.after, 'fault')}`;
   // A hang may need no event at all, only time.
-  const what = injected ? injected + (steps.length === 0 ? '' : `, ${events}`) : events;
+  const what = injected
+    ? injected + (steps.length === 0 && !requests ? '' : `, ${events}`)
+    : events;
   const noStep = endsFaultFree ? 'it needs only time' : 'it is so in the first state';
   const none = faults ? 'it fails without any fault' : noStep;
   const each = faults ? 'each fault is needed' : 'each of them is needed';

@@ -27,6 +27,9 @@ export function doubtsOf(scenario: Scenario, tally: Readonly<Tally>): string[] {
 const operations: Check = (scenario, tally) => {
   const { workload, programs, duration, consistency_requirement: level } = scenario;
   if (scenario.expect === 'standstill') return [];
+  if (scenario.maelstrom !== undefined) {
+    return 'conclusive' in tally ? [] : Object.keys(countsOf(tally, 'inconclusive')).slice(0, 1);
+  }
   const outcomes = countsOf(tally, 'operation');
   if (programs !== undefined) {
     const isOpen = tally[`open programs/${level}`] === tally['runs'];

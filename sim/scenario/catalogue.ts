@@ -12,7 +12,9 @@ import type {
   Invariant,
   Mutant,
   NodeId,
+  WorldConfig,
 } from '../engine/index.ts';
+import type { Scenario } from './schema/scenario.ts';
 
 /** What default options are derived from. */
 export interface ClusterFacts {
@@ -122,6 +124,8 @@ export interface ProtocolEntry {
   readonly lies?: OwnLies;
   /** The names of its nodes, where they are not n1, n2, …: then there are exactly these. */
   readonly hosts?: readonly NodeId[];
+  /** Changes the world of a run, where the protocol has clients or a network of its own. */
+  configure?(world: WorldConfig, scenario: Scenario): WorldConfig;
   /** What a disk holds for a node that does not begin empty; absent: it always does. */
   initialDurable?(node: InitialNode, options: unknown): object;
 }

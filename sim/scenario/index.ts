@@ -52,3 +52,6 @@ export { PROGRAMS, programsIn, type ProgramsSection } from './with-programs.ts';
 export { editScenario, isWritten, type Edit } from './write/edit.ts';
 export { writeEntry } from './write/entry.ts';
 export { writeYaml } from './write/yaml.ts';
+export { CLIENT_TIMEOUT_US, RECOVERY_US, serversOf } from './maelstrom.ts';
+export { maelstromConfig, maelstromServices } from './schema/maelstrom.ts';
+export type { MaelstromConfig, MaelstromOperation } from './schema/maelstrom.ts';

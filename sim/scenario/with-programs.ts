@@ -1,6 +1,8 @@
 /** A scenario of ordinary programs says neither its protocol nor how many nodes it has. */
 import { z } from 'zod';
 import { takeAsMeant } from './check/as-meant.ts';
+import { withMaelstrom } from './maelstrom.ts';
+import { maelstromConfig } from './schema/maelstrom.ts';
 import { hostNames, programs as schema, rulesModule } from './schema/programs.ts';
 import { consistencyRequirement } from './schema/cluster.ts';
 import { readSource } from './check/source.ts';
@@ -11,17 +13,18 @@ export const PROGRAMS = 'programs';
 type Data = Record<string, unknown>;
 
 /** The data with what follows from its programs; other data as it is. */
-export function withPrograms(data: unknown): unknown {
-  if (typeof data !== 'object' || data === null || Array.isArray(data)) return data;
-  const { program, ...rest } = data as Data;
-  const whole =
+export function withPrograms(written: unknown): unknown {
+  if (typeof written !== 'object' || written === null || Array.isArray(written)) return written;
+  const data = withMaelstrom(written as Data);
+  const { program, ...rest } = data;
+  const whole: Data =
     typeof program === 'string' ? { programs: { program: { run: program } }, ...rest } : data;
-  const { programs } = whole as Data;
+  const { programs } = whole;
   if (programs === undefined) return data;
   takeAsMeant(section, whole);
   const known = schema.safeParse(programs);
   const nodes = known.success ? hostNames(known.data).length : 1;
-  const { cluster_config: cluster = {} } = whole as Data;
+  const { cluster_config: cluster = {} } = whole;
   const isMapping = typeof cluster === 'object' && cluster !== null;
   return {
     protocol: PROGRAMS,
@@ -33,6 +36,7 @@ export function withPrograms(data: unknown): unknown {
 const section = z.object({
   name: z.string().optional().catch(undefined),
   programs: schema,
+  maelstrom: maelstromConfig.optional().catch(undefined),
   // A mistake in these is reported at its own line, and must not hide the programs.
   always: rulesModule.optional().catch(undefined),
   eventually: rulesModule.optional().catch(undefined),
@@ -46,7 +50,7 @@ export type ProgramsSection = z.output<typeof section>;
 /** The programs that a text names; null: none, or none that can be read. */
 export function programsIn(text: string): ProgramsSection | null {
   // Asked of every scenario, several times: most need not be parsed for it.
-  if (!/program|\\/.test(text)) return null;
+  if (!/program|maelstrom|\\/.test(text)) return null;
   const known = section.safeParse(withPrograms(readSource(text, '').data));
   return known.success ? known.data : null;
 }

@@ -1,5 +1,5 @@
 /** How far a search goes: what may go wrong in one run and how often, and how long a run lasts. */
-import type { FaultModel, RequestFault } from '../faults/index.ts';
+import type { FaultModel, RequestFault, TimedFault } from '../faults/index.ts';
 
 /** Budgets of one run. */
 export interface Scope {
@@ -21,6 +21,8 @@ export interface Scope {
   readonly requests: readonly RequestFault['command'][];
   /** The only faults that any strategy may inject; left out: the fully asynchronous model. */
   readonly faults?: FaultModel;
+  /** For `timelines`: the faults of a run of full length, where the scenario draws them itself. */
+  readonly faultsOf?: (worldSeed: string) => TimedFault[];
   /** For `timelines` and `aimed`; left out: 10 seconds, and at most 100,000 events. */
   readonly timed?: { readonly durationUs: number; readonly maxEvents: number };
 }

@@ -12,6 +12,7 @@ import type { RunObserver } from '../trace/index.ts';
 import { causalPast, type Delivery } from './causes.ts';
 import { Files } from './files.ts';
 import { fold, joinBroadcasts } from './fold.ts';
+import { JsonMessages } from './messages.ts';
 import { endText, waitTexts } from './places.ts';
 import { RAFT_FIELDS, RaftLines } from './raft-lines.ts';
 import { selectLines } from './select.ts';
@@ -39,6 +40,7 @@ export class ProgramStory implements RunObserver {
   private timeline!: Timeline;
   private traffic!: Traffic;
   private raft!: RaftLines;
+  private messages!: JsonMessages;
   private programs: string[] = [];
   private seen: Seen[] = [];
   private files: Files[] = [];
@@ -53,7 +55,8 @@ export class ProgramStory implements RunObserver {
   begin(world: World): void {
     const { nodes, nodeIds } = world;
     this.world = world;
-    this.timeline = new Timeline(nodeIds);
+    this.timeline = new Timeline([...nodeIds, ...world.clients.map(({ id }) => id)]);
+    this.messages = new JsonMessages(this.timeline, world);
     this.traffic = new Traffic(this.timeline);
     this.raft = new RaftLines(this.timeline);
     this.programs = nodes.map(({ state }) => (state as ProgramState).program);
@@ -66,7 +69,8 @@ export class ProgramStory implements RunObserver {
 
   onLog(node: number, { event, context }: LogEvent): void {
     const text = context?.['text'];
-    if (event === 'printed' && typeof text === 'string') this.printed.push({ node, text });
+    if (event !== 'printed' || typeof text !== 'string') return;
+    if (!this.messages?.repeats(text)) this.printed.push({ node, text });
   }
   onSend(send: SendRecord): void {
     this.sends.push(send);
@@ -79,6 +83,7 @@ export class ProgramStory implements RunObserver {
     const { kind, actor, from, cause, name, payload } = event;
     this.timeline.now = this.world.now;
     this.timeline.event = index;
+    this.messages.arrive(payload, actor);
     if (kind === EventKind.message) {
       this.deliveries.push({ from, to: actor, sent: cause, received: index });
       this.traffic.arrive(payload as AnyMessage, isRunning(this.seen[actor]), this.sends);
@@ -96,7 +101,7 @@ export class ProgramStory implements RunObserver {
     timeline.now = now;
     const connections = this.traffic.write(violation !== null && isHang(violation));
     if (violation?.invariant.startsWith('always/') === true) this.completeStates();
-    const lines = joinBroadcasts(timeline.sorted(), nodeIds);
+    const lines = joinBroadcasts(timeline.sorted(), timeline.names);
     const kept = violation === null ? overview(lines) : this.explain(lines, violation);
     const { moments, omitted } = fold(violation === null ? [...kept] : lines, kept);
     const details = stalls(world);
@@ -123,17 +128,19 @@ export class ProgramStory implements RunObserver {
 
   private explain(lines: readonly Line[], violation: Violation): Set<Line> {
     if (violation.invariant.startsWith('raft/')) return this.raft.select(lines, violation);
-    return selectLines(lines, {
+    const essential = this.messages.essential(violation);
+    const selected = selectLines(lines, {
       message: violation.message,
       isHang: isHang(violation),
       isInCausalPast: causalPast(violation, this.deliveries, this.world.nodeIds),
     });
+    return new Set([...selected, ...lines.filter(({ order }) => essential.has(order))]);
   }
 
   /** Records what the event has done. `actor`: the node that it happened to; -1 for a fault. */
   private record(actor: number): void {
     const before = this.seen;
-    const nodes = actor < 0 ? [...before.keys()] : [actor];
+    const nodes = [...before.keys()].filter((node) => actor < 0 || node === actor);
     this.seen = this.world.nodes.map(({ state }): Seen => {
       if (state === null) return DOWN;
       const { life, shown, ended } = state as ProgramState;
@@ -148,6 +155,7 @@ export class ProgramStory implements RunObserver {
     for (const node of replaced) this.traffic.lose(node);
     for (const node of nodes) this.recordChanges(node, before[node] ?? DOWN);
     for (const send of this.sends.splice(0)) {
+      if (this.messages.send(send)) continue;
       this.traffic.send(send, stopped.includes(send.from), this.fault?.kind === 'break');
     }
     for (const node of stopped) if (!replaced.includes(node)) this.traffic.lose(node);

@@ -96,5 +96,5 @@ export const latencyShape = z
     description:
       'How latencies lie around their median: fixed (always the median), uniform, normal (a sum ' +
       'of four draws, so never far out), heavy-tail (one in a hundred takes 6 times the median, ' +
-      'one in a thousand 20 times).',
+      'one in a thousand 20 times), exponential.',
   });

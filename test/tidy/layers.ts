@@ -51,6 +51,11 @@ export const layers: readonly Layer[] = [
     packages: ['@electric-sql/pglite', 'aedes', 'zod'],
   },
   {
+    folder: 'sim/maelstrom',
+    may: [...sim('programs scenario faults history engine'), 'invariants'],
+    packages: ['zod'],
+  },
+  {
     folder: 'sim/compiled',
     may: ['type sim/scenario', 'sim/engine', 'invariants', 'protocols/common'],
     packages: ['zod'],
@@ -62,14 +67,21 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/registry',
-    may: [...sim('scenario faults history engine programs compiled'), 'protocols', 'invariants'],
+    may: [
+      ...sim('scenario faults history engine programs maelstrom compiled'),
+      'protocols',
+      'invariants',
+    ],
     packages: ['fastest-levenshtein', 'tsx', 'zod'],
   },
   {
     folder: 'sim/run',
     may: sim('registry programs compiled trace scenario faults history values engine'),
   },
-  { folder: 'sim/story', may: sim('registry programs trace scenario faults history engine') },
+  {
+    folder: 'sim/story',
+    may: sim('registry programs maelstrom trace scenario faults history engine'),
+  },
   { folder: 'sim/search', may: sim('trace faults engine') },
   { folder: 'sim/model-checker', may: sim('engine') },
   { folder: 'sim/shrink', may: sim('scenario search trace faults values engine') },
@@ -90,7 +102,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/pipeline',
     may: [
       ...sim('report story shrink search model-checker run registry trace scenario faults'),
-      ...sim('history values engine threads io package'),
+      ...sim('maelstrom history values engine threads io package'),
     ],
     packages: ['fast-check'],
   },

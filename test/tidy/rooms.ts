@@ -17,6 +17,7 @@ const rooms = [
 const sideDoors = [
   /^protocols\/.*(?:\/entry|\/panel|\.generated)\.ts$/,
   /^sim\/cli\/[^/]+\/command\.ts$/,
+  /^sim\/maelstrom\/entry\.ts$/,
   /^sim\/programs\/(?:observe|(?:words|stand-ins)\/index)\.ts$/,
 ];
 

@@ -1,11 +1,19 @@
 /** How long a message travels: distributions around a median, by integer arithmetic only. */
 
-export type LatencyShape = 'fixed' | 'uniform' | 'normal' | 'heavy-tail';
+export type LatencyShape = 'fixed' | 'uniform' | 'normal' | 'heavy-tail' | 'exponential';
 
-export const latencyShapes: readonly LatencyShape[] = ['fixed', 'uniform', 'normal', 'heavy-tail'];
+export const latencyShapes: readonly LatencyShape[] = [
+  'fixed',
+  'uniform',
+  'normal',
+  'heavy-tail',
+  'exponential',
+];
+
+type Quantiles = readonly (readonly [number, number])[];
 
 /** Thousandths of the median at given quantiles (millionths): most are near 1, a few are far. */
-const HEAVY_TAIL: readonly (readonly [number, number])[] = [
+const HEAVY_TAIL: Quantiles = [
   [0, 600],
   [250_000, 850],
   [500_000, 1_000],
@@ -14,6 +22,22 @@ const HEAVY_TAIL: readonly (readonly [number, number])[] = [
   [990_000, 6_000],
   [999_000, 20_000],
   [1_000_000, 50_000],
+];
+
+/** Each further median halves the share of messages that are still on their way. */
+const EXPONENTIAL: Quantiles = [
+  [0, 0],
+  [159_104, 250],
+  [292_893, 500],
+  [500_000, 1_000],
+  [646_447, 1_500],
+  [750_000, 2_000],
+  [875_000, 3_000],
+  [937_500, 4_000],
+  [968_750, 5_000],
+  [992_188, 7_000],
+  [999_023, 10_000],
+  [1_000_000, 13_000],
 ];
 
 /**
@@ -41,15 +65,17 @@ export function latencyOf(
       return Math.max(1, medianUs - 2 * (quarter - 1) + sum);
     }
     case 'heavy-tail':
-      return heavyTail(medianUs, draw(1_000_000));
+      return interpolate(HEAVY_TAIL, medianUs, draw(1_000_000));
+    case 'exponential':
+      return interpolate(EXPONENTIAL, medianUs, draw(1_000_000));
   }
 }
 
-function heavyTail(medianUs: number, quantile: number): number {
+function interpolate(table: Quantiles, medianUs: number, quantile: number): number {
   let i = 1;
-  while ((HEAVY_TAIL[i] as readonly [number, number])[0] <= quantile) i++;
-  const [q0, v0] = HEAVY_TAIL[i - 1] as readonly [number, number];
-  const [q1, v1] = HEAVY_TAIL[i] as readonly [number, number];
+  while ((table[i] as readonly [number, number])[0] <= quantile) i++;
+  const [q0, v0] = table[i - 1] as readonly [number, number];
+  const [q1, v1] = table[i] as readonly [number, number];
   const thousandths = v0 + Math.floor(((v1 - v0) * (quantile - q0)) / (q1 - q0));
   return Math.max(1, Math.floor((medianUs * thousandths) / 1000));
 }

@@ -60,7 +60,8 @@ function output(kind: Output): Writable {
     decodeStrings: false,
     write(text: unknown, _encoding, done) {
       // A shared package may have kept this stream, and writes for whoever calls it.
-      running().print(kind, String(text).replace(/\n$/, ''));
+      const all = String(text);
+      running().print(kind, all.replace(/\n$/, ''), all.endsWith('\n') ? '\n' : '');
       done();
     },
   });

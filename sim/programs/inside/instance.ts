@@ -184,10 +184,11 @@ export class Instance extends Machine implements Running {
     this.dispose();
     throw EXIT;
   }
-  print(stream: 'stdout' | 'stderr', text: string): void {
+  print(stream: 'stdout' | 'stderr', text: string, end = '\n'): void {
     this.checkLimit('printed', (this.printed += text.length));
     this.checkLimit('lines', ++this.lines);
-    this.world.print(stream, text);
+    if (stream === 'stdout' && this.birth.isPiped === true) this.world.pipe?.(text + end);
+    else this.world.print(stream, text);
   }
   /** The program ends by itself, and hears of it. */
   finish(end: End): void {

@@ -61,6 +61,8 @@ export interface World {
   /** The earliest moment of the steady clock at which the program wants to run again. */
   wake(at: number): void;
   print(stream: 'stdout' | 'stderr', text: string): void;
+  /** Its standard output, byte for byte, where `Birth.isPiped`. */
+  pipe?(text: string): void;
   ended(end: End): void;
   observe(view: Readonly<Record<string, Plain>>): void;
   /** The program did something as a client of others. */

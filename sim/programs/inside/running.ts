@@ -33,7 +33,8 @@ export interface Running extends Machine {
   rejected(reason: unknown, promise: unknown): void;
   exit(code: number): never;
   checkLimit(limit: Limit, amount: number): void;
-  print(stream: 'stdout' | 'stderr', text: string): void;
+  /** `end`: the line break that belongs after the text, if any. */
+  print(stream: 'stdout' | 'stderr', text: string, end?: string): void;
   finish(end: End): void;
   signal(name: string): void;
   persist(image: DiskImage, waits: boolean, done: () => void): void;
@@ -74,6 +75,8 @@ export interface Birth {
   readonly program: Program;
   /** A simulated service, not the user's code. */
   readonly isStandIn?: true;
+  /** Its standard output is read by the simulation, and is no log. */
+  readonly isPiped?: boolean;
   /** Its files and packages; null: it has none. */
   readonly shared: Shared | null;
   readonly seed: number;

@@ -5,6 +5,7 @@ import { brokenRules } from './cluster-rules.ts';
 import { shapeProblems, type Located, type Path } from './issues.ts';
 import { resolveFaults } from '../fault-model.ts';
 import { checkLiars, mayLie } from '../liars.ts';
+import { maelstromProblems } from '../maelstrom.ts';
 import { checkInitial, checkLesson } from './parts.ts';
 import { regionProblem, type Names } from '../schema/nodes.ts';
 import { chosenIds, knownInvariants } from '../requirements.ts';
@@ -38,6 +39,7 @@ export function checkMeaning(
     ...checkCluster(raw, sections),
     ...checkPrograms(sections),
     ...checkMachine(raw, sections),
+    ...maelstromProblems(raw, sections.maelstrom),
     ...checkLiars({ sections, ...parts }),
     ...checkProtocol(raw, sections, catalogue),
   ];
@@ -135,7 +137,7 @@ function checkProtocol(
     sections.options === undefined || options === undefined
       ? []
       : shapeProblems(entry.optionsSchema.strict(), options, ['options']);
-  const hasPrograms = sections.programs !== undefined;
+  const hasPrograms = sections.programs !== undefined && sections.maelstrom === undefined;
   const clients =
     hasPrograms || (entry.create([]).client === undefined && catalogue.defaultClient === null)
       ? (sections.workload?.clients ?? 0)

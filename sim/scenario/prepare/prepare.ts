@@ -65,7 +65,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
     entry.client?.(protocolOptions, scenario.mutants) ?? protocol.client ?? catalogue.defaultClient;
   const director = withTimeline(directorOf(scenario), drawnTimeline(scenario, seed));
   const steps = stepsOf(scenario, entry);
-  return {
+  const prepared: Prepared = {
     scenario,
     entry,
     world: {
@@ -99,6 +99,8 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
     expectation: expectationOf(scenario),
     named: namedIn(scenario),
   };
+  const world = entry.configure?.(prepared.world, scenario);
+  return world === undefined ? prepared : { ...prepared, world };
 }
 
 function pausableIn(scenario: Scenario, { hosts }: ProtocolEntry): Pick<WorldConfig, 'pausable'> {

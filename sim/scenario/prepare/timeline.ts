@@ -19,6 +19,7 @@ import { nodesOf, resolveFaults, type Cluster } from '../fault-model.ts';
 import { kindsOf } from '../check/faults.ts';
 import { parseCondition } from '../schema/condition.ts';
 import { liesByChance } from '../liars.ts';
+import { drawNemesis, withoutServices } from '../maelstrom.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import type { TimelineEntryConfig } from '../schema/faults.ts';
 
@@ -57,7 +58,9 @@ export function directorOf(scenario: Scenario): Director | null {
 /** The scenario's fault model by node names; null when it states none. */
 export function faultModelOf(scenario: Scenario): FaultModel | null {
   const { allowed_faults: stated } = scenario;
-  return stated === undefined ? null : resolveFaults(stated, clusterOf(scenario)).model;
+  if (stated === undefined) return null;
+  const { model } = resolveFaults(stated, clusterOf(scenario));
+  return scenario.maelstrom === undefined ? model : withoutServices(model);
 }
 
 /** That a protocol has versions to upgrade to is checked elsewhere. */
@@ -72,6 +75,7 @@ export function drawnTimeline(scenario: Scenario, seed: string): TimedFault[] {
   const stream = mixString(0x66_6c74, seed);
   let count = 0;
   const draw = (bound: number) => valueOf(mix(stream, count++), bound);
+  if (scenario.maelstrom !== undefined) return drawNemesis(model, scenario.maelstrom, draw);
   return drawTimeline(model, nodesOf(clusterOf(scenario)), scenario.duration * FAULTY_SHARE, draw);
 }
 

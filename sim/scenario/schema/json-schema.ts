@@ -36,7 +36,9 @@ export function jsonSchema(catalogue: Catalogue): Json {
     ...schema,
     title: 'A scenario of Schism',
     required,
-    anyOf: [ofProtocols, ['programs'], ['program']].map((keys) => ({ required: keys })),
+    anyOf: [ofProtocols, ['programs'], ['program'], ['maelstrom']].map((keys) => ({
+      required: keys,
+    })),
     allOf: protocols.map(({ name, optionsSchema }) => {
       const { $schema: _, ...options } = toJson(optionsSchema.strict());
       return {

@@ -13,6 +13,7 @@ import { statedFaults } from '../fault-model.ts';
 import { timelineEntry } from './faults.ts';
 import { lesson } from './lesson.ts';
 import { machineConfig } from './machine.ts';
+import { maelstromConfig } from './maelstrom.ts';
 import { randomFaults } from './random-faults.ts';
 import { retryConfig } from './retry.ts';
 import { programs, rulesModule } from './programs.ts';
@@ -40,6 +41,7 @@ export const scenarioSchema = z
       .describe('A single program (./server.ts): short for `programs` with nothing else.'),
     programs: programs.optional(),
     machine: machineConfig.optional(),
+    maelstrom: maelstromConfig.optional(),
     always: rulesModule
       .optional()
       .describe('A module whose `always` says what must hold of programs in every state.'),

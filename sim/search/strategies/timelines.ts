@@ -10,10 +10,11 @@ export const timelines = timedArm(
   'random fault timelines; Groce et al., Swarm testing, ISSTA 2012',
   function* ({ context, setting, worldSeed, draw, watch, faults: drawn }) {
     const { model, nodes, needsEnd, maxEvents } = setting;
-    const share = Object.keys(model).length > 0 && draw(4) > 0 ? QUICK : 1;
+    const own = context.scope.faultsOf?.(worldSeed);
+    const share = !own && Object.keys(model).length > 0 && draw(4) > 0 ? QUICK : 1;
     const withinUs = setting.durationUs * FAULTY_SHARE * share;
     drawn.push(
-      ...drawTimeline(model, nodes, withinUs, draw),
+      ...(own ?? drawTimeline(model, nodes, withinUs, draw)),
       ...setting.drawRequests(withinUs, draw),
     );
     const faults = inOrder(drawn);

@@ -1,0 +1,86 @@
+/** `schism maelstrom test`: gives the pipeline a scenario, and prints the result. */
+import { basename } from 'node:path';
+import type { World } from '../../engine/index.ts';
+import { statisticsOf } from '../../maelstrom/index.ts';
+import { checkPlace, doubtsIn, find, integerSeed, save, summaryOf } from '../../pipeline/index.ts';
+import { catalogue } from '../../registry/index.ts';
+import { causeText, keptText, shrinkProgressText, shrinkText } from '../../report/index.ts';
+import { openScenario } from '../../run/index.ts';
+import type { MaelstromConfig } from '../../scenario/index.ts';
+import { count } from '../../story/index.ts';
+import { Mistakes, MOST_RUNS, wholeNumber } from '../input/index.ts';
+import { attempts, chooseSeed, ExitCode, Interruption, LiveLine } from '../terminal/index.ts';
+import type { Session } from '../terminal/index.ts';
+import type { MaelstromFlags } from './flags.ts';
+import { printLogs, statisticsText } from './report.ts';
+import { scenarioOf } from './scenario.ts';
+
+/** Returns the exit code. */
+export async function maelstromCommand(
+  args: string[],
+  flags: MaelstromFlags,
+  session: Session,
+): Promise<ExitCode> {
+  const { io, paint } = session;
+  const problems: string[] = [];
+  const attempt = attempts(problems);
+  const text = scenarioOf(args, flags, problems);
+  const runs = attempt(() => wholeNumber('--test-count', flags.testCount, MOST_RUNS));
+  const chosen = attempt(() => chooseSeed(flags.seed, undefined, io.env['SCHISM_SEED']));
+  if (text === null || runs === null || chosen === null) throw new Mistakes([], problems);
+  const file = flags.bin as string;
+  const opened = await openScenario(text, 'maelstrom.yaml', catalogue);
+  if (!opened.ok) throw new Mistakes([], [...new Set(opened.problems.map((one) => one.message))]);
+  const subject = opened.open;
+  const config = subject.scenario.maelstrom as MaelstromConfig;
+  const seed = String(integerSeed(chosen) >>> 0);
+  const name = `${basename(file).replace(/\.\w+$/, '')}-${config.workload}-${seed}`;
+  const place = { name, out: flags.out };
+  checkPlace(place, file);
+  const head = `${file} · ${config.workload} · ${count(config.node_count, 'node')} · seed ${seed}`;
+  if (flags.json) io.note(`${head}\n`);
+  else io.print(`${paint.bold(head)}\n\n`);
+
+  const target = { file, subject, seed, hasConsecutiveSeeds: true };
+  const line = new LiveLine(io, flags.json === true);
+  const interruption = new Interruption(io, 'what was found is kept');
+  const worlds: World[] = [];
+  const { ledger, shortest } = await find(target, {
+    runs,
+    signal: interruption.signal,
+    probes: [{ id: 'ended', title: 'a run ends', holds: (world) => Boolean((worlds[0] = world)) }],
+    shrink: { onShrink: (progress) => line.show(() => shrinkProgressText(progress)) },
+  }).finally(() => {
+    line.clear();
+    interruption.ignore();
+  });
+  const [last] = worlds;
+  if (last !== undefined) printLogs(subject.prepare(last.config.seed), flags, io);
+  const statistics = last === undefined ? null : statisticsOf(last, config);
+  const saved = shortest && save(shortest, subject, place, session);
+  const doubts = saved === null ? doubtsIn(target, ledger) : [];
+  const { isOn: isInterrupted } = interruption;
+  if (flags.json) {
+    const valid = saved === null ? (doubts.length > 0 || isInterrupted ? 'unknown' : true) : false;
+    const summary = summaryOf(target, { ledger, saved, isInterrupted });
+    io.print(`${JSON.stringify({ valid, ...summary, statistics })}\n`);
+  } else {
+    const of = ledger.runs > 1 ? `  The last of ${ledger.runs} runs:\n` : '';
+    if (statistics !== null) io.print(`${of}${statisticsText(statistics)}\n`);
+    if (saved !== null) {
+      io.print(`${causeText(saved, session)}${shrinkText(saved)}\n`);
+      io.print(`${paint.bad(`${paint.no} failed`)}: ${saved.violation.invariant} is violated\n`);
+      if (saved.paths) io.print(`\n${keptText(saved.paths, session)}`);
+    } else if (isInterrupted) io.print(`${paint.warn(`${paint.open} interrupted`)}\n`);
+    else if (doubts.length > 0) {
+      io.print(`${paint.warn(`${paint.open} inconclusive`)}: ${doubts.join('\n')}\n`);
+    } else {
+      const more = runs === 1 ? '; --test-count 100 tries more' : '';
+      const passed = paint.good(`${paint.yes} passed`);
+      io.print(`${passed}: no violation in ${count(ledger.runs, 'run')}${more}\n`);
+    }
+  }
+  if (isInterrupted) return ExitCode.interrupted;
+  if (saved !== null) return ExitCode.violated;
+  return doubts.length > 0 ? ExitCode.inconclusive : ExitCode.ok;
+}

@@ -1,0 +1,70 @@
+/** The statistics and the logs of a Maelstrom test as text. */
+import { actorName, EventKind, type Observer, type World } from '../../engine/index.ts';
+import { ms } from '../../faults/index.ts';
+import type { Outcomes, Quantiles, Statistics } from '../../maelstrom/index.ts';
+import type { Prepared } from '../../scenario/index.ts';
+import { runScenario } from '../../trace/index.ts';
+import { number, table, type Io } from '../terminal/index.ts';
+import type { MaelstromFlags } from './flags.ts';
+
+const outcomesText = ({ count, ok, fail, info }: Outcomes) =>
+  `${number(count)}: ${number(ok)} ok, ${number(fail)} fail, ${number(info)} info`;
+
+const quantileNames: Readonly<Record<number, string>> = { 0: 'min', 0.5: 'median', 1: 'max' };
+
+const quantilesText = (quantiles: Quantiles) =>
+  quantiles
+    .map(
+      ({ quantile, ms: time }) => `${quantileNames[quantile] ?? `p${100 * quantile}`} ${time} ms`,
+    )
+    .join(', ');
+
+export function statisticsText(statistics: Statistics): string {
+  const { operations, byType, messages, messagesPerOperation: each } = statistics;
+  const rows: (readonly [string, string])[] = [
+    ['Operations', outcomesText(operations)],
+    ...Object.entries(byType).map(([type, one]) => [`  ${type}`, outcomesText(one)] as const),
+    ['Messages', `${number(messages.all)}, ${each.all} msgs-per-op`],
+    ['  clients', number(messages.clients)],
+    ['  servers', `${number(messages.servers)}, ${each.servers} msgs-per-op`],
+    ['Latencies', quantilesText(statistics.latencies)],
+    ['Stable latencies', quantilesText(statistics.stableLatencies)],
+  ];
+  const shown = rows.filter(([, text]) => text !== '');
+  return table(shown, 2 + Math.max(...shown.map(([name]) => name.length)));
+}
+
+/** Repeats the run, if a flag asks for its logs. They go to standard error. */
+export function printLogs(prepared: Prepared, flags: MaelstromFlags, io: Io): void {
+  if (!flags.logStderr && !flags.logNetSend && !flags.logNetRecv) return;
+  let world: World | null = null;
+  const { hosts = [] } = prepared.world;
+  const name = (actor: number) => (world ? actorName(world, actor) : hosts[actor]);
+  const log = (text: string) => io.note(`${ms(world?.now ?? 0)} ${text}\n`);
+  const logMessage = (verb: string, from: number, to: number, payload: unknown) => {
+    const { line, command, response } = payload as Sent;
+    const body = line ?? JSON.stringify(command ?? response?.value ?? payload);
+    log(`${verb} ${name(from)} → ${name(to)} ${body}`);
+  };
+  const observer: Observer & { begin(begun: World): void } = {
+    begin: (begun) => void (world = begun),
+    onLog(node, { context }) {
+      const text = context?.['text'];
+      if (flags.logStderr && typeof text === 'string') log(`${name(node)}: ${text}`);
+    },
+    onSend({ from, to, payload, dropped }) {
+      if (flags.logNetSend) logMessage(dropped === null ? 'send' : 'lost', from, to, payload);
+    },
+    beforeEvent({ kind, from, actor, payload }) {
+      if (flags.logNetRecv && kind <= EventKind.response) logMessage('recv', from, actor, payload);
+    },
+    afterEvent() {},
+  };
+  runScenario(prepared, { observers: [observer] });
+}
+
+interface Sent {
+  readonly line?: string;
+  readonly command?: object;
+  readonly response?: { readonly value?: unknown };
+}

@@ -1,0 +1,65 @@
+/** From Maelstrom's flags to a scenario. */
+import { isAbsolute, relative } from 'node:path';
+import { problemsOf } from '../../maelstrom/entry.ts';
+import { maelstromConfig, resolveFaults, serversOf } from '../../scenario/index.ts';
+import { shapeProblems, writeYaml } from '../../scenario/index.ts';
+import { formatDuration } from '../../values/index.ts';
+import type { MaelstromFlags } from './flags.ts';
+
+/** The text of the scenario; null when something was added to `problems`. */
+export function scenarioOf(args: string[], flags: MaelstromFlags, problems: string[]) {
+  const { bin, availability, concurrency } = flags;
+  const nodes = numberOf(flags.nodeCount);
+  const perNode = /^(\d+)n$/.exec(concurrency)?.[1];
+  const path = bin && (isAbsolute(bin) ? bin : relative('.', bin)).replaceAll('\\', '/');
+  const section = {
+    bin: path && !/^\.{0,2}\//.test(path) ? `./${path}` : path,
+    args,
+    workload: flags.workload,
+    node_count: nodes,
+    concurrency: perNode ? Number(perNode) * (Number(nodes) || 1) : numberOf(concurrency),
+    time_limit: secondsOf(flags.timeLimit),
+    rate: numberOf(flags.rate),
+    latency: numberOf(flags.latency),
+    latency_dist: flags.latencyDist,
+    nemesis_interval: secondsOf(flags.nemesisInterval),
+    topology: flags.topology,
+    consistency_models: listOf(flags.consistencyModels),
+    key_count: numberOf(flags.keyCount),
+    max_txn_length: numberOf(flags.maxTxnLength),
+    max_writes_per_key: numberOf(flags.maxWritesPerKey),
+    availability: availability === 'total' ? 1 : numberOf(availability),
+  };
+  const before = problems.length;
+  if (!bin) problems.push('--bin: name the file of your node, such as --bin ./node.js');
+  const shaped = { ...section, bin: section.bin || './' };
+  for (const { path: place, message } of shapeProblems(maelstromConfig, shaped)) {
+    problems.push(`--${String(place[0]).replaceAll('_', '-')}: ${message}`);
+  }
+  const { data: config } = maelstromConfig.safeParse(section);
+  if (config !== undefined) problems.push(...problemsOf(config, '.'));
+  const faults = listOf(flags.nemesis ?? '');
+  const cluster = { nodes: config === undefined ? 2 : serversOf(config).length };
+  for (const { message } of resolveFaults(faults, cluster).problems) {
+    problems.push(`--nemesis: ${message}`);
+  }
+  if (problems.length > before) return null;
+  const scenario = {
+    name: `${flags.workload} of ${bin}`,
+    maelstrom: JSON.parse(JSON.stringify(section)) as unknown,
+    ...(faults.length > 0 && { faults }),
+  };
+  return writeYaml(scenario);
+}
+
+/** What is no number stays text, for the schema to refuse. */
+function numberOf(text: string | undefined): number | string | undefined {
+  return text !== undefined && /^-?\d*\.?\d+$/.test(text) ? Number(text) : text;
+}
+
+function secondsOf(text: string): string {
+  const seconds = numberOf(text);
+  return typeof seconds === 'number' ? formatDuration(Math.round(seconds * 1000) * 1000) : text;
+}
+
+const listOf = (text: string): string[] => text.split(/[\s,]+/).filter((word) => word !== '');

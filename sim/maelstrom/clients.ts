@@ -1,0 +1,154 @@
+/** Maelstrom's clients: each talks to one node, waits for a reply or a timeout, never retries. */
+import { clientName, hashPlain } from '../engine/index.ts';
+import type { ClientProtocol, Completion, Workload as Load } from '../engine/index.ts';
+import { CLIENT_TIMEOUT_US, RECOVERY_US, type MaelstromConfig } from '../scenario/index.ts';
+import { latencyUs, plannedOperations } from './plan.ts';
+import { nodeOf } from './topology.ts';
+import { workloads } from './workloads/index.ts';
+import type { Body, Memory, Workload } from './workloads/workload.ts';
+
+/** After these errors the request has not happened. After any other it may have. */
+const definiteErrors: Readonly<Record<number, string>> = {
+  1: 'node-not-found',
+  10: 'not-supported',
+  11: 'temporarily-unavailable',
+  12: 'malformed-request',
+  14: 'abort',
+  20: 'key-does-not-exist',
+  21: 'key-already-exists',
+  22: 'precondition-failed',
+  30: 'txn-conflict',
+};
+
+export type ClientState = {
+  /** The msg_id and the type of the request that it waits for; 0: none. */
+  awaited: number;
+  type: string;
+  received: number;
+  /** What is wrong with a reply that it got. */
+  malformed: string | null;
+};
+
+export function clientProtocol(config: MaelstromConfig): ClientProtocol<ClientState> {
+  const workload = workloads[config.workload];
+  // As in Maelstrom: a store is expected to fail fast under partitions.
+  const timeoutMs =
+    config.workload === 'lin-kv'
+      ? Math.max(1000, latencyUs(config) / 100)
+      : CLIENT_TIMEOUT_US / 1000;
+  return {
+    start: () => ({ awaited: 0, type: '', received: 0, malformed: null }),
+    onOperation(state, request, effects) {
+      state.awaited = request.sequence;
+      state.type = request.command.type;
+      effects.send(`n${nodeOf(effects.self, config)}`, request);
+      effects.setTimer('timeout', timeoutMs, timeoutMs);
+    },
+    onResponse(state, from, sequence, response, effects) {
+      state.received++;
+      if (sequence !== state.awaited || sequence === 0 || response.type !== 'ok') return;
+      const reply = response.value as Body;
+      const problem = problemWith(reply, state.type, workload);
+      if (problem !== null) state.malformed = `${from}'s reply to ${state.type} ${problem}`;
+      state.awaited = 0;
+      effects.cancelTimer('timeout');
+      const unknown = { type: 'info', error: 'malformed reply' } as const;
+      effects.complete(problem === null ? completionOf(reply, state.type, workload) : unknown);
+    },
+    onTimer(state, _timer, effects) {
+      state.awaited = 0;
+      effects.complete({ type: 'info', error: 'timeout' });
+    },
+  };
+}
+
+function problemWith(reply: Body, asked: string, { replies }: Workload): string | null {
+  if (reply.type === 'error') return null;
+  if (reply.type !== `${asked}_ok`) {
+    return `has the type ${JSON.stringify(reply.type)}; expected "${asked}_ok" or "error"`;
+  }
+  const [issue] = replies[asked]?.safeParse(reply).error?.issues ?? [];
+  if (issue === undefined) return null;
+  const text = JSON.stringify(reply).replace(/(?<=^.{200}).+/, '…');
+  return `is malformed at "${issue.path.join('.')}" (${issue.message}): ${text}`;
+}
+
+function completionOf(reply: Body, asked: string, { answers }: Workload): Completion {
+  const code = typeof reply['code'] === 'number' ? reply['code'] : NaN;
+  if (reply.type !== 'error' || answers?.[asked]?.includes(code)) {
+    return { type: 'ok', value: reply };
+  }
+  const name = definiteErrors[code];
+  if (name !== undefined) return { type: 'fail', error: `error ${code}, ${name}` };
+  return { type: 'info', error: Number.isNaN(code) ? 'error without a code' : `error ${code}` };
+}
+
+interface Planned {
+  readonly at: number;
+  readonly body: Body;
+}
+
+/** When the final reads begin. */
+export const finalUs = ({ time_limit: limitUs }: MaelstromConfig): number => limitUs + RECOVERY_US;
+
+export function loadOf(config: MaelstromConfig, clients: number, seed: string): Load {
+  const workload = workloads[config.workload];
+  const all = plannedOperations(config, seed) as (Planned & { readonly client: string })[];
+  const body = workload.finalRequest?.(all.map((one) => one.body));
+  const queues = Array.from({ length: clients }, (_, i) => [
+    ...all.filter(({ client }) => client === clientName(i)),
+    ...(body !== undefined && i < config.node_count ? [{ at: finalUs(config), body }] : []),
+  ]);
+  const places = queues.map(() => ({ index: -1, memory: {} }));
+  return new PlannedLoad({ queues, limitUs: config.time_limit, workload }, places);
+}
+
+interface Plan {
+  readonly queues: readonly (readonly Planned[])[];
+  readonly limitUs: number;
+  readonly workload: Workload;
+}
+
+/** The request of a client that is next or open, and what the client remembers. */
+type Place = { readonly index: number; readonly memory: Memory };
+
+class PlannedLoad implements Load {
+  private readonly plan: Plan;
+  private readonly places: Place[];
+
+  constructor(plan: Plan, places: Place[]) {
+    this.plan = plan;
+    this.places = places;
+  }
+
+  pauseUs(client: number, _sequence: number, _choose: unknown, nowUs: number): number {
+    const { queues, limitUs } = this.plan;
+    const queue = queues[client] ?? [];
+    const place = this.places[client] as Place;
+    let index = place.index + 1;
+    // A client that has fallen behind does not catch up after the time limit.
+    if (nowUs > limitUs) while ((queue[index]?.at ?? Infinity) <= limitUs) index++;
+    this.places[client] = { ...place, index };
+    return Math.max(0, (queue[index]?.at ?? 0) - nowUs);
+  }
+
+  next(client: number): Body | null {
+    const { index, memory } = this.places[client] as Place;
+    const body = this.plan.queues[client]?.[index]?.body;
+    return body === undefined ? null : (this.plan.workload.session?.fill(memory, body) ?? body);
+  }
+
+  ended(client: number, request: Body, completion: Completion): void {
+    const place = this.places[client] as Place;
+    const memory = this.plan.workload.session?.learn(place.memory, request, completion);
+    if (memory !== undefined) this.places[client] = { ...place, memory };
+  }
+
+  hash(lane: number): number {
+    return hashPlain(lane, this.places, lane);
+  }
+
+  fork(): PlannedLoad {
+    return new PlannedLoad(this.plan, [...this.places]);
+  }
+}

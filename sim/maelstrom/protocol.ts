@@ -1,0 +1,149 @@
+/** Connects the standard input and output of programs to the network, one JSON message a line. */
+import { NotSimulatedError } from '../engine/index.ts';
+import type { AnyMessage, AnyProtocol, Effects, NodeId, Request } from '../engine/index.ts';
+import { writeToInput, type ProgramState } from '../programs/index.ts';
+import { maelstromServices, serversOf, type MaelstromConfig } from '../scenario/index.ts';
+import { describeLine, shortened } from './format.ts';
+import { topologyOf } from './topology.ts';
+import type { Body } from './workloads/workload.ts';
+
+/** A message between nodes. The line stays as it was written: its `src` may be a client's. */
+type Message = AnyMessage & { readonly line?: string };
+type Actions = Effects<Message, string>;
+
+export interface NodeState extends ProgramState {
+  stdio?: {
+    /** The setup request that it has yet to confirm, or to get; clients wait until it is ready. */
+    phase: 'init' | 'topology is due' | 'topology' | 'ready';
+    requests: string[];
+    /** Output after the last line break. */
+    rest: string;
+    /** What is wrong with a line that it wrote. */
+    malformed: string | null;
+  };
+}
+
+/** The client that sets nodes up. Its messages do not cross the network. */
+const SETUP = 'c0';
+
+/** A blocking read of the input, or the API of another runtime: no bug of the node. */
+const UNSUPPORTED = /^.*(?:EBADF|\/dev\/(?:stdin|fd\/0)|\b(?:Deno|Bun) is not defined)/;
+
+const stdioOf = (state: NodeState) =>
+  (state.stdio ??= { phase: 'init', requests: [], rest: '', malformed: null });
+
+/** `base` runs the programs, whose output goes to `readOutput`. */
+export function maelstromProtocol(base: AnyProtocol, config: MaelstromConfig): AnyProtocol {
+  const servers = serversOf(config);
+  const topology = config.workload === 'broadcast' ? topologyOf(config) : null;
+  const lineOf = (src: string, dest: string, body: object) => JSON.stringify({ src, dest, body });
+  const write = (state: NodeState, line: string, effects: Actions) =>
+    writeToInput(state, `${line}\n`, effects);
+
+  /** Writes what has waited for a reply. It cannot be done while the output is being read. */
+  function catchUp(state: NodeState, effects: Actions): void {
+    const stdio = stdioOf(state);
+    if (stdio.phase === 'init' && UNSUPPORTED.test(state.ended?.error ?? '')) {
+      throw new NotSimulatedError(
+        `${effects.self} reads its input in a way that Schism does not simulate ` +
+          `(${state.ended?.error?.split('\n')[0]}): use process.stdin of Node.js`,
+      );
+    }
+    if (stdio.phase === 'topology is due') {
+      const isSent = topology !== null && servers.includes(effects.self);
+      stdio.phase = isSent ? 'topology' : 'ready';
+      const body = { type: 'topology', topology, msg_id: 2 };
+      if (isSent) write(state, lineOf(SETUP, effects.self, body), effects);
+    }
+    if (stdio.phase !== 'ready') return;
+    for (const line of stdio.requests.splice(0)) write(state, line, effects);
+  }
+
+  function onMessage(state: NodeState, from: NodeId, message: Message, effects: Actions): void {
+    if (message.line === undefined) base.onMessage[message.type]?.(state, from, message, effects);
+    else write(state, message.line, effects);
+    catchUp(state, effects);
+  }
+
+  const protocol = {
+    ...base,
+    start(durable: object | null, options: unknown, effects: Actions): NodeState {
+      const state = base.start(durable, options, effects) as NodeState;
+      const body = { type: 'init', node_id: effects.self, node_ids: servers, msg_id: 1 };
+      write(state, lineOf(SETUP, effects.self, body), effects);
+      catchUp(state, effects);
+      return state;
+    },
+    onMessage: new Proxy({}, { get: () => onMessage }),
+    onTimer: {
+      ...base.onTimer,
+      wake(state: NodeState, effects: Actions, key: string): void {
+        base.onTimer['wake']?.(state, effects, key);
+        catchUp(state, effects);
+      },
+    },
+    onPersisted(state: NodeState, token: number, effects: Actions): void {
+      base.onPersisted?.(state, token, effects);
+      catchUp(state, effects);
+    },
+    onRequest(state: NodeState, { client, sequence, command }: Request, effects: Actions): void {
+      stdioOf(state).requests.push(lineOf(client, effects.self, { ...command, msg_id: sequence }));
+      catchUp(state, effects);
+    },
+    describe: (message: Message) =>
+      message.line === undefined ? (base.describe?.(message) ?? '') : describeLine(message.line),
+  };
+  return protocol as unknown as AnyProtocol;
+}
+
+/** Sends each complete line that a node has written. */
+export function readOutput(state: NodeState, text: string, effects: Actions): void {
+  const stdio = stdioOf(state);
+  const lines = (stdio.rest + text).split('\n');
+  stdio.rest = lines.pop() ?? '';
+  for (const line of lines) {
+    const problem = line.trim() === '' ? null : route(state, line, effects);
+    if (problem !== null) stdio.malformed ??= `${problem}: ${shortened(line, 200)}`;
+  }
+}
+
+/** Returns what is wrong with the line, or null. */
+function route(state: NodeState, line: string, effects: Actions): string | null {
+  const message = parsed(line);
+  if (!isObject(message)) return 'is not a JSON object (logs belong on standard error)';
+  const { src, dest, body } = message;
+  if (typeof src !== 'string' || typeof dest !== 'string' || !isObject(body)) {
+    return 'lacks one of "src" (a string), "dest" (a string) and "body" (an object)';
+  }
+  const { type, in_reply_to: asked } = body;
+  const isKnown = (id: string) =>
+    /^c\d+$/.test(id) || effects.nodes.includes(id) || maelstromServices.includes(id);
+  if (!isKnown(src)) return 'has a "src" that does not exist (init tells a node its id)';
+  if (!isKnown(dest)) return 'has a "dest" that does not exist';
+  if (dest === SETUP) {
+    const stdio = stdioOf(state);
+    if (stdio.phase === 'init' && type === 'init_ok' && asked === 1)
+      stdio.phase = 'topology is due';
+    if (stdio.phase === 'topology' && type === 'topology_ok' && asked === 2) stdio.phase = 'ready';
+  } else if (effects.nodes.includes(dest)) {
+    // The type becomes a word in the names of events.
+    const name = typeof type === 'string' ? type.replaceAll(/[^\w.-]/g, '_').slice(0, 40) : '';
+    effects.send(dest, { type: name || 'message', line });
+  } else {
+    const sequence = Number.isSafeInteger(asked) ? (asked as number) : 0;
+    effects.respond({ client: dest, sequence }, { type: 'ok', value: body as Body });
+  }
+  return null;
+}
+
+function parsed(line: string): unknown {
+  try {
+    return JSON.parse(line);
+  } catch {
+    return null;
+  }
+}
+
+function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

@@ -1,0 +1,4 @@
+/** A service of Maelstrom as a program. */
+import { start } from './start.ts';
+
+start();

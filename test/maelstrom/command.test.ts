@@ -1,0 +1,48 @@
+/** `schism maelstrom test`. test/outside/maelstrom.outside.ts has all workloads. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { cli } from '../cli/harness.ts';
+import { folder, maelstrom, nodeFile, nodeWith, written } from './harness.ts';
+
+test('a lost broadcast is shrunk to one request and one fault, and is saved', async () => {
+  const flags = '-w broadcast --nemesis partition';
+  expect((await maelstrom(nodeFile('sets'), flags)).code).toBe(0);
+  const { code, out } = await maelstrom(nodeFile('sets'), `${flags} no-retry`);
+  expect(code).toBe(1);
+  expect(out).toMatch(/→ 1 fault, 50 → 1 request /);
+  expect(out).toMatch(/n\d → n\d add element=(\d+) \(lost\)[^]*\1 was added by c\d, and the final/);
+  const stem = join(folder, 'sets-broadcast-1');
+  expect(readFileSync(`${stem}.yaml`, 'utf8').match(/client: /g)).toHaveLength(1);
+  expect((await cli(['replay', `${stem}.msgpack`])).out).toContain('the same run');
+  const again = await cli(['run', `${stem}.yaml`, '--no-trace', '--no-html']);
+  expect([again.code, again.out]).toEqual([1, expect.stringContaining('maelstrom/broadcast')]);
+});
+
+test('messages per operation and stable latencies follow from the topology', async () => {
+  const flags = '-w broadcast --node-count 4 --topology line --latency 100 --rate 40 --json';
+  const { valid, statistics } = JSON.parse((await maelstrom(nodeFile('sets'), flags)).out);
+  expect(valid).toBe(true);
+  // Each element crosses three links, and is confirmed on each.
+  expect(statistics.messages.servers).toBe(6 * statistics.byType.broadcast.ok);
+  expect(statistics.messages.clients).toBe(2 * (200 + 4));
+  expect(statistics.stableLatencies.at(-1).ms).toBeGreaterThan(250);
+  expect(statistics.stableLatencies.at(-1).ms).toBeLessThanOrEqual(300);
+});
+
+test('a node that answers nothing is inconclusive', async () => {
+  const { code, out } = await maelstrom(nodeWith('mute', ''), '-w lin-kv');
+  expect([code, out]).toEqual([3, expect.stringContaining('no write request succeeded')]);
+});
+
+test('all mistakes of the flags are reported at once', async () => {
+  const flags = '-w lin-kw --rate fast --nemesis partitions --test-count 0';
+  const { code, err } = await maelstrom(nodeFile('raft'), flags);
+  expect(code).toBe(2);
+  expect(err).toMatch(/--workload: .*\n--rate: .*\n--nemesis: .*partition.*\n--test-count: /);
+});
+
+test('a node in another language is pointed to WebAssembly', async () => {
+  const { code, err } = await maelstrom(written('node.rb', '#!/usr/bin/env ruby\n'), '-w echo');
+  expect([code, err]).toEqual([2, expect.stringMatching(/not JavaScript.*WebAssembly module/)]);
+});
