@@ -19,7 +19,7 @@ export function checkSimulated({ life, shown }: Process, end: End | null, node: 
   const { notSimulated, inconclusive } = shown;
   if (typeof inconclusive === 'string') throw new NotSimulatedError(`${node}: ${inconclusive}`);
   if (typeof notSimulated === 'string') {
-    throw new NotSimulatedError(`${node}: ${notSimulated}; use other commands in this test`);
+    throw new NotSimulatedError(`${node}: ${notSimulated}; this test cannot use it`);
   }
   const [bug] = BUG.exec(end?.error ?? '') ?? [];
   if (bug === undefined) return;

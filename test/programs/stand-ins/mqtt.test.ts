@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect, type MqttClient } from 'mqtt';
 import { expect, test, vi } from 'vitest';
+import { DOOR } from '../../../sim/programs/observe.ts';
 import { mqttOptions, type MqttOptions } from '../../../sim/programs/stand-ins/mqtt/options.ts';
 import { start } from '../../../sim/programs/stand-ins/mqtt/start.ts';
 
@@ -73,6 +74,32 @@ test.each([
   } finally {
     rmSync(directory, { recursive: true });
   }
+});
+
+test('several messages of QoS 2 that wait for a client all reach it', async () => {
+  await withBroker({}, async (enter) => {
+    const [reader, writer] = [await enter('reader'), await enter('writer')];
+    await reader.client.subscribeAsync('n', { qos: 2 });
+    await reader.client.endAsync();
+    for (const text of ['1', '2', '3']) await writer.client.publishAsync('n', text, { qos: 2 });
+    const { heard } = await enter('reader');
+    await expect.poll(() => heard).toEqual(['n 1', 'n 2', 'n 3']);
+  });
+});
+
+test('MQTT 5 is reported as not simulated, not as a misuse', async () => {
+  const observe = vi.fn<(view: object) => void>();
+  vi.stubGlobal(DOOR, { observe });
+  try {
+    await withBroker({}, async (_enter, port) => {
+      const client = connect(`mqtt://127.0.0.1:${port}`, { protocolVersion: 5 });
+      await new Promise((closed) => client.on('error', () => {}).once('close', () => closed(0)));
+      await client.endAsync(true);
+    });
+  } finally {
+    vi.unstubAllGlobals();
+  }
+  expect(observe.mock.calls).toEqual([[{ notSimulated: 'MQTT 5 is not simulated' }]]);
 });
 
 test('garbage is a misuse, told on the console', async () => {
