@@ -3,6 +3,7 @@ import { httpOptions, type HttpRoutes } from './http/options.ts';
 import { mqttOptions, type MqttOptions } from './mqtt/options.ts';
 import { postgresOptions, type PostgresOptions } from './postgres/options.ts';
 import { redisOptions, type RedisOptions } from './redis/options.ts';
+import { sentinelOptions, type SentinelOptions } from './sentinel/options.ts';
 
 export interface StandIn {
   readonly standIn: string;
@@ -16,12 +17,19 @@ export const standIns = {
   mqtt: mqttOptions,
   postgres: postgresOptions,
   redis: redisOptions,
+  sentinel: sentinelOptions,
 } as const;
 
 /** A Redis server. */
 export const redis = (options: RedisOptions = {}): StandIn => ({
   standIn: 'redis',
   options: redisOptions.parse(options),
+});
+
+/** A Redis Sentinel, which promotes a replica when the primary is down. */
+export const sentinel = (options: SentinelOptions): StandIn => ({
+  standIn: 'sentinel',
+  options: sentinelOptions.parse(options),
 });
 
 /** An HTTP service that answers from a table. */

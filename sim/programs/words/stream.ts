@@ -1,6 +1,7 @@
 /** Decodes one connection for a story. Earlier data tells how to read what follows. */
 import { bodyText, headAndBody, isUpgrade, readHttp } from './http.ts';
 import { readSayings } from './read.ts';
+import { isFromRedisServer, readBetweenServers } from './redis-servers.ts';
 import { LONGEST_BODY, shortText, textOf, type Saying } from './saying.ts';
 import { readWebSocket } from './web-socket.ts';
 
@@ -8,7 +9,7 @@ import { readWebSocket } from './web-socket.ts';
 const ALL = 1_000_000;
 
 export class StreamDecoder {
-  private protocol: 'http' | 'websocket' | 'known' | 'unknown' | null = null;
+  private protocol: 'http' | 'websocket' | 'redis servers' | 'known' | 'unknown' | null = null;
 
   get isHttp(): boolean {
     return this.protocol === 'http';
@@ -22,6 +23,8 @@ export class StreamDecoder {
         return this.http(data, up);
       case 'websocket':
         return readWebSocket(data, up, ALL) ?? [];
+      case 'redis servers':
+        return readBetweenServers(data, up, ALL);
       case 'known':
         // What cannot be decoded is the rest of a long message.
         return readSayings(data, up, ALL) ?? [];
@@ -45,8 +48,9 @@ export class StreamDecoder {
   }
 }
 
-function protocolOf(data: string, up: boolean): 'http' | 'known' | 'unknown' {
+function protocolOf(data: string, up: boolean): 'http' | 'redis servers' | 'known' | 'unknown' {
   if (readHttp(data, up, 1) !== null) return 'http';
+  if (isFromRedisServer(data)) return 'redis servers';
   const [first] = readSayings(data, up, 1) ?? [];
   // In all known protocols the client begins with a request, except in HTTP/2.
   return (up && first?.part === 'ask') || first?.name === 'SETTINGS' ? 'known' : 'unknown';

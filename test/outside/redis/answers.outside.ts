@@ -18,7 +18,7 @@ import { isInstalled, startRealRedis } from './real-redis.ts';
 if (!isInstalled) console.warn('No redis-server here: apt-get install redis-server. Not compared.');
 
 describe.skipIf(!isInstalled)('beside the real Redis', () => {
-  const standIn = start({ port: 0 });
+  const standIn = start({ port: 0, save: '' });
   const stopping: (() => unknown)[] = [() => standIn.close()];
   const recorded: string[] = [];
   let ports: readonly number[];

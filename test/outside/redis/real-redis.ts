@@ -1,4 +1,4 @@
-/** The real server, if this machine has one: on a free port, without a file. */
+/** The real server, if this machine has one. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -8,16 +8,27 @@ import { freePort } from '../free-port.ts';
 
 export const isInstalled = spawnSync('redis-server', ['--version']).status === 0;
 
+/** Ends a server by this signal, and resolves when it is gone. */
+export type Stop = (signal: 'SIGTERM' | 'SIGKILL') => Promise<void>;
+
+export function spawnRedis(args: readonly string[]): Stop {
+  const child = spawn('redis-server', [...args, '--bind', '127.0.0.1'], { stdio: 'ignore' });
+  const exited = once(child, 'exit');
+  return async (signal) => {
+    child.kill(signal);
+    await exited;
+  };
+}
+
+/** On a free port, without snapshots. */
 export async function startRealRedis(): Promise<{ port: number; stop: () => Promise<void> }> {
   const port = await freePort();
   const directory = mkdtempSync(join(tmpdir(), 'real-redis-'));
-  const options = ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--dir', directory];
-  const child = spawn('redis-server', options, { stdio: 'ignore' });
+  const stop = spawnRedis(['--port', String(port), '--save', '', '--dir', directory]);
   return {
     port,
     async stop() {
-      child.kill();
-      await once(child, 'exit');
+      await stop('SIGTERM');
       rmSync(directory, { recursive: true });
     },
   };

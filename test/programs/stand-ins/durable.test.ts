@@ -1,6 +1,6 @@
 /** The journal of the stand-ins, after damage that a power cut can do. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Journal } from '../../../sim/programs/stand-ins/durable.ts';
 import { temporaryFolder } from '../../cli/harness.ts';

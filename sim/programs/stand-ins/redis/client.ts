@@ -2,9 +2,9 @@
 import { encode, type Reply, type Version } from './reply.ts';
 
 export interface Blocked {
-  readonly keys: ReadonlySet<string>;
-  /** Tries again; undefined means that there is still nothing. */
-  readonly attempt: () => Reply | undefined;
+  readonly keys: readonly string[];
+  /** Tries again with the keys that have changed; undefined means that there is still nothing. */
+  readonly attempt: (keys: readonly string[]) => Reply | undefined;
   /** What the client hears when its time is over. */
   readonly otherwise: () => Reply;
   timer: ReturnType<typeof setTimeout> | undefined;
@@ -24,8 +24,6 @@ export class Client {
   name = '';
   database = 0;
   authenticated: boolean;
-  /** What a library calls itself. */
-  readonly library = new Map<string, string>();
   lastCommand = '';
 
   /** Commands between MULTI and EXEC, and whether one of them could not be queued. */
@@ -40,15 +38,18 @@ export class Client {
   readonly shardChannels = new Set<string>();
 
   blocked: Blocked | undefined;
-  /** Commands that came while the client was blocked. */
+  /** Commands that came while the client was blocked or paused. */
   readonly held: string[][] = [];
   /** CLIENT REPLY: whether answers are wanted, or only the next one is not. */
   replies: 'on' | 'off' | 'skip' | 'skipping' = 'on';
   closing = false;
 
-  /** A replica: how far it says it has read. */
-  replica: { acknowledged: number; port: number } | undefined;
-
+  /** What is at the other end, in the words of CLIENT KILL. */
+  kind: 'normal' | 'replica' | 'master' = 'normal';
+  /** The replication offset after its last command, for WAIT. */
+  offset = 0;
+  /** When it last sent something or stopped being blocked, for `timeout`. */
+  activeAt: number;
   /** Where a replica says that it listens itself. */
   listeningPort = 0;
 
@@ -64,6 +65,7 @@ export class Client {
     this.id = identity.id;
     this.address = identity.address;
     this.createdAt = identity.createdAt;
+    this.activeAt = identity.createdAt;
     this.authenticated = identity.authenticated;
     this.wire = wire;
     this.onOutput = onOutput;

@@ -1,4 +1,5 @@
 /** Keys, what they hold and when they expire. */
+import { Deadlines } from './deadlines.ts';
 import { Refusal } from './reply.ts';
 import { SortedSet } from './values/sorted-set.ts';
 import { Stream } from './values/stream.ts';
@@ -44,6 +45,8 @@ export class Database {
   private readonly entries = new Map<string, Entry>();
   /** The keys that expire, so that looking for them does not cost all keys. */
   private readonly expiring = new Set<string>();
+  /** Their times. A time that a key no longer has is skipped when it comes first. */
+  private deadlines = new Deadlines();
   private readonly server: Surroundings;
 
   constructor(index: number, server: Surroundings) {
@@ -60,7 +63,9 @@ export class Database {
   }
 
   /** No key expires before this time. */
-  nextExpiry = Infinity;
+  get nextExpiry(): number {
+    return this.deadlines.first?.at ?? Infinity;
+  }
 
   /** All keys that are alive. */
   keys(): string[] {
@@ -135,10 +140,10 @@ export class Database {
 
   /** Removes what has expired. */
   sweep(): void {
-    this.nextExpiry = Infinity;
-    for (const key of this.expiring) {
-      const expiresAt = this.find(key)?.expiresAt ?? Infinity;
-      this.nextExpiry = Math.min(this.nextExpiry, expiresAt);
+    for (let first = this.deadlines.first; first !== undefined; first = this.deadlines.first) {
+      this.find(first.key);
+      if (this.entries.get(first.key)?.expiresAt === first.at) return;
+      this.deadlines.removeFirst();
     }
   }
 
@@ -174,7 +179,15 @@ export class Database {
       return;
     }
     this.expiring.add(key);
-    this.nextExpiry = Math.min(this.nextExpiry, expiresAt);
+    this.deadlines.add({ at: expiresAt, key });
+    if (this.deadlines.size > 2 * this.expiring.size + 100) this.dropStaleDeadlines();
+  }
+
+  private dropStaleDeadlines(): void {
+    this.deadlines = new Deadlines();
+    for (const key of this.expiring) {
+      this.deadlines.add({ at: this.entries.get(key)?.expiresAt ?? Infinity, key });
+    }
   }
 
   private remove(key: string): void {

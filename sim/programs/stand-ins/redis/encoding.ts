@@ -13,7 +13,7 @@ export function encodingOf(entry: Entry): string {
       return 'quicklist';
     case 'hash': {
       const texts = [...entry.value.keys(), ...entry.value.values()];
-      return entry.value.size <= 128 && texts.every(isShort) ? 'listpack' : 'hashtable';
+      return entry.value.size <= 512 && texts.every(isShort) ? 'listpack' : 'hashtable';
     }
     case 'set':
       return entry.value.size <= 512 && [...entry.value].every(isInteger) ? 'intset' : 'hashtable';

@@ -1,11 +1,10 @@
 /** From a client's words to the answer: what may run now, and who hears of it. */
-import { observe } from '../../observe.ts';
-import type { Client } from './client.ts';
+import type { Blocked, Client } from './client.ts';
+import type { TypeName } from './database.ts';
+import { refuseIfMissing } from './missing.ts';
+import { maxDelayMs } from './settings.ts';
 import type { Call, Command, Server } from './server.ts';
 import { errorReply, nothing, Refusal, status, type Reply } from './reply.ts';
-
-/** Commands of Redis and its modules. "Unknown command" would blame the client for our gap. */
-const MISSING = /^(?:fcall|function$|lcs$|geo(?:add|dist|hash|pos|radius|search)|(?:json|ft)\.)/;
 
 /** What a client with few rights may still say. */
 const withoutPassword = new Set(['auth', 'hello', 'quit', 'reset']);
@@ -24,24 +23,32 @@ const whileSubscribed = new Set([
 
 /** A command that has arrived. The caller flushes the server when it has no more of them. */
 export function receive(server: Server, client: Client, args: string[]): void {
-  if (client.blocked !== undefined) {
+  if (client.blocked !== undefined || server.pause.holds(client)) {
     client.held.push(args);
     return;
   }
   const reply = answer(server, client, args);
+  if (reply === undefined) {
+    client.held.unshift(args);
+    return;
+  }
+  client.offset = server.replication.offset;
   if (client.replies === 'on') client.send(reply);
   if (client.replies === 'skipping') client.replies = 'on';
   if (client.replies === 'skip') client.replies = 'skipping';
   serveBlocked(server);
 }
 
-function answer(server: Server, client: Client, args: string[]): Reply {
+/** Undefined: the command has to wait for the end of a pause. */
+function answer(server: Server, client: Client, args: string[]): Reply | undefined {
   const name = (args[0] ?? '').toLowerCase();
-  server.commandCount += 1;
   client.lastCommand = name;
   try {
     const command = findCommand(server, name, args);
     admit(server, client, name, command);
+    const { pause } = server;
+    if (pause.isOn && pause.postpones(client, mayReplicate(server, client, name))) return undefined;
+    server.commandCount += 1;
     if (client.queue !== undefined && !inTransaction.has(name)) {
       client.queue.push(args);
       return status('QUEUED');
@@ -56,14 +63,26 @@ function answer(server: Server, client: Client, args: string[]): Reply {
   }
 }
 
+function mayReplicate(server: Server, client: Client, name: string): boolean {
+  const names = name === 'exec' ? (client.queue ?? []).map(([first = '']) => first) : [name];
+  return names.some((one) => {
+    const flags = server.commands[one.toLowerCase()]?.flags ?? [];
+    return flags.includes('write') || flags.includes('may_replicate');
+  });
+}
+
+/** Ends a pause, and runs the commands that have waited. */
+export function unpause(server: Server): void {
+  for (const client of server.pause.end()) runHeld(server, client);
+  server.replication.primary?.resume();
+}
+
 /** The command's row, if it exists and has as many arguments as it needs. */
 export function findCommand(server: Server, name: string, args: readonly string[]): Command {
   const { commands } = server;
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
   if (command === undefined) {
-    if (MISSING.test(name)) {
-      observe({ notSimulated: `the Redis command ${name.toUpperCase()} is not simulated` });
-    }
+    refuseIfMissing(name);
     const rest = args.slice(1).map((arg) => `'${arg.slice(0, 128)}' `);
     const shown = rest.join('').slice(0, 128);
     const called = (args[0] ?? '').slice(0, 128);
@@ -86,14 +105,22 @@ function admit(server: Server, client: Client, name: string, command: Command): 
         'are allowed in this context',
     );
   }
-  refuseOnReplica(server, command);
+  if (command.flags.includes('write')) checkWritable(server);
 }
 
-export function refuseOnReplica(server: Server, command: Command): void {
-  if (server.replication.primary === undefined || server.obeys) return;
-  if (command.flags.includes('write')) {
+/** Throws if the server accepts no writes from clients now. */
+export function checkWritable({ obeys, replication, dump }: Server): void {
+  if (obeys) return;
+  if (replication.primary !== undefined) {
     throw new Refusal("READONLY You can't write against a read only replica.");
   }
+  if (dump.failedAt !== undefined && dump.isEnabled) {
+    throw new Refusal(
+      "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist " +
+        'to disk.',
+    );
+  }
+  if (replication.lacksReplicas) throw new Refusal('NOREPLICAS Not enough good replicas to write.');
 }
 
 /** Runs a command that may run; what it has changed is told to replicas and to the file. */
@@ -126,83 +153,96 @@ function account(
   return reply;
 }
 
-/** Clients that wait are asked again, in the order of their waiting, as long as keys change. */
+/** Keys are served in the order of their changes, and a key's clients in order of arrival. */
 function serveBlocked(server: Server): void {
-  while (server.blocked.size > 0) {
-    const ready = server.takeReady();
-    if (ready.size === 0) return;
+  // A replica loads its data as one transaction.
+  if (server.isInTransaction) return;
+  const served: Client[] = [];
+  // Serving a client can change further keys, which join the end of the list.
+  for (const [database, key] of server.ready) {
     for (const client of server.blocked) {
-      const keys = ready.get(server.database(client));
-      const { blocked } = client;
-      if (keys === undefined || blocked === undefined) continue;
-      if (![...blocked.keys].some((key) => keys.has(key))) continue;
-      retry(server, client);
+      if (server.database(client) !== database || !client.blocked?.keys.includes(key)) continue;
+      const reply = attempted(client.blocked, [key]);
+      if (reply === undefined) continue;
+      unblock(server, client, reply);
+      served.push(client);
     }
   }
+  if (server.ready.length > 0) server.ready.length = 0;
+  for (const client of served) runHeld(server, client);
 }
 
-/** Asks a waiting client's command once more. */
+/** Tries a blocked client's command once more. */
 export function retry(server: Server, client: Client): void {
-  const { blocked } = client;
-  if (blocked === undefined) return;
-  const reply = attempted(blocked.attempt);
+  const reply = client.blocked && attempted(client.blocked, []);
   if (reply !== undefined) release(server, client, reply);
 }
 
-function attempted(attempt: () => Reply | undefined): Reply | undefined {
+function attempted({ attempt }: Blocked, keys: readonly string[]): Reply | undefined {
   try {
-    return attempt();
+    return attempt(keys);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
-    // The key has come to hold something else: the client waits for what it asked for.
-    return error.message.startsWith('WRONGTYPE') ? undefined : errorReply(error.message);
+    return errorReply(error.message);
   }
 }
 
-/** Ends a client's waiting with this answer, and goes on with what it has said meanwhile. */
+/** Ends a client's waiting with this reply, and runs the commands that it has sent meanwhile. */
 export function release(server: Server, client: Client, reply: Reply): void {
+  unblock(server, client, reply);
+  runHeld(server, client);
+}
+
+function unblock(server: Server, client: Client, reply: Reply): void {
   clearTimeout(client.blocked?.timer);
   client.blocked = undefined;
+  client.offset = server.replication.offset;
   server.blocked.delete(client);
   client.send(reply);
-  while (client.blocked === undefined) {
+}
+
+function runHeld(server: Server, client: Client): void {
+  client.activeAt = server.now();
+  while (client.blocked === undefined && !client.closing && !server.pause.holds(client)) {
     const next = client.held.shift();
     if (next === undefined) return;
     receive(server, client, next);
   }
 }
 
+/** Undefined: there is nothing yet. After a wait, `keys` has only the key that has changed. */
+export type Attempt = (call: Call, keys: readonly string[]) => Reply | undefined;
+
 /**
- * Answers when there is something to answer: at once, after one of the keys has changed, or with
- * `otherwise` when the time is over. Zero is for ever.
+ * Replies as soon as `attempt` does, or with `otherwise` after the timeout; zero means none. With a
+ * `type`, a key that comes to hold another type does not end the wait.
  */
 export function waitFor(
   call: Call,
-  keys: readonly string[],
+  { keys, type }: { readonly keys: readonly string[]; readonly type?: TypeName },
   timeoutMs: number,
-  attempt: (call: Call) => Reply | undefined,
+  attempt: Attempt,
   otherwise: () => Reply,
 ): Reply {
-  const { server, client } = call;
-  const found = attempt(call);
+  const { server, client, database } = call;
+  const found = attempt(call, keys);
   if (found !== undefined) return found;
   if (!call.mayWait) return otherwise();
-  const again = () => {
+  const again = (changed: readonly string[]) => {
+    if (type && !changed.some((key) => database.find(key)?.type === type)) return undefined;
     let reply: Reply | undefined;
     account(server, client, [], false, true, (later) => {
-      reply = attempt(later);
+      reply = attempt(later, changed);
       return nothing;
     });
     return reply;
   };
-  const timer =
-    timeoutMs === 0
-      ? undefined
-      : setTimeout(() => {
-          release(server, client, otherwise());
-          server.flush();
-        }, timeoutMs);
-  client.blocked = { keys: new Set(keys), attempt: again, otherwise, timer };
+  const giveUp = () => {
+    release(server, client, otherwise());
+    server.flush();
+  };
+  const timer = timeoutMs === 0 ? undefined : setTimeout(giveUp, Math.min(timeoutMs, maxDelayMs));
+  client.blocked = { keys, attempt: again, otherwise, timer };
   server.blocked.add(client);
   return nothing;
 }

@@ -2,7 +2,9 @@
 import { integer } from './arguments.ts';
 import { Refusal } from './reply.ts';
 
-const furthest = Number.MAX_SAFE_INTEGER;
+/** Redis has 64 bits for a time. Beyond 2^53 ms, in 285,000 years, ours are rounded. */
+const limit = 2 ** 63;
+const furthest = limit - 1024;
 
 /** The option's unit in milliseconds, and whether it counts from now. */
 const units = {
@@ -36,8 +38,8 @@ export function expiryAt(
 ): number {
   const [unit, fromNow] = units[option];
   const at = value * unit + (fromNow ? now : 0);
-  if (Math.abs(at) > furthest) throw invalid(command);
-  return at;
+  if (Math.abs(at) > limit) throw invalid(command);
+  return Math.min(at, furthest);
 }
 
 export const invalid = (command: string) =>

@@ -24,11 +24,12 @@ const sections: Readonly<Record<string, (server: Server) => Section>> = {
     ['maxmemory', 0],
     ['maxmemory_policy', 'noeviction'],
   ],
-  Persistence: ({ settings }) => [
+  Persistence: ({ settings, dump }) => [
     ['loading', 0],
     ['async_loading', 0],
     ['rdb_bgsave_in_progress', 0],
-    ['rdb_last_bgsave_status', 'ok'],
+    ['rdb_last_save_time', Math.floor(dump.savedAt / 1000)],
+    ['rdb_last_bgsave_status', dump.failedAt === undefined ? 'ok' : 'err'],
     ['aof_enabled', Number(settings.append_only !== 'no')],
     ['aof_rewrite_in_progress', 0],
     ['aof_last_write_status', 'ok'],

@@ -2,4 +2,4 @@
 import type { Settings } from './settings.ts';
 import { start } from './start.ts';
 
-start(JSON.parse(process.argv[2] ?? '{}') as Partial<Settings>);
+start(JSON.parse(process.argv[2] ?? '{}') as Partial<Settings>, process);

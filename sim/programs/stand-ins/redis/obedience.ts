@@ -1,13 +1,15 @@
-/** Carries out what has been decided elsewhere: by a primary, or before a restart. */
+/** Runs commands that were accepted elsewhere: by a primary, or before a restart. */
 import type { Client } from './client.ts';
 import { receive } from './execution.ts';
+import { Requests } from './requests.ts';
 import type { Server } from './server.ts';
 
-/** A client that nobody reads, for commands without a connection. */
-export function silentClient(server: Server, address: string): Client {
-  const client = server.connect(address, { write: () => undefined, end: () => undefined });
+/** A client that gets no replies. */
+export function silentClient(server: Server, address: string, end = (): void => {}): Client {
+  const client = server.connect(address, { write: () => undefined, end });
   client.authenticated = true;
   client.replies = 'off';
+  client.kind = 'master';
   return client;
 }
 
@@ -17,5 +19,13 @@ export function obey(server: Server, client: Client, args: string[]): void {
     receive(server, client, args);
   } finally {
     server.obeys = false;
+  }
+}
+
+export function obeyAll(server: Server, client: Client, commands: Buffer): void {
+  const requests = new Requests();
+  requests.add(commands);
+  for (let args = requests.next(); args !== undefined; args = requests.next()) {
+    obey(server, client, args);
   }
 }

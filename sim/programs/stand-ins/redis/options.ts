@@ -1,6 +1,14 @@
 /** Which options a Redis server takes, and what each one means. */
 import { z } from 'zod';
-import { defaults } from './settings.ts';
+import { defaults, parseAddress, SAVE_POINTS } from './settings.ts';
+
+export const address = z
+  .string()
+  .regex(/^[^\s:]+:\d{1,5}$/, { error: 'a host and a port: redis-1:6379', abort: true })
+  .refine((text) => parseAddress(text).port <= 65_535, 'a port is at most 65535');
+
+const whole = (least: number, usual: number, meaning: string) =>
+  z.int32().min(least).default(usual).describe(meaning);
 
 export const redisOptions = z.strictObject({
   port: z.int().min(1).max(65_535).default(defaults.port).describe('Where it listens.'),
@@ -23,13 +31,38 @@ export const redisOptions = z.strictObject({
       'Whether writes go to a file that a restart reads back, and when they are safe there: ' +
         'within a second, or before the client has its answer.',
     ),
-  directory: z.string().default(defaults.directory).describe('Where that file is.'),
-  replica_of: z
+  save: z
     .string()
-    .regex(/^[^\s:]+:\d{1,5}$/, 'a host and a port: redis-1:6379')
+    .regex(SAVE_POINTS, 'pairs of seconds and changes, such as "60 1", or "" for no snapshots')
+    .default(defaults.save)
+    .describe('When a snapshot is saved, as in redis.conf. Unless it is empty, also on SIGTERM.'),
+  directory: z.string().default(defaults.directory).describe('Where the files are.'),
+  replica_of: address
     .nullable()
     .default(defaults.replica_of)
     .describe('The primary to follow, as host:port. Its writes arrive here some time later.'),
+  replica_priority: whole(
+    0,
+    defaults.replica_priority,
+    'Sentinel promotes the replica with the lowest priority, and never one with 0.',
+  ),
+  min_replicas_to_write: whole(
+    0,
+    defaults.min_replicas_to_write,
+    'With fewer replicas than this, writes fail with NOREPLICAS.',
+  ),
+  min_replicas_max_lag: whole(
+    0,
+    defaults.min_replicas_max_lag,
+    'Seconds after its last acknowledgement for which a replica counts.',
+  ),
+  repl_timeout: whole(1, defaults.repl_timeout, 'Seconds of silence that end a replication link.'),
+  repl_ping_replica_period: whole(
+    1,
+    defaults.repl_ping_replica_period,
+    'Seconds between the pings that a primary sends to its replicas.',
+  ),
+  timeout: whole(0, defaults.timeout, 'Seconds after which an idle client is closed; 0 is never.'),
 });
 
 export type RedisOptions = z.input<typeof redisOptions>;

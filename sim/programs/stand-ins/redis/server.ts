@@ -1,13 +1,15 @@
 /** What a Redis server knows: databases, clients, subscriptions, and who hears of its writes. */
 import { Client, type Wire } from './client.ts';
 import { Database, type Surroundings } from './database.ts';
-import { Replication } from './replication.ts';
-import type { Settings } from './settings.ts';
+import { Pause } from './pause.ts';
+import { DumpFile } from './persistence/dump-file.ts';
+import { Replication } from './replication/replicas.ts';
+import { maxDelayMs, type Settings } from './settings.ts';
 import type { Reply } from './reply.ts';
 import type { Listener } from './listener.ts';
 
-/** Timers know no longer delay. */
-const maxDelayMs = 2_147_483_647;
+export const randomId = (): string =>
+  Array.from({ length: 40 }, () => Math.floor(Math.random() * 16).toString(16)).join('');
 
 export class Server implements Surroundings {
   readonly settings: Settings;
@@ -15,42 +17,40 @@ export class Server implements Surroundings {
   readonly databases: Database[];
   readonly clients = new Map<number, Client>();
   readonly listeners: Listener[] = [];
-  readonly configuration = new Map<string, string>();
   /** Sources of scripts by their hash. */
   readonly scripts = new Map<string, string>();
   /** The generator of scripts, as it is at every start. */
   readonly random = { state: 0x1234abcd330en };
   readonly startedAt: number;
-  password: string | null;
   /** How many writes have changed something. */
   changes = 0;
   commandCount = 0;
   expiredCount = 0;
   /** While the commands of a primary or of the file are carried out, which are beyond doubt. */
   obeys = false;
-  readonly runId: string;
+  readonly runId = randomId();
   readonly replication: Replication;
+  readonly dump: DumpFile;
+  readonly pause = new Pause();
 
   readonly watching = new Set<Client>();
   /** Clients that wait, the longest wait first. */
   readonly blocked = new Set<Client>();
-  /** Keys that have changed since blocked clients were last asked. */
-  private readonly ready = new Map<Database, Set<string>>();
+  /** Keys that have changed since blocked clients were last tried, in that order. */
+  readonly ready: (readonly [Database, string])[] = [];
   private readonly talkative = new Set<Client>();
   private batch: (readonly string[])[] | undefined;
   private batchDatabase = 0;
   private nextClientId = 1;
   private sweepTimer: ReturnType<typeof setTimeout> | undefined;
   private sweepAt = Infinity;
+  private secondsTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(settings: Settings, commands: Commands) {
     this.settings = settings;
     this.commands = commands;
-    this.password = settings.password;
     this.startedAt = this.now();
-    this.runId = Array.from({ length: 40 }, () => Math.floor(Math.random() * 16).toString(16)).join(
-      '',
-    );
+    this.dump = new DumpFile(this);
     this.replication = new Replication(this);
     this.listeners.push(this.replication);
     this.databases = Array.from(
@@ -65,7 +65,7 @@ export class Server implements Surroundings {
 
   connect(address: string, wire: Wire): Client {
     const id = this.nextClientId++;
-    const authenticated = this.password === null;
+    const authenticated = this.settings.password === null;
     const identity = { id, address, createdAt: this.now(), authenticated };
     const client = new Client(identity, wire, (talking) => this.talkative.add(talking));
     this.clients.set(id, client);
@@ -78,6 +78,13 @@ export class Server implements Surroundings {
     clearTimeout(client.blocked?.timer);
     this.blocked.delete(client);
     this.watching.delete(client);
+    this.replication.replicas.delete(client);
+  }
+
+  /** Closes a connection from this side. Replies that it already has are still sent. */
+  drop(client: Client): void {
+    client.close();
+    this.disconnect(client);
   }
 
   database(client: Client): Database {
@@ -89,31 +96,26 @@ export class Server implements Surroundings {
   changed(database: Database, key: string): void {
     this.changes += 1;
     this.tellWatchers(database, key);
-    if (this.blocked.size === 0) return;
-    const keys = this.ready.get(database) ?? new Set();
-    this.ready.set(database, keys.add(key));
+    if (this.blocked.size > 0) this.ready.push([database, key]);
   }
 
   expired(database: Database, key: string): 'remove' | 'hide' | 'keep' {
     if (this.obeys) return 'keep';
-    if (this.replication.primary !== undefined) return 'hide';
+    if (!this.removesExpired) return 'hide';
     this.expiredCount += 1;
     this.tellWatchers(database, key);
     this.tell(database.index, [['DEL', key]]);
     return 'remove';
   }
 
+  private get removesExpired(): boolean {
+    return this.replication.primary === undefined && !this.pause.isOn;
+  }
+
   private tellWatchers(database: Database, key: string): void {
     for (const client of this.watching) {
       if (client.watched.get(database.index)?.has(key) === true) client.watchFailed = true;
     }
-  }
-
-  /** The keys that have changed since the last time, for the clients that wait for them. */
-  takeReady(): ReadonlyMap<Database, ReadonlySet<string>> {
-    const ready = new Map(this.ready);
-    this.ready.clear();
-    return ready;
   }
 
   /** Tells replicas and the file, or keeps it until the transaction is complete. */
@@ -124,6 +126,10 @@ export class Server implements Surroundings {
     } else if (commands.length > 0) {
       for (const listener of this.listeners) listener.record(database, commands);
     }
+  }
+
+  get isInTransaction(): boolean {
+    return this.batch !== undefined;
   }
 
   /** What is written meanwhile reaches the others as one transaction. */
@@ -152,19 +158,25 @@ export class Server implements Surroundings {
     for (const client of this.talkative) client.flush();
     this.talkative.clear();
     this.planSweep();
+    this.planSecond();
+    this.dump.plan();
   }
 
   /** Leaves nothing behind that would still happen. */
   stop(): void {
     clearTimeout(this.sweepTimer);
+    clearTimeout(this.secondsTimer);
+    this.pause.end();
+    this.dump.stop();
     this.replication.primary?.close();
     for (const listener of this.listeners) listener.stop();
   }
 
   /** One timer, for the next key that expires. */
   private planSweep(): void {
-    if (this.replication.primary !== undefined) return;
-    const next = Math.min(...this.databases.map(({ nextExpiry }) => nextExpiry));
+    if (!this.removesExpired) return;
+    let next = Infinity;
+    for (const database of this.databases) next = Math.min(next, database.nextExpiry);
     if (next >= this.sweepAt) return;
     clearTimeout(this.sweepTimer);
     this.sweepAt = next;
@@ -174,6 +186,25 @@ export class Server implements Surroundings {
       for (const database of this.databases) database.sweep();
       this.flush();
     }, delay);
+  }
+
+  /** Periodic work. A server that has none sets no timer, which keeps runs short. */
+  private planSecond(): void {
+    if (this.replication.replicas.size === 0 && this.settings.timeout === 0) return;
+    this.secondsTimer ??= setTimeout(() => {
+      this.secondsTimer = undefined;
+      this.replication.everySecond();
+      if (this.settings.timeout > 0) this.dropIdleClients();
+      this.flush();
+    }, 1000);
+  }
+
+  private dropIdleClients(): void {
+    for (const client of this.clients.values()) {
+      const isWaiting = client.blocked !== undefined || this.pause.holds(client);
+      if (isWaiting || client.kind !== 'normal' || client.subscriptionCount > 0) continue;
+      if (this.now() - client.activeAt > 1000 * this.settings.timeout) this.drop(client);
+    }
   }
 }
 

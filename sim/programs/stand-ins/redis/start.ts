@@ -1,57 +1,66 @@
-/** Listens for clients, and turns what they send into commands. */
-import { createServer, type Server as Listening, type Socket } from 'node:net';
-import { misused } from '../misuse.ts';
-import { AppendOnlyFile } from './append-only-file.ts';
+/** Starts a server from its files, and shuts it down as Redis does on SIGTERM. */
+import type { Server as Listening } from 'node:net';
+import { readIfPresent } from '../durable.ts';
 import { commands } from './commands/index.ts';
 import { follow } from './commands/replication.ts';
-import { receive } from './execution.ts';
-import { errorReply } from './reply.ts';
-import { ProtocolError, Requests } from './requests.ts';
+import { unpause } from './execution.ts';
+import { listen } from './listen.ts';
+import { obeyAll, silentClient } from './obedience.ts';
+import { AppendOnlyFile } from './persistence/append-only-file.ts';
+import { readSettings } from './persistence/config-file.ts';
 import { Server } from './server.ts';
-import { defaults, type Settings } from './settings.ts';
+import { defaults, parseAddress, type Settings } from './settings.ts';
 
-/** Starts a server; the port tells when it listens. */
-export function start(given: Partial<Settings> = {}): Listening {
-  const settings = { ...defaults, ...given };
-  const server = new Server(settings, commands);
-  if (settings.append_only !== 'no') server.listeners.push(new AppendOnlyFile(server));
-  if (settings.replica_of !== null) {
-    const [host = '', port = ''] = settings.replica_of.split(':');
-    follow(server, { host, port: Number(port) });
-  }
-  const listening = createServer((socket) => serve(server, socket));
-  listening.on('close', () => server.stop());
-  listening.listen(settings.port);
-  return listening;
+/** The default of `shutdown-timeout`, and how often Redis looks at its replicas meanwhile. */
+const SHUTDOWN_MS = 10_000;
+const CHECK_MS = 100;
+
+/** The process, if the server is all that runs in it. */
+interface Owner {
+  on(signal: 'SIGTERM', listener: () => void): unknown;
+  exit(code: number): void;
 }
 
-function serve(server: Server, socket: Socket): void {
-  const address = `${socket.remoteAddress ?? ''}:${socket.remotePort ?? 0}`;
-  const requests = new Requests();
-  const client = server.connect(address, {
-    write: (text) => socket.write(text, 'latin1'),
-    end: () => socket.end(),
-  });
-  socket.setNoDelay(true);
-  socket.on('data', (chunk) => {
-    requests.add(chunk);
-    try {
-      while (!client.closing) {
-        const args = requests.next();
-        if (args === undefined) break;
-        receive(server, client, args);
-      }
-    } catch (error) {
-      if (!(error instanceof ProtocolError)) throw error;
-      misused(`${address} does not speak Redis: ${error.message}`);
-      client.send(errorReply(`ERR Protocol error: ${error.message}`));
-      client.close();
+export function start(given: Partial<Settings> = {}, owner?: Owner): Listening {
+  const settings = readSettings({ ...defaults, ...given });
+  const server = new Server(settings, commands);
+  if (settings.append_only === 'no') loadDump(server);
+  else server.listeners.push(new AppendOnlyFile(server));
+  server.dump.savedChanges = server.changes;
+  if (settings.replica_of !== null) follow(server, parseAddress(settings.replica_of));
+  server.flush();
+  owner?.on('SIGTERM', () => shutDown(server, () => owner.exit(0)));
+  return listen(server);
+}
+
+function loadDump(server: Server): void {
+  const dump = readIfPresent(server.dump.path);
+  if (dump === undefined) return;
+  const client = silentClient(server, 'dump file');
+  obeyAll(server, client, dump);
+  server.disconnect(client);
+}
+
+/** Pauses writes until the replicas have caught up, then saves. If that fails, the server stays. */
+function shutDown(server: Server, exit: () => void): void {
+  const { replication, dump } = server;
+  const { offset } = replication;
+  const isAhead = () => replication.countAt(offset) < replication.replicas.size;
+  const finish = (waitedMs: number): void => {
+    if (isAhead() && waitedMs < SHUTDOWN_MS) {
+      setTimeout(() => finish(waitedMs + CHECK_MS), CHECK_MS);
+    } else if (!dump.isEnabled || dump.save()) {
+      server.stop();
+      exit();
+    } else {
+      unpause(server);
+      server.flush();
     }
+  };
+  if (isAhead()) {
+    server.pause.begin('write', Infinity, () => undefined);
+    replication.ask();
     server.flush();
-  });
-  // A connection that breaks ends like any other.
-  socket.on('error', () => {});
-  socket.on('close', () => {
-    server.disconnect(client);
-  });
+  }
+  finish(0);
 }

@@ -80,7 +80,7 @@ test('a server finds its data in its file again, but for a command that was torn
       await fill(redis);
       before = await seen(redis);
     }, settings);
-    const file = join(directory, 'appendonly.aof');
+    const file = join(directory, 'schism-redis.aof');
     const whole = readFileSync(file);
     appendFileSync(file, '*1\r\n$5\r\nMULTI\r\n*2\r\n$3\r\nDEL\r\n$4\r\nlist\r\n*2\r\n$3\r\nDE');
     await withRedis(async ({ redis }) => {

@@ -1,6 +1,9 @@
 /** A server of the test's own and a client for it, both gone when the test is over. */
 import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { start } from '../../../../sim/programs/stand-ins/redis/start.ts';
 import type { Settings } from '../../../../sim/programs/stand-ins/redis/settings.ts';
@@ -16,7 +19,8 @@ export async function withRedis(
   body: (running: Running) => Promise<void>,
   settings: Partial<Settings> = {},
 ): Promise<void> {
-  const listening = start({ ...settings, port: 0 });
+  const directory = mkdtempSync(join(tmpdir(), 'redis-'));
+  const listening = start({ save: '', directory, ...settings, port: 0 });
   await once(listening, 'listening');
   const { port } = listening.address() as AddressInfo;
   const clients: Redis[] = [];
@@ -30,5 +34,6 @@ export async function withRedis(
   } finally {
     for (const client of clients) client.disconnect();
     listening.close();
+    rmSync(directory, { recursive: true });
   }
 }

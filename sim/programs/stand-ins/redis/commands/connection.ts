@@ -3,7 +3,8 @@ import type { Client } from '../client.ts';
 import { integer, options, syntaxError } from '../arguments.ts';
 import { other } from '../command.ts';
 import type { Commands, Run, Server } from '../server.ts';
-import { release } from '../execution.ts';
+import { release, unpause } from '../execution.ts';
+import { notSimulated, unknownSubcommand } from '../missing.ts';
 import { errorReply, fields, nothing, ok, Refusal, status, type Reply } from '../reply.ts';
 import { version } from '../version.ts';
 import { otherDatabase } from './keys.ts';
@@ -13,7 +14,9 @@ import { forgetTransaction } from './transactions.ts';
 const wrongPassword = 'WRONGPASS invalid username-password pair or user is disabled.';
 
 function authenticate(server: Server, client: Client, user: string, password: string): void {
-  const right = user === 'default' && (server.password === null || password === server.password);
+  const right =
+    user === 'default' &&
+    (server.settings.password === null || password === server.settings.password);
   if (!right) throw new Refusal(wrongPassword);
   client.authenticated = true;
 }
@@ -21,7 +24,7 @@ function authenticate(server: Server, client: Client, user: string, password: st
 const auth: Run = ({ server, client }, ...words) => {
   if (words.length > 2) throw syntaxError();
   const [user, password] = words.length === 2 ? words : ['default', words[0]];
-  if (words.length === 1 && server.password === null) {
+  if (words.length === 1 && server.settings.password === null) {
     throw new Refusal(
       'ERR AUTH <password> called without any password configured for the default user. ' +
         'Are you sure your configuration is correct?',
@@ -49,16 +52,10 @@ const hello: Run = ({ server, client }, wanted = String(client.version), ...rest
   }
   if (given.SETNAME !== undefined) client.name = checkedName(given.SETNAME[0] ?? '');
   client.version = wanted === '3' ? 3 : 2;
-  const about = {
-    server: 'redis',
-    version,
-    proto: client.version,
-    id: client.id,
-    mode: 'standalone',
-    role: server.replication.primary === undefined ? 'master' : 'replica',
-    modules: [],
-  };
-  return fields(about);
+  const role = server.replication.primary === undefined ? 'master' : 'replica';
+  const mode = 'sentinel' in server.commands ? { mode: 'sentinel' } : { mode: 'standalone', role };
+  const { id, version: proto } = client;
+  return fields({ server: 'redis', version, proto, id, ...mode, modules: [] });
 };
 
 function checkedName(name: string): string {
@@ -68,11 +65,12 @@ function checkedName(name: string): string {
 
 function describe(server: Server, client: Client): string {
   const seconds = Math.max(0, Math.floor((server.now() - client.createdAt) / 1000));
-  const flags = client.replica ? 'S' : client.subscriptionCount > 0 ? 'P' : 'N';
+  const flags = { normal: 'N', replica: 'S', master: 'M', pubsub: 'P' }[typeOf(client)];
+  const idle = Math.max(0, Math.floor((server.now() - client.activeAt) / 1000));
   const queued = client.queue?.length ?? -1;
   return [
     `id=${client.id} addr=${client.address} laddr=127.0.0.1:${server.settings.port} fd=8`,
-    `name=${client.name} age=${seconds} idle=0 flags=${flags} db=${client.database}`,
+    `name=${client.name} age=${seconds} idle=${idle} flags=${flags} db=${client.database}`,
     `sub=${client.channels.size} psub=${client.patterns.size} ssub=${client.shardChannels.size}`,
     `multi=${queued} cmd=${client.lastCommand} user=default resp=${client.version}`,
   ].join(' ');
@@ -84,24 +82,58 @@ const kill: Run = ({ server, client }, ...words) => {
   if (words.length === 1) {
     const found = all.find(({ address }) => address === words[0]);
     if (found === undefined) throw new Refusal('ERR No such client');
-    found.close();
+    server.drop(found);
     return ok;
   }
   const given = options(words, { ID: 1, ADDR: 1, LADDR: 1, TYPE: 1, USER: 1, SKIPME: 1 });
+  if (given.LADDR !== undefined) throw notSimulated('CLIENT KILL LADDR');
+  const [user = 'default'] = given.USER ?? [];
+  if (user !== 'default') throw new Refusal(`ERR No such user '${user}'`);
+  const type = given.TYPE && typeNamed(given.TYPE[0] ?? '');
   const skipsMe = given.SKIPME?.[0]?.toLowerCase() !== 'no';
   const chosen = all.filter(
     (one) =>
       (given.ID === undefined || integer(given.ID[0] ?? '') === one.id) &&
       (given.ADDR === undefined || given.ADDR[0] === one.address) &&
-      (given.TYPE === undefined || given.TYPE[0]?.toLowerCase() === typeOf(one)) &&
+      (type === undefined || type === typeOf(one)) &&
       !(skipsMe && one === client),
   );
-  for (const one of chosen) one.close();
+  for (const one of chosen) server.drop(one);
   return chosen.length;
 };
 
-const typeOf = (client: Client) =>
-  client.replica ? 'replica' : client.subscriptionCount > 0 ? 'pubsub' : 'normal';
+const typeOf = (client: Client) => (client.subscriptionCount > 0 ? 'pubsub' : client.kind);
+
+function typeNamed(given: string): string {
+  const type = given.toLowerCase().replace('slave', 'replica');
+  if (['normal', 'master', 'replica', 'pubsub'].includes(type)) return type;
+  throw new Refusal(`ERR Unknown client type '${given}'`);
+}
+
+const list: Run = ({ server }, filter, ...values) => {
+  let chosen = [...server.clients.values()];
+  if (filter?.toUpperCase() === 'TYPE' && values.length === 1) {
+    const type = typeNamed(values[0] ?? '');
+    chosen = chosen.filter((one) => typeOf(one) === type);
+  } else if (filter?.toUpperCase() === 'ID' && values.length > 0) {
+    chosen = values.flatMap((id) => server.clients.get(integer(id, 'ERR Invalid client ID')) ?? []);
+  } else if (filter !== undefined) throw syntaxError();
+  return chosen.map((one) => `${describe(server, one)}\n`).join('');
+};
+
+const pause: Run = ({ server }, time = '', mode = 'ALL') => {
+  const scope = mode.toLowerCase();
+  if (scope !== 'all' && scope !== 'write') {
+    throw new Refusal('ERR CLIENT PAUSE mode must be WRITE or ALL');
+  }
+  const ms = integer(time, 'ERR timeout is not an integer or out of range');
+  if (ms < 0) throw new Refusal('ERR timeout is negative');
+  server.pause.begin(scope, ms, () => {
+    unpause(server);
+    server.flush();
+  });
+  return ok;
+};
 
 const unblock: Run = ({ server }, id = '', reason = 'TIMEOUT') => {
   const waiting = server.clients.get(integer(id));
@@ -136,21 +168,29 @@ const clientCommands: Readonly<Record<string, Run>> = {
     return ok;
   },
   info: ({ server, client }) => `${describe(server, client)}\n`,
-  list: ({ server }) =>
-    [...server.clients.values()].map((client) => `${describe(server, client)}\n`).join(''),
+  list,
   kill,
   unblock,
   reply,
-  pause: () => ok,
-  unpause: () => ok,
-  'no-evict': () => ok,
+  pause,
+  unpause({ server, mayWait }) {
+    // The commands that have waited would run in the middle of it.
+    if (!mayWait) throw notSimulated('CLIENT UNPAUSE in a transaction');
+    unpause(server);
+    return ok;
+  },
+  // There is no memory limit, so no client is ever evicted.
+  'no-evict'(_call, mode = '') {
+    if (!/^(?:on|off)$/i.test(mode)) throw syntaxError();
+    return ok;
+  },
   getredir: () => -1,
 };
 
 const client: Run = (call, subcommand, ...rest) => {
   const run = clientCommands[subcommand.toLowerCase()];
   if (run === undefined || !Object.hasOwn(clientCommands, subcommand.toLowerCase())) {
-    throw new Refusal(`ERR unknown subcommand '${subcommand}'. Try CLIENT HELP.`);
+    throw unknownSubcommand('client', subcommand);
   }
   return run(call, ...rest);
 };
@@ -162,7 +202,7 @@ const reset: Run = ({ server, client }): Reply => {
   client.database = 0;
   client.name = '';
   client.replies = 'on';
-  client.authenticated = server.password === null;
+  client.authenticated = server.settings.password === null;
   return status('RESET');
 };
 
@@ -179,10 +219,10 @@ export const connection: Commands = {
     client.database = otherDatabase({ server }, index).index;
     return ok;
   }),
-  quit: other(-1, ({ client }) => {
-    client.close();
+  quit: other(-1, ({ server, client }) => {
+    server.drop(client);
     return ok;
   }),
   reset: other(1, reset),
-  client: other(-2, client),
+  client: other(-2, client, 'noscript'),
 };

@@ -1,5 +1,6 @@
 /** All commands by their names. */
 import type { Commands } from '../server.ts';
+import { configCommands } from './config.ts';
 import { connection } from './connection.ts';
 import { keys } from './keys.ts';
 import { scripting } from './scripting.ts';
@@ -20,6 +21,7 @@ import { subscriptions } from './subscriptions.ts';
 import { transactions } from './transactions.ts';
 
 export const commands: Commands = {
+  ...configCommands,
   ...connection,
   ...keys,
   ...scripting,

@@ -4,6 +4,7 @@ import { allKeys, noKeys, reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
 import { copyOf } from '../database.ts';
 import { countOf, expiryAt, type ExpiryOption } from '../expiry.ts';
+import { unknownSubcommand } from '../missing.ts';
 import { ok, Refusal, status } from '../reply.ts';
 import { encodingOf } from '../encoding.ts';
 import { scanOptions, scanPage } from '../scan.ts';
@@ -24,7 +25,8 @@ const expire =
     if (given.XX !== undefined && before === undefined) return 0;
     if (given.GT !== undefined && expiresAt <= (before ?? Infinity)) return 0;
     if (given.LT !== undefined && expiresAt >= (before ?? Infinity)) return 0;
-    if (expiresAt <= server.now() && server.replication.primary === undefined) {
+    // In a file or from a primary, a later command may still extend the key's life.
+    if (expiresAt <= server.now() && !server.obeys) {
       database.delete(key);
       call.instead = [['DEL', key]];
     } else {
@@ -113,14 +115,12 @@ const object: Run = ({ database }, subcommand, key = '') => {
       return entry === undefined ? null : encodingOf(entry);
     case 'REFCOUNT':
       return entry === undefined ? null : 1;
-    case 'IDLETIME':
-      return entry === undefined ? null : 0;
     case 'FREQ':
       throw new Refusal(
         'ERR An LFU maxmemory policy is not selected, access frequency not tracked.',
       );
     default:
-      throw new Refusal(`ERR unknown subcommand '${subcommand}'. Try OBJECT HELP.`);
+      throw unknownSubcommand('object', subcommand);
   }
 };
 
@@ -128,6 +128,8 @@ const flushAll: Run = ({ server }, ...rest) => {
   checkFlush(rest);
   for (const database of server.databases) database.clear();
   server.changes += 1;
+  // A restart would bring the keys back from the old snapshot.
+  if (server.dump.isEnabled && !server.obeys) server.dump.save();
   return ok;
 };
 

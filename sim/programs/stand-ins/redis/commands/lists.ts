@@ -2,7 +2,7 @@
 import * as read from '../arguments.ts';
 import { noKeys, reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
-import { waitFor } from '../execution.ts';
+import { waitFor, type Attempt } from '../execution.ts';
 import { noArray, ok, Refusal, type Reply } from '../reply.ts';
 
 type End = 'LEFT' | 'RIGHT';
@@ -70,7 +70,7 @@ export function timeout(text: string): number {
 const waitToMove = (call: Call, from: string, to: string, out: End, into: End, time: string) =>
   waitFor(
     call,
-    [from],
+    { keys: [from], type: 'list' },
     timeout(time),
     (now) => move(now, from, to, out, into),
     () => noArray,
@@ -80,8 +80,8 @@ const waitToPop =
   (end: End): Run =>
   (call, ...words) => {
     const keys = words.slice(0, -1);
-    const attempt = (now: Call) => {
-      const key = keys.find((name) => now.database.read(name, 'list') !== undefined);
+    const attempt: Attempt = (now, ready) => {
+      const key = ready.find((name) => now.database.read(name, 'list') !== undefined);
       const items = key === undefined ? undefined : now.database.read(key, 'list');
       if (key === undefined || items === undefined) return undefined;
       const item = take(items, end) ?? '';
@@ -89,7 +89,13 @@ const waitToPop =
       now.instead = [[popName(end), key]];
       return [key, item];
     };
-    return waitFor(call, keys, timeout(words.at(-1) ?? ''), attempt, () => noArray);
+    return waitFor(
+      call,
+      { keys, type: 'list' },
+      timeout(words.at(-1) ?? ''),
+      attempt,
+      () => noArray,
+    );
   };
 
 /** LMPOP and BLMPOP: the first list that has anything gives several of its items. */
@@ -102,8 +108,8 @@ function popFromFirst(rest: readonly string[]) {
   const given = read.options(rest.slice(count + 2), { COUNT: 1 });
   const most = read.integer(given.COUNT?.[0] ?? '1', 'ERR count should be greater than 0');
   if (most < 1) throw new Refusal('ERR count should be greater than 0');
-  const attempt = (now: Call): Reply | undefined => {
-    const key = keys.find((name) => now.database.read(name, 'list') !== undefined);
+  const attempt: Attempt = (now, ready) => {
+    const key = ready.find((name) => now.database.read(name, 'list') !== undefined);
     if (key === undefined) return undefined;
     now.instead = [[popName(end), key, String(most)]];
     return [key, popItems(end)(now, key, String(most))];
@@ -205,7 +211,14 @@ export const lists: Commands = {
     (call, from, to) => move(call, from, to, 'RIGHT', 'LEFT') ?? null,
     [1, 2, 1],
   ),
-  lmpop: writes(-4, (call, ...rest) => popFromFirst(rest).attempt(call) ?? noArray, noKeys),
+  lmpop: writes(
+    -4,
+    (call, ...rest) => {
+      const { keys, attempt } = popFromFirst(rest);
+      return attempt(call, keys) ?? noArray;
+    },
+    noKeys,
+  ),
   blpop: writes(-3, waitToPop('LEFT'), [1, -2, 1], 'blocking', 'noscript'),
   brpop: writes(-3, waitToPop('RIGHT'), [1, -2, 1], 'blocking', 'noscript'),
   blmove: writes(
@@ -226,7 +239,7 @@ export const lists: Commands = {
     -5,
     (call, time, ...rest) => {
       const { keys, attempt } = popFromFirst(rest);
-      return waitFor(call, keys, timeout(time), attempt, () => noArray);
+      return waitFor(call, { keys, type: 'list' }, timeout(time), attempt, () => noArray);
     },
     noKeys,
     'blocking',

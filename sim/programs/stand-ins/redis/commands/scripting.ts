@@ -2,10 +2,11 @@
 import { integer } from '../arguments.ts';
 import { other } from '../command.ts';
 import type { Call, Commands, Run, Server } from '../server.ts';
-import { findCommand, perform, refuseOnReplica } from '../execution.ts';
+import { checkWritable, findCommand, perform } from '../execution.ts';
 import { Interpreter, type Script } from '../lua/interpreter.ts';
 import type { Host } from '../lua/host.ts';
 import { sha1 } from '../lua/redis-functions.ts';
+import { unknownSubcommand } from '../missing.ts';
 import { errorReply, ok, Refusal, type Reply } from '../reply.ts';
 
 const shared = Symbol.for('schism.lua');
@@ -36,7 +37,7 @@ function callFrom({ server, client }: Call, readOnly: boolean, args: string[]): 
     if (readOnly && command.flags.includes('write')) {
       return errorReply('ERR Write commands are not allowed from read-only scripts.');
     }
-    refuseOnReplica(server, command);
+    if (command.flags.includes('write')) checkWritable(server);
     return perform(server, client, command, args, false);
   } catch (error) {
     if (error instanceof Refusal) return errorReply(error.message);
@@ -48,7 +49,7 @@ function commandFor(server: Server, name: string, args: readonly string[]) {
   try {
     return findCommand(server, name, args);
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof Refusal) || error.message.endsWith('not simulated')) throw error;
     throw new Refusal(
       error.message.startsWith('ERR unknown')
         ? 'ERR Unknown Redis command called from script'
@@ -118,7 +119,7 @@ const script: Run = ({ server }, subcommand, ...words) => {
     case 'KILL':
       throw new Refusal('NOTBUSY No scripts in execution right now.');
     default:
-      throw new Refusal(`ERR unknown subcommand '${subcommand}'. Try SCRIPT HELP.`);
+      throw unknownSubcommand('script', subcommand);
   }
 };
 
@@ -130,8 +131,8 @@ function load(server: Server, source: string): Reply {
 }
 
 export const scripting: Commands = {
-  eval: other(-3, evaluate(false), 'noscript'),
-  evalsha: other(-3, evaluateHash(false), 'noscript'),
+  eval: other(-3, evaluate(false), 'noscript', 'may_replicate'),
+  evalsha: other(-3, evaluateHash(false), 'noscript', 'may_replicate'),
   eval_ro: other(-3, evaluate(true), 'noscript'),
   evalsha_ro: other(-3, evaluateHash(true), 'noscript'),
   script: other(-2, script, 'noscript'),

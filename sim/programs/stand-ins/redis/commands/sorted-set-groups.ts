@@ -2,8 +2,8 @@
 import * as read from '../arguments.ts';
 import { noKeys, reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
-import { waitFor } from '../execution.ts';
-import { double, noArray, Refusal, type Reply } from '../reply.ts';
+import { waitFor, type Attempt } from '../execution.ts';
+import { double, noArray, Refusal } from '../reply.ts';
 import type { Scored, SortedSet } from '../values/sorted-set.ts';
 import { timeout } from './lists.ts';
 import { listed, storeMembers } from './sorted-sets.ts';
@@ -127,8 +127,8 @@ const waitToPop =
   (end: End): Run =>
   (call, ...words) => {
     const keys = words.slice(0, -1);
-    const attempt = (now: Call): Reply | undefined => {
-      const [key, set] = firstOf(now, keys) ?? [];
+    const attempt: Attempt = (now, ready) => {
+      const [key, set] = firstOf(now, ready) ?? [];
       if (key === undefined || set === undefined) return undefined;
       return take(now, key, set, end, 1).flatMap(({ member, score }) => [
         key,
@@ -136,7 +136,13 @@ const waitToPop =
         double(score),
       ]);
     };
-    return waitFor(call, keys, timeout(words.at(-1) ?? ''), attempt, () => noArray);
+    return waitFor(
+      call,
+      { keys, type: 'zset' },
+      timeout(words.at(-1) ?? ''),
+      attempt,
+      () => noArray,
+    );
   };
 
 function popFromFirst(words: readonly string[]) {
@@ -148,8 +154,8 @@ function popFromFirst(words: readonly string[]) {
   const given = read.options(words.slice(count + 2), { COUNT: 1 });
   const most = read.integer(given.COUNT?.[0] ?? '1', 'ERR count should be greater than 0');
   if (most < 1) throw new Refusal('ERR count should be greater than 0');
-  const attempt = (call: Call): Reply | undefined => {
-    const [key, set] = firstOf(call, keys) ?? [];
+  const attempt: Attempt = (call, ready) => {
+    const [key, set] = firstOf(call, ready) ?? [];
     if (key === undefined || set === undefined) return undefined;
     const members = take(call, key, set, end, most);
     return [key, members.map(({ member, score }) => [member, double(score)])];
@@ -169,12 +175,19 @@ export const sortedSetGroups: Commands = {
   zpopmax: writes(-2, pop('MAX')),
   bzpopmin: writes(-3, waitToPop('MIN'), [1, -2, 1], 'blocking', 'noscript'),
   bzpopmax: writes(-3, waitToPop('MAX'), [1, -2, 1], 'blocking', 'noscript'),
-  zmpop: writes(-4, (call, ...words) => popFromFirst(words).attempt(call) ?? noArray, noKeys),
+  zmpop: writes(
+    -4,
+    (call, ...words) => {
+      const { keys, attempt } = popFromFirst(words);
+      return attempt(call, keys) ?? noArray;
+    },
+    noKeys,
+  ),
   bzmpop: writes(
     -5,
     (call, time, ...words) => {
       const { keys, attempt } = popFromFirst(words);
-      return waitFor(call, keys, timeout(time), attempt, () => noArray);
+      return waitFor(call, { keys, type: 'zset' }, timeout(time), attempt, () => noArray);
     },
     noKeys,
     'blocking',

@@ -2,6 +2,7 @@
 import * as read from '../arguments.ts';
 import { reads, writes } from '../command.ts';
 import type { Commands, Run } from '../server.ts';
+import { notSimulated, unknownSubcommand } from '../missing.ts';
 import { fields, noArray, Refusal, type Reply } from '../reply.ts';
 import { bound, idFrom, shown } from '../values/stream-arguments.ts';
 import { lagOf } from '../values/stream-counts.ts';
@@ -76,23 +77,35 @@ const claim: Run = (call, key, name, consumer, idle, ...words) => {
     const last = idFrom(given.LASTID[0] ?? '');
     if (compareIds(last, group.lastId) > 0) group.lastId = last;
   }
-  meet(group, consumer, now);
+  const gone: Id[] = [];
   const counted = given.RETRYCOUNT?.[0];
   const taken = ids.flatMap((id): Pending[] => {
     const before = findPending(group, id);
-    if (stream.find(id) === undefined) return forget(group, before);
+    // A snapshot restores pending entries that have been deleted from the stream.
+    if (stream.find(id) === undefined && !call.server.obeys) {
+      gone.push(id);
+      return forget(group, before);
+    }
     if (before === undefined && given.FORCE === undefined) return [];
     if (before !== undefined && now - before.deliveredAt < leastIdle) return [];
     const deliveries =
       counted === undefined
-        ? (before?.deliveries ?? 0) + Number(given.JUSTID === undefined)
+        ? (before?.deliveries ?? 1) + Number(given.JUSTID === undefined)
         : read.integer(counted);
     const pending = { id, consumer, deliveredAt, deliveries };
     makePending(group, pending);
     return [pending];
   });
+  if (taken.length > 0) meet(group, consumer, now);
   call.database.changed(key);
-  call.instead = taken.map((pending) => claimOf(key, name, pending, group.lastId));
+  call.instead = [
+    ...gone.map((id) => ['XACK', key, name, formatId(id)]),
+    ...taken.map((pending) => claimOf(key, name, pending, group.lastId)),
+  ];
+  if (given.LASTID !== undefined && taken.length === 0) {
+    const onlyLast = ['XCLAIM', key, name, consumer, '0', 'LASTID', formatId(group.lastId)];
+    call.instead = [...call.instead, onlyLast];
+  }
   return taken.map(({ id }) => entryOrId(stream, id, given.JUSTID !== undefined));
 };
 
@@ -115,11 +128,16 @@ const claimIdle: Run = (call, key, name, consumer, idle, start, ...rest) => {
   const leastIdle = read.integer(idle, 'ERR Invalid min-idle-time argument for XAUTOCLAIM');
   const from = bound(start, false);
   const now = call.server.now();
-  meet(group, consumer, now);
-  const due = group.pending
-    .slice(positionIn(group.pending, from))
-    .filter(({ deliveredAt }) => now - deliveredAt >= leastIdle);
-  const chosen = due.slice(0, most);
+  const later = group.pending.slice(positionIn(group.pending, from));
+  // Redis looks at ten entries at most for each that is wanted.
+  const chosen = later
+    .slice(0, 10 * most)
+    .filter(
+      ({ id, deliveredAt }) => stream.find(id) === undefined || now - deliveredAt >= leastIdle,
+    )
+    .slice(0, most);
+  const last = chosen[most - 1];
+  const next = later[last === undefined ? 10 * most : later.indexOf(last) + 1];
   const gone = chosen.filter(({ id }) => stream.find(id) === undefined);
   for (const pending of gone) forget(group, pending);
   const taken = chosen.filter((pending) => !gone.includes(pending));
@@ -128,6 +146,7 @@ const claimIdle: Run = (call, key, name, consumer, idle, start, ...rest) => {
     pending.deliveredAt = now;
     if (given.JUSTID === undefined) pending.deliveries += 1;
   }
+  if (taken.length > 0) meet(group, consumer, now);
   if (chosen.length > 0) call.database.changed(key);
   const acknowledged = gone.map(({ id }) => ['XACK', key, name, formatId(id)]);
   call.instead = [
@@ -135,20 +154,27 @@ const claimIdle: Run = (call, key, name, consumer, idle, start, ...rest) => {
     ...taken.map((pending) => claimOf(key, name, pending, group.lastId)),
   ];
   return [
-    formatId(due[most]?.id ?? idFrom('0')),
+    formatId(next?.id ?? idFrom('0')),
     taken.map(({ id }) => entryOrId(stream, id, given.JUSTID !== undefined)),
     gone.map(({ id }) => formatId(id)),
   ];
 };
 
+const byName = <Value>(all: ReadonlyMap<string, Value>): [string, Value][] =>
+  [...all].sort(([one], [other]) => (one < other ? -1 : 1));
+
 const information: Run = (call, subcommand, key = '', name = '') => {
+  if (!/^(?:stream|groups|consumers)$/i.test(subcommand)) {
+    throw unknownSubcommand('xinfo', subcommand);
+  }
   const stream = call.database.read(key, 'stream');
   if (stream === undefined) throw new Refusal('ERR no such key');
   switch (subcommand.toUpperCase()) {
     case 'STREAM':
+      if (name !== '') throw notSimulated('XINFO STREAM FULL');
       return aboutStream(stream);
     case 'GROUPS':
-      return [...stream.groups].map(([group, state]) =>
+      return byName(stream.groups).map(([group, state]) =>
         fields({
           name: group,
           consumers: state.consumers.size,
@@ -158,16 +184,14 @@ const information: Run = (call, subcommand, key = '', name = '') => {
           lag: lagOf(stream, state),
         }),
       );
-    case 'CONSUMERS': {
+    default: {
       const { group } = groupOf(call, key, name);
       const now = call.server.now();
-      return [...group.consumers.values()].map((consumer) => {
+      return byName(group.consumers).map(([, consumer]) => {
         const own = group.pending.filter((pending) => pending.consumer === consumer.name);
         return fields({ name: consumer.name, pending: own.length, idle: now - consumer.seenAt });
       });
     }
-    default:
-      throw new Refusal(`ERR unknown subcommand '${subcommand}'. Try XINFO HELP.`);
   }
 };
 

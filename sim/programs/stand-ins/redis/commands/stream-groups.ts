@@ -2,7 +2,8 @@
 import * as read from '../arguments.ts';
 import { noKeys, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
-import { waitFor } from '../execution.ts';
+import { waitFor, type Attempt } from '../execution.ts';
+import { unknownSubcommand } from '../missing.ts';
 import { noArray, ok, Refusal, type Reply } from '../reply.ts';
 import { idFrom, shown } from '../values/stream-arguments.ts';
 import { advance } from '../values/stream-counts.ts';
@@ -60,17 +61,22 @@ interface Reader {
   readonly acknowledges: boolean;
 }
 
+/** Reading creates the consumer. Replicas learn of it with its first entry, except with NOACK. */
+function introduce(call: Call, key: string, group: Group, reader: Reader): void {
+  if (!meet(group, reader.consumer, call.server.now()) || reader.acknowledges) return;
+  const create = ['XGROUP', 'CREATECONSUMER', key, reader.group, reader.consumer];
+  call.instead = [...(call.instead ?? []), create];
+  call.server.changes += 1;
+}
+
 /** Entries that nobody in the group has had. */
 function deliver(call: Call, key: string, reader: Reader): Reply[] {
   const { stream, group } = groupOf(call, key, reader.group, ' in XREADGROUP with GROUP option');
   const now = call.server.now();
-  const told = [...(call.instead ?? [])];
-  if (meet(group, reader.consumer, now)) {
-    told.push(['XGROUP', 'CREATECONSUMER', key, reader.group, reader.consumer]);
-    call.server.changes += 1;
-  }
   const start = stream.position(following(group.lastId));
   const entries = stream.entries.slice(start, start + reader.most);
+  if (entries.length > 0) introduce(call, key, group, reader);
+  const told = [...(call.instead ?? [])];
   for (const { id } of entries) {
     advance(stream, group, id);
     if (!reader.acknowledges) continue;
@@ -91,12 +97,13 @@ function deliver(call: Call, key: string, reader: Reader): Reply[] {
 function history(call: Call, key: string, after: Id, reader: Reader): Reply[] {
   const { stream, group } = groupOf(call, key, reader.group, ' in XREADGROUP with GROUP option');
   const now = call.server.now();
-  meet(group, reader.consumer, now);
+  introduce(call, key, group, reader);
   const own = group.pending
     .slice(positionIn(group.pending, following(after)))
     .filter(({ consumer }) => consumer === reader.consumer)
     .slice(0, reader.most);
-  const told = own.map((pending) => {
+  const present = own.filter(({ id }) => stream.find(id) !== undefined);
+  const told = present.map((pending) => {
     pending.deliveredAt = now;
     pending.deliveries += 1;
     return claimOf(key, reader.group, pending, group.lastId);
@@ -117,18 +124,25 @@ const readGroup: Run = (call, word, group, consumer, ...words) => {
     groupOf(call, key, group, ' in XREADGROUP with GROUP option');
     if (id !== '>') idFrom(id);
   }
-  const attempt = (now: Call): Reply | undefined => {
+  const attempt: Attempt = (now, ready) => {
     now.instead = [];
     const found = streams.flatMap(({ key, id }): [string, Reply][] => {
+      if (!ready.includes(key)) return [];
+      if (now.database.find(key)?.type !== 'stream') {
+        throw new Refusal('UNBLOCKED the stream key no longer exists');
+      }
+      if (now.database.read(key, 'stream')?.groups.has(group) !== true) {
+        throw new Refusal('NOGROUP the consumer group this client was blocked on no longer exists');
+      }
       if (id !== '>') return [[key, history(now, key, idFrom(id), reader)]];
       const entries = deliver(now, key, reader);
       return entries.length === 0 ? [] : [[key, entries]];
     });
     return found.length === 0 ? undefined : byStream(now, found);
   };
-  if (blockMs === undefined) return attempt(call) ?? noArray;
   const keys = streams.map(({ key }) => key);
-  return waitFor(call, keys, blockMs, attempt, () => noArray);
+  if (blockMs === undefined) return attempt(call, keys) ?? noArray;
+  return waitFor(call, { keys }, blockMs, attempt, () => noArray);
 };
 
 const noKey =
@@ -204,7 +218,7 @@ const aboutGroups: Run = (call, subcommand, ...words) => {
   const run = Object.hasOwn(groupCommands, name) ? groupCommands[name] : undefined;
   const least = name === 'create' || name === 'setid' || name.endsWith('consumer') ? 3 : 2;
   if (run === undefined) {
-    throw new Refusal(`ERR unknown subcommand '${subcommand}'. Try XGROUP HELP.`);
+    throw unknownSubcommand('xgroup', subcommand);
   }
   if (words.length < least) {
     throw new Refusal(`ERR wrong number of arguments for 'xgroup|${name}' command`);

@@ -2,24 +2,38 @@
 import * as read from '../arguments.ts';
 import { noKeys, reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
-import { waitFor } from '../execution.ts';
+import { waitFor, type Attempt } from '../execution.ts';
 import { map, noArray, ok, Refusal, type Reply } from '../reply.ts';
 import { bound, idFrom, limitFrom, shown, trim, type Limit } from '../values/stream-arguments.ts';
-import { compareIds, following, formatId, maxSeq, type Id, type Stream } from '../values/stream.ts';
+import {
+  compareIds,
+  firstId,
+  following,
+  lastId,
+  formatId,
+  maxSeq,
+  type Id,
+  type Stream,
+} from '../values/stream.ts';
 
 const tooSmall = 'ERR The ID specified in XADD is equal or smaller than the target stream top item';
 
 /** The id of a new entry: `*`, `5-*` or one that the client has chosen. */
 function nextId(stream: Stream | undefined, text: string, now: number): Id {
-  const last = stream?.lastId ?? { ms: 0, seq: 0n };
-  if (text === '*') return now > last.ms ? { ms: now, seq: 0n } : following(last);
+  const last = stream?.lastId ?? firstId;
+  if (compareIds(last, lastId) === 0) {
+    throw new Refusal(
+      'ERR The stream has exhausted the last possible ID, unable to add more items',
+    );
+  }
+  if (text === '*') return now > last.ms ? { ms: BigInt(now), seq: 0n } : following(last);
   const isPartial = /^\d+-\*$/.test(text);
   const id = idFrom(isPartial ? text.slice(0, -2) : text);
   if (isPartial) {
     if (id.ms < last.ms || (id.ms === last.ms && last.seq === maxSeq)) throw new Refusal(tooSmall);
     return id.ms === last.ms ? following(last) : id;
   }
-  if (id.ms === 0 && id.seq === 0n) {
+  if (id.ms === 0n && id.seq === 0n) {
     throw new Refusal('ERR The ID specified in XADD must be greater than 0-0');
   }
   if (compareIds(id, last) <= 0) throw new Refusal(tooSmall);
@@ -116,9 +130,10 @@ const readStreams: Run = (call, ...words) => {
     const last = call.database.read(key, 'stream')?.lastId;
     return { key, after: id === '$' ? (last ?? idFrom('0')) : idFrom(id) };
   });
-  const attempt = (now: Call): Reply | undefined => {
+  const attempt: Attempt = (now, ready) => {
     now.instead = [];
     const found = wanted.flatMap(({ key, after }): [string, Reply][] => {
+      if (!ready.includes(key)) return [];
       const stream = now.database.read(key, 'stream');
       const start = stream?.position(following(after)) ?? 0;
       const entries = stream?.entries.slice(start, start + most) ?? [];
@@ -126,9 +141,9 @@ const readStreams: Run = (call, ...words) => {
     });
     return found.length === 0 ? undefined : byStream(now, found);
   };
-  if (blockMs === undefined) return attempt(call) ?? noArray;
   const keys = streams.map(({ key }) => key);
-  return waitFor(call, keys, blockMs, attempt, () => noArray);
+  if (blockMs === undefined) return attempt(call, keys) ?? noArray;
+  return waitFor(call, { keys, type: 'stream' }, blockMs, attempt, () => noArray);
 };
 
 const shorten: Run = (call, key, ...words) => {

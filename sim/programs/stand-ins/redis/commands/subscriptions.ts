@@ -3,7 +3,8 @@ import { glob } from '../arguments.ts';
 import type { Client } from '../client.ts';
 import { other } from '../command.ts';
 import type { Commands, Run, Server } from '../server.ts';
-import { push, Refusal, type Reply } from '../reply.ts';
+import { unknownSubcommand } from '../missing.ts';
+import { push, type Reply } from '../reply.ts';
 
 type Kind = 'channels' | 'patterns' | 'shardChannels';
 
@@ -40,7 +41,7 @@ export function unsubscribeAll(client: Client): void {
 }
 
 /** Says how many have received it. */
-function publish(server: Server, channel: string, message: string): number {
+export function publish(server: Server, channel: string, message: string): number {
   let count = 0;
   const tell = (client: Client, reply: Reply) => {
     client.send(reply);
@@ -66,6 +67,19 @@ const publishToShard: Run = ({ server }, channel, message) => {
   return listeners.length;
 };
 
+/** The subscribers of replicas receive it too, and are not counted. */
+const replicated =
+  (name: string, run: Run): Run =>
+  (call, channel, message) => {
+    const { server, database } = call;
+    if (server.replication.primary === undefined || server.obeys) {
+      server.tell(database.index, [[name, channel, message]]);
+    }
+    return run(call, channel, message);
+  };
+
+const publishToAll: Run = ({ server }, channel, message) => publish(server, channel, message);
+
 const state: Run = ({ server }, subcommand, ...names) => {
   const clients = [...server.clients.values()];
   const listeners = (kind: Kind, name: string) =>
@@ -84,7 +98,7 @@ const state: Run = ({ server }, subcommand, ...names) => {
     case 'NUMPAT':
       return new Set(clients.flatMap(({ patterns }) => [...patterns])).size;
     default:
-      throw new Refusal(`ERR unknown subcommand '${subcommand}'. Try PUBSUB HELP.`);
+      throw unknownSubcommand('pubsub', subcommand);
   }
 };
 
@@ -95,7 +109,7 @@ export const subscriptions: Commands = {
   unsubscribe: other(-1, unsubscribe('channels', 'unsubscribe'), 'noscript'),
   punsubscribe: other(-1, unsubscribe('patterns', 'punsubscribe'), 'noscript'),
   sunsubscribe: other(-1, unsubscribe('shardChannels', 'sunsubscribe'), 'noscript'),
-  publish: other(3, ({ server }, channel, message) => publish(server, channel, message)),
-  spublish: other(3, publishToShard),
+  publish: other(3, replicated('PUBLISH', publishToAll), 'may_replicate'),
+  spublish: other(3, replicated('SPUBLISH', publishToShard), 'may_replicate'),
   pubsub: other(-2, state),
 };

@@ -2,7 +2,7 @@
 import type { Client } from '../client.ts';
 import { allKeys, other } from '../command.ts';
 import type { Commands, Run, Server } from '../server.ts';
-import { findCommand, perform, refuseOnReplica } from '../execution.ts';
+import { checkWritable, findCommand, perform } from '../execution.ts';
 import { errorReply, noArray, ok, Refusal, type Reply } from '../reply.ts';
 
 /** Ends a transaction and forgets what was watched for it. */
@@ -30,16 +30,29 @@ const exec: Run = ({ server, client, database }) => {
   if (queueFailed) {
     throw new Refusal('EXECABORT Transaction discarded because of previous errors.');
   }
+  abortUnlessWritable(server, queue);
   if (watchFailed) return noArray;
   return server.together(database.index, () =>
     queue.map((args) => runQueued(server, client, args)),
   );
 };
 
+/** The server may have become a replica, or lost its replicas, since the writes were queued. */
+function abortUnlessWritable(server: Server, queue: readonly (readonly string[])[]): void {
+  const rows = queue.map(([name = '']) => server.commands[name.toLowerCase()]);
+  try {
+    if (rows.some((row) => row?.flags.includes('write'))) checkWritable(server);
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    throw new Refusal(`EXECABORT Transaction discarded because of: ${error.message}`);
+  }
+}
+
 function runQueued(server: Server, client: Client, args: readonly string[]): Reply {
   try {
     const command = findCommand(server, (args[0] ?? '').toLowerCase(), args);
-    refuseOnReplica(server, command);
+    // Only a REPLICAOF in the same transaction can have changed this since it began.
+    if (command.flags.includes('write') && server.replication.primary) checkWritable(server);
     return perform(server, client, command, args, false);
   } catch (error) {
     if (error instanceof Refusal) return errorReply(error.message);

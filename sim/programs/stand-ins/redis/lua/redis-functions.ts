@@ -1,5 +1,6 @@
 /** The table `redis` of scripts. */
 import { createHash } from 'node:crypto';
+import { notSimulated } from '../missing.ts';
 import { formatNumber, isError, type Reply } from '../reply.ts';
 import type { Host } from './host.ts';
 import { luaType, ScriptError, type HostFunction, type LuaMachine } from './machine.ts';
@@ -87,6 +88,11 @@ const setVersion =
     return 0;
   };
 
+const setReplication: HostFunction = (machine) => {
+  if (machine.number(1) !== 3) raise(machine, notSimulated('redis.set_repl').message);
+  return 0;
+};
+
 const yes: HostFunction = ({ lua, state }) => {
   lua.lua_pushboolean(state, 1);
   return 1;
@@ -102,8 +108,8 @@ export const redisFunctions = (host: () => Host) => ({
   setresp: setVersion(host),
   // Since version 7 effects are always replicated, and these change nothing.
   replicate_commands: yes,
-  set_repl: () => 0,
   acl_check_cmd: yes,
+  set_repl: setReplication,
   LOG_DEBUG: 0,
   LOG_VERBOSE: 1,
   LOG_NOTICE: 2,

@@ -77,5 +77,7 @@ export function trim(stream: Stream, { by, threshold, isRough, most }: Limit): n
       : stream.position(idFrom(threshold));
   if (!isRough) return stream.forget(excess);
   const allowed = most === 0 ? excess : Math.min(most, excess);
+  // The last block goes too, however few entries it has.
+  if (allowed >= stream.entries.length) return stream.forget(allowed);
   return stream.forget(allowed - (allowed % blockSize));
 }

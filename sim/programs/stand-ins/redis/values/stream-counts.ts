@@ -5,6 +5,7 @@ import { compareIds, firstId, type Group, type Id, type Stream } from './stream.
 const hasGaps = ({ entries, maxDeletedId }: Stream, from: Id): boolean =>
   entries.length > 0 &&
   compareIds(maxDeletedId, firstId) > 0 &&
+  compareIds(entries[0]?.id ?? firstId, maxDeletedId) <= 0 &&
   compareIds(from, maxDeletedId) <= 0;
 
 /** How many entries there ever were up to this id. */

@@ -2,7 +2,7 @@
 
 /** Milliseconds, and a number within them. */
 export interface Id {
-  readonly ms: number;
+  readonly ms: bigint;
   readonly seq: bigint;
 }
 
@@ -33,12 +33,12 @@ export interface Group {
   readonly consumers: Map<string, Consumer>;
 }
 
-export const firstId: Id = { ms: 0, seq: 0n };
+export const firstId: Id = { ms: 0n, seq: 0n };
 export const maxSeq = 2n ** 64n - 1n;
-export const lastId: Id = { ms: Number.MAX_SAFE_INTEGER, seq: maxSeq };
+export const lastId: Id = { ms: maxSeq, seq: maxSeq };
 
 export const compareIds = (one: Id, other: Id): number =>
-  one.ms - other.ms || (one.seq < other.seq ? -1 : Number(one.seq > other.seq));
+  Number(one.ms === other.ms ? one.seq - other.seq : one.ms - other.ms);
 
 export const formatId = ({ ms, seq }: Id): string => `${ms}-${seq}`;
 
@@ -47,15 +47,15 @@ export function parseId(text: string, missingSeq: bigint): Id | undefined {
   const match = /^(\d{1,20})(?:-(\d{1,20}))?$/.exec(text);
   if (match === null) return undefined;
   const seq = match[2] === undefined ? missingSeq : BigInt(match[2]);
-  const ms = Math.min(Number(match[1]), Number.MAX_SAFE_INTEGER);
-  return seq > maxSeq ? undefined : { ms, seq };
+  const ms = BigInt(match[1] ?? '');
+  return ms > maxSeq || seq > maxSeq ? undefined : { ms, seq };
 }
 
 /** The next possible id, and the one before; ids have a first and a last. */
 export const following = ({ ms, seq }: Id): Id =>
-  seq === maxSeq ? { ms: ms + 1, seq: 0n } : { ms, seq: seq + 1n };
+  seq === maxSeq ? { ms: ms + 1n, seq: 0n } : { ms, seq: seq + 1n };
 export const preceding = ({ ms, seq }: Id): Id =>
-  seq === 0n ? { ms: ms - 1, seq: maxSeq } : { ms, seq: seq - 1n };
+  seq === 0n ? { ms: ms - 1n, seq: maxSeq } : { ms, seq: seq - 1n };
 
 export class Stream {
   readonly entries: StreamEntry[] = [];
@@ -107,12 +107,7 @@ export class Stream {
 
   /** Forgets the oldest entries, and says how many. */
   forget(count: number): number {
-    const gone = this.entries.splice(0, Math.max(0, count));
-    const last = gone.at(-1);
-    if (last !== undefined && compareIds(last.id, this.maxDeletedId) > 0) {
-      this.maxDeletedId = last.id;
-    }
-    return gone.length;
+    return this.entries.splice(0, Math.max(0, count)).length;
   }
 }
 

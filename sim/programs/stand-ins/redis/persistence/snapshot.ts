@@ -1,14 +1,17 @@
-/** All data as the commands that make it again: for a new replica, and for a shorter file. */
-import type { Database, Entry } from './database.ts';
-import { formatNumber } from './reply.ts';
-import { formatId, type Stream } from './values/stream.ts';
+/** All data as the commands that make it again: for a new replica, and for the dump file. */
+import type { Database, Entry } from '../database.ts';
+import { formatNumber } from '../reply.ts';
+import { request } from '../requests.ts';
+import { formatId, type Stream } from '../values/stream.ts';
 
 type Commands = string[][];
 
-export function snapshot(server: { readonly databases: readonly Database[] }): Commands {
+export function snapshot(server: { readonly databases: readonly Database[] }): string {
   return server.databases
     .filter(({ size }) => size > 0)
-    .flatMap((database) => [['SELECT', String(database.index)], ...commandsFor(database)]);
+    .flatMap((database) => [['SELECT', String(database.index)], ...commandsFor(database)])
+    .map(request)
+    .join('');
 }
 
 const commandsFor = (database: Database): Commands =>
@@ -20,21 +23,31 @@ const commandsFor = (database: Database): Commands =>
     return commands;
   });
 
+/** The arguments of a command are those of a function call, whose number is limited. */
+const BATCH = 1000;
+
+const inBatches = (name: string, key: string, words: readonly string[]): Commands =>
+  Array.from({ length: Math.ceil(words.length / BATCH) }, (_none, index) =>
+    [name, key].concat(words.slice(index * BATCH, (index + 1) * BATCH)),
+  );
+
 function commandsOf(key: string, entry: Entry): Commands {
   switch (entry.type) {
     case 'string':
       return [['SET', key, entry.value]];
     case 'list':
-      return [['RPUSH', key, ...entry.value]];
+      return inBatches('RPUSH', key, entry.value);
     case 'hash':
-      return [['HSET', key, ...[...entry.value].flat()]];
+      return inBatches('HSET', key, [...entry.value].flat());
     case 'set':
-      return [['SADD', key, ...entry.value]];
+      return inBatches('SADD', key, [...entry.value]);
     case 'zset': {
       const members = entry.value.ordered;
-      return [
-        ['ZADD', key, ...members.flatMap(({ member, score }) => [formatNumber(score), member])],
-      ];
+      return inBatches(
+        'ZADD',
+        key,
+        members.flatMap(({ member, score }) => [formatNumber(score), member]),
+      );
     }
     case 'stream':
       return commandsOfStream(key, entry.value);

@@ -1,0 +1,9 @@
+/** What a counter promises. */
+import type { Rules } from 'schism/programs';
+
+export const always: Rules = {
+  'no invoice number is used twice': ({ app = [] }) => {
+    const number = app[0]?.['usedTwice'];
+    return typeof number !== 'number' || `invoice ${number} is issued twice`;
+  },
+};

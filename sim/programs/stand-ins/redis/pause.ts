@@ -1,0 +1,46 @@
+/** CLIENT PAUSE, and the pause of writes before a shutdown. */
+import type { Client } from './client.ts';
+import { maxDelayMs } from './settings.ts';
+
+export class Pause {
+  /** The clients whose next command waits for the end of the pause. */
+  private readonly waiting = new Set<Client>();
+  private scope: 'write' | 'all' | undefined;
+  private endsAt = -Infinity;
+  private timer: ReturnType<typeof setTimeout> | undefined;
+
+  get isOn(): boolean {
+    return this.scope !== undefined;
+  }
+
+  /** A second pause can make the first one longer or stricter, not shorter or milder. */
+  begin(scope: 'write' | 'all', ms: number, onTimeout: () => void): void {
+    if (this.scope !== 'all') this.scope = scope;
+    const endsAt = performance.now() + ms;
+    if (endsAt <= this.endsAt) return;
+    this.endsAt = endsAt;
+    clearTimeout(this.timer);
+    this.timer = setTimeout(onTimeout, Math.min(ms, maxDelayMs));
+  }
+
+  /** Returns the clients that have waited, in order. */
+  end(): Client[] {
+    clearTimeout(this.timer);
+    this.scope = undefined;
+    this.endsAt = -Infinity;
+    const clients = [...this.waiting];
+    this.waiting.clear();
+    return clients;
+  }
+
+  /** Whether the client has to wait with its command. If so, it is added to those that wait. */
+  postpones(client: Client, mayWrite: boolean): boolean {
+    if (client.kind !== 'normal' || !(this.scope === 'all' || mayWrite)) return false;
+    this.waiting.add(client);
+    return true;
+  }
+
+  holds(client: Client): boolean {
+    return this.isOn && this.waiting.has(client);
+  }
+}

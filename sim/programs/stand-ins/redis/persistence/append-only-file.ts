@@ -1,0 +1,55 @@
+/** The append-only file: every write in its order, so that a restart finds it again. */
+import { join } from 'node:path';
+import { Journal } from '../../durable.ts';
+import type { Listener } from '../listener.ts';
+import { obeyAll, silentClient } from '../obedience.ts';
+import { request } from '../requests.ts';
+import type { Server } from '../server.ts';
+
+const SYNC_MS = 1000;
+
+export class AppendOnlyFile implements Listener {
+  private readonly journal: Journal;
+  private readonly syncsAlways: boolean;
+  private pending = '';
+  private selected: number | undefined;
+  private timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** Runs the commands in the file, and appends to it from then on. */
+  constructor(server: Server) {
+    const { directory, append_only } = server.settings;
+    this.syncsAlways = append_only === 'always';
+    const client = silentClient(server, 'append-only file');
+    const path = join(directory, 'schism-redis.aof');
+    this.journal = new Journal(path, (record) => obeyAll(server, client, record));
+    server.disconnect(client);
+  }
+
+  record(database: number, commands: readonly (readonly string[])[]): void {
+    if (commands.every(([name]) => name === 'PUBLISH' || name === 'SPUBLISH')) return;
+    if (database !== this.selected) this.pending += request(['SELECT', String(database)]);
+    this.selected = database;
+    for (const command of commands) this.pending += request(command);
+  }
+
+  /** A write is in the file before its reply leaves. The settings say when it is synced. */
+  beforeAnswers(): void {
+    if (this.pending === '') return;
+    this.journal.append(Buffer.from(this.pending, 'latin1'));
+    this.pending = '';
+    if (this.syncsAlways) this.journal.sync();
+    else {
+      this.timer ??= setTimeout(() => {
+        this.timer = undefined;
+        this.journal.sync();
+      }, SYNC_MS);
+    }
+  }
+
+  stop(): void {
+    this.beforeAnswers();
+    clearTimeout(this.timer);
+    this.journal.sync();
+    this.journal.close();
+  }
+}

@@ -1,0 +1,163 @@
+/** The replica's side of replication: loads the primary's data, then applies its writes. */
+import { connect, type Socket } from 'node:net';
+import type { Client } from '../client.ts';
+import { obey, obeyAll, silentClient } from '../obedience.ts';
+import { ProtocolError, request, Requests } from '../requests.ts';
+import type { Server } from '../server.ts';
+import { formatAddress, type Address } from '../settings.ts';
+import type { Primary } from './replicas.ts';
+
+/** The state of one connection. A transaction that it leaves unfinished is dropped with it. */
+interface Session {
+  readonly socket: Socket;
+  readonly client: Client;
+  readonly requests: Requests;
+  heardAt: number;
+  /** The offset and the size of the data, once the primary has announced them. */
+  offset: number;
+  size: number | undefined;
+}
+
+export class PrimaryLink implements Primary {
+  readonly host: string;
+  readonly port: number;
+  offset: number;
+  isConnected = false;
+  lostAt: number | undefined;
+  private readonly server: Server;
+  private readonly timer: ReturnType<typeof setInterval>;
+  private session: Session | undefined;
+
+  constructor(server: Server, { host, port }: Address, offset: number) {
+    this.server = server;
+    this.host = host;
+    this.port = port;
+    this.offset = offset;
+    this.timer = setInterval(() => this.everySecond(), 1000);
+    this.open();
+  }
+
+  close(): void {
+    clearInterval(this.timer);
+    this.disconnect();
+  }
+
+  resume(): void {
+    const { session } = this;
+    if (session === undefined) return;
+    try {
+      while (!this.server.pause.isOn && this.step(session));
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error;
+      console.error(`cannot replicate from ${formatAddress(this)}: ${error.message}`);
+      this.disconnect();
+    }
+  }
+
+  /** The acknowledgement is also how a replica finds out that its primary has lost power. */
+  private everySecond(): void {
+    const { session, server } = this;
+    if (session === undefined) this.open();
+    else if (server.now() - session.heardAt > 1000 * server.settings.repl_timeout) this.lose();
+    else if (this.isConnected) this.acknowledge(session);
+  }
+
+  private open(): void {
+    const { server } = this;
+    const socket = connect({ port: this.port, host: this.host, noDelay: true });
+    const session: Session = {
+      socket,
+      client: silentClient(server, formatAddress(this), () => socket.destroy()),
+      requests: new Requests(),
+      heardAt: server.now(),
+      offset: 0,
+      size: undefined,
+    };
+    this.session = session;
+    const { password, port } = server.settings;
+    const greeting = [
+      ...(password === null ? [] : [['AUTH', password]]),
+      ['REPLCONF', 'listening-port', String(port)],
+      ['PSYNC', '?', '-1'],
+    ];
+    socket.on('connect', () => socket.write(greeting.map(request).join(''), 'latin1'));
+    socket.on('data', (chunk) => {
+      if (this.session !== session) return;
+      session.heardAt = server.now();
+      session.requests.add(chunk);
+      this.resume();
+      server.flush();
+    });
+    // A close follows every error.
+    socket.on('error', () => undefined);
+    socket.on('close', () => {
+      if (this.session === session) this.lose();
+    });
+  }
+
+  /** A link that was up is opened again at once, a failed attempt within a second. */
+  private lose(): void {
+    const wasConnected = this.isConnected;
+    this.disconnect();
+    if (wasConnected) this.open();
+  }
+
+  private disconnect(): void {
+    const { session, server } = this;
+    if (session === undefined) return;
+    if (this.isConnected) this.lostAt = server.now();
+    this.isConnected = false;
+    this.session = undefined;
+    session.socket.destroy();
+    server.disconnect(session.client);
+  }
+
+  /** Reads the next piece, and returns whether there was one. */
+  private step(session: Session): boolean {
+    const { requests, client, size } = session;
+    if (size === undefined) return readGreeting(session);
+    if (!this.isConnected) return this.load(session, size);
+    const args = requests.next();
+    if (args === undefined) return false;
+    const isQuestion = args[0] === 'REPLCONF';
+    if (!isQuestion) obey(this.server, client, args);
+    if (client.queue === undefined) this.offset = session.offset + requests.consumed;
+    if (isQuestion) this.acknowledge(session);
+    return true;
+  }
+
+  private load(session: Session, size: number): boolean {
+    const { server } = this;
+    const { client, requests } = session;
+    const text = requests.raw(size);
+    if (text === undefined) return false;
+    // One transaction, so that a power cut cannot leave half of it in the append-only file.
+    server.together(0, () => {
+      obey(server, client, ['FLUSHALL']);
+      obeyAll(server, client, Buffer.from(text, 'latin1'));
+    });
+    if (server.dump.isEnabled) server.dump.save();
+    client.database = 0;
+    requests.consumed = 0;
+    this.offset = session.offset;
+    this.isConnected = true;
+    this.acknowledge(session);
+    return true;
+  }
+
+  private acknowledge({ socket }: Session): void {
+    // With `appendfsync always`, what is acknowledged is on disk.
+    this.server.flush();
+    socket.write(request(['REPLCONF', 'ACK', String(this.offset)]), 'latin1');
+  }
+}
+
+/** Lines before the data: `+OK`, `+FULLRESYNC id offset`, `$length`. */
+function readGreeting(session: Session): boolean {
+  const line = session.requests.line();
+  if (line === undefined) return false;
+  if (line.startsWith('-')) throw new ProtocolError(line.slice(1));
+  if (line.startsWith('+FULLRESYNC')) session.offset = Number(line.split(' ')[2]);
+  if (line.startsWith('$')) session.size = Number(line.slice(1));
+  return true;
+}

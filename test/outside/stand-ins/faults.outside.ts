@@ -1,0 +1,101 @@
+/** Each stand-in is searched under every kind of fault, and a correct client is never blamed. */
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { faultNames, type FaultName } from '../../../sim/faults/model.ts';
+import { simulate } from '../../../sim/index.ts';
+import { http, mqtt, redis, sentinel } from '../../../sim/programs/stand-ins/index.ts';
+import type { SimulateOptions } from '../../../sim/simulate/options.ts';
+import { runFile } from '../../programs/run-programs.ts';
+
+/** RUNS and SEED make the search longer, or another one. */
+const { RUNS = '40', SEED = '1' } = process.env;
+
+/** Processes are ended only among the services: the client's memory is what checks them. */
+function search(options: SimulateOptions, without: readonly FaultName[] = ['upgrade']) {
+  const services = Object.keys(options.programs).filter((name) => name !== 'app');
+  const kinds = faultNames.filter((kind) => !without.includes(kind));
+  const faults = Object.fromEntries(kinds.map((kind) => [kind, services]));
+  return simulate({ faults, duration: '40s', time: '30m', runs: +RUNS, seed: +SEED, ...options });
+}
+
+const durable = { append_only: 'always' } as const;
+const client = { run: './clients/ioredis.ts' };
+
+const always: NonNullable<SimulateOptions['always']> = {
+  'no confirmed write is lost': ({ app = [] }) => !app[0]?.['lost'] || 'a write is lost',
+};
+
+const eventually: NonNullable<SimulateOptions['eventually']> = {
+  'the client is served again': ({ app = [] }, { nowMs, sinceFaultMs }) =>
+    Number(app[0]?.['servedAt']) > nowMs - sinceFaultMs,
+};
+
+function withSentinels(replicas: number): SimulateOptions['programs'] {
+  const env = { SENTINELS: 'sentinel-1,sentinel-2,sentinel-3', REPLICAS: replicas };
+  return {
+    primary: { run: redis(durable) },
+    replica: { run: redis({ ...durable, replica_of: 'primary:6379' }) },
+    sentinel: { run: sentinel({ name: 'main', primary: 'primary:6379' }), count: 3 },
+    app: { ...client, env },
+  };
+}
+
+test('Redis with appendfsync always keeps every acknowledged write', async () => {
+  await search({ programs: { redis: { run: redis(durable) }, app: client }, always, eventually });
+});
+
+test.each([{ save: '1 1' }, { append_only: 'everysec' } as const])(
+  'Redis with %j may lose writes, and starts again',
+  async (options) => {
+    const programs = { redis: { run: redis(options) }, app: client };
+    await search({ programs, eventually });
+    await expect(search({ programs, always, runs: 200 })).rejects.toThrow('a write is lost');
+  },
+);
+
+test('a failover keeps every write that WAIT has confirmed, and writes resume', async () => {
+  await search({ programs: withSentinels(1), always, eventually, duration: '90s' });
+});
+
+test('without WAIT the search finds a write that a failover loses', async () => {
+  const found = search({ programs: withSentinels(0), always, faults: ['partition'], runs: 200 });
+  await expect(found).rejects.toThrow('a write is lost');
+});
+
+test('an MQTT broker with sessions on disk delivers every acknowledged message', async () => {
+  await search({
+    programs: {
+      broker: { run: mqtt({ sessions: 'disk' }) },
+      app: { run: './clients/messages.ts' },
+    },
+    eventually: {
+      'all messages arrive': ({ app = [] }) =>
+        (app[0]?.['acknowledged'] === 20 && app[0]['missing'] === '') || JSON.stringify(app),
+    },
+  });
+});
+
+test('an HTTP service answers from its table', async () => {
+  const api = { run: http([{ path: '/price', body: '7' }]) };
+  await search({
+    programs: { api, app: { run: './clients/fetching.ts' } },
+    always: { 'the body is whole': ({ app = [] }) => (app[0]?.['body'] ?? '7') === '7' },
+    eventually,
+  });
+});
+
+test('node-redis follows a failover', async () => {
+  const programs = {
+    primary: { run: 'redis' },
+    replica: { run: 'redis', options: { replica_of: 'primary:6379' } },
+    sentinel: { run: 'sentinel', options: { name: 'main', primary: 'primary:6379' } },
+    app: { run: './clients/node-redis.ts' },
+  };
+  const faults = [{ at: '2800ms', kill: 'primary' }];
+  const text = JSON.stringify({ name: 'failover', programs, faults, duration: '10s' });
+  const { said, violation } = await runFile(text, fileURLToPath(import.meta.url), '1');
+  expect(violation).toBe(null);
+  expect(said.filter((line) => line.startsWith('app:')).slice(0, 5)).toEqual(
+    [1, 2, 3, 4, 5].map((count) => `app: ${count} from 10.0.0.${count <= 3 ? 1 : 2}`),
+  );
+});
