@@ -58,7 +58,7 @@ export { forkClients } from './nodes/clients.ts';
 export type { ClientsConfig, HistorySink, Workload } from './nodes/clients.ts';
 export { Clock } from './nodes/clock.ts';
 export { defaultDisk, Disk } from './nodes/disk.ts';
-export type { DiskConfig, DiskFaults, Outgoing, Write } from './nodes/disk.ts';
+export type { DiskConfig, DiskFaults, Outgoing, PowerLoss, Write } from './nodes/disk.ts';
 export { startSync } from './nodes/effects.ts';
 export { crash, kill, pause, resume } from './nodes/lifecycle.ts';
 export { ClientRuntime, disarm, forkTwin, NodeRuntime, timerId } from './nodes/node.ts';

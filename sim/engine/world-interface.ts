@@ -80,6 +80,7 @@ export interface World extends WorldView {
 /** How a process is ended from outside. */
 interface NodeEndings {
   kill(node: NodeRuntime): void;
+  losePower(node: NodeRuntime): void;
   /** False when it knows no such question. */
   stop(node: NodeRuntime): boolean;
 }

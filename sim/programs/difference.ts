@@ -72,6 +72,7 @@ function firstDifference(first: Deeds, second: Deeds): readonly [string, string]
     const ends = [first, second].map(({ end }) => end?.error ?? end?.code.toString());
     return inWords([ends[0], ends[1]], 'ended with', 'went on');
   }
+  if (first.diskDigest !== second.diskDigest) return ['wrote to its disk', 'wrote something else'];
   const waits = ({ wakeAt }: Deeds) =>
     wakeAt === null || wakeAt === Infinity ? 'set no timer' : `set a timer for ${wakeAt} ms`;
   return [waits(first), waits(second)];
@@ -100,7 +101,7 @@ function textOf(act: Act | undefined): string | undefined {
 function actName(act: Act | undefined): string {
   if (act === undefined) return 'did nothing more';
   if (act.kind === 'stdout') return 'wrote to its standard output';
-  if (act.kind === 'disk') return `wrote ${act.image.size} files to its disk`;
+  if (act.kind === 'disk') return `synced a disk with the digest ${act.synced.version >>> 0}`;
   if (act.kind === 'datagram') return `sent ${act.to} a datagram to port ${act.datagram.port}`;
   return `sent ${act.to} ${act.message.type} on connection ${act.message.stream.key}`;
 }

@@ -5,7 +5,8 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { LogEvent, NodeId, Plain } from '../engine/index.ts';
-import type { DiskImage } from './disk-image.ts';
+import type { Disk } from './disk/disk.ts';
+import { StoredDisk } from './disk/stored.ts';
 import { HeapWatch } from './limits/heap.ts';
 import { nameOfPart } from './words/parts.ts';
 import type { Instance } from './inside/instance.ts';
@@ -41,7 +42,7 @@ export type Act =
   | { readonly kind: 'part'; readonly to: NodeId; readonly message: PartMessage }
   | { readonly kind: 'datagram'; readonly to: NodeId; readonly datagram: Datagram }
   | { readonly kind: 'stdout'; readonly text: string }
-  | { readonly kind: 'disk'; readonly image: DiskImage; readonly waits: boolean };
+  | { readonly kind: 'disk'; readonly synced: StoredDisk; readonly waiting: StoredDisk | null };
 
 /** What a program did in one turn. */
 export class Deeds implements World {
@@ -55,6 +56,8 @@ export class Deeds implements World {
   wakeAt: number | null = null;
   end: End | null = null;
   shown: Readonly<Record<string, Plain>> | null = null;
+  /** The digest of its disk after the turn. */
+  diskDigest: number | null = null;
   /** The turn never ends: where it is, in a sentence. */
   endless: string | null = null;
   /** What the simulation has refused to do for the program, in this turn or before. */
@@ -69,8 +72,9 @@ export class Deeds implements World {
   sendDatagram(to: NodeId, datagram: Datagram): void {
     this.acts.push({ kind: 'datagram', to, datagram });
   }
-  persist(image: DiskImage, waits: boolean): void {
-    this.acts.push({ kind: 'disk', image, waits });
+  persist(synced: Disk, waiting: Disk | null): void {
+    const stored = { synced: new StoredDisk(synced), waiting: waiting && new StoredDisk(waiting) };
+    this.acts.push({ kind: 'disk', ...stored });
   }
   wake(at: number): void {
     this.wakeAt = at;
@@ -207,12 +211,6 @@ export class Memory {
   }
 }
 
-function isSameDisk(a: DiskImage, b: DiskImage): boolean {
-  if (a === b) return true;
-  if (a.size !== b.size) return false;
-  for (const [path, one] of a) {
-    const other = b.get(path);
-    if (!isDeepStrictEqual(one, other)) return false;
-  }
-  return true;
+function isSameDisk(a: Disk, b: Disk): boolean {
+  return a.digest === b.digest && isDeepStrictEqual(a, b);
 }

@@ -2,7 +2,9 @@
 export { BundleError } from './code/build.ts';
 export { rulesModule } from './code/rules-module.ts';
 export { differenceIn } from './difference.ts';
-export type { DiskImage } from './disk-image.ts';
+export { bytesOf } from './disk/content.ts';
+export type { Disk } from './disk/disk.ts';
+export { filesOf } from './disk/stored.ts';
 export { programsEntry, type Cluster } from './entry.ts';
 export { inspectPrograms } from './inspect.ts';
 export type { Programs, Rule, Rules, RuleTime, Shown, TimedRule, TimedRules } from './judges.ts';

@@ -7,7 +7,7 @@ import type { Readable } from 'node:stream';
 import { isDeepStrictEqual } from 'node:util';
 import { EndlessError, finish, hashPlain, mix, mixNumber } from '../engine/index.ts';
 import type { Forkable, OpenStream, Plain } from '../engine/index.ts';
-import type { DiskImage } from './disk-image.ts';
+import type { Disk } from './disk/disk.ts';
 import { placeOfLoop } from './endless.ts';
 import { Deeds, entryOf, known, type Entry, type Input, type Memory } from './history.ts';
 import type { Moment } from './history.ts';
@@ -84,8 +84,11 @@ export class Life implements Forkable {
   }
 
   /** Its disk with all that has been written, synced or not. */
-  written(): DiskImage {
-    return this.look(({ cached }) => cached) ?? this.origin.birth.disk;
+  written(): Disk {
+    const { disk } = this.origin.birth;
+    // Looking may have to run the program again.
+    const isUnchanged = (this.last.deeds.diskDigest ?? disk.digest) === disk.digest;
+    return isUnchanged ? disk : this.look((it) => ({ ...it.disk }));
   }
 
   /** The connections that it has open. */
@@ -119,7 +122,7 @@ export class Life implements Forkable {
   get id(): object {
     return this.origin;
   }
-  get diskAtStart(): DiskImage {
+  get diskAtStart(): Disk {
     return this.origin.birth.disk;
   }
   /** The harsh behaviours of its machine in this run. */
@@ -205,6 +208,7 @@ function play({ realm, memory }: Origin, it: Instance, input: Input, moment: Mom
   // Node may read once before a timer that is overdue, but no more, in whatever order events come.
   if (input.kind === 'wake' || it.timers.next < moment.steady - 1) fire(realm, it, moment);
   it.plan();
+  deeds.diskDigest = it.disk.digest;
   it.world = silent;
   deeds.refused = it.own.refusedInUse;
   const excess =
@@ -221,9 +225,9 @@ function give({ doors }: Realm, it: Instance, input: Input): void {
   else if (input.kind === 'datagram') doors.receiveDatagram(input.from, input.datagram);
   else if (input.kind === 'stdin') (it.own.process['stdin'] as Readable).push(input.text);
   else if (input.kind === 'signal') it.signal(input.name);
-  else if (input.kind === 'synced') it.synced();
+  else if (input.kind === 'synced') it.syncs.complete();
   else if (input.kind === 'start') it.start();
-  else it.kill();
+  else it.hangUp({ code: 137 });
 }
 
 /** All timers that are due, in order, each with what follows from it. */

@@ -33,7 +33,7 @@ export function patchHost(
   patchPromises(inside.promises);
   patchConstructors(context);
   patchStacks(inside.prepareStackTrace);
-  patchCompression();
+  patchCompression(inside.afterWork);
   patchProcess();
   shutDoors();
 }
@@ -234,10 +234,10 @@ function patchStacks(prepare: (typeof Inside)['prepareStackTrace']): void {
 }
 
 /**
- * zlib works on threads: the same native object does it at once, and the answer follows in a
- * tick.
+ * zlib works on threads: the same native object does it at once, and the answer follows
+ * later.
  */
-function patchCompression(): void {
+function patchCompression(afterWork: (typeof Inside)['afterWork']): void {
   const after = Symbol('after');
   const makers = ['createDeflate', 'createBrotliCompress', 'createBrotliDecompress'];
   for (const name of [...makers, 'createZstdCompress', 'createZstdDecompress']) {
@@ -254,7 +254,7 @@ function patchCompression(): void {
     native['write'] = function (...given) {
       if (turn.current === null) return write.apply(this, given);
       writeSync.apply(this, given);
-      process.nextTick(() => (this as Table)[after]?.call(this));
+      afterWork('a step of zlib', () => (this as Table)[after]?.call(this));
       return undefined;
     };
   }

@@ -8,9 +8,12 @@ import type {
   NodeId,
   Observation,
   Plain,
+  PowerLoss,
 } from '../engine/index.ts';
 import type { MachinePlan } from '../scenario/index.ts';
-import { settled, StoredDisk, type DiskImage } from './disk-image.ts';
+import type { Disk } from './disk/disk.ts';
+import { diskAtStart, losePower, withoutDiskBehaviours } from './disk/machine.ts';
+import { StoredDisk } from './disk/stored.ts';
 import { describePart } from './words/parts.ts';
 import { takeStepsInTime } from './endless.ts';
 import type { Ready } from './host.ts';
@@ -46,8 +49,10 @@ export interface ProgramState {
   readonly program: string;
   /** A supervisor starts it again so long after its end; null: nobody does. */
   readonly restartMs: number | null;
-  /** What a machine without power would find on its disk. */
-  readonly disk: StoredDisk;
+  /** Its disk at the last sync, or when the node started. */
+  disk: StoredDisk;
+  /** What a crash before the start of this process has done to the disk. */
+  losses: readonly string[];
   /** What the program shows by `observe`. */
   shown: Readonly<Record<string, Plain>>;
   /** What it printed in its last turn. */
@@ -55,7 +60,12 @@ export interface ProgramState {
   /** What it did as a client of others. */
   readonly operations: Operations;
   /** Syncs for which it would stand still, and the operations that end only after each. */
-  blocked: { readonly token: number; readonly ends: Note[]; readonly before?: BeforeSync }[];
+  blocked: {
+    readonly token: number;
+    readonly disk: StoredDisk;
+    readonly ends: Note[];
+    readonly before?: BeforeSync;
+  }[];
   ended: End | null;
   /** It has been asked to end: when it does, its node is down. */
   isStopping?: true;
@@ -90,10 +100,11 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       const seat = byId.get(effects.self) as Seat;
       const disk = durable?.disk ?? new StoredDisk();
       const state: ProgramState = {
-        life: begin(seat, disk.image, planFor(machine, seat.id), effects, memory),
+        life: begin(seat, disk.disk, planFor(machine, seat.id), effects, memory),
         program: seat.program,
         restartMs: seat.restartMs,
         disk,
+        losses: disk.losses,
         shown: NOTHING,
         said: [],
         operations: new Operations(),
@@ -111,6 +122,7 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
         state.life = begin(seat, state.life.written(), state.life.harsh, effects, memory);
         state.ended = null;
         state.blocked = [];
+        state.losses = [];
         state.shown = NOTHING;
         take(state, { kind: 'start' }, effects);
       },
@@ -137,18 +149,21 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
     },
     onKill(state: ProgramState, effects: Actions): void {
       take(state, { kind: 'hang up' }, effects);
-      // It may have ended by itself before; its machine still writes what it has in its cache.
+      // The page cache outlives the process, which may have ended by itself before.
       const written = state.life.written();
-      if (written === state.disk.image) return;
-      state.disk.replace(written);
+      if (written.digest === 0) return;
+      state.disk = new StoredDisk(written);
       effects.persist({ barrier: false });
     },
-    // What follows a sync that is under way has not happened: the program would have waited.
-    tear: (
-      { life, disk }: ProgramState,
-      syncing: { readonly disk: StoredDisk } | null,
-      choose: (bound: number) => number,
-    ) => ({ disk: disk.torn(syncing?.disk.image ?? life.written(), choose) }),
+    onPowerLoss(
+      { life, blocked }: ProgramState,
+      loss: PowerLoss<ProgramState>,
+      effects: Actions,
+    ): Partial<ProgramState> {
+      const waiting = blocked.map(({ disk }) => disk.disk);
+      const cached = { written: life.written(), waiting, plan: life.harsh };
+      return { disk: losePower(cached, loss, effects) };
+    },
     takeSteps: (step: () => boolean) =>
       takeStepsInTime(
         step,
@@ -160,19 +175,14 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
 }
 
 /** A new life of the program that belongs to a node. */
-function begin(
-  seat: Seat,
-  disk: DiskImage,
-  harsh: HostPlan,
-  effects: Actions,
-  memory: Memory,
-): Life {
+function begin(seat: Seat, disk: Disk, plan: HostPlan, effects: Actions, memory: Memory): Life {
   const { id, versions, env, args, hosts } = seat;
   const { realm, ...ready } = versions[
     Math.min(effects.version ?? 0, versions.length - 1)
   ] as Ready;
   const seed = effects.choose(0x1_0000_0000);
-  const birth = { ...ready, id, env, args, hosts, seed, harsh, disk: settled(disk) };
+  const harsh = ready.isStandIn === true ? withoutDiskBehaviours(plan) : plan;
+  const birth = { ...ready, id, env, args, hosts, seed, harsh, disk: diskAtStart(disk, harsh) };
   const life = Life.begin(realm, memory, { ...birth, isPiped: seat.pipe !== undefined });
   pipes.set(life.id, seat.pipe);
   return life;
@@ -219,9 +229,10 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
     else if (act.kind === 'datagram') {
       effects.send(act.to, { type: 'Datagram', datagram: act.datagram });
     } else {
-      state.disk.replace(act.image);
-      const token = effects.persist({ barrier: act.waits });
-      if (act.waits) state.blocked.push({ token, ends: [], ...beforeSync(state.shown) });
+      state.disk = act.synced;
+      const { waiting: disk } = act;
+      const token = effects.persist({ barrier: disk !== null });
+      if (disk !== null) state.blocked.push({ token, disk, ends: [], ...beforeSync(state.shown) });
     }
   }
   for (const one of harsh)

@@ -10,6 +10,7 @@ import type { Instance } from './inside/instance.ts';
 import type { Birth, Program } from './inside/running.ts';
 import { nobody, type World } from './inside/part.ts';
 import type { Bundle, InsideBundle } from './bundle-inside.ts';
+import { newDisk } from './disk/disk.ts';
 import { patchCwd, patchHost } from './patch.ts';
 import { mapForDebuggers, scriptName, sourcePlace } from './source-places.ts';
 import * as turns from './turn.ts';
@@ -115,7 +116,7 @@ export class Realm {
     const hosts = { address: () => null, node: () => null };
     const who = { id: 'packages', program() {}, shared: null, seed: 1, hosts, env: {}, args: [] };
     const it = this.create(
-      { ...who, file: '/app', disk: new Map(), folders: [], ...birth },
+      { ...who, file: '/app', disk: newDisk(), folders: [], ...birth },
       nobody,
     );
     it.wall = Date.UTC(2026, 0, 1);

@@ -1,5 +1,5 @@
 /** What a program writes to its disk, what it syncs, and what a crash makes of that. */
-import type { DiskImage, ProgramState } from '../programs/index.ts';
+import { bytesOf, filesOf, type Disk, type ProgramState } from '../programs/index.ts';
 import { shortText } from '../programs/words/index.ts';
 
 type Contents = ReadonlyMap<string, Buffer>;
@@ -14,14 +14,31 @@ export class Files {
   private written: Contents = new Map();
   private unsynced: ReadonlySet<string> = new Set();
   private isTooLarge = false;
+  private digest = 0;
 
-  /** What has changed since the last call. `isStart`: a new process has just started. */
-  changes({ life }: ProgramState, isStart: boolean): string[] {
+  /** What has changed since the last call. */
+  changes({ life, losses }: ProgramState, isStart: boolean): string[] {
+    const lost = isStart ? losses : [];
+    // A new process has written nothing of what it finds.
+    if (isStart) this.writes(life.diskAtStart);
+    const writes = this.isTooLarge ? [] : this.writes(life.written());
+    // What a simulated service writes follows from the requests, which have their own lines.
+    const own = life.isUserCode ? writes : [];
+    return [...lost.slice(0, MOST_CHANGES), ...own.slice(0, MOST_CHANGES)];
+  }
+
+  private writes(disk: Disk): string[] {
+    if (this.isTooLarge || disk.digest === this.digest) return [];
+    this.digest = disk.digest;
+    const files = filesOf(disk);
+    const size = files.reduce((sum, [, { data }]) => sum + data.cached.content.size, 0);
+    this.isTooLarge = files.length > MOST_FILES || size > MOST_BYTES;
     if (this.isTooLarge) return [];
-    const lost = isStart ? this.losses(contentsOf(life.diskAtStart)) : [];
-    const image = life.written();
-    const [before, now] = [this.written, contentsOf(image)];
-    const isUnsynced = (path: string) => image.get(path)?.beneath !== undefined;
+    const before = this.written;
+    const now = new Map(files.map(([path, { data }]) => [path, bytesOf(data.cached.content)]));
+    const dirty = files.filter(([, { data }]) => data.dirty.length > 0);
+    const unsynced = new Set(dirty.map(([path]) => path));
+    const isUnsynced = (path: string) => unsynced.has(path);
     const removed = [...before.keys()].filter((path) => !now.has(path));
     const changes = [...now].flatMap(([path, bytes]) => {
       const old = before.get(path);
@@ -36,33 +53,9 @@ export class Files {
       return [`${what}${isUnsynced(path) ? ' (not synced)' : ''}`];
     });
     this.written = now;
-    this.unsynced = new Set([...now.keys()].filter(isUnsynced));
-    const size = [...now.values()].reduce((sum, { length }) => sum + length, 0);
-    this.isTooLarge = now.size > MOST_FILES || size > MOST_BYTES;
-    // What a simulated service writes follows from the requests, which have their own lines.
-    const own = life.isUserCode ? [...changes, ...removed.map((path) => `deletes ${path}`)] : [];
-    return [...lost.slice(0, MOST_CHANGES), ...own.slice(0, MOST_CHANGES)];
+    this.unsynced = unsynced;
+    return [...changes, ...removed.map((path) => `deletes ${path}`)];
   }
-
-  /** Compares what a new process finds with what the previous one wrote. */
-  private losses(found: Contents): string[] {
-    const lost = [...this.written].flatMap(([path, bytes]) => {
-      const left = found.get(path);
-      if (left === undefined) return [`has lost ${path}`];
-      if (left.equals(bytes)) return [];
-      const sizes = `${left.length} of ${bytes.length} bytes are on disk`;
-      const end = left.length === 0 ? '' : `: ${tail(left)}`;
-      return [`has lost or damaged data in ${path} (${sizes})${end}`];
-    });
-    this.written = found;
-    this.unsynced = new Set();
-    return lost;
-  }
-}
-
-function contentsOf(image: DiskImage): Contents {
-  const files = [...image].filter(([, { kind }]) => kind === 'file');
-  return new Map(files.map(([path, { bytes }]) => [path, Buffer.from(bytes ?? EMPTY)]));
 }
 
 function writeText(path: string, old: Buffer, bytes: Buffer): string {
@@ -70,9 +63,4 @@ function writeText(path: string, old: Buffer, bytes: Buffer): string {
   const isAppend = old.length > 0 && bytes.subarray(0, old.length).equals(old);
   const text = shortText(bytes.subarray(isAppend ? old.length : 0).toString('latin1'), 80);
   return `${isAppend ? 'appends to' : 'writes'} ${path}: ${text}`;
-}
-
-/** A torn write shows at the end of a file. */
-function tail(bytes: Buffer): string {
-  return `${bytes.length > 60 ? '…' : ''}${shortText(bytes.subarray(-60).toString('latin1'), 60)}`;
 }

@@ -46,7 +46,7 @@ test('who does not listen refuses, and who has no name is not found', async () =
   expect(said.slice(1)).toEqual(['client: getaddrinfo ENOTFOUND nobody', 'client: ECONNREFUSED']);
 });
 
-test('what was synced survives a machine without power, and nothing else does', async () => {
+test('on a mild machine, what was synced survives a power cut, and nothing else does', async () => {
   const { said } = await runPrograms(
     {
       one: `
@@ -60,7 +60,7 @@ test('what was synced survives a machine without power, and nothing else does', 
         await file.sync();
         await writeFile('/data/written', 'more');`,
     },
-    { faults: [{ at: '1s', crash: 'one', for: '100ms' }] },
+    { faults: [{ at: '1s', crash: 'one', for: '100ms' }], machine: 'mild' },
   );
   expect(said).toEqual(['one: none none', 'one: s ']);
 });

@@ -238,6 +238,7 @@ describe('values', () => {
       if (fs.existsSync('/data/log')) observe({ bad: true });
       else {
         fs.writeFileSync('/data/log', 'a;', { flush: true });
+        fs.fsyncSync(fs.openSync('/data', 'r'));
         setTimeout(() => fs.appendFileSync('/data/log', 'b;'), 100);
         await sleep(5000);
       }`;

@@ -4,7 +4,7 @@
  */
 import { clone, isForkable } from '../clone.ts';
 import type { Payload } from '../event.ts';
-import type { DiskRefusal } from '../protocol.ts';
+import type { AnyMessage, DiskRefusal, Effects } from '../protocol.ts';
 
 export interface DiskConfig {
   /** How long a sync takes, in microseconds; 0: every write is durable at once. */
@@ -42,6 +42,26 @@ export interface DiskFaults {
   tornWrite: boolean;
   /** The next crash leaves a stored entry damaged. */
   corruptEntry: boolean;
+}
+
+/** The disk of a node at the moment of a crash. */
+export interface PowerLoss<Fields> {
+  /** What the last honest sync has written; null: nothing. */
+  readonly durable: Fields | null;
+  /** Later syncs have completed without writing anything. */
+  readonly isLying: boolean;
+  /** The fault `torn-write` is armed. */
+  readonly isTorn: boolean;
+}
+
+/** A protocol that models its own page cache, as that of programs does. */
+export interface WithPageCache {
+  /** The durable fields after a crash. Of the effects it may use the clocks, `choose` and `log`. */
+  onPowerLoss?(
+    state: object,
+    loss: PowerLoss<object>,
+    effects: Effects<AnyMessage, string>,
+  ): object;
 }
 
 const healthy: DiskFaults = {

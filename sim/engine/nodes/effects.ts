@@ -2,7 +2,7 @@
 import { assert } from '../assert.ts';
 import { clone, pick } from '../clone.ts';
 import { copierOf, type Copier } from './copier.ts';
-import type { Disk } from './disk.ts';
+import type { Disk, WithPageCache } from './disk.ts';
 import { EventKind, LONGEST_US, type Answer } from '../event.ts';
 import { kill } from './lifecycle.ts';
 import { disarm, type NodeRuntime } from './node.ts';
@@ -69,6 +69,17 @@ export class NodeActions implements Effects<AnyMessage, string> {
     node.disk.writeBack(false);
     this.written = [];
     this.exits = false;
+  }
+
+  /** Lets a protocol with a page cache of its own decide what a crash leaves. */
+  losePower(node: NodeRuntime): void {
+    const protocol = this.world.protocol as WithPageCache;
+    if (protocol.onPowerLoss === undefined) return;
+    const { disk, state } = node;
+    const { durable, believed, faults } = disk;
+    const loss = { durable, isLying: believed !== null, isTorn: faults.tornWrite };
+    disk.durable = protocol.onPowerLoss(state as object, loss, this.of(node));
+    faults.tornWrite = false;
   }
 
   /** The process is asked to end; false when it knows no such question. */

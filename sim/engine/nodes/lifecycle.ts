@@ -14,6 +14,7 @@ export function crash(world: World, index: number): boolean {
   const stream = world.draws.streams.actor(index);
   const choose = (bound: number) => world.draws.draw(stream, world.now, bound);
   const { disk, state } = node;
+  world.nodeActions.losePower(node);
   disk.crash(choose, () =>
     world.protocol.tear?.(state as object, disk.writes[0]?.fields ?? null, choose),
   );

@@ -15,7 +15,7 @@ function reads({ own }: Running): boolean {
 }
 
 export function isWaiting(it: Running): boolean {
-  if (it.timers.keepAlive || it.syncing > 0) return true;
+  if (it.timers.keepAlive || it.syncs.count > 0) return true;
   for (const socket of it.sockets.values()) if (!socket.destroyed && socket.holds) return true;
   for (const server of it.servers.values()) if (server.holds !== false) return true;
   for (const one of it.holding) if (one.holds) return true;

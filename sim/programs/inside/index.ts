@@ -21,3 +21,4 @@ export { receiveDatagram } from './modules/dgram.ts';
 export { webPart } from './modules/web.ts';
 export { receive } from './net/index.ts';
 export * as promises from './promises/index.ts';
+export { afterWork } from './modules/thread-pool.ts';

@@ -3,12 +3,12 @@
  * is an input and all that follows from it at the same moment: ticks, promises, immediates.
  */
 import type { NodeId, Plain } from '../../engine/index.ts';
-import type { DiskImage } from '../disk-image.ts';
+import type { Disk } from '../disk/disk.ts';
+import { Syncs } from '../disk/sync.ts';
 import { turn } from '../turn.ts';
 import { createBuiltins } from './builtins.ts';
 import type { Birth, Builtins, Holding, Listening, OpenSocket, Running } from './running.ts';
 import { stackOf } from './errors.ts';
-import { writtenImage, type Tree } from './fs/tree.ts';
 import { Harsh } from './harsh.ts';
 import { isWaiting } from './idle.ts';
 import { limits, type Limit } from './limits.ts';
@@ -28,8 +28,9 @@ export class Instance extends Machine implements Running {
   readonly id: NodeId;
   world: World;
   end: End | null = null;
-  /** Once it has ended: all that its machine has still to write to the disk. */
-  written: DiskImage | null = null;
+  /** Its machine's disk, with the page cache. */
+  readonly disk: Disk;
+  readonly syncs: Syncs = new Syncs(this);
   /** The limit that it has passed, in words; null: none. */
   excess: string | null = null;
   private printed = 0;
@@ -68,6 +69,7 @@ export class Instance extends Machine implements Running {
     this.birth = birth;
     this.id = birth.id;
     this.world = world;
+    this.disk = { ...birth.disk };
     this.own = createBuiltins(this);
   }
 
@@ -210,20 +212,12 @@ export class Instance extends Machine implements Running {
   hangUp(end: End): void {
     if (this.end !== null) return;
     for (const socket of this.sockets.values()) socket.link.hangUp();
-    this.written = writtenImage();
     this.end = end;
     const { world } = this;
     this.dispose();
     world.ended(end);
     // Promises that were under way still settle: nobody hears of them.
     this.world = nobody;
-  }
-
-  /** The process is killed: its machine still writes what it has in its cache. */
-  kill(): void {
-    const { world } = this;
-    this.hangUp({ code: 137 });
-    if (this.written !== null) world.persist(this.written, false);
   }
 
   /** Runs the program's file from its top. */
@@ -259,25 +253,6 @@ export class Instance extends Machine implements Running {
   /** A signal ends a process that does not listen for it. */
   signal(name: string): void {
     if (!this.own.events.emit(name, name)) this.hangUp({ code: name === 'SIGINT' ? 130 : 143 });
-  }
-
-  /** All that it has written so far, synced or not; null: it has not touched its disk. */
-  get cached(): DiskImage | null {
-    return this.written ?? (this.own.modules.get('disk') as Tree | undefined)?.image() ?? null;
-  }
-
-  /** Syncs end in the order in which they began. */
-  private readonly syncs: (() => void)[] = [];
-  persist(image: DiskImage, waits: boolean, done: () => void): void {
-    this.syncs.push(done);
-    this.world.persist(image, waits);
-  }
-  /** How many syncs have not ended. */
-  get syncing(): number {
-    return this.syncs.length;
-  }
-  synced(): void {
-    this.syncs.shift()?.();
   }
 
   /** What is shown stays until something else is shown under the same name. */

@@ -5,6 +5,7 @@ export const limits = {
   printed: { most: 128 * MB, words: 'prints more than 128 MB' },
   lines: { most: 1_000_000, words: 'prints more than 1,000,000 times' },
   fileSize: { most: 256 * MB, words: 'writes a file of more than 256 MB' },
+  files: { most: 200_000, words: 'has more than 200,000 files on its disk' },
   connections: { most: 20_000, words: 'has more than 20,000 connections open' },
 } as const;
 

@@ -1,6 +1,6 @@
 /** What travels between two programs: parts of connections, as plain data. */
 import type { LogEvent, NodeId, Plain } from '../../engine/index.ts';
-import type { DiskImage } from '../disk-image.ts';
+import type { Disk } from '../disk/disk.ts';
 import type { Note } from '../operations.ts';
 
 /** The first thing that a connection says: to which port, and from which. */
@@ -71,10 +71,10 @@ export interface World {
   /** A stand-in adds a structured event to the trace. */
   log(event: LogEvent): void;
   /**
-   * The disk is to hold this. `waits`: the program stands still until it does, so nothing that it
-   * says later may leave before.
+   * A sync begins, and leaves the disk as `synced`. If the program has to wait for it, `waiting` is
+   * the disk until then, and nothing that the program sends later may leave before.
    */
-  persist(image: DiskImage, waits: boolean): void;
+  persist(synced: Disk, waiting: Disk | null): void;
 }
 
 /** A world in which nothing happens: for packages that are evaluated, and for inputs told again. */

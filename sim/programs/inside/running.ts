@@ -1,6 +1,7 @@
 /** A running program as Node's modules see it. Types only: see instance.ts. */
 import type { NodeId, OpenStream, Plain } from '../../engine/index.ts';
-import type { DiskImage } from '../disk-image.ts';
+import type { Disk } from '../disk/disk.ts';
+import type { Syncs } from '../disk/sync.ts';
 import type { EventEmitter } from 'node:events';
 import type { Harsh, HostPlan } from './harsh.ts';
 import type { Limit } from './limits.ts';
@@ -22,7 +23,8 @@ export interface Running extends Machine {
   readonly servers: Map<number | string, Listening>;
   readonly holding: Set<Holding>;
   readonly own: Builtins;
-  readonly syncing: number;
+  readonly disk: Disk;
+  readonly syncs: Syncs;
   operations: number;
   connections: number;
   ports: number;
@@ -37,7 +39,6 @@ export interface Running extends Machine {
   print(stream: 'stdout' | 'stderr', text: string, end?: string): void;
   finish(end: End): void;
   signal(name: string): void;
-  persist(image: DiskImage, waits: boolean, done: () => void): void;
   observe(view: Readonly<Record<string, Plain>>): void;
 }
 
@@ -88,7 +89,7 @@ export interface Birth {
   /** The program's own file as it sees it: /app/worker.ts */
   readonly file: string;
   /** What its disk holds when it starts. */
-  readonly disk: DiskImage;
+  readonly disk: Disk;
   /** Folders of this machine in which its code lies, the program's own first. */
   readonly folders: readonly string[];
 }

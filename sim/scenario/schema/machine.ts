@@ -7,6 +7,20 @@ export const machineBehaviours = {
     share: 0.5,
     description: 'What was written to a TCP connection at once may arrive in several chunks.',
   },
+  async_delays: {
+    share: 0.5,
+    description: 'Asynchronous calls of fs, crypto, zlib and dns take time and overlap.',
+  },
+  strict_sync: {
+    share: 1,
+    description:
+      'A sync covers only its own file or directory, the end of a process syncs nothing, and a ' +
+      'failed sync drops its pages.',
+  },
+  partial_write_back: {
+    share: 0.75,
+    description: 'A crash may keep any part of what was not synced.',
+  },
 } as const;
 
 export type MachineBehaviour = keyof typeof machineBehaviours;

@@ -1,5 +1,6 @@
 /** What the benchmark's programs share: JSON over HTTP and TCP, retries and a state file. */
-import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, fsyncSync, openSync, readFileSync } from 'node:fs';
+import { renameSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { Socket } from 'node:net';
 import { json } from 'node:stream/consumers';
@@ -78,6 +79,14 @@ export function load<T>(file: string, initial: T): T {
 export function save(file: string, value: unknown): void {
   writeFileSync(`${file}.tmp`, JSON.stringify(value), { flush: true });
   renameSync(`${file}.tmp`, file);
+  syncDirectory();
+}
+
+/** Makes the names in the working directory durable. */
+export function syncDirectory(): void {
+  const directory = openSync('.', 'r');
+  fsyncSync(directory);
+  closeSync(directory);
 }
 
 export const sendLine = (socket: Socket, text: string | number) => socket.write(`${text}\n`);

@@ -1,7 +1,8 @@
-/** node:crypto whose chance comes from the node's own seed, and whose threads answer at once. */
+/** node:crypto with randomness from the node's seed, and threads that take simulated time. */
 import crypto from 'node:crypto';
 import { promisify } from 'node:util';
 import { running } from '../../turn.ts';
+import { afterWork, cost, promisedWork } from '../modules/thread-pool.ts';
 import { drawPrivateKey, seededBytes, sign, unseeded, type KeyOptions } from './keys.ts';
 import { subtle } from './subtle.ts';
 
@@ -39,18 +40,18 @@ function randomUUID(): string {
   ].join('-');
 }
 
-/** Work that Node does on a thread: the same at once, answered in a tick. */
-function answered(work: Work): Work {
+/** Work that Node does on a thread: it is done at once, and its callback comes later. */
+function answered(work: Work, name = 'a call of crypto', factor?: number): Work {
   return (...given) => {
     const callback = given.pop() as Callback;
     let value: unknown;
     try {
       value = work(...given);
     } catch (error) {
-      process.nextTick(callback, error);
+      afterWork(name, () => callback(error));
       return;
     }
-    process.nextTick(callback, null, value);
+    afterWork(name, () => callback(null, value), factor);
   };
 }
 /** With a callback or without: randomBytes and its like do both. */
@@ -80,11 +81,11 @@ function generateKeyPairSync(type: string, options: KeyOptions & Encodings = {})
 function generateKeyPair(...given: unknown[]): void {
   const callback = given.pop() as Work;
   const { publicKey, privateKey } = generateKeyPairSync(...(given as [string]));
-  process.nextTick(callback, null, publicKey, privateKey);
+  afterWork('crypto.generateKeyPair', () => callback(null, publicKey, privateKey));
 }
 Object.assign(generateKeyPair, {
   [promisify.custom]: (...given: [string]) =>
-    new Promise((resolve) => resolve(generateKeyPairSync(...given))),
+    promisedWork('crypto.generateKeyPair', () => generateKeyPairSync(...given)),
 });
 const generateKeySync: Work = (_type, options) =>
   crypto.createSecretKey(seededBytes((options as { length: number }).length >> 3));
@@ -127,7 +128,7 @@ export const cryptoModule: Record<string, unknown> = {
   verify: either(crypto.verify as Work),
 };
 for (const name of ['pbkdf2', 'scrypt', 'hkdf', 'checkPrime']) {
-  cryptoModule[name] = answered(real[`${name}Sync`] as Work);
+  cryptoModule[name] = answered(real[`${name}Sync`] as Work, `crypto.${name}`, cost.keyDerivation);
 }
 for (const name of ['generatePrime', 'generatePrimeSync']) {
   cryptoModule[name] = () => {

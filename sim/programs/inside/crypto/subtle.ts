@@ -1,6 +1,7 @@
 /** crypto.subtle by the synchronous functions of node:crypto: Node's own works on threads. */
 import crypto, { type CipherGCMTypes, type JsonWebKey, type KeyObject } from 'node:crypto';
 import { refusal } from '../refusal.ts';
+import { promisedWork } from '../modules/thread-pool.ts';
 import { drawPrivateKey, seededBytes, sign, type KeyOptions } from './keys.ts';
 
 type Bytes = ArrayBufferView | ArrayBuffer;
@@ -197,8 +198,8 @@ const atOnce = {
 export const subtle: Record<string, unknown> = {};
 for (const [name, work] of Object.entries(atOnce)) {
   subtle[name] = (...given: unknown[]) =>
-    new Promise((resolve) => {
+    promisedWork(`crypto.subtle.${name}`, () => {
       const result: unknown = Reflect.apply(work, null, given);
-      resolve(Buffer.isBuffer(result) ? new Uint8Array(result).buffer : result);
+      return Buffer.isBuffer(result) ? new Uint8Array(result).buffer : result;
     });
 }

@@ -1,19 +1,21 @@
-/** Errors of the file system, as the kernel names them. */
+/** Errors of the file system, as the kernel and Node name them. */
 
 const known: Readonly<Record<string, readonly [number, string]>> = {
   EACCES: [-13, 'permission denied'],
   EBADF: [-9, 'bad file descriptor'],
+  EBUSY: [-16, 'resource busy or locked'],
   EEXIST: [-17, 'file already exists'],
   EINVAL: [-22, 'invalid argument'],
   EIO: [-5, 'i/o error'],
   EISDIR: [-21, 'illegal operation on a directory'],
   ELOOP: [-40, 'too many symbolic links encountered'],
+  ENAMETOOLONG: [-36, 'name too long'],
   ENOENT: [-2, 'no such file or directory'],
   ENOSPC: [-28, 'no space left on device'],
   ENOTDIR: [-20, 'not a directory'],
   ENOTEMPTY: [-39, 'directory not empty'],
+  ENOTSUP: [-95, 'operation not supported on socket'],
   EPERM: [-1, 'operation not permitted'],
-  EROFS: [-30, 'read-only file system'],
 };
 
 export function fileError(code: string, syscall: string, path?: string, dest?: string): Error {
@@ -21,11 +23,28 @@ export function fileError(code: string, syscall: string, path?: string, dest?: s
   const where = path === undefined ? '' : ` '${path}'`;
   const to = dest === undefined ? '' : ` -> '${dest}'`;
   const error = new Error(`${code}: ${words}, ${syscall}${where}${to}`);
-  return Object.assign(error, {
-    errno,
-    code,
-    syscall,
-    path,
-    ...(dest === undefined ? {} : { dest }),
-  });
+  const paths = { ...(path !== undefined && { path }), ...(dest !== undefined && { dest }) };
+  return Object.assign(error, { errno, code, syscall, ...paths });
+}
+
+/** Errors of a call with two paths name both. */
+export function withBothPaths(source: string, target: string, work: () => void): void {
+  try {
+    work();
+  } catch (error) {
+    const { code, syscall } = error as { readonly code?: string; readonly syscall?: string };
+    if (code === undefined || syscall === undefined) throw error;
+    throw fileError(code, syscall, source, target);
+  }
+}
+
+/** An error that Node raises itself, such as `ERR_FS_EISDIR`. */
+export function nodeError(code: string, message: string, more: object = {}): Error {
+  return Object.assign(new Error(message), { code }, more);
+}
+
+export function checkSignal(signal: AbortSignal | undefined): void {
+  if (signal?.aborted !== true) return;
+  const error = new Error('The operation was aborted', { cause: signal.reason });
+  throw Object.assign(error, { code: 'ABORT_ERR', name: 'AbortError' });
 }

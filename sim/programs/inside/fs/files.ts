@@ -1,203 +1,154 @@
-/** Open files: numbers that programs hold, and what can be done with them. */
+/** The system calls on open files. */
 import { constants } from 'node:fs';
+import { readInto, withBytes, withSize, type Content } from '../../disk/content.ts';
+import { inodeOf, record, updateInode, type Inode } from '../../disk/disk.ts';
+import { cleanData, withContent, withFailedSync, writtenBack } from '../../disk/file-data.ts';
 import { running } from '../../turn.ts';
-import { setImmediate } from '../timers.ts';
+import { SYNC_FLAGS, type Transfer } from './arguments.ts';
 import { fileError } from './errors.ts';
-import type { Inode } from './inode.ts';
-import { Stats } from './stats.ts';
-import { disk, plainPath, type PathLike } from './tree.ts';
+import { contentOf, countOpen, create, expectSpace, locate, now } from './tree.ts';
+import { ownMap, withUmask } from './tree.ts';
 
-interface Open {
-  readonly inode: Inode;
+interface OpenFile {
+  readonly inode: number;
   readonly path: string;
-  readonly mayRead: boolean;
-  readonly mayWrite: boolean;
-  readonly appends: boolean;
-  /** Every write is synced. */
-  readonly syncs: boolean;
-  place: number;
+  readonly flags: number;
+  position: number;
 }
 
-const table = (): Map<number, Open> => {
-  const { modules } = running().own;
-  const known = modules.get('open files') as Map<number, Open> | undefined;
-  const files = known ?? new Map<number, Open>();
-  modules.set('open files', files);
-  return files;
-};
+const { O_APPEND, O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDWR, O_TRUNC, O_WRONLY } = constants;
 
-const { O_APPEND, O_CREAT, O_EXCL, O_RDWR, O_TRUNC, O_WRONLY } = constants;
-/** Either bit; Windows has neither, so the number of Linux stands in. */
-const SYNCS = constants.O_SYNC | constants.O_DSYNC || 0o10000;
-const wordFlags: Readonly<Record<string, number>> = {
-  r: 0,
-  'r+': O_RDWR,
-  w: O_WRONLY | O_CREAT | O_TRUNC,
-  'w+': O_RDWR | O_CREAT | O_TRUNC,
-  a: O_WRONLY | O_CREAT | O_APPEND,
-  'a+': O_RDWR | O_CREAT | O_APPEND,
-};
-
-/** Words as Node knows them: x for "it may not exist", s for "written at once". */
-function flagsOf(given: string | number): number {
-  if (typeof given === 'number') return given;
-  const known = wordFlags[given.replace(/[xs]/g, '')];
-  if (known !== undefined)
-    return known | (given.includes('x') ? O_EXCL : 0) | (given.includes('s') ? SYNCS : 0);
-  const error = new TypeError(`The argument 'flags' is invalid. Received '${given}'`);
-  throw Object.assign(error, { code: 'ERR_INVALID_ARG_VALUE' });
-}
-const now = () => Math.floor(running().now());
-
-/** Nothing can be written while the disk is full or fails. */
-export function expectSpace(syscall: string, path?: string): void {
-  const { diskError } = running();
-  if (diskError !== null) throw fileError(diskError, syscall, path);
-}
-
-/** The bytes of a file that is open for reading. A program's code is not on the disk that fails. */
-function readable({ mayRead, inode }: Open): Buffer {
-  if (!mayRead) throw fileError('EBADF', 'read');
-  if (inode.kind === 'directory') throw fileError('EISDIR', 'read');
-  if (running().diskError === 'EIO' && !inode.isCode) throw fileError('EIO', 'read');
-  return inode.content;
-}
-
-export function openSync(given: PathLike, flags: string | number = 'r', mode = 0o644): number {
-  const path = plainPath(given);
-  const bits = flagsOf(flags);
-  const has = (flag: number) => (bits & flag) === flag;
-  const mayWrite = (bits & (O_WRONLY | O_RDWR)) !== 0;
-  const tree = disk();
-  const { inode } = tree.place(path, 'open');
-  if (inode === null && !has(O_CREAT)) throw fileError('ENOENT', 'open', path);
-  if (inode !== null && has(O_CREAT | O_EXCL)) throw fileError('EEXIST', 'open', path);
-  if (inode?.kind === 'directory' && (mayWrite || has(O_CREAT)))
-    throw fileError('EISDIR', 'open', path);
-  if (inode === null) expectSpace('open', path);
-  const file = inode ?? tree.make(path, 'file', now(), mode);
-  if (has(O_TRUNC)) file.truncate(0, now());
-  const files = table();
-  let number = 3;
-  while (files.has(number)) number++;
-  files.set(number, {
-    inode: file,
-    path,
-    mayRead: !has(O_WRONLY),
-    mayWrite,
-    appends: has(O_APPEND),
-    syncs: (bits & SYNCS) !== 0,
-    place: 0,
-  });
-  return number;
-}
-
+const openFiles = (): Map<number, OpenFile> => ownMap('open files');
+const mayWrite = (flags: number) => (flags & (O_WRONLY | O_RDWR)) !== 0;
 /** Loggers write to standard output and error by their numbers. */
 const isOutput = (descriptor: number) => descriptor === 1 || descriptor === 2;
 
-export function fileOf(descriptor: number, syscall: string): Open {
-  const file = table().get(descriptor);
+function fileOf(descriptor: number, syscall: string): OpenFile {
+  const file = openFiles().get(descriptor);
   if (file === undefined) throw fileError('EBADF', syscall);
   return file;
 }
-/** From the present place of a file to its end. */
-export function readRest(descriptor: number): Buffer {
-  const file = fileOf(descriptor, 'fstat');
-  const rest = readable(file).subarray(file.place);
-  file.place += rest.length;
-  return rest;
-}
-export function closeSync(descriptor: number): void {
-  if (!isOutput(descriptor)) fileOf(descriptor, 'close');
-  table().delete(descriptor);
+
+export function inodeBehind(descriptor: number, syscall: string): Inode {
+  return inodeOf(running().disk, fileOf(descriptor, syscall).inode);
 }
 
-type Bytes = NodeJS.ArrayBufferView;
-const viewOf = (bytes: Bytes) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-export interface Range {
-  readonly offset?: number;
-  readonly length?: number;
-  readonly position?: number | null;
+/** For reports. */
+export function pathBehind(descriptor: number): string {
+  return openFiles().get(descriptor)?.path ?? `descriptor ${descriptor}`;
 }
 
-/** (fd, buffer, offset, length, position) or (fd, buffer, { offset, length, position }) */
-export function readSync(
-  descriptor: number,
-  into: Bytes,
-  given: number | Range | null = 0,
-  length?: number,
-  position?: number | bigint | null,
-): number {
+export function open(path: string, flags: number, mode: number): number {
+  const has = (bits: number) => bits !== 0 && (flags & bits) === bits;
+  const fail = (code: string) => fileError(code, 'open', path);
+  const place = locate(path, 'open', !has(O_NOFOLLOW) && !has(O_CREAT | O_EXCL));
+  const { inode } = place;
+  if (inode === null) {
+    if (!has(O_CREAT)) throw fail('ENOENT');
+    if (path.endsWith('/')) throw fail('EISDIR');
+    expectSpace('open', path);
+  } else if (has(O_CREAT | O_EXCL)) throw fail('EEXIST');
+  else if (has(O_DIRECTORY) && inode.kind !== 'directory') throw fail('ENOTDIR');
+  else if (inode.kind === 'link') throw fail('ELOOP');
+  else if (inode.kind === 'directory' && (mayWrite(flags) || has(O_CREAT) || has(O_TRUNC))) {
+    throw fail('EISDIR');
+  } else if (has(O_TRUNC)) resize(inode, 0);
+  const number = inode?.number ?? create(place, 'file', { mode: withUmask(mode) });
+  const files = openFiles();
+  let descriptor = 3;
+  while (files.has(descriptor)) descriptor++;
+  files.set(descriptor, { inode: number, path: place.path, flags, position: 0 });
+  countOpen(number, 1);
+  return descriptor;
+}
+
+export function close(descriptor: number): void {
+  if (isOutput(descriptor)) return;
+  countOpen(fileOf(descriptor, 'close').inode, -1);
+  openFiles().delete(descriptor);
+}
+
+export function read(descriptor: number, { bytes, position }: Transfer): number {
   const file = fileOf(descriptor, 'read');
-  const content = readable(file);
-  const range = typeof given === 'object' ? (given ?? {}) : { offset: given, length, position };
-  const target = viewOf(into);
-  const offset = range.offset ?? 0;
-  const wanted = range.length ?? target.length - offset;
-  const isOwnPlace =
-    range.position === undefined || range.position === null || range.position === -1;
-  const from = isOwnPlace ? file.place : Number(range.position);
-  const part = content.subarray(from, from + wanted);
-  part.copy(target, offset);
-  if (isOwnPlace) file.place = from + part.length;
-  return part.length;
+  const inode = inodeBehind(descriptor, 'read');
+  if ((file.flags & O_WRONLY) !== 0) throw fileError('EBADF', 'read');
+  if (inode.kind === 'directory') throw fileError('EISDIR', 'read');
+  // A program's code is not on the disk that fails.
+  if (running().diskError === 'EIO' && inode.shipped === null) throw fileError('EIO', 'read');
+  const content = contentOf(inode);
+  const from = position ?? file.position;
+  const count = Math.max(Math.min(bytes.length, content.size - from), 0);
+  readInto(content, from, bytes.subarray(0, count));
+  if (position === null) file.position += count;
+  return count;
 }
 
-/** (fd, buffer, offset, length, position) or (fd, text, position, encoding) */
-export function writeSync(descriptor: number, what: Bytes | string, ...given: unknown[]): number {
-  const [first, second, third] = given;
-  const isText = typeof what === 'string';
-  const range = typeof first === 'object' && first !== null ? (first as Range) : null;
-  const whole = isText
-    ? Buffer.from(what, typeof second === 'string' ? (second as BufferEncoding) : 'utf8')
-    : viewOf(what);
-  const offset = isText ? 0 : (((range === null ? first : range.offset) ?? 0) as number);
-  const length = isText
-    ? whole.length
-    : ((range?.length ?? second ?? whole.length - offset) as number);
-  const bytes = whole.subarray(offset, offset + length);
+/** From the file's position to its end. */
+export function readRest(descriptor: number): Buffer {
+  const { size } = contentOf(inodeBehind(descriptor, 'fstat'));
+  const bytes = Buffer.alloc(Math.max(size - fileOf(descriptor, 'fstat').position, 0));
+  read(descriptor, { bytes, position: null });
+  return bytes;
+}
+
+export function write(descriptor: number, { bytes, position }: Transfer): number {
+  const it = running();
   if (isOutput(descriptor)) {
-    const { stdout, stderr } = running().own.process as unknown as NodeJS.Process;
+    const { stdout, stderr } = it.own.process as unknown as NodeJS.Process;
     (descriptor === 1 ? stdout : stderr).write(bytes);
-    return length;
+    return bytes.length;
   }
   const file = fileOf(descriptor, 'write');
-  if (!file.mayWrite) throw fileError('EBADF', 'write');
+  if (!mayWrite(file.flags)) throw fileError('EBADF', 'write');
+  if (bytes.length === 0) return 0;
   expectSpace('write');
-  const position = isText ? first : (range?.position ?? third);
-  const isOwnPlace = typeof position !== 'number' || position < 0;
-  const at = file.appends ? file.inode.size : isOwnPlace ? file.place : position;
-  file.inode.write(bytes, at, now());
-  if (isOwnPlace) file.place = at + length;
-  if (file.syncs) syncNow(descriptor);
-  return length;
+  const inode = inodeBehind(descriptor, 'write');
+  const content = contentOf(inode);
+  const at = (file.flags & O_APPEND) === 0 ? (position ?? file.position) : content.size;
+  it.checkLimit('fileSize', at + bytes.length);
+  record(it.disk, `write ${file.path} ${at}`, bytes);
+  replaceContent(inode, withBytes(content, at, bytes));
+  if (position === null) file.position = at + bytes.length;
+  return bytes.length;
 }
 
-export function ftruncateSync(descriptor: number, size = 0): void {
-  const { inode, mayWrite } = fileOf(descriptor, 'ftruncate');
-  if (!mayWrite) throw fileError('EINVAL', 'ftruncate');
-  inode.truncate(size, now());
-}
-export function fstatSync(descriptor: number): Stats {
-  return new Stats(fileOf(descriptor, 'fstat').inode);
+/** Whether it was opened with `O_SYNC` or `O_DSYNC`. */
+export function syncsEachWrite(descriptor: number): boolean {
+  return ((openFiles().get(descriptor)?.flags ?? 0) & SYNC_FLAGS) !== 0;
 }
 
-/** What has been written to this file, and all names so far, survive a machine without power. */
-function persist(descriptor: number, waits: boolean, done: () => void): void {
-  if (isOutput(descriptor)) throw fileError('EINVAL', 'fsync');
-  const { inode } = fileOf(descriptor, 'fsync');
-  expectSpace('fsync');
-  running().persist(disk().image(inode), waits, done);
-  inode.sync();
+export function truncate(descriptor: number, size: number): void {
+  if (!mayWrite(fileOf(descriptor, 'ftruncate').flags)) throw fileError('EINVAL', 'ftruncate');
+  resize(inodeBehind(descriptor, 'ftruncate'), size);
 }
-/** Whatever the program says afterwards waits for the disk, as it would have waited itself. */
-export function syncNow(descriptor: number): void {
-  persist(descriptor, true, () => {});
+
+function resize(inode: Inode, size: number): void {
+  const it = running();
+  it.checkLimit('fileSize', size);
+  const content = contentOf(inode);
+  record(it.disk, `truncate ${size}`);
+  if (size !== content.size) replaceContent(inode, withSize(content, size));
+  else updateInode(it.disk, inode.number, { modified: now(), changed: now() });
 }
-export function sync(descriptor: number, done: (error: Error | null) => void): void {
-  try {
-    persist(descriptor, false, () => done(null));
-  } catch (error) {
-    setImmediate(() => done(error as Error));
+
+function replaceContent(inode: Inode, content: Content): void {
+  const { disk, steady } = running();
+  const before = inode.shipped === null ? inode.data : cleanData(contentOf(inode));
+  const data = withContent(before, content, steady);
+  const time = now();
+  updateInode(disk, inode.number, { data, shipped: null, modified: time, changed: time });
+}
+
+/** Without `done` the program goes on at once, and what it sends waits for the disk. */
+export function sync(descriptor: number, syscall: string, done: (() => void) | null): void {
+  if (isOutput(descriptor)) throw fileError('EINVAL', syscall);
+  const it = running();
+  const { number, data } = inodeBehind(descriptor, syscall);
+  const isStrict = it.harsh.isOn('strict_sync');
+  if (isStrict && it.diskError === 'EIO') {
+    updateInode(it.disk, number, { data: withFailedSync(writtenBack(data, it.steady)) });
+    record(it.disk, 'failed sync');
   }
+  expectSpace(syscall);
+  it.syncs.begin(number, isStrict, done);
 }

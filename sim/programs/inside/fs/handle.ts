@@ -1,76 +1,113 @@
-/** FileHandle: an open file whose methods answer with promises. */
-import { calls } from './calls.ts';
-import * as files from './files.ts';
-import { ReadStream, WriteStream, type Reading, type Writing } from './streams.ts';
+/** FileHandle: an open file whose methods return promises. */
+import { EventEmitter } from 'node:events';
+import { Readable } from 'node:stream';
+import { readlineModule } from '../modules/readline.ts';
+import { quietRefusal } from '../refusal.ts';
+import { optionsOf, type Options } from './arguments.ts';
+import { attributeCalls } from './attribute-calls.ts';
+import { contentCalls, wholeFileWriter } from './content-calls.ts';
+import { nodeError } from './errors.ts';
+import { withPromise, type Call } from './steps.ts';
+import { ReadStream, WriteStream } from './streams.ts';
 
-type Bytes = NodeJS.ArrayBufferView;
-type Given<Name extends 'readFile' | 'writeFile' | 'appendFile'> =
-  Parameters<(typeof calls)[Name]> extends [unknown, ...infer Rest] ? Rest : never;
+const writeFile = wholeFileWriter('w', true);
 
-export class FileHandle {
+/** Puts a buffer first for the forms of `read` that have none there. */
+export function readArguments([first, ...rest]: readonly unknown[]): unknown[] {
+  if (ArrayBuffer.isView(first) || rest.length > 0) return [first, ...rest];
+  const { buffer = Buffer.alloc(16_384) } = (first ?? {}) as Options;
+  return [buffer, first ?? {}];
+}
+
+export class FileHandle extends EventEmitter {
   fd: number;
+  private readonly pending = new Set<Promise<unknown>>();
+  private closing: Promise<void> | null = null;
+
   constructor(fd: number) {
+    super();
     this.fd = fd;
   }
-  // oxlint-disable typescript/require-await: callers expect promises.
-  async read(
-    into?: Bytes | (files.Range & { readonly buffer?: Bytes }),
-    ...given: number[]
-  ): Promise<object> {
-    const buffer = ArrayBuffer.isView(into) ? into : (into?.buffer ?? Buffer.alloc(16_384));
-    const range = ArrayBuffer.isView(into) ? given[0] : into;
-    const bytesRead = files.readSync(this.fd, buffer, range, given[1], given[2]);
-    return { bytesRead, buffer };
+  async read(...given: unknown[]): Promise<object> {
+    const all = readArguments(given);
+    return { bytesRead: await this.run('read', contentCalls.read, all), buffer: all[0] };
   }
-  async write(what: Bytes | string, ...given: unknown[]): Promise<object> {
-    return { bytesWritten: files.writeSync(this.fd, what, ...given), buffer: what };
+  async readv(...given: unknown[]): Promise<object> {
+    return { bytesRead: await this.run('readv', contentCalls.readv, given), buffers: given[0] };
   }
-  async writev(all: readonly Bytes[]): Promise<object> {
-    const bytesWritten = all.reduce((sum, one) => sum + files.writeSync(this.fd, one), 0);
-    return { bytesWritten, buffers: all };
+  async write(...given: unknown[]): Promise<object> {
+    return { bytesWritten: await this.run('write', contentCalls.write, given), buffer: given[0] };
   }
-  async readFile(...given: Given<'readFile'>): Promise<string | Buffer> {
-    return calls.readFile(this.fd, ...given);
+  async writev(...given: unknown[]): Promise<object> {
+    const bytesWritten = await this.run('writev', contentCalls.writev, given);
+    return { bytesWritten, buffers: given[0] };
   }
-  async writeFile(...given: Given<'writeFile'>): Promise<void> {
-    calls.writeFile(this.fd, ...given);
+  readFile(...given: unknown[]): Promise<unknown> {
+    return this.run('readFile', contentCalls.readFile, given);
   }
-  async appendFile(...given: Given<'appendFile'>): Promise<void> {
-    calls.appendFile(this.fd, ...given);
+  writeFile(...given: unknown[]): Promise<unknown> {
+    return this.run('writeFile', writeFile, given);
   }
-  async stat(): Promise<object> {
-    return files.fstatSync(this.fd);
+  appendFile(...given: unknown[]): Promise<unknown> {
+    return this.run('appendFile', writeFile, given);
   }
-  async truncate(size?: number): Promise<void> {
-    files.ftruncateSync(this.fd, size);
+  stat(...given: unknown[]): Promise<unknown> {
+    return this.run('fstat', attributeCalls.fstat, given);
   }
-  async chmod(): Promise<void> {}
-  async chown(): Promise<void> {}
-  async utimes(): Promise<void> {}
-  async close(): Promise<void> {
-    if (this.fd >= 0) files.closeSync(this.fd);
-    this.fd = -1;
+  truncate(...given: unknown[]): Promise<unknown> {
+    return this.run('ftruncate', contentCalls.ftruncate, given);
   }
-  // oxlint-enable typescript/require-await
-  sync(): Promise<void> {
-    return new Promise((resolve, reject) => {
-      files.sync(this.fd, (error) => (error === null ? resolve() : reject(error)));
-    });
+  chmod(...given: unknown[]): Promise<unknown> {
+    return this.run('fchmod', attributeCalls.fchmod, given);
   }
-  datasync(): Promise<void> {
-    return this.sync();
+  chown(...given: unknown[]): Promise<unknown> {
+    return this.run('fchown', attributeCalls.fchown, given);
   }
-  createReadStream(options: object = {}): Reading {
-    return new ReadStream('', { ...options, fd: this.fd });
+  utimes(...given: unknown[]): Promise<unknown> {
+    return this.run('futimes', attributeCalls.futimes, given);
   }
-  createWriteStream(options: object = {}): Writing {
-    return new WriteStream('', { ...options, fd: this.fd });
+  sync(): Promise<unknown> {
+    return this.run('fsync', contentCalls.fsync, []);
   }
-  async *readLines(): AsyncGenerator<string> {
-    const text = String(calls.readFile(this.fd, 'utf8'));
-    for (const line of text.replace(/\n$/, '').split('\n')) yield line;
+  datasync(): Promise<unknown> {
+    return this.run('fdatasync', contentCalls.fdatasync, []);
+  }
+  /** Waits for the calls that are in flight. */
+  close(): Promise<void> {
+    if (this.closing !== null) return this.closing;
+    const { fd, pending } = this;
+    const close = () => {
+      this.fd = -1;
+      return withPromise('close', contentCalls.close)(fd) as Promise<void>;
+    };
+    this.closing = pending.size === 0 ? close() : Promise.allSettled(pending).then(close);
+    this.emit('close');
+    return this.closing;
+  }
+  createReadStream(options?: unknown): Readable {
+    return new ReadStream(undefined, { ...optionsOf(options), fd: this });
+  }
+  createWriteStream(options?: unknown): object {
+    return new WriteStream(undefined, { ...optionsOf(options), fd: this });
+  }
+  readLines(options?: unknown): object {
+    return readlineModule.createInterface({ input: this.createReadStream(options) });
+  }
+  readableWebStream(options?: unknown): object {
+    const { type, autoClose = false } = optionsOf(options);
+    if (type !== undefined) {
+      throw quietRefusal('the option "type" of filehandle.readableWebStream is not simulated');
+    }
+    return Readable.toWeb(this.createReadStream({ autoClose }));
   }
   [Symbol.for('nodejs.asyncDispose')](): Promise<void> {
     return this.close();
+  }
+
+  private run(syscall: string, call: Call, given: readonly unknown[]): Promise<unknown> {
+    if (this.fd === -1) return Promise.reject(nodeError('EBADF', 'file closed', { syscall }));
+    const work = withPromise(syscall, call)(this.fd, ...given);
+    this.pending.add(work);
+    return work.finally(() => this.pending.delete(work));
   }
 }

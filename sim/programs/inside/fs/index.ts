@@ -5,87 +5,103 @@
 import fs from 'node:fs';
 import { promisify } from 'node:util';
 import { quietRefusal } from '../refusal.ts';
-import { setImmediate } from '../timers.ts';
-import { calls } from './calls.ts';
-import * as files from './files.ts';
-import { FileHandle } from './handle.ts';
-import { Dir, Dirent, Stats } from './stats.ts';
-import { ReadStream, WriteStream } from './streams.ts';
-import { disk, plainPath, type PathLike } from './tree.ts';
+import { expectFunction } from '../wrong-argument.ts';
+import type { Options } from './arguments.ts';
+import { attributeCalls, exists } from './attribute-calls.ts';
+import { contentCalls, wholeFileWriter } from './content-calls.ts';
+import { copyCalls } from './copy-calls.ts';
+import { Dir, opendir } from './dir.ts';
+import { FileHandle, readArguments } from './handle.ts';
+import { nameCalls } from './name-calls.ts';
+import { Dirent, Stats } from './stats.ts';
+import { runLater, synchronous, withCallback, withPromise, type Call } from './steps.ts';
+import { ReadStream, useForStreams, WriteStream } from './streams.ts';
+import { unwatchFile, watchFile } from './watch-file.ts';
 
 type Work = (...given: unknown[]) => unknown;
-type Callback = (error: unknown, ...values: unknown[]) => void;
 
-/** The same with a callback, which comes when the present turn of the program has settled. */
-function withCallback(work: Work): Work {
-  return (...given) => {
-    const callback = given.pop() as Callback;
-    if (typeof callback !== 'function') {
-      const error = new TypeError('The "cb" argument must be of type function.');
-      throw Object.assign(error, { code: 'ERR_INVALID_ARG_TYPE' });
-    }
-    let value: unknown;
+const calls = { ...contentCalls, ...nameCalls, ...attributeCalls, ...copyCalls, opendir };
+
+/** Node's own members. Each function refuses by name until it is replaced below. */
+function refusing(real: object, prefix: string): Record<string, unknown> {
+  const members = Object.entries(real).map(([name, value]: [string, unknown]) => {
+    const refuse = () => {
+      throw quietRefusal(`${prefix}.${name} is not simulated`);
+    };
+    return [name, typeof value === 'function' ? refuse : value];
+  });
+  return Object.fromEntries(members) as Record<string, unknown>;
+}
+
+const named = (name: string, work: Work): Work =>
+  Object.defineProperty(work, 'name', { value: name });
+
+const common = refusing(fs, 'fs');
+export const fsPromises: Record<string, unknown> = refusing(fs.promises, 'fs.promises');
+
+for (const [name, call] of Object.entries(calls) as [string, Call][]) {
+  common[`${name}Sync`] = named(`${name}Sync`, synchronous(call));
+  common[name] = named(name, withCallback(name, call));
+  if (name in fsPromises) fsPromises[name] = named(name, withPromise(name, call));
+}
+
+const orHandle =
+  (name: string, call: Call): Work =>
+  (target, ...rest) =>
+    withPromise(name, call)(target instanceof FileHandle ? target.fd : target, ...rest);
+
+Object.assign(fsPromises, {
+  open: withPromise('open', function* (path, flags, mode) {
+    return new FileHandle(yield* calls.open(path, flags, mode));
+  }),
+  readFile: orHandle('readFile', calls.readFile),
+  writeFile: orHandle('writeFile', wholeFileWriter('w', true)),
+  appendFile: orHandle('appendFile', wholeFileWriter('a', true)),
+});
+
+/** These call back with a count and the buffer. Promisified, they return both by their names. */
+function counting(name: 'read' | 'readv' | 'write' | 'writev', count: string): Work {
+  const call = withCallback(name, calls[name]);
+  const argumentsOf = (rest: unknown[]) => (name === 'read' ? readArguments(rest) : rest);
+  const work: Work = (descriptor, ...rest) => {
+    const callback = rest.at(-1) as Work;
+    if (typeof callback !== 'function') return call(descriptor, ...rest);
+    const given = argumentsOf(rest.slice(0, -1));
+    const done: Work = (error, bytes = 0) => callback(error, bytes, given[0]);
+    return call(descriptor, ...given, done);
+  };
+  const promised = async (descriptor: unknown, ...rest: unknown[]) => {
+    const given = argumentsOf(rest);
+    const bytes = await withPromise(name, calls[name])(descriptor, ...given);
+    return { [count]: bytes, [name.endsWith('v') ? 'buffers' : 'buffer']: given[0] };
+  };
+  return Object.assign(named(name, work), { [promisify.custom]: promised });
+}
+
+/** Only the synchronous forms know `throwIfNoEntry`. */
+const orUndefined =
+  (call: Call): Work =>
+  (path, options) => {
     try {
-      value = work(...given);
+      return synchronous(call)(path, options);
     } catch (error) {
-      setImmediate(() => callback(error));
-      return;
+      const isMissing = ['ENOENT', 'ENOTDIR'].includes((error as { code: string }).code);
+      if (isMissing && (options as Options | undefined)?.['throwIfNoEntry'] === false) return;
+      throw error;
     }
-    setImmediate(() => callback(null, value));
   };
-}
-const withPromise = (work: Work): Work => {
-  return (...given) =>
-    new Promise((resolve) => setImmediate(() => resolve(null))).then(() => work(...given));
-};
 
-/** read and write answer with a count and the buffer; promisified, with both by their names. */
-function counting(work: Work, name: string): Work {
-  const call: Work = (descriptor, buffer, ...rest) => {
-    const callback = rest.pop() as Callback;
-    const done: Callback = (error, count) => callback(error, count, buffer);
-    withCallback(work)(descriptor, buffer, ...rest, done);
-  };
-  const both = withPromise((...given) => ({ [name]: work(...given), buffer: given[1] }));
-  return Object.assign(call, { [promisify.custom]: both });
-}
-const writevSync = (descriptor: number, all: readonly Buffer[], position?: number) =>
-  files.writeSync(descriptor, Buffer.concat(all), { position });
-
-function existsSync(given: unknown): boolean {
-  try {
-    return disk().exists(plainPath(given as PathLike));
-  } catch {
-    return false;
-  }
-}
-const exists = (given: PathLike, callback: (there: boolean) => void) =>
-  void setImmediate(() => callback(existsSync(given)));
-
-const refuse = (name: string) => () => {
-  throw quietRefusal(`fs.${name} is not simulated`);
-};
-
-const module_: Record<string, unknown> = {};
-/** Names that nobody has simulated say so when they are called. */
-for (const name of Object.keys(fs)) {
-  const real = (fs as unknown as Record<string, unknown>)[name];
-  if (name !== 'promises') module_[name] = typeof real === 'function' ? refuse(name) : real;
-}
-export const fsPromises: Record<string, unknown> = {
-  constants: fs.constants,
-  open: (...given: [PathLike]) => withPromise(() => new FileHandle(files.openSync(...given)))(),
-  watch: refuse('promises.watch'),
-};
-for (const [name, call] of Object.entries(calls) as [string, Work][]) {
-  module_[`${name}Sync`] = call;
-  module_[name] = withCallback(call);
-  if (!(name in fsPromises) && !name.startsWith('f') && name !== 'close') {
-    fsPromises[name] = withPromise(call);
-  }
+function existsLater(path: unknown, callback: unknown): void {
+  const done = callback as Work;
+  expectFunction('cb', callback);
+  runLater('exists', path, exists(path), (_error, isThere) => done(isThere));
 }
 
-export const fsModule = Object.assign(module_, {
+function rethrow(error: unknown): void {
+  if (error !== null) throw error;
+}
+
+export const fsModule: Record<string, unknown> = Object.assign(common, {
   Dir,
   Dirent,
   FileReadStream: ReadStream,
@@ -93,25 +109,22 @@ export const fsModule = Object.assign(module_, {
   ReadStream,
   Stats,
   WriteStream,
-  createReadStream: (...given: [PathLike]) => new ReadStream(...given),
-  createWriteStream: (...given: [PathLike]) => new WriteStream(...given),
-  exists: Object.assign(exists, { [promisify.custom]: withPromise(existsSync) }),
-  existsSync,
-  fdatasync: files.sync,
-  fdatasyncSync: files.syncNow,
-  fsync: files.sync,
-  fsyncSync: files.syncNow,
+  close: (descriptor: unknown, callback: unknown = rethrow) =>
+    withCallback('close', calls.close)(descriptor, callback),
+  createReadStream: (path: unknown, options?: unknown) => new ReadStream(path, options),
+  createWriteStream: (path: unknown, options?: unknown) => new WriteStream(path, options),
+  exists: Object.assign(existsLater, { [promisify.custom]: withPromise('exists', exists) }),
+  existsSync: synchronous(exists),
+  lstatSync: orUndefined(calls.lstat),
   promises: fsPromises,
-  read: counting(files.readSync as Work, 'bytesRead'),
-  readSync: files.readSync,
-  realpath: Object.assign(withCallback(calls.realpath as Work), {
-    native: withCallback(calls.realpath as Work),
-  }),
-  realpathSync: Object.assign(calls.realpath, { native: calls.realpath }),
-  unwatchFile() {},
-  watchFile() {},
-  write: counting(files.writeSync as Work, 'bytesWritten'),
-  writeSync: files.writeSync,
-  writev: counting(writevSync as Work, 'bytesWritten'),
-  writevSync,
+  read: counting('read', 'bytesRead'),
+  readv: counting('readv', 'bytesRead'),
+  statSync: orUndefined(calls.stat),
+  unwatchFile,
+  watchFile,
+  write: counting('write', 'bytesWritten'),
+  writev: counting('writev', 'bytesWritten'),
 });
+Object.assign(common['realpath'] as Work, { native: withCallback('realpath', calls.realpath) });
+Object.assign(common['realpathSync'] as Work, { native: synchronous(calls.realpath) });
+useForStreams(fsModule);

@@ -1,14 +1,11 @@
-/**
- * Files that belong to a program's code: read as they lie on this machine, and nothing else of
- * it.
- */
+/** The files of a program's project, below /app. Nothing else of the host can be read. */
 import fs from 'node:fs';
+import { contentOf, type Content } from '../../disk/content.ts';
 import { running } from '../../turn.ts';
-import type { ImageEntry } from '../../disk-image.ts';
 
 const ROOT = '/app/';
 
-/** The places on this machine that a path below /app may mean. */
+/** The places on the host that a path below /app may mean. */
 function placesOf(path: string): readonly string[] {
   const rest = path.slice(ROOT.length);
   const { folders } = running().birth;
@@ -17,7 +14,6 @@ function placesOf(path: string): readonly string[] {
 }
 
 function find(path: string): { readonly place: string; readonly stats: fs.Stats } | null {
-  if (!path.startsWith(ROOT)) return null;
   for (const place of placesOf(path)) {
     const stats = fs.statSync(place, { throwIfNoEntry: false });
     if (stats !== undefined) return { place, stats };
@@ -25,19 +21,26 @@ function find(path: string): { readonly place: string; readonly stats: fs.Stats 
   return null;
 }
 
-/** A file or a folder of the code, as on a disk that nobody has written; null: there is none. */
-export function packagedEntry(path: string): ImageEntry | null {
-  const found = find(path);
-  if (found === null) return null;
-  // Times differ from machine to machine.
-  const common = { changed: 0, mode: 0o644 } as const;
-  if (found.stats.isDirectory()) return { kind: 'directory', ...common };
-  return found.stats.isFile()
-    ? { kind: 'file', ...common, bytes: fs.readFileSync(found.place) }
-    : null;
+/** Null: the project has nothing of that name. */
+export function packagedKind(path: string): 'file' | 'directory' | null {
+  const stats = find(path)?.stats;
+  if (stats?.isDirectory() === true) return 'directory';
+  return stats?.isFile() === true ? 'file' : null;
 }
+
+/** Read once for each process, because an upgrade may bring another project. */
+export function packagedContent(path: string): Content {
+  const { modules } = running().own;
+  const key = `shipped ${path}`;
+  if (!modules.has(key)) {
+    const found = find(path);
+    const bytes = found?.stats.isFile() === true ? fs.readFileSync(found.place) : Buffer.alloc(0);
+    modules.set(key, contentOf(bytes));
+  }
+  return modules.get(key) as Content;
+}
+
 export function packagedNames(path: string): readonly string[] {
   const found = find(`${path}/`);
-  if (found === null || !found.stats.isDirectory()) return [];
-  return fs.readdirSync(found.place).toSorted((a, b) => (a < b ? -1 : 1));
+  return found?.stats.isDirectory() === true ? fs.readdirSync(found.place) : [];
 }

@@ -1,11 +1,11 @@
-/** What stat(), readdir() and opendir() answer. */
-import type { Inode, Kind } from './inode.ts';
+/** What stat() and readdir() return. */
+import type { Inode, Kind } from '../../disk/disk.ts';
+import { contentOf } from './tree.ts';
 
 class Typed {
-  private readonly kind: Kind;
-  constructor(kind: Kind) {
+  declare private readonly kind: Kind | null;
+  constructor(kind: Kind | null) {
     Object.defineProperty(this, 'kind', { value: kind, enumerable: false });
-    this.kind = kind;
   }
   isFile(): boolean {
     return this.kind === 'file';
@@ -30,89 +30,55 @@ class Typed {
   }
 }
 
+export class Stats extends Typed {}
+
 const types: Readonly<Record<Kind, number>> = {
   file: 0o100000,
   directory: 0o40000,
   link: 0o120000,
 };
 
-export class Stats extends Typed {
-  readonly dev = 1;
-  readonly nlink = 1;
-  readonly uid = 0;
-  readonly gid = 0;
-  readonly rdev = 0;
-  readonly blksize = 4096;
-  readonly ino: number;
-  readonly mode: number;
-  readonly size: number;
-  readonly blocks: number;
-  readonly atimeMs: number;
-  readonly mtimeMs: number;
-  readonly ctimeMs: number;
-  readonly birthtimeMs: number;
+/** For null, the zeros that `watchFile` reports of a missing file. */
+export function statsOf(inode: Inode | null, isBigint: boolean): Stats {
+  const stats = new Stats(inode?.kind ?? null) as Stats & Record<string, unknown>;
+  const number = (value: number) => (isBigint ? BigInt(Math.floor(value)) : value);
+  const size = inode === null ? 0 : sizeOf(inode);
+  const fields = {
+    dev: inode === null ? 0 : 1,
+    mode: inode === null ? 0 : types[inode.kind] | inode.mode,
+    nlink: inode?.links ?? 0,
+    uid: inode?.uid ?? 0,
+    gid: inode?.gid ?? 0,
+    rdev: 0,
+    blksize: inode === null ? 0 : 4096,
+    ino: inode?.number ?? 0,
+    size,
+    blocks: Math.ceil(size / 4096) * 8,
+  };
+  for (const [name, value] of Object.entries(fields)) stats[name] = number(value);
+  const { accessed = 0, modified = 0, changed = 0, born = 0 } = inode ?? {};
+  const times = { atime: accessed, mtime: modified, ctime: changed, birthtime: born };
+  for (const [name, ms] of Object.entries(times)) {
+    stats[`${name}Ms`] = number(ms);
+    if (isBigint) stats[`${name}Ns`] = BigInt(Math.round(ms * 1000)) * 1000n;
+    stats[name] = new Date(Math.round(ms));
+  }
+  return stats;
+}
 
-  constructor(inode: Inode) {
-    super(inode.kind);
-    this.ino = inode.number;
-    this.mode = types[inode.kind] | inode.mode;
-    this.size = inode.kind === 'link' ? inode.target.length : inode.size;
-    this.blocks = Math.ceil(this.size / 512);
-    this.atimeMs = this.mtimeMs = this.ctimeMs = inode.changed;
-    this.birthtimeMs = inode.born;
-  }
-  get atime(): Date {
-    return new Date(this.atimeMs);
-  }
-  get mtime(): Date {
-    return new Date(this.mtimeMs);
-  }
-  get ctime(): Date {
-    return new Date(this.ctimeMs);
-  }
-  get birthtime(): Date {
-    return new Date(this.birthtimeMs);
-  }
+function sizeOf(inode: Inode): number {
+  if (inode.kind === 'file') return contentOf(inode).size;
+  return inode.kind === 'link' ? Buffer.byteLength(inode.target) : 4096;
 }
 
 export class Dirent extends Typed {
-  readonly name: string;
+  readonly name: string | Buffer;
   readonly parentPath: string;
   readonly path: string;
-  constructor(name: string, parent: string, kind: Kind) {
+  constructor(name: string | Buffer, parent: string, kind: Kind) {
     super(kind);
     this.name = name;
     this.parentPath = parent;
     this.path = parent;
-  }
-}
-
-type Callback<Value> = (error: null, value: Value) => void;
-
-/** By a promise, and by a callback if there is one. */
-function later<Value>(value: Value, callback?: Callback<Value>): Promise<Value> {
-  if (callback !== undefined) process.nextTick(callback, null, value);
-  return Promise.resolve(value);
-}
-
-export class Dir {
-  readonly path: string;
-  private readonly left: Dirent[];
-  constructor(path: string, entries: Dirent[]) {
-    this.path = path;
-    this.left = entries;
-  }
-  readSync(): Dirent | null {
-    return this.left.shift() ?? null;
-  }
-  read(callback?: Callback<Dirent | null>): Promise<Dirent | null> {
-    return later(this.readSync(), callback);
-  }
-  closeSync(): void {}
-  close(callback?: Callback<undefined>): Promise<void> {
-    return later(undefined, callback);
-  }
-  async *[Symbol.asyncIterator](): AsyncGenerator<Dirent> {
-    for (let one = await this.read(); one !== null; one = await this.read()) yield one;
   }
 }

@@ -1,147 +1,151 @@
-/** Paths on one disk: finding, making, moving and removing what they name. */
-import path from 'node:path';
-import type { DiskImage } from '../../disk-image.ts';
+/** Paths on the disk of the running program: finding, making, moving and removing names. */
+import type { Content } from '../../disk/content.ts';
+import { addInode, dropInode, entriesIn, entryOf, inodeOf, ROOT } from '../../disk/disk.ts';
+import { setEntry, updateInode, type Edit, type Inode, type Kind } from '../../disk/disk.ts';
+import { changeNames } from '../../disk/names.ts';
 import { running } from '../../turn.ts';
 import { fileError } from './errors.ts';
-import { imageOf, Inode, REMOVED, type Kind } from './inode.ts';
-import { packagedEntry, packagedNames } from './packaged.ts';
+import { packagedContent, packagedKind, packagedNames } from './packaged.ts';
 
-export type PathLike = string | URL | Buffer;
-
-/** An absolute path without dots. */
-export function plainPath(given: PathLike, syscall = 'open'): string {
-  const text =
-    given instanceof URL
-      ? decodeURIComponent(given.pathname)
-      : typeof given === 'string'
-        ? given
-        : Buffer.isBuffer(given)
-          ? given.toString()
-          : null;
-  if (text === null) {
-    const error = new TypeError('The "path" argument must be of type string, Buffer or URL.');
-    throw Object.assign(error, { code: 'ERR_INVALID_ARG_TYPE' });
-  }
-  if (text === '') throw fileError('ENOENT', syscall, text);
-  return path.posix.resolve('/app', text).replace(/(?<=.)\/$/, '');
-}
+const [MOST_LINKS, LONGEST_NAME] = [40, 255];
 
 /** Where a path leads: the directory, the name in it, and what is there. */
-interface Place {
-  readonly directory: Inode;
+export interface Place {
+  readonly directory: number;
   readonly name: string;
   readonly inode: Inode | null;
+  /** Absolute, without dots and symbolic links. */
+  readonly path: string;
 }
 
-export class Tree {
-  private numbers = 1;
-  readonly root = new Inode('directory', 1, 0, 0o755);
+export const now = (): number => Math.floor(running().now());
 
-  constructor(image: DiskImage) {
-    for (const name of ['app', 'tmp', 'root', 'data']) this.make(`/${name}`, 'directory', 0);
-    for (const [place, entry] of image) {
-      const { directory, name } = this.place(place, 'open');
-      if (directory.entries?.has(name) !== true) {
-        directory.entries?.set(name, Inode.of(entry, ++this.numbers));
-      }
+/** `follow`: a symbolic link at the end of the path is followed, too. */
+export function locate(given: string, syscall: string, follow = true): Place {
+  const fail = (code: string) => fileError(code, syscall, given);
+  if (given === '') throw fail('ENOENT');
+  const root = { directory: ROOT, name: '', inode: inodeOf(running().disk, ROOT), path: '/' };
+  const trail: Place[] = [root];
+  const left = partsOf(given.startsWith('/') ? given : `${process.cwd()}/${given}`);
+  const wantsDirectory = given.endsWith('/');
+  let links = 0;
+  for (let name = left.pop(); name !== undefined; name = left.pop()) {
+    const { inode: parent, path } = trail.at(-1) as Place;
+    if (parent?.kind !== 'directory') throw fail(parent === null ? 'ENOENT' : 'ENOTDIR');
+    if (name === '..' && trail.length > 1) trail.pop();
+    if (name === '.' || name === '..') continue;
+    if (Buffer.byteLength(name) > LONGEST_NAME) throw fail('ENAMETOOLONG');
+    const inode = childOf(parent.number, name);
+    if (inode?.kind === 'link' && (follow || wantsDirectory || left.length > 0)) {
+      if (++links > MOST_LINKS) throw fail('ELOOP');
+      if (inode.target.startsWith('/')) trail.length = 1;
+      left.push(...partsOf(inode.target));
+    } else {
+      const whole = `${path === '/' ? '' : path}/${name}`;
+      trail.push({ directory: parent.number, name, inode, path: whole });
     }
   }
+  const place = trail.at(-1) as Place;
+  if (wantsDirectory && place.inode?.kind === 'file') throw fail('ENOTDIR');
+  return place;
+}
 
-  /** `follow`: a symbolic link at the end leads on. */
-  place(given: string, syscall: string, follow = true, hops = 0): Place {
-    if (hops > 40) throw fileError('ELOOP', syscall, given);
-    if (given === '/') return { directory: this.root, name: '', inode: this.root };
-    const parts = given.slice(1).split('/');
-    const name = parts.pop() ?? '';
-    let directory = this.root;
-    let path_ = '';
-    for (const part of parts) {
-      path_ += `/${part}`;
-      const next = this.child(directory, part, path_);
-      if (next === null) throw fileError('ENOENT', syscall, given);
-      if (next.kind === 'link') {
-        const rest = given.slice(path_.length);
-        const target = path.posix.resolve(path.posix.dirname(path_), next.target);
-        return this.place(target + rest, syscall, follow, hops + 1);
-      }
-      if (next.entries === null) throw fileError('ENOTDIR', syscall, given);
-      directory = next;
-    }
-    const inode = this.child(directory, name, given);
-    if (follow && inode?.kind === 'link') {
-      const target = path.posix.resolve(path.posix.dirname(given), inode.target);
-      return this.place(target, syscall, true, hops + 1);
-    }
-    return { directory, name, inode };
-  }
-  /** Files of the program's code lie beneath what it has written itself. */
-  private child(directory: Inode, name: string, whole: string): Inode | null {
-    const known = directory.entries?.get(name);
-    if (known !== undefined) return known === REMOVED ? null : known;
-    const packaged = packagedEntry(whole);
-    if (packaged === null) return null;
-    const made = Inode.of(packaged, ++this.numbers);
-    made.isCode = true;
-    directory.entries?.set(name, made);
-    return made;
-  }
+/** The last part first. */
+const partsOf = (path: string): string[] => path.split('/').filter(Boolean).reverse();
 
-  find(given: string, syscall: string, follow = true): Inode {
-    const { inode } = this.place(given, syscall, follow);
-    if (inode === null) throw fileError('ENOENT', syscall, given);
-    return inode;
-  }
-  exists(given: string): boolean {
-    try {
-      return this.place(given, 'access').inode !== null;
-    } catch {
-      return false;
-    }
-  }
-  make(given: string, kind: Kind, now: number, mode = kind === 'directory' ? 0o755 : 0o644): Inode {
-    const { directory, name, inode } = this.place(given, kind === 'directory' ? 'mkdir' : 'open');
-    if (inode !== null) throw fileError('EEXIST', kind === 'directory' ? 'mkdir' : 'open', given);
-    const made = new Inode(kind, ++this.numbers, now, mode);
-    directory.entries?.set(name, made);
-    directory.changed = now;
-    return made;
-  }
-  put(given: string, inode: Inode, syscall: string): void {
-    const { directory, name } = this.place(given, syscall, false);
-    directory.entries?.set(name, inode);
-  }
-  remove(given: string, syscall: string): void {
-    const { directory, name } = this.place(given, syscall, false);
-    // A file of the code is not deleted on this machine: it is only hidden.
-    if (packagedEntry(given) === null) directory.entries?.delete(name);
-    else directory.entries?.set(name, REMOVED);
-  }
-  names(given: string): string[] {
-    const directory = this.find(given, 'scandir');
-    if (directory.entries === null) throw fileError('ENOTDIR', 'scandir', given);
-    const own = [...directory.entries]
-      .filter(([, inode]) => inode !== REMOVED)
-      .map(([name]) => name);
-    const packaged = packagedNames(given).filter((name) => directory.entries?.has(name) !== true);
-    return [...own, ...packaged].toSorted((a, b) => (a < b ? -1 : 1));
-  }
+/** A file of the project gets its inode when a program first looks for it. */
+export function childOf(directory: number, name: string): Inode | null {
+  const { disk } = running();
+  const parent = inodeOf(disk, directory);
+  const entry = entryOf(parent, name);
+  if (entry !== undefined) return entry.inode === 0 ? null : inodeOf(disk, entry.inode);
+  const shipped = `${parent.shipped}/${name}`;
+  const kind = parent.shipped === null ? null : packagedKind(shipped);
+  if (kind === null) return null;
+  // The real times differ from host to host.
+  const inode = addInode(disk, kind, 0, { shipped, links: 1 });
+  setEntry(disk, directory, name, { name, inode: inode.number, change: 0, isShipped: true });
+  return inode;
+}
 
-  image(only?: Inode): DiskImage {
-    return imageOf(this.root, only);
+export function find(given: string, syscall: string, follow = true): Place & { inode: Inode } {
+  const place = locate(given, syscall, follow);
+  if (place.inode === null) throw fileError('ENOENT', syscall, given);
+  return place as Place & { inode: Inode };
+}
+
+/** Null: the path leads nowhere. */
+export function lookUp(given: string, follow = true): Inode | null {
+  try {
+    return locate(given, 'access', follow).inode;
+  } catch (error) {
+    if ('syscall' in Object(error)) return null;
+    throw error;
   }
 }
 
-/** The disk of the program that asks. */
-export function disk(): Tree {
+export function namesIn(directory: Inode): string[] {
+  const own = entriesIn(directory).filter(({ inode }) => inode !== 0);
+  const shipped = directory.shipped === null ? [] : packagedNames(directory.shipped);
+  const unread = shipped.filter((name) => entryOf(directory, name) === undefined);
+  return [...own.map(({ name }) => name), ...unread].toSorted((a, b) => (a < b ? -1 : 1));
+}
+
+export function contentOf({ kind, shipped, data }: Inode): Content {
+  return kind === 'file' && shipped !== null ? packagedContent(shipped) : data.cached.content;
+}
+
+/** Nothing can be written while the disk is full or fails. */
+export function expectSpace(syscall: string, path?: string): void {
+  const { diskError } = running();
+  if (diskError !== null) throw fileError(diskError, syscall, path);
+}
+
+export function create(place: Place, kind: Kind, fields: Partial<Inode>): number {
   const it = running();
-  const known = it.own.modules.get('disk') as Tree | undefined;
-  const tree = known ?? new Tree(it.birth.disk);
-  it.own.modules.set('disk', tree);
-  return tree;
+  it.checkLimit('files', it.disk.inodeCount + 1);
+  const { number } = addInode(it.disk, kind, now(), fields);
+  rename(`creation of ${place.path}`, [place, number]);
+  return number;
 }
 
-/** All that the program has written, synced or not; null: it has not touched its disk. */
-export function writtenImage(): DiskImage | null {
-  const tree = running().own.modules.get('disk') as Tree | undefined;
-  return tree === undefined ? null : tree.image();
+export function remove(place: Place): void {
+  rename(`deletion of ${place.path}`, [place, 0]);
+}
+
+/** Points each place at an inode, or with 0 at nothing, in one atomic step. */
+export function rename(text: string, ...changes: (readonly [Place, number])[]): void {
+  const { disk, steady } = running();
+  const edits = changes.map(([{ directory, name }, inode]): Edit => ({ directory, name, inode }));
+  const freed = changeNames(disk, text, edits, steady);
+  const time = now();
+  for (const { directory } of edits) {
+    updateInode(disk, directory, { modified: time, changed: time });
+  }
+  if (freed !== null && !openCounts().has(freed.number)) dropInode(disk, freed.number);
+}
+
+/** A file without a name exists until it is closed. */
+export function countOpen(number: number, by: 1 | -1): void {
+  const { disk } = running();
+  const counts = openCounts();
+  const count = (counts.get(number) ?? 0) + by;
+  if (count > 0) counts.set(number, count);
+  else counts.delete(number);
+  if (count === 0 && inodeOf(disk, number).links === 0) dropInode(disk, number);
+}
+
+const openCounts = (): Map<number, number> => ownMap('open inodes');
+
+/** A map that belongs to the running process. */
+export function ownMap<Key, Value>(name: string): Map<Key, Value> {
+  const { modules } = running().own;
+  if (!modules.has(name)) modules.set(name, new Map());
+  return modules.get(name) as Map<Key, Value>;
+}
+
+/** The mode of a new file or directory. */
+export function withUmask(mode: number): number {
+  const { umask } = running().own.process as { umask?(): number };
+  return mode & ~(umask?.() ?? 0o022);
 }

@@ -2,6 +2,7 @@
 import dns from 'node:dns';
 import { promisify } from 'node:util';
 import { lookUp, notFound, ownerOf } from '../net/index.ts';
+import { cost, promisedWork } from './thread-pool.ts';
 
 type Callback = (error: unknown, ...found: unknown[]) => void;
 type Options = { readonly all?: boolean; readonly ttl?: boolean } | null;
@@ -46,7 +47,7 @@ for (const record of [
 }
 
 const withPromise = (ask: Question) => (name: string, options?: never) =>
-  new Promise<object>((resolve) => resolve(ask(name, options)));
+  promisedWork(`the DNS lookup of ${name}`, () => ask(name, options), cost.lookup);
 
 function withCallback(ask: Question): unknown {
   const promised = withPromise(ask);

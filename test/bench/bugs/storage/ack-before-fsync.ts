@@ -2,13 +2,14 @@
 import { appendFileSync, existsSync, fsync, openSync, readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { observe } from 'schism/observe';
-import { call, every, FIXED, retry, serve, sleep, start } from '../kit.ts';
+import { call, every, FIXED, retry, serve, sleep, start, syncDirectory } from '../kit.ts';
 
 start({
   store() {
     const lines = existsSync('log') ? readFileSync('log', 'utf8').split('\n') : [];
     const ids = new Set(lines.filter(Boolean).map(Number));
     const log = openSync('log', 'a');
+    syncDirectory();
     observe({ stored: ids.size });
     serve({
       async add({ id }: { id: number }) {

@@ -31,6 +31,20 @@ export const storage = [
     faults: { 'torn-write': true },
   }),
   pair({
+    name: 'rename-not-synced',
+    cause: 'A state file is synced and renamed, but its directory is not synced before the reply.',
+    programs: { store: {}, client: {} },
+    faults: { crash: ['store'] },
+    always: durable('store'),
+  }),
+  pair({
+    name: 'counter-in-a-file',
+    cause: 'Two requests read the same counter from a file before either has written it back.',
+    programs: { server: {}, client: { count: 2 } },
+    faults: { pause: ['server'] },
+    always: { 'ticket numbers are unique': ({ client }) => isUnique(client, 'numbers') },
+  }),
+  pair({
     name: 'torn-log-tail',
     cause: 'Recovery leaves a torn record in the log, which corrupts the next record appended.',
     programs: { store: {}, client: {} },

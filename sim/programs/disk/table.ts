@@ -1,0 +1,64 @@
+/**
+ * An immutable map from non-negative integers to values. A change copies one path of the tree and
+ * shares the rest. It is plain data, because it passes between the realm and the host.
+ */
+
+export interface Table<Value> {
+  /** The root selects its child by the key's bits from this position on. */
+  readonly shift: number;
+  readonly root: Branch<Value> | undefined;
+}
+type Branch<Value> = readonly (Branch<Value> | Value | undefined)[];
+
+const BITS = 4;
+const MASK = (1 << BITS) - 1;
+
+export const EMPTY: Table<never> = { shift: 0, root: undefined };
+
+export function get<Value>(table: Table<Value>, key: number): Value | undefined {
+  if (key >>> table.shift > MASK) return undefined;
+  let branch = table.root;
+  for (let shift = table.shift; shift > 0; shift -= BITS) {
+    branch = branch?.[(key >>> shift) & MASK] as Branch<Value> | undefined;
+  }
+  return branch?.[key & MASK] as Value | undefined;
+}
+
+/** `undefined` removes the key. */
+export function put<Value>(
+  table: Table<Value>,
+  key: number,
+  value: Value | undefined,
+): Table<Value> {
+  let { shift, root } = table;
+  for (; key >>> shift > MASK; shift += BITS) root &&= [root];
+  return { shift, root: putBelow(root, shift, key, value) };
+}
+
+function putBelow<Value>(
+  branch: Branch<Value> | undefined,
+  shift: number,
+  key: number,
+  value: Value | undefined,
+): Branch<Value> | undefined {
+  const copy = branch?.slice() ?? [];
+  const at = (key >>> shift) & MASK;
+  const child = copy[at] as Branch<Value> | undefined;
+  copy[at] = shift === 0 ? value : putBelow(child, shift - BITS, key, value);
+  return copy[at] === undefined && copy.every((one) => one === undefined) ? undefined : copy;
+}
+
+/** In ascending order of keys. */
+export function entriesOf<Value>(table: Table<Value>): [number, Value][] {
+  const found: [number, Value][] = [];
+  const walk = (branch: Branch<Value>, shift: number, prefix: number): void => {
+    branch.forEach((child, at) => {
+      if (child === undefined) return;
+      const key = prefix | (at << shift);
+      if (shift === 0) found.push([key, child as Value]);
+      else walk(child as Branch<Value>, shift - BITS, key);
+    });
+  };
+  if (table.root !== undefined) walk(table.root, table.shift, 0);
+  return found;
+}

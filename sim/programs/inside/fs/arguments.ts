@@ -1,0 +1,159 @@
+/** The arguments of `fs`, checked as Node checks them: before any work, with the same codes. */
+import { constants } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { isDate } from 'node:util/types';
+import { outOfRange, wrongType, wrongValue } from '../wrong-argument.ts';
+
+export type Bytes = NodeJS.ArrayBufferView;
+
+export function pathOf(given: unknown, name = 'path'): string {
+  let text: string;
+  if (typeof given === 'string') text = given;
+  else if (given instanceof Uint8Array) text = bufferOf(given).toString();
+  else if (given instanceof URL) text = fileURLToPath(given.href);
+  else throw wrongType(name, 'of type string or an instance of Buffer or URL', given);
+  if (!text.includes('\0')) return text;
+  throw wrongValue(name, text, 'must be a string, Uint8Array, or URL without null bytes');
+}
+
+export function integer(given: unknown, name: string, least = 0, most = 2 ** 53 - 1): number {
+  if (typeof given !== 'number') throw wrongType(name, 'of type number', given);
+  if (!Number.isInteger(given)) throw outOfRange(name, 'an integer', given);
+  if (given < least || given > most) throw outOfRange(name, `>= ${least} && <= ${most}`, given);
+  return given;
+}
+
+export const descriptorOf = (given: unknown): number => integer(given, 'fd', 0, 2 ** 31 - 1);
+
+export function boolean(given: unknown, name: string, usual = false): boolean {
+  if (given === undefined) return usual;
+  if (typeof given !== 'boolean') throw wrongType(name, 'of type boolean', given);
+  return given;
+}
+
+export function modeOf(given: unknown, usual?: number): number {
+  const mode = given ?? usual;
+  if (typeof mode !== 'string') return integer(mode, 'mode', 0, 2 ** 32 - 1) & 0o7777;
+  if (/^[0-7]+$/.test(mode)) return parseInt(mode, 8) & 0o7777;
+  throw wrongValue('mode', mode, 'must be a 32-bit unsigned integer or an octal string');
+}
+
+/** In milliseconds, from seconds or a date. */
+export function timeOf(given: unknown, name: string): number {
+  if (isDate(given)) return given.getTime();
+  const seconds = typeof given === 'string' ? Number(given) : given;
+  if (typeof seconds === 'number' && Number.isFinite(seconds)) return seconds * 1000;
+  throw wrongType(name, 'an instance of Date or an Time in seconds', given);
+}
+
+export function bufferOf(given: unknown, name = 'buffer'): Buffer {
+  if (ArrayBuffer.isView(given)) {
+    return Buffer.from(given.buffer, given.byteOffset, given.byteLength);
+  }
+  throw wrongType(name, 'an instance of Buffer, TypedArray, or DataView', given);
+}
+
+export function dataOf(given: unknown, encoding: unknown, name = 'data'): Buffer {
+  if (typeof given === 'string') return Buffer.from(given, (encoding || 'utf8') as BufferEncoding);
+  if (ArrayBuffer.isView(given)) return bufferOf(given);
+  throw wrongType(name, 'of type string or an instance of Buffer, TypedArray, or DataView', given);
+}
+
+export interface Options extends Readonly<Record<string, unknown>> {
+  readonly encoding?: BufferEncoding | 'buffer' | null;
+  readonly signal?: AbortSignal;
+}
+
+/** An object, or the name of an encoding. */
+export function optionsOf(given: unknown): Options {
+  if (given === undefined || given === null || typeof given === 'function') return {};
+  if (typeof given !== 'string' && typeof given !== 'object') {
+    throw wrongType('options', 'one of type string or object', given);
+  }
+  const options = (typeof given === 'string' ? { encoding: given } : given) as Options;
+  const { encoding, signal } = options;
+  if (encoding && encoding !== 'buffer' && !Buffer.isEncoding(encoding)) {
+    throw wrongValue('encoding', encoding, 'is invalid encoding');
+  }
+  if (signal !== undefined && !('aborted' in Object(signal))) {
+    throw wrongType('options.signal', 'an instance of AbortSignal', signal);
+  }
+  return options;
+}
+
+/** A name or a path in the encoding that the caller asked for. */
+export function encoded(text: string, { encoding }: Options): string | Buffer {
+  if (!encoding) return text;
+  return encoding === 'buffer' ? Buffer.from(text) : Buffer.from(text).toString(encoding);
+}
+
+const { O_APPEND, O_CREAT, O_EXCL, O_RDWR, O_TRUNC, O_WRONLY } = constants;
+/** Either bit; Windows has neither, so the number of Linux stands in. */
+export const SYNC_FLAGS: number = constants.O_SYNC | constants.O_DSYNC || 0o10000;
+
+export function flagsOf(given: unknown, usual: string): number {
+  const flags = given ?? usual;
+  if (typeof flags === 'number') return integer(flags, 'flags', -(2 ** 31), 2 ** 31 - 1);
+  if (typeof flags !== 'string' || !/^(?:[rwa]|[ra]s|s[ra]|[wa]x|x[wa])\+?$/.test(flags)) {
+    throw wrongValue('flags', flags, 'is invalid');
+  }
+  const bit = (letter: string, bits: number) => (flags.includes(letter) ? bits : 0);
+  const access = flags.includes('+') ? O_RDWR : flags.includes('r') ? 0 : O_WRONLY;
+  const creation = bit('w', O_CREAT | O_TRUNC) | bit('a', O_CREAT | O_APPEND) | bit('x', O_EXCL);
+  return access | creation | bit('s', SYNC_FLAGS);
+}
+
+/** The part of a buffer that a read or a write uses. A null position is the file's own. */
+export interface Transfer {
+  readonly bytes: Buffer;
+  readonly position: number | null;
+}
+
+interface Range {
+  readonly offset?: unknown;
+  readonly length?: unknown;
+  readonly position?: unknown;
+}
+
+function rangeOf([first, length, position]: readonly unknown[]): Range {
+  return typeof first === 'object' && first !== null ? first : { offset: first, length, position };
+}
+
+/** `(buffer, offset, length, position)` or `(buffer, { offset, length, position })` */
+export function readTransfer(buffer: unknown, rest: readonly unknown[]): Transfer {
+  const whole = bufferOf(buffer);
+  const range = rangeOf(rest);
+  const offset = integer(range.offset ?? 0, 'offset');
+  const length = Number(range.length ?? whole.length - offset) | 0;
+  if (length !== 0 && whole.length === 0) {
+    throw wrongValue('buffer', buffer, 'is empty and cannot be written');
+  }
+  if (length !== 0) integer(length, 'length', 0, whole.length - offset);
+  const given = range.position ?? -1;
+  const position = integer(typeof given === 'bigint' ? Number(given) : given, 'position', -1);
+  return { bytes: whole.subarray(offset, offset + length), position: positionOf(position) };
+}
+
+/** As for a read, or `(text, position, encoding)`. */
+export function writeTransfer(data: unknown, rest: readonly unknown[]): Transfer {
+  if (!ArrayBuffer.isView(data)) {
+    return { bytes: dataOf(data, rest[1], 'buffer'), position: positionOf(rest[0]) };
+  }
+  const whole = bufferOf(data);
+  const range = rangeOf(rest);
+  const offset = integer(range.offset ?? 0, 'offset', 0, whole.length);
+  const most = whole.length - offset;
+  const length = typeof range.length === 'number' ? integer(range.length, 'length', 0, most) : most;
+  return { bytes: whole.subarray(offset, offset + length), position: positionOf(range.position) };
+}
+
+export function buffersOf(given: unknown): Buffer[] {
+  if (Array.isArray(given) && given.every((one) => ArrayBuffer.isView(one))) {
+    return given.map((one) => bufferOf(one));
+  }
+  throw wrongType('buffers', 'an ArrayBufferView[]', given);
+}
+
+export function positionOf(given: unknown): number | null {
+  return Number.isSafeInteger(given) && (given as number) >= 0 ? (given as number) : null;
+}

@@ -1,0 +1,58 @@
+/** Work that Node gives to its threads (files, crypto, zlib, DNS) takes a random time. */
+import { running } from '../../turn.ts';
+import { setImmediate } from '../timers.ts';
+
+/** How much longer than a system call some work takes. */
+export const cost = { systemCall: 1, lookup: 4, keyDerivation: 20 } as const;
+
+export interface Delay {
+  /** Whether the work takes effect at the start of the delay, and not at its end. */
+  readonly isEarly: boolean;
+  /** Calls `done` in an event of its own, and keeps the process alive until then. */
+  wait(done: () => void): void;
+}
+
+/** The time that one piece of work takes. Null: none, as on a mild machine. */
+export function drawDelay(what: string, factor: number = cost.systemCall): Delay | null {
+  const it = running();
+  const occasion = it.harsh.occasion('async_delays');
+  if (occasion === null) return null;
+  // Most work takes up to a millisecond, and some waits for a busy thread or device.
+  const isSlow = occasion.draw(16) === 0;
+  const ms = ((5 + occasion.draw(96)) * (isSlow ? Math.max(10, 2 * factor) : factor)) / 100;
+  occasion.report(`${what} took ${ms} ms`);
+  return {
+    isEarly: occasion.draw(2) === 0,
+    wait(done) {
+      const work = { holds: true };
+      it.holding.add(work);
+      it.timers.soon(() => {
+        it.holding.delete(work);
+        done();
+      }, ms);
+    },
+  };
+}
+
+/** For work whose result does not depend on when it is done: only its completion is late. */
+export function afterWork(what: string, done: () => void, factor?: number): void {
+  const delay = drawDelay(what, factor);
+  if (delay === null) setImmediate(done);
+  else delay.wait(done);
+}
+
+/** The promise form of `afterWork`. The work is done now, and an error rejects the promise. */
+export function promisedWork<Result>(
+  what: string,
+  work: () => Result,
+  factor?: number,
+): Promise<Result> {
+  return new Promise((resolve, reject) => {
+    try {
+      const result = work();
+      afterWork(what, () => resolve(result), factor);
+    } catch (error) {
+      afterWork(what, () => reject(error), factor);
+    }
+  });
+}

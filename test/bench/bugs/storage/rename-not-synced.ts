@@ -1,0 +1,24 @@
+/** A store replaces its state file atomically before it acknowledges a record. */
+import { renameSync, writeFileSync } from 'node:fs';
+import { observe } from 'schism/observe';
+import { call, every, FIXED, load, retry, serve, start, syncDirectory } from '../kit.ts';
+
+start({
+  store() {
+    const ids = new Set(load<number[]>('ids.json', []));
+    observe({ stored: ids.size });
+    serve({
+      add({ id }: { id: number }) {
+        writeFileSync('ids.tmp', JSON.stringify([...ids.add(id)]), { flush: true });
+        renameSync('ids.tmp', 'ids.json');
+        if (FIXED) syncDirectory();
+        observe({ stored: ids.size });
+      },
+    });
+  },
+  client: () =>
+    every(1000, async (id) => {
+      await retry(() => call('store/add', { id }));
+      observe({ acknowledged: id });
+    }),
+});
