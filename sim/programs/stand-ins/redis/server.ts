@@ -44,6 +44,8 @@ export class Server implements Surroundings {
   private nextClientId = 1;
   private sweepTimer: ReturnType<typeof setTimeout> | undefined;
   private sweepAt = Infinity;
+  /** No key of any database expires before this time. */
+  private nextExpiry = Infinity;
   private secondsTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(settings: Settings, commands: Commands) {
@@ -95,6 +97,7 @@ export class Server implements Surroundings {
 
   changed(database: Database, key: string): void {
     this.changes += 1;
+    this.nextExpiry = Math.min(this.nextExpiry, database.nextExpiry);
     this.tellWatchers(database, key);
     if (this.blocked.size > 0) this.ready.push([database, key]);
   }
@@ -175,8 +178,7 @@ export class Server implements Surroundings {
   /** One timer, for the next key that expires. */
   private planSweep(): void {
     if (!this.removesExpired) return;
-    let next = Infinity;
-    for (const database of this.databases) next = Math.min(next, database.nextExpiry);
+    const next = this.nextExpiry;
     if (next >= this.sweepAt) return;
     clearTimeout(this.sweepTimer);
     this.sweepAt = next;
@@ -184,6 +186,7 @@ export class Server implements Surroundings {
     this.sweepTimer = setTimeout(() => {
       this.sweepAt = Infinity;
       for (const database of this.databases) database.sweep();
+      this.nextExpiry = Math.min(...this.databases.map(({ nextExpiry }) => nextExpiry));
       this.flush();
     }, delay);
   }
