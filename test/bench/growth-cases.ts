@@ -1,6 +1,7 @@
 /** The commands whose growth is measured, and their inputs at any size. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { expiringKeys } from './growth-redis.ts';
 import { listAppendHistory, objectHistory, registerHistory, spoil } from './histories.ts';
 import { BUILT, costOf } from './process.ts';
 
@@ -37,7 +38,13 @@ export function casesIn(folder: string): Case[] {
     ...runsOf('raft', 'Raft', write),
     ...runsOf('conflict-resolution', 'gossip', write),
   ];
-  return [...checks(write), validation(write), ...runs, ...traces(folder, write)];
+  return [
+    ...checks(write),
+    validation(write),
+    ...runs,
+    expiringKeys(folder),
+    ...traces(folder, write),
+  ];
 }
 
 function checks(write: Write): Case[] {

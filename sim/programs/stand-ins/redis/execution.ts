@@ -32,7 +32,7 @@ export function receive(server: Server, client: Client, args: string[]): void {
     client.held.unshift(args);
     return;
   }
-  client.offset = server.replication.offset;
+  client.offset = server.replication.writeOffset;
   if (client.replies === 'on') client.send(reply);
   if (client.replies === 'skipping') client.replies = 'on';
   if (client.replies === 'skip') client.replies = 'skipping';
@@ -196,7 +196,7 @@ export function release(server: Server, client: Client, reply: Reply): void {
 function unblock(server: Server, client: Client, reply: Reply): void {
   clearTimeout(client.blocked?.timer);
   client.blocked = undefined;
-  client.offset = server.replication.offset;
+  client.offset = server.replication.writeOffset;
   server.blocked.delete(client);
   client.send(reply);
 }

@@ -44,7 +44,7 @@ function loadDump(server: Server): void {
 /** Pauses writes until the replicas have caught up, then saves. If that fails, the server stays. */
 function shutDown(server: Server, exit: () => void): void {
   const { replication, dump } = server;
-  const { offset } = replication;
+  const offset = replication.writeOffset;
   const isAhead = () => replication.countAt(offset) < replication.replicas.size;
   const finish = (waitedMs: number): void => {
     if (isAhead() && waitedMs < SHUTDOWN_MS) {

@@ -50,6 +50,14 @@ test('min-replicas-to-write stops a cut-off primary until the partition heals', 
   expect(await replies(body, options, faults)).toEqual(['+OK', '-NOREPLICAS', '+OK']);
 });
 
+test('WAIT counts a replica only when the first copy has reached it', async () => {
+  const body = `await ask('primary', 'SET k v'); await sleep(3000);
+    console.log(await ask('primary', 'WAIT 1 100'));
+    await sleep(2000); console.log(await ask('primary', 'WAIT 1 100'));`;
+  const faults = [{ at: '0ms', 'one-way': { from: 'primary', to: 'replica' }, for: '4s' }];
+  expect(await replies(body, {}, faults)).toEqual([':0', ':1']);
+});
+
 test.each(['CONFIG SET maxmemory 1mb', 'CLIENT TRACKING'])('%s is not simulated', async (line) => {
   await expect(replies(`await ask('primary', '${line}');`, {})).rejects.toMatchObject({
     name: 'NotSimulatedError',

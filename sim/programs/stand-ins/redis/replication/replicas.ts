@@ -40,6 +40,8 @@ export class Replication implements Listener {
   primary: Primary | undefined;
   /** How many bytes of writes there have been since the first replica connected. */
   offset = 0;
+  /** The offset after the last write. WAIT does not wait for the pings that follow it. */
+  writeOffset = 0;
   readonly replicas = new Map<Client, Replica>();
   private hasHadReplicas = false;
   private selected: number | undefined;
@@ -55,6 +57,7 @@ export class Replication implements Listener {
     const select = database === this.selected ? [] : [['SELECT', String(database)]];
     this.selected = database;
     this.stream([...select, ...commands].map(request).join(''));
+    this.writeOffset = this.offset;
   }
 
   private stream(text: string): void {
