@@ -111,6 +111,8 @@ export interface HeldPart {
   readonly payload: AnyMessage;
   /** The event that sent it. */
   readonly cause: number;
+  /** Microseconds. */
+  readonly sentAt: number;
 }
 
 export function byAge(a: PendingEvent, b: PendingEvent): number {

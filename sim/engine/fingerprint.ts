@@ -64,10 +64,12 @@ function lane(world: World, which: 0 | 1): number {
  * Where there are none the hash stays as it is.
  */
 function mixStreams(hash: number, world: World): number {
-  const parts: (HeldPart & { readonly id: number })[] = world.heldParts.map((part, i) => ({
-    ...part,
-    id: i - world.heldParts.length,
-  }));
+  const parts: (Omit<HeldPart, 'sentAt'> & { readonly id: number })[] = world.heldParts.map(
+    (part, i) => ({
+      ...part,
+      id: i - world.heldParts.length,
+    }),
+  );
   world.schedule.each((event) => {
     const { id, from, actor: to, payload, cause } = event;
     if (streamOf(event) !== null)

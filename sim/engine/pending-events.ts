@@ -1,6 +1,7 @@
 /** The pending events of a world: a priority queue over slots, and timers that re-arm in place. */
 import { EventKind, type PendingEvent } from './event.ts';
 import { EventQueue } from './event-queue.ts';
+import { StreamIndex } from './network/stream-index.ts';
 import { timerId, type TimerRecord, type Timers } from './nodes/node.ts';
 
 /** In a slot whose event is gone while the queue still holds its entry. */
@@ -28,9 +29,18 @@ export class PendingEvents {
   hasEverHeld = false;
   /** Forks have none. */
   watcher: ScheduleWatcher | null = null;
+  private index: StreamIndex | null = null;
 
   constructor(queue = new EventQueue()) {
     this.queue = queue;
+  }
+
+  /** Built on first use, so that forks and protocols without streams do not pay for it. */
+  get streams(): StreamIndex {
+    if (this.index !== null) return this.index;
+    const index = (this.index = new StreamIndex());
+    this.each((event) => index.add(event));
+    return index;
   }
 
   /** Makes a pending event; times in microseconds. */
@@ -51,6 +61,7 @@ export class PendingEvents {
     this.size++;
     this.queue.push(at, slot);
     if (this.watcher !== null) this.watcher.added(event);
+    if (this.index !== null) this.index.add(event);
     return event;
   }
 
@@ -86,6 +97,7 @@ export class PendingEvents {
   remove(event: PendingEvent): void {
     this.size--;
     if (this.watcher !== null) this.watcher.removed(event);
+    if (this.index !== null) this.index.remove(event);
     if (this.queue.size > 0 && this.queue.nextSlot === event.slot) {
       this.queue.pop();
       this.slots[event.slot] = FREE;
@@ -109,6 +121,7 @@ export class PendingEvents {
   removeAside(event: PendingEvent): void {
     this.size--;
     this.watcher?.removed(event);
+    this.index?.remove(event);
     this.slots[event.slot] = FREE;
     this.free.push(event.slot);
   }
@@ -121,6 +134,7 @@ export class PendingEvents {
     const held = { ...event, slot };
     this.slots.push(held);
     this.watcher?.added(held);
+    this.index?.add(held);
     this.heldSlots = [...this.heldSlots, slot];
     this.hasEverHeld = true;
   }

@@ -1,8 +1,10 @@
 /** The contract between the engine and a protocol. Types only: nothing here runs. */
 import type { LogView, RaftObservation } from './logs.ts';
 import type { AnyMessage } from './message.ts';
+import type { Connected, NetworkEffects } from './network/kernel.ts';
 
 export type { AnyMessage, StreamPart } from './message.ts';
+export type { OpenStream } from './network/kernel.ts';
 
 export type NodeId = string;
 export type ClientId = string;
@@ -109,7 +111,7 @@ export interface LogEvent {
 export type WriteToken = number;
 
 /** All a handler may ask of the outside world. Valid only during the call it was passed to. */
-export interface Effects<Message, Timer extends string> {
+export interface Effects<Message, Timer extends string> extends NetworkEffects {
   readonly self: NodeId;
   /** Every node that exists; who is a member is the protocol's own business. */
   readonly nodes: readonly NodeId[];
@@ -189,7 +191,7 @@ export interface Protocol<
   Timer extends string,
   Options,
   Seen extends Observation | RaftObservation = Observation,
-> {
+> extends Connected<State> {
   readonly name: string;
   readonly paper: string;
   /** Fields that survive a crash, as of the last completed persist(). */
@@ -232,8 +234,6 @@ export interface Protocol<
    * Left out: steps are taken as they come, for handlers of the engine's own kind return.
    */
   takeSteps?(step: () => boolean): void;
-  /** The connections that a node has open, for faults that break them. A pure projection. */
-  streams?(state: State): readonly OpenStream[];
   /** Requests that no client of a run sends, out of a script, are signed in its place. */
   readonly signsRequests?: true;
   /** How a client of this protocol behaves; default in protocols/common/client.ts. */
@@ -309,12 +309,3 @@ export interface ClientProtocol<State = Plain> {
 
 /** A protocol whose own types are forgotten: what the engine handles. */
 export type AnyProtocol = Protocol<object, AnyMessage, string, unknown>;
-
-/** One end of a connection. */
-export interface OpenStream {
-  readonly key: string;
-  /** Whether this end connected. */
-  readonly up: boolean;
-  /** The node at the other end. */
-  readonly peer: NodeId;
-}

@@ -177,7 +177,7 @@ class Cluster implements World {
         if (!schedule.revisit(event, timer)) continue;
       }
       const node = event.actor < 0 ? undefined : nodes[event.actor];
-      if (node === undefined || !waitsFor(node, event)) return event;
+      if (node === undefined || !waitsFor(node, event, this.protocol.kernel)) return event;
       this.own(event.actor).held.push(schedule.setAside());
     }
   }

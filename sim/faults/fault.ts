@@ -117,7 +117,20 @@ export type NodeFault =
   | { readonly kind: 'clock-drift'; readonly nodes: readonly NodeRef[]; readonly ppm: number };
 
 /** Connections among these nodes break, or, of a single node, all that it has. */
-export type ConnectionFault = { readonly kind: 'break'; readonly nodes: readonly NodeRef[] };
+export type ConnectionFault =
+  | { readonly kind: 'break'; readonly nodes: readonly NodeRef[] }
+  /** Without a reset: nothing passes them any more. */
+  | { readonly kind: 'blackhole'; readonly nodes: readonly NodeRef[] };
+
+/** The lookups of these nodes fail, or with `to` their names point to that node. */
+export type DnsFault = {
+  readonly kind: 'dns';
+  readonly nodes: readonly NodeRef[];
+  readonly to?: NodeRef;
+};
+
+/** Killed, and started at once at another IP address. */
+export type NewAddressFault = { readonly kind: 'new-address'; readonly nodes: readonly NodeRef[] };
 
 export type DiskFault = {
   readonly kind: 'disk';
@@ -219,8 +232,8 @@ export type HealFault = {
 type EndFault = {
   readonly kind: 'end';
   readonly what:
-    PartitionFault['kind'] | MessageFault['kind'] | 'disk' | 'clock-step' | 'byzantine';
-  readonly fault: PartitionFault | MessageFault | DiskFault | NodeFault | ByzantineFault;
+    PartitionFault['kind'] | MessageFault['kind'] | 'dns' | 'disk' | 'clock-step' | 'byzantine';
+  readonly fault: PartitionFault | MessageFault | DnsFault | DiskFault | NodeFault | ByzantineFault;
 };
 
 /** A client request out of a script, put into a node's hands at once. */
@@ -240,6 +253,8 @@ export type Fault =
   | MessageFault
   | NodeFault
   | ConnectionFault
+  | DnsFault
+  | NewAddressFault
   | DiskFault
   | HealFault
   | EndFault

@@ -27,6 +27,7 @@ export interface Moment {
   readonly wall: number;
   readonly steady: number;
   readonly diskError: Instance['diskError'];
+  readonly dns: Instance['dns'];
 }
 
 /** A part of a connection as the engine delivers it. */
@@ -117,7 +118,7 @@ export interface Entry {
   lanes: readonly [number, number] | null;
 }
 
-const NEVER: Moment = { wall: 0, steady: 0, diskError: null };
+const NEVER: Moment = { wall: 0, steady: 0, diskError: null, dns: null };
 
 export function entryOf(before: Entry | null, input: Input, moment: Moment, deeds: Deeds): Entry {
   const number = before === null ? 0 : before.number + 1;
@@ -127,8 +128,8 @@ export function entryOf(before: Entry | null, input: Input, moment: Moment, deed
 /** What is known to follow when this is given at this moment, or null. */
 export function known({ next }: Entry, input: Input, moment: Moment): Entry | null {
   for (const entry of next) {
-    const { wall, steady, diskError } = entry.moment;
-    const isThen = steady === moment.steady && wall === moment.wall;
+    const { wall, steady, diskError, dns } = entry.moment;
+    const isThen = steady === moment.steady && wall === moment.wall && isSame(dns, moment.dns);
     if (isThen && diskError === moment.diskError && isSame(entry.input, input)) return entry;
   }
   return null;

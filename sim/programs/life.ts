@@ -91,6 +91,11 @@ export class Life implements Forkable {
     return isUnchanged ? disk : this.look((it) => ({ ...it.disk }));
   }
 
+  /** What listens, by address and port. */
+  servers(): ReadonlyMap<string, unknown> {
+    return this.look(({ servers }) => servers);
+  }
+
   /** The connections that it has open. */
   streams(): OpenStream[] {
     // What a program says to itself is on no network.
@@ -203,6 +208,7 @@ function play({ realm, memory }: Origin, it: Instance, input: Input, moment: Mom
   const deeds = new Deeds();
   it.world = deeds;
   it.diskError = moment.diskError;
+  it.dns = moment.dns;
   if (input.kind === 'wake') it.woke();
   else realm.run(it, EPOCH + moment.wall, moment.steady, () => give(realm, it, input));
   // Node may read once before a timer that is overdue, but no more, in whatever order events come.

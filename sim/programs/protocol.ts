@@ -19,9 +19,10 @@ import { takeStepsInTime } from './endless.ts';
 import type { Ready } from './host.ts';
 import { planFor, type HostPlan } from './inside/harsh.ts';
 import type { Hosts } from './inside/running.ts';
-import type { Datagram, End, Part } from './inside/part.ts';
+import { needsReset, type Datagram, type End, type Part } from './inside/part.ts';
 import { Memory, type Input, type Moment } from './history.ts';
 import { Life } from './life.ts';
+import { kernel, timeoutOf } from './network/kernel.ts';
 import { checkSimulated } from './not-simulated.ts';
 import { Operations, type Note } from './operations.ts';
 import { beforeSync, serverObservation, type BeforeSync } from './raft/servers.ts';
@@ -79,7 +80,7 @@ type Message = AnyMessage & {
   readonly got?: number;
   readonly datagram?: Datagram;
 };
-type Actions = Effects<Message, 'wake' | 'restart'>;
+type Actions = Effects<Message, 'wake' | 'restart' | 'retransmit'>;
 
 const LONGEST_MS = 7_200_000;
 const diskErrors = { full: 'ENOSPC', failing: 'EIO' } as const;
@@ -115,7 +116,10 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       return state;
     },
     onMessage: handlersOfEveryName(onMessage),
+    kernel,
     onTimer: {
+      retransmit: (state: ProgramState, effects: Actions, direction: string) =>
+        take(state, { kind: 'part', from: effects.self, part: timeoutOf(direction) }, effects),
       wake: (state: ProgramState, effects: Actions) => take(state, { kind: 'wake' }, effects),
       restart(state: ProgramState, effects: Actions): void {
         const seat = byId.get(effects.self) as Seat;
@@ -211,8 +215,9 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
     take(state, { kind: 'datagram', from, datagram }, effects);
   } else if (stream !== undefined && state.ended === null) {
     const { key, up, reset = false } = stream;
-    take(state, { kind: 'part', from, part: { key, up, reset, items, got } }, effects);
-  } else if (stream !== undefined && stream.reset !== true && items.some((item) => item !== null)) {
+    const nextInMs = effects.nextPartInMs ?? Infinity;
+    take(state, { kind: 'part', from, part: { key, up, reset, items, got, nextInMs } }, effects);
+  } else if (stream !== undefined && stream.reset !== true && needsReset({ items, got })) {
     // The process has ended, and its machine says so.
     effects.send(from, { type: 'Reset', stream: { key: stream.key, up: !stream.up, reset: true } });
   }
@@ -269,7 +274,7 @@ function momentOf(effects: Actions): Moment {
   const wall = effects.now();
   const refusal = effects.diskRefusal?.() ?? null;
   const diskError = refusal === null ? null : diskErrors[refusal];
-  return { wall, steady: effects.monotonic?.() ?? wall, diskError };
+  return { wall, steady: effects.monotonic?.() ?? wall, diskError, dns: effects.dns?.() ?? null };
 }
 
 function observe({ shown, program }: ProgramState): Observation {

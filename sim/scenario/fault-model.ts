@@ -48,6 +48,9 @@ export interface Cluster {
   readonly versions?: number | undefined;
 }
 
+/** Protocols look up no names. */
+const OF_PROGRAMS: readonly string[] = ['dns', 'new-address'];
+
 /** The model by node names, without the kinds that cannot happen, and all mistakes in it. */
 export function resolveFaults(
   stated: StatedFaults,
@@ -79,7 +82,8 @@ export function resolveFaults(
       problems.push({ path: place, at: 'key', message: `there is no fault "${kind}"${advice}` });
     } else if (hosts.length > 0) {
       const able = kind === 'upgrade' ? hosts.filter((host) => hasUpgrade(host, cluster)) : hosts;
-      const why = whyImpossible(kind as FaultName, able, nodes);
+      const isOfPrograms = OF_PROGRAMS.includes(kind) && cluster.programs === undefined;
+      const why = isOfPrograms ? 'needs programs' : whyImpossible(kind as FaultName, able, nodes);
       if (why === null) model[kind] = nodes.filter((node) => able.includes(node));
       else impossible.push({ path, at: 'value', message: `${kind} ${why}` });
     }

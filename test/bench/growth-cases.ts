@@ -43,6 +43,7 @@ export function casesIn(folder: string): Case[] {
     validation(write),
     ...runs,
     expiringKeys(folder),
+    connections(folder, write),
     ...traces(folder, write),
   ];
 }
@@ -108,6 +109,24 @@ function runsOf(protocol: string, name: string, write: Write): Case[] {
     },
     workOf: (out) => (JSON.parse(out) as { events: number }).events,
   }));
+}
+
+/** All are opened at once, and each sends a word and hears it back. */
+function connections(folder: string, write: Write): Case {
+  const sources = {
+    server: 'net.createServer((socket) => socket.pipe(socket)).listen(80);',
+    client:
+      "for (let n = +process.env.N; n > 0; n--) net.connect(80, 'server').resume().write('hi');",
+  };
+  const command = (size: number) => {
+    const programs = Object.entries(sources).map(([name, text]) => {
+      writeFileSync(join(folder, `${name}.mjs`), `import net from 'node:net';\n${text}\n`);
+      return [name, { run: `./${name}.mjs`, env: { N: size } }] as const;
+    });
+    const scenario = { name: 'growth', seed: 1, programs: Object.fromEntries(programs) };
+    return ['run', write('connections.yaml', [scenario]), '--no-trace', '--quiet'];
+  };
+  return { what: 'run programs, connections', sizes: [1, 2000], command };
 }
 
 /** Of a run that goes wrong at its very end. */

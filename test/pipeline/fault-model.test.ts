@@ -121,7 +121,8 @@ describe('a failure detector that is right while heartbeats are on time', () => 
 
 test('every kind of the table can be named, and is then injected', async () => {
   const idle = subject({ protocol: 'raft', cluster_config: { nodes: 3 }, duration: '100ms' });
-  for (const name of faultNames.filter((kind) => kind !== 'upgrade')) {
+  const ofPrograms = new Set(['upgrade', 'dns', 'new-address']);
+  for (const name of faultNames.filter((kind) => !ofPrograms.has(kind))) {
     const limited = withFaultModel(idle, [name], 'faults');
     const faults = { id: 'faults', title: '', holds: (world: World) => world.lastFaultAt > 0 };
     const target = { subject: limited, seed: '1', strategy: 'timelines' };

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { addresses } from './alike/addresses.ts';
 import { clients } from './alike/clients.ts';
 import { http2Cases } from './alike/http2.ts';
 import { keys } from './alike/keys.ts';
@@ -59,8 +60,8 @@ describe('as in Node', () => {
   beforeAll(async () => {
     [real, ours] = await Promise.all([inNode(), simulated()]);
   });
-  const names = [order, modules, streams, sockets, clients, http2Cases, keys].flatMap((one) =>
-    Object.keys(one),
+  const names = [order, modules, streams, sockets, addresses, clients, http2Cases, keys].flatMap(
+    (one) => Object.keys(one),
   );
   test.each(names)('%s', (name) => {
     expect(real.get(name)?.length).toBeGreaterThan(0);

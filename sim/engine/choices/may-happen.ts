@@ -3,6 +3,8 @@ import { Choices } from './choices.ts';
 import { EventKind, type PendingEvent } from '../event.ts';
 import type { NodeRuntime } from '../nodes/node.ts';
 import type { Enabled } from './strategy.ts';
+import type { AnyMessage } from '../message.ts';
+import type { Kernel } from '../network/kernel.ts';
 import { streamOf } from '../network/streams.ts';
 import type { World } from '../world-interface.ts';
 
@@ -18,11 +20,17 @@ export function mayHappen(world: World, event: PendingEvent): boolean {
   if (event.kind === EventKind.timer) return world.isArmed(event);
   if (event.kind === EventKind.clientTimer) return world.isArmed(event);
   const node = world.nodes[event.actor];
-  return node === undefined || !waitsFor(node, event);
+  return node === undefined || !waitsFor(node, event, world.protocol.kernel);
 }
 
 /** A paused node gets all of it later; one without power what comes for it in streams. */
-export function waitsFor({ status, hasPower }: NodeRuntime, event: PendingEvent): boolean {
+export function waitsFor(
+  { status, hasPower }: NodeRuntime,
+  event: PendingEvent,
+  kernel?: Kernel,
+): boolean {
   if (status === 'up') return false;
-  return status === 'paused' || (!hasPower && streamOf(event) !== null);
+  const isPart = streamOf(event) !== null;
+  if (status === 'down') return !hasPower && isPart;
+  return !isPart || kernel?.takes(event.payload as AnyMessage) !== true;
 }

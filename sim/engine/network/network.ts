@@ -1,4 +1,5 @@
 /** The network: a list of rules over packets, and below them every link's own latency and loss. */
+import type { DnsView } from './kernel.ts';
 import { latencyOf, type LatencyShape } from './latency.ts';
 import type { Payload } from '../event.ts';
 import { mix, mixString } from '../hash.ts';
@@ -30,6 +31,8 @@ export const drop: Verdict = { kind: 'drop' };
 export interface Rule {
   /** Identifies it, for removal and for "dropped by". */
   readonly name: string;
+  /** Lookups fail at these nodes, or with `to` their names point to that node. */
+  readonly dns?: { readonly nodes: readonly string[]; readonly to: string | null };
   judge(packet: Packet): Verdict;
   /**
    * Changes the delays (microseconds, one a copy) of a message that no rule dropped: later, twice.
@@ -74,12 +77,19 @@ export const defaultNetwork: NetworkConfig = {
 /** After so long TCP repeats what was lost, at the earliest, in microseconds. */
 const REPEAT_US = 200_000;
 
+const NO_KEYS: ReadonlySet<string> = new Set();
+const NO_NODES: readonly string[] = [];
+
 /** The rules in force and, for FIFO links, what each link last delivered. */
 export class Network {
   readonly config: NetworkConfig;
   private readonly isUniform: boolean;
   private rules: readonly Rule[];
   private lastArrival: Map<number, number> | null;
+  /** The keys of connections that nothing passes any more. Replaced, never changed. */
+  dropped: ReadonlySet<string> = NO_KEYS;
+  /** A node once for each time that it got a new address. Replaced, never changed. */
+  moved: readonly string[] = NO_NODES;
 
   constructor(config: NetworkConfig, rules: readonly Rule[] = []) {
     this.config = config;
@@ -155,6 +165,20 @@ export class Network {
     return delays[0] as number;
   }
 
+  /** Null: no fault has touched names or addresses. */
+  dnsAt(node: string): DnsView | null {
+    const { rules, moved } = this;
+    if (moved.length === 0 && !rules.some(({ dns }) => dns !== undefined)) return null;
+    const faults = rules.flatMap(({ dns }) => dns ?? []);
+    return {
+      fails: faults.some(({ nodes, to }) => to === null && nodes.includes(node)),
+      aliases: faults.flatMap(({ nodes, to }) =>
+        to === null ? [] : nodes.map((name) => [name, to] as const),
+      ),
+      moved,
+    };
+  }
+
   /** The median latency of a link, in microseconds. */
   medianUs(from: number, to: number): number {
     const { regions, regionLatencyUs, latencyUs } = this.config;
@@ -184,6 +208,8 @@ export class Network {
       this.config,
       this.rules.map((rule) => rule.fork()),
     );
+    copy.dropped = this.dropped;
+    copy.moved = this.moved;
     if (this.lastArrival !== null) copy.lastArrival = new Map(this.lastArrival);
     return copy;
   }
@@ -192,6 +218,8 @@ export class Network {
   hash(hash: number, now: number): number {
     let h = hash;
     for (const rule of this.rules) h = mix(mixString(h, rule.name), rule.hash?.(now) ?? 0);
+    if (this.dropped !== NO_KEYS) for (const key of this.dropped) h = mixString(h, key);
+    for (const node of this.moved) h = mixString(h, node);
     return h;
   }
 

@@ -6,10 +6,16 @@
 import { EventKind, type PendingEvent } from '../event.ts';
 import type { AnyMessage, StreamPart } from '../protocol.ts';
 import type { World } from '../world-interface.ts';
+import { streamOf } from './stream-index.ts';
 
-/** What an event carries of a stream; null: it is no part of any. */
-export function streamOf({ kind, payload }: Pick<PendingEvent, 'kind' | 'payload'>) {
-  return kind === EventKind.message ? ((payload as AnyMessage).stream ?? null) : null;
+export { streamOf };
+
+/** The timer by which a kernel gives up on parts that do not get through. */
+export const RETRANSMIT = 'retransmit';
+
+/** Names one direction of a stream. */
+export function directionOf({ key, up }: StreamPart): string {
+  return `${key}${up ? '>' : '<'}`;
 }
 
 /** A message or an answer that is no part of a stream. */
@@ -30,18 +36,19 @@ export function partsUnderWay(
   to: number,
   part: AnyMessage,
 ): PendingEvent[] {
-  const parts: PendingEvent[] = [];
-  world.schedule.each((event) => {
-    if (event.actor !== to || event.from !== from || event.kind !== EventKind.message) return;
-    if (isSameWay(part, event.payload as AnyMessage)) parts.push(event);
-  });
-  return parts.sort((a, b) => a.id - b.id);
+  if (part.stream === undefined) return [];
+  const parts = world.schedule.streams.parts(part.stream);
+  return parts.filter((event) => event.actor === to && event.from === from);
 }
 
 /** What was sent before this part in its direction and has not arrived. */
 export function partsBefore(world: World, { from, actor, id, payload }: PendingEvent) {
-  const underWay = partsUnderWay(world, from, actor, payload as AnyMessage);
-  return underWay.filter((event) => event.id < id);
+  const earlier: PendingEvent[] = [];
+  for (const event of world.schedule.streams.parts((payload as AnyMessage).stream as StreamPart)) {
+    if (event.id >= id) break;
+    if (event.actor === actor && event.from === from) earlier.push(event);
+  }
+  return earlier;
 }
 
 /** Takes off its way what was sent before this part and has not arrived: it comes along. */
@@ -53,10 +60,7 @@ export function takeEarlier(world: World, part: PendingEvent): AnyMessage[] {
 
 /** What is on its way in a stream is lost, either way. */
 export function removeParts(world: World, key: string): void {
-  const lost: PendingEvent[] = [];
-  world.schedule.each((event) => {
-    if (streamOf(event)?.key === key) lost.push(event);
-  });
+  const lost = [true, false].flatMap((up) => world.schedule.streams.parts({ key, up }));
   for (const event of lost) {
     const node = world.own(event.actor);
     if (node.held.includes(event.slot)) {
@@ -69,10 +73,37 @@ export function removeParts(world: World, key: string): void {
   world.heldParts = world.heldParts.filter(({ payload }) => payload.stream?.key !== key);
 }
 
-/** Nobody is there to take the part: the machine says so, as a kernel does. */
+/** The process is down or paused, and its kernel answers the part. */
+export function answerForProcess(world: World, event: PendingEvent, stream: StreamPart): void {
+  const { actor, from, cause } = event;
+  const message = event.payload as AnyMessage;
+  const { kernel } = world.protocol;
+  const { id, state } = world.own(actor);
+  const send = (reply: AnyMessage) => world.transmit(EventKind.message, actor, from, reply);
+  if (state !== null && kernel?.takes(message) === true) {
+    const { reply, queued } = kernel.whilePaused(message, state);
+    if (queued)
+      world.schedule.add(EventKind.message, world.now, actor, from, queued, '', '', cause);
+    send(reply);
+    return;
+  }
+  const reply = kernel?.whileDown(message, world.options, id) ?? null;
+  if (reply === null) refuse(world, event, stream);
+  else send(reply);
+}
+
+/** No process takes the part, so the kernel resets the connection. */
 export function refuse(world: World, { actor, from }: PendingEvent, stream: StreamPart): void {
   if (stream.reset === true) return;
   world.transmit(EventKind.message, actor, from, resetOf(stream.key, !stream.up));
+}
+
+/** The sender's kernel has given up on this direction: what it held is never sent. */
+export function giveUp(world: World, sender: number, direction: string): void {
+  world.heldParts = world.heldParts.filter(
+    ({ from, payload }) =>
+      from !== sender || directionOf(payload.stream as StreamPart) !== direction,
+  );
 }
 
 /** What ends a stream at once; `up`: in the name of the end that connected. */

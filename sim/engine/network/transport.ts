@@ -1,23 +1,22 @@
 /** From a handler's send to pending deliveries: asks the network, schedules the copies. */
 import { deepFreeze } from '../clone.ts';
-import { EventKind, type HeldPart, type Payload, type PendingEvent } from '../event.ts';
+import { EventKind, type Payload, type PendingEvent } from '../event.ts';
+import { Carrier } from './carrier.ts';
 import { isOnLink } from './link-order.ts';
 import type { Packet } from './network.ts';
 import type { AnyMessage } from '../protocol.ts';
-import { isSameWay, partsUnderWay } from './streams.ts';
 import type { World } from '../world-interface.ts';
-
-/** A part that is still so far off, in microseconds, was held up or has a long way. */
-const LATE_US = 100_000;
 
 export class Transport {
   private readonly world: World;
   private readonly packet: MutablePacket;
+  private readonly carrier: Carrier;
   private readonly delays: number[] = [];
 
   constructor(world: World) {
     this.world = world;
     this.packet = new MutablePacket(world);
+    this.carrier = new Carrier(world, (from, to, payload) => this.packet.aim(from, to, payload));
   }
 
   /** `from` and `to` are actors. */
@@ -26,7 +25,8 @@ export class Transport {
     if (world.config.careful) deepFreeze(payload);
     world.counters.sent++;
     if (kind === EventKind.message && (payload as AnyMessage).stream !== undefined) {
-      this.carry({ from, to, payload: payload as AnyMessage, cause: world.eventIndex });
+      const { eventIndex: cause, now: sentAt } = world;
+      this.carrier.send({ from, to, payload: payload as AnyMessage, cause, sentAt });
       world.observer?.onSend?.({ from, to, payload, dropped: null });
       return;
     }
@@ -39,10 +39,7 @@ export class Transport {
 
   /** After a fault: what cuts have held up goes on its way, or waits for the next. */
   retry(): void {
-    const { world } = this;
-    const { heldParts } = world;
-    world.heldParts = [];
-    for (const part of heldParts) this.carry(part);
+    this.carrier.retry();
   }
 
   /** Returns who dropped the message, or null. */
@@ -74,26 +71,6 @@ export class Transport {
     const at = world.now + afterUs;
     const event = world.schedule.add(kind, at, to, from, payload, '', '', world.eventIndex);
     if (world.adversary !== null) world.adversary.sent(world, event);
-  }
-
-  private carry(part: HeldPart): void {
-    const { world, packet } = this;
-    const { from, to, payload, cause } = part;
-    packet.aim(from, to, payload);
-    const isBehind = world.heldParts.some(
-      (other) => other.from === from && isSameWay(payload, other.payload),
-    );
-    const delay = isBehind ? null : world.network.carry(packet, world.actors);
-    if (delay === null) {
-      world.heldParts = [...world.heldParts, part];
-      return;
-    }
-    let at = world.now + delay;
-    // What follows a part that is late for its loss waits for it: only latencies may be overtaken.
-    for (const earlier of partsUnderWay(world, from, to, payload)) {
-      if (earlier.at > world.now + LATE_US) at = Math.max(at, earlier.at);
-    }
-    world.schedule.add(EventKind.message, at, to, from, payload, '', '', cause);
   }
 }
 
@@ -135,11 +112,12 @@ class MutablePacket implements Packet {
     return this.world.now;
   }
 
-  aim(from: number, to: number, payload: Payload): void {
+  aim(from: number, to: number, payload: Payload): this {
     this.from = from;
     this.to = to;
     this.payload = payload;
     this.stream = this.world.draws.streams.link(from, to);
+    return this;
   }
 
   readonly draw = (bound: number): number =>

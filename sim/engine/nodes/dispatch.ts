@@ -4,7 +4,7 @@ import type { NodeActions } from './effects.ts';
 import { EventKind, payloadType, type FaultAction, type PendingEvent } from '../event.ts';
 import type { Finding } from '../monitor.ts';
 import type { AnyMessage, AnyProtocol, NodeId, Request } from '../protocol.ts';
-import { refuse, streamOf, takeEarlier } from '../network/streams.ts';
+import { answerForProcess, giveUp, RETRANSMIT, streamOf, takeEarlier } from '../network/streams.ts';
 import type { World } from '../world-interface.ts';
 
 /** Calls the handler with the effects of its actor; it may throw. */
@@ -32,7 +32,7 @@ export function dispatch(
   const earlier = stream === null ? null : takeEarlier(world, event);
   if (node.status !== 'up' || node.state === null) {
     // What arrives at a node that is down is lost, but for streams.
-    if (stream !== null) refuse(world, event, stream);
+    if (stream !== null) answerForProcess(world, event, stream);
     return;
   }
   node.hashes = null;
@@ -41,11 +41,15 @@ export function dispatch(
   let returned: unknown;
   if (kind === EventKind.message) {
     const from = world.nodes[event.from]?.id as NodeId;
-    if (earlier !== null) {
+    if (stream !== null && earlier !== null) {
+      actions.nextPartInMs = 0;
       for (const message of earlier) receive(node.state, from, message, protocol, actions);
+      const nextAt = world.schedule.streams.parts(stream)[0]?.at ?? Infinity;
+      actions.nextPartInMs = Math.max(0, nextAt - world.now) / 1000;
     }
     returned = receive(node.state, from, event.payload as AnyMessage, protocol, actions);
   } else if (kind === EventKind.timer) {
+    if (protocol.kernel !== undefined && event.name === RETRANSMIT) giveUp(world, actor, event.key);
     const handler = protocol.onTimer[event.name];
     if (handler === undefined) throw new Error(`no handler for the timer ${event.name}`);
     returned = handler(node.state, actions, event.key);

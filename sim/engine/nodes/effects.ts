@@ -4,6 +4,7 @@ import { clone, pick } from '../clone.ts';
 import { copierOf, type Copier } from './copier.ts';
 import type { Disk, WithPageCache } from './disk.ts';
 import { EventKind, LONGEST_US, type Answer } from '../event.ts';
+import type { DnsView } from '../network/kernel.ts';
 import { kill } from './lifecycle.ts';
 import { disarm, type NodeRuntime } from './node.ts';
 import type {
@@ -32,6 +33,7 @@ export class NodeActions implements Effects<AnyMessage, string> {
   /** What the writes of the start() under way hold: filled when there is a state. */
   private first: object = {};
   private copier: Copier | null = null;
+  nextPartInMs = Infinity;
 
   constructor(world: World) {
     this.world = world;
@@ -110,6 +112,10 @@ export class NodeActions implements Effects<AnyMessage, string> {
 
   diskRefusal(): DiskRefusal | null {
     return this.node.disk.refusal;
+  }
+
+  dns(): DnsView | null {
+    return this.world.network.dnsAt(this.node.id);
   }
 
   send(to: NodeId, message: AnyMessage): void {

@@ -15,25 +15,43 @@ import type { Performed } from '../performed.ts';
  * it when its reset arrives, behind a cut if need be.
  */
 export function performBreak(world: World, fault: ConnectionFault): Performed {
-  const named = resolveNodes(world, fault.nodes);
-  const nodes = namesOf(world, named);
-  const isMeant = (one: number, other: number) =>
-    named.includes(one) && (named.length === 1 || named.includes(other));
-  const ends = world.nodes.flatMap(({ index: one }) =>
-    openStreams(world, one).flatMap(({ key, up, peer }) => {
-      const other = world.actorIndex.get(peer) as number;
-      const isAlive = world.nodes[other]?.status !== 'down';
-      return isAlive && (isMeant(one, other) || isMeant(other, one))
-        ? [{ one, other, key, up }]
-        : [];
-    }),
-  );
+  const { ends, done } = endsHitBy(world, fault, false);
   for (const { key } of ends) removeParts(world, key);
   for (const { one, other, key, up } of ends) {
     world.transmit(EventKind.message, other, one, resetOf(key, !up));
   }
-  const done = { ...fault, nodes };
-  return { done: ends.length === 0 ? { ...done, skipped: 'none is open' } : done, undo: null };
+  return { done, undo: null };
+}
+
+/** What is in flight still arrives; nothing that is sent later does. */
+export function performBlackhole(world: World, fault: ConnectionFault): Performed {
+  const { network } = world;
+  const { ends, done } = endsHitBy(world, fault, true);
+  if (ends.length > 0)
+    network.dropped = new Set([...network.dropped, ...ends.map(({ key }) => key)]);
+  return { done, undo: null };
+}
+
+/** `onlyEstablished`: a handshake is sent again, and a firewall takes it for a new connection. */
+function endsHitBy(world: World, fault: ConnectionFault, onlyEstablished: boolean) {
+  const named = resolveNodes(world, fault.nodes);
+  const isMeant = (one: number, other: number) =>
+    named.includes(one) && (named.length === 1 || named.includes(other));
+  const all = world.nodes.flatMap(({ index: one }) =>
+    openStreams(world, one).flatMap(({ peer, ...stream }) => {
+      const other = world.actorIndex.get(peer) as number;
+      const isAlive = world.nodes[other]?.status !== 'down';
+      return isAlive && (isMeant(one, other) || isMeant(other, one))
+        ? [{ one, other, ...stream }]
+        : [];
+    }),
+  );
+  const spared = new Set(
+    all.flatMap(({ key, isOpening }) => (onlyEstablished && isOpening ? key : [])),
+  );
+  const ends = all.filter(({ key }) => !spared.has(key) && !world.network.dropped.has(key));
+  const done = { ...fault, nodes: namesOf(world, named) };
+  return { ends, done: ends.length === 0 ? { ...done, skipped: 'none is open' } : done };
 }
 
 /** The connections that a node has open, as its protocol says. */

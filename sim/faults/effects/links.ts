@@ -6,7 +6,7 @@ import { namesOf, resolve } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
 
 /** Traces hold the names of rules, so this word is part of their format. */
-const PREFIX = 'weather: ';
+export const LINK_RULE = 'weather: ';
 const MILLION = 1_000_000;
 
 /** An old packet is this many median latencies old. */
@@ -90,9 +90,9 @@ export function performLinkFault(world: World, fault: MessageFault): Performed {
 export function endLinkFaults(world: World, only: MessageFault | null = null): string[] {
   const wanted = only === null ? null : ruleName(only);
   const gone = world.network.remove((name) =>
-    wanted === null ? name.startsWith(PREFIX) : name === wanted,
+    wanted === null ? name.startsWith(LINK_RULE) : name === wanted,
   );
-  return gone.map((name) => name.slice(PREFIX.length));
+  return gone.map((name) => name.slice(LINK_RULE.length));
 }
 
 /** Links between nodes; with `between`, those that touch one of these; clients when named. */
@@ -116,10 +116,10 @@ function ruleName(fault: MessageFault): string {
   const where = fault.between === undefined ? '' : ` at ${fault.between.join(',')}`;
   switch (fault.kind) {
     case 'delay':
-      return `${PREFIX}delay ${fault.medianUs} us ${fault.shape}${where}`;
+      return `${LINK_RULE}delay ${fault.medianUs} us ${fault.shape}${where}`;
     case 'reorder':
-      return `${PREFIX}reorder ${fault.ppm} ppm by ${fault.byUs} us${where}`;
+      return `${LINK_RULE}reorder ${fault.ppm} ppm by ${fault.byUs} us${where}`;
     default:
-      return `${PREFIX}${fault.kind} ${fault.ppm} ppm${where}`;
+      return `${LINK_RULE}${fault.kind} ${fault.ppm} ppm${where}`;
   }
 }

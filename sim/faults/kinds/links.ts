@@ -115,9 +115,7 @@ export const linkKinds = {
           return during(aim, { ...delay, medianUs: ((aim.variant % 200) + 1) * 1000 });
         }
         // A few messages that are so late that they outlast timeouts, and later ones overtake them.
-        // At most 5 s: simulated keep-alive probes wait behind a late message and give up after
-        // 10 s, where real TCP would send the message again.
-        const medianUs = Math.min(Math.ceil((aim.forUs * 2) / 3000) * 1000, 2_500_000);
+        const medianUs = Math.ceil((aim.forUs * 2) / 3000) * 1000;
         return during({ ...aim, forUs: Math.min(aim.forUs, 20_000) }, { ...delay, medianUs });
       },
     },

@@ -2,7 +2,6 @@
 import { z } from 'zod';
 import { LONGEST_US } from '../../engine/index.ts';
 import { duration, formatDuration, nodeRefs } from '../../values/index.ts';
-import { performBreak } from '../effects/connections.ts';
 import {
   performCrash,
   performKill,
@@ -13,7 +12,6 @@ import {
   performUpgrade,
   performWipe,
 } from '../effects/nodes.ts';
-import { list } from '../words.ts';
 import { anyNode, asVerb, form, lasting, nodesForm, ofNodes, type Rows } from './row.ts';
 
 /** What a process has to end when nobody says otherwise, as containers do it. */
@@ -163,24 +161,4 @@ export const nodeKinds = {
     text: ofNodes('resumes', 'resume'),
     endedBy: null,
   },
-  break: {
-    title: 'connections are reset while both ends live, and lose what is on its way',
-    ends: null,
-    family: 'messages',
-    form: nodesForm(
-      'break',
-      'Connections between these nodes are reset; of a single node, all that it has.',
-    ),
-    write: asVerb,
-    perform: performBreak,
-    text: (fault) => breakText(fault.nodes),
-    endedBy: null,
-    need: 'a broken connection',
-    random: { part: 'connections', faults: () => [lasting({ kind: 'break', ...anyNode }, 0, 0)] },
-  },
 } satisfies Partial<Rows>;
-
-function breakText(nodes: readonly string[]): string {
-  const where = nodes.length === 2 ? 'between' : nodes.length === 1 ? 'of' : 'among';
-  return `all connections ${where} ${list(nodes)} break`;
-}

@@ -2,6 +2,7 @@
 import { assert, type FaultAction, type World } from '../../engine/index.ts';
 import type { Fault, FaultKind } from '../fault.ts';
 import { clockKinds } from './clocks.ts';
+import { connectionKinds } from './connections.ts';
 import { diskKinds } from './disks.ts';
 import { liarKinds } from './liars.ts';
 import { linkKinds } from './links.ts';
@@ -36,6 +37,7 @@ export const faultKinds = {
   ...partitionKinds,
   ...linkKinds,
   ...nodeKinds,
+  ...connectionKinds,
   ...clockKinds,
   ...diskKinds,
   ...stepKinds,

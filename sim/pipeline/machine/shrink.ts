@@ -96,7 +96,9 @@ export function machineNeeds({ subject, seed }: Failure, { events }: Trace): str
   const plan = drawMachine(scenario, seed);
   const all = events.flatMap(({ logs = [] }) => logs.flatMap(({ event }) => occasionsIn(event)));
   return behaviourNames.flatMap((name) => {
-    if (plan[name] === false) return [];
+    // A shrink that has tested a behaviour writes it into the scenario.
+    const isTested = typeof scenario.machine === 'object' && scenario.machine[name] !== undefined;
+    if (plan[name] === false || !isTested) return [];
     const own = distinct(all).filter(({ behaviour }) => behaviour === name);
     const texts = own.slice(0, NAMED).map(({ host, text }) => `${host}: ${text}`);
     if (own.length > NAMED) texts.push(`and ${own.length - NAMED} more`);

@@ -16,8 +16,8 @@ function reads({ own }: Running): boolean {
 
 export function isWaiting(it: Running): boolean {
   if (it.timers.keepAlive || it.syncs.count > 0) return true;
-  for (const socket of it.sockets.values()) if (!socket.destroyed && socket.holds) return true;
   for (const server of it.servers.values()) if (server.holds !== false) return true;
+  for (const { holds, link } of it.sockets.values()) if (holds && link.isActive) return true;
   for (const one of it.holding) if (one.holds) return true;
   return reads(it);
 }

@@ -38,6 +38,7 @@ export class Instance extends Machine implements Running {
   isDiskFull = false;
   /** What its disk answers at this moment; null: it works. */
   diskError: 'ENOSPC' | 'EIO' | null = null;
+  dns: Running['dns'] = null;
   readonly harsh: Harsh = new Harsh(this);
   readonly timers = new Timers(this);
   immediates: Immediate[] = [];
@@ -45,9 +46,9 @@ export class Instance extends Machine implements Running {
   private ticks: unknown[] = [];
   private tick = 0;
   /** Sockets with something to say when the turn is over. */
-  talkative: OpenSocket[] = [];
+  talkative: Running['talkative'] = [];
   readonly sockets = new Map<string, OpenSocket>();
-  readonly servers = new Map<number | string, Listening>();
+  readonly servers = new Map<string, Listening>();
   /** What else may keep it alive. */
   readonly holding = new Set<Holding>();
   /** Counts operations, connections and ports of this life. */
@@ -123,7 +124,7 @@ export class Instance extends Machine implements Running {
 
   /** The turn is over: what sockets have gathered leaves. No code of the program runs for it. */
   flush(): void {
-    for (const socket of this.talkative.splice(0)) socket.link.flush();
+    for (const link of this.talkative.splice(0)) link.flush();
   }
 
   /** No tick is left: an immediate. */

@@ -52,3 +52,10 @@ export function overlay<Kind extends object>(common: Kind, changes = changesOf(c
   overlays.add(proxy);
   return proxy;
 }
+
+/** State of a shared module that each process has for itself, made on first use. */
+export function perProcess<State>(name: string, make: () => State): State {
+  const { modules } = running().own;
+  if (!modules.has(name)) modules.set(name, make());
+  return modules.get(name) as State;
+}

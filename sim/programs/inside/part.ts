@@ -7,6 +7,10 @@ import type { Note } from '../operations.ts';
 export type Opening = {
   readonly port: number | string;
   readonly from: number;
+  /** The loopback address that it goes to; absent: the address of the receiving node. */
+  readonly to?: string;
+  /** The kernel has completed the handshake while the process was paused. */
+  readonly isAccepted?: boolean;
   /** The name under which the server is to prove itself; absent: no TLS. */
   readonly tls?: string;
 };
@@ -21,6 +25,10 @@ export type Part = {
   readonly up: boolean;
   /** The connection is torn down: nothing else in this part counts. */
   readonly reset?: boolean;
+  /** With `reset`: the receiver's own kernel has given up. */
+  readonly hasTimedOut?: boolean;
+  /** When the sender's next part is due; absent or Infinity: none is in flight. */
+  readonly nextInMs?: number;
   readonly items: readonly Item[];
   /** How many bytes of the other direction have been read so far. */
   readonly got: number;
@@ -29,10 +37,16 @@ export type Part = {
 /** In the place of `got`: keep-alive asks whether the other end is still there. */
 export const PROBE = -1;
 
+/** Whether a kernel that does not know the connection answers this part with a reset. */
+export const needsReset = ({ items, got }: Pick<Part, 'items' | 'got'>): boolean =>
+  got === PROBE || items.some((item) => item !== null);
+
 /** A datagram: may be lost, doubled and overtaken. */
 export type Datagram = {
   readonly port: number;
   readonly from: number;
+  /** As in an `Opening`. */
+  readonly to?: string;
   readonly data: string;
 };
 

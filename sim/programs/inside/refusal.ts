@@ -22,3 +22,26 @@ export function quietRefusal(sentence: string): Error {
   if (!own.isLoadingPackage) own.refusedInUse ??= sentence;
   return new Error(sentence);
 }
+
+/** Members that throw a refusal with their name. They can be extended as classes. */
+export function refusing(owner: string, names: string, reason: string): Record<string, unknown> {
+  const refuse = (name: string) =>
+    function () {
+      throw refusal(`${owner}.${name} is not simulated: ${reason}`);
+    };
+  return Object.fromEntries(names.split(' ').map((name) => [name, refuse(name)]));
+}
+
+/** Refuses the first of these options that is set. */
+export function refuseOptions(
+  owner: string,
+  options: unknown,
+  names: string,
+  reason: string,
+): void {
+  for (const name of names.split(' ')) {
+    const value = (options as Record<string, unknown> | null | undefined)?.[name];
+    if (value === undefined || value === null || value === false) continue;
+    throw refusal(`the option ${name} of ${owner} is not simulated: ${reason}`);
+  }
+}

@@ -1,5 +1,5 @@
 /** A running program as Node's modules see it. Types only: see instance.ts. */
-import type { NodeId, OpenStream, Plain } from '../../engine/index.ts';
+import type { DnsView, NodeId, OpenStream, Plain } from '../../engine/index.ts';
 import type { Disk } from '../disk/disk.ts';
 import type { Syncs } from '../disk/sync.ts';
 import type { EventEmitter } from 'node:events';
@@ -15,12 +15,13 @@ export interface Running extends Machine {
   readonly world: World;
   readonly end: End | null;
   readonly diskError: 'ENOSPC' | 'EIO' | null;
+  readonly dns: DnsView | null;
   readonly harsh: Harsh;
   readonly timers: Timers;
   readonly immediates: Immediate[];
-  readonly talkative: OpenSocket[];
+  readonly talkative: { flush(): void }[];
   readonly sockets: Map<string, OpenSocket>;
-  readonly servers: Map<number | string, Listening>;
+  readonly servers: Map<string, Listening>;
   readonly holding: Set<Holding>;
   readonly own: Builtins;
   readonly disk: Disk;
@@ -47,9 +48,9 @@ export interface OpenSocket extends Holding {
   readonly destroyed: boolean;
   readonly link: {
     readonly peer: NodeId;
+    readonly isActive: boolean;
     receive(part: Part): void;
-    flush(): void;
-    probe(): void;
+    probe(): boolean;
     hangUp(): void;
     toStream(): OpenStream;
   };

@@ -19,9 +19,15 @@ const named = <Kind extends Error>(error: Kind, code: string): Kind & Coded => {
   return Object.assign(error, { code });
 };
 
+const kindOf = (name: string) => (name.includes('.') ? 'property' : 'argument');
+
+/** An error with one of Node's codes. */
+export const coded = (code: string, message: string, Kind: ErrorConstructor = Error): Coded =>
+  named(new Kind(message), code);
+
 /** `what` continues "must be": of type function, an instance of URL. */
 export function wrongType(name: string, what: string, value: unknown): Coded {
-  const sentence = `The "${name}" argument must be ${what}. ${received(value)}`;
+  const sentence = `The "${name}" ${kindOf(name)} must be ${what}. ${received(value)}`;
   return named(new TypeError(sentence), 'ERR_INVALID_ARG_TYPE');
 }
 export function wrongValue(name: string, value: unknown, reason: string): Coded {
@@ -42,4 +48,16 @@ export function missing(sentence: string): Coded {
 
 export function expectFunction(name: string, value: unknown): asserts value is () => unknown {
   if (typeof value !== 'function') throw wrongType(name, 'of type function', value);
+}
+
+export function expectType(name: string, type: string, value: unknown): void {
+  const isObject = value !== null && !Array.isArray(value);
+  if (typeof value !== type || !isObject) throw wrongType(name, `of type ${type}`, value);
+}
+export function expectInteger(name: string, value: unknown, least: number, most: number): void {
+  expectType(name, 'number', value);
+  if (!Number.isInteger(value)) throw outOfRange(name, 'an integer', value);
+  if ((value as number) < least || (value as number) > most) {
+    throw outOfRange(name, `>= ${least} && <= ${most}`, value);
+  }
 }

@@ -5,10 +5,13 @@ import type { MachineBehaviour, MachinePlan } from '../schema/machine.ts';
 import type { Scenario } from '../schema/scenario.ts';
 
 /** Each behaviour has a draw of its own, so that a new one does not change the others. */
-export function drawMachine({ machine = 'harsh' }: Scenario, seed: string): MachinePlan {
+export function drawMachine(scenario: Scenario, seed: string): MachinePlan {
+  const { machine = 'harsh', allowed_faults: model } = scenario;
   const decide = (name: MachineBehaviour) => {
     if (machine === 'mild') return false;
     const stated = machine === 'harsh' ? undefined : machine[name];
+    // A `kill` that the user has written into a timeline means a refused connection.
+    if (name === 'proxied_ports' && model === undefined) return stated ?? false;
     const key = mixString(mixString(0x6d_6163, seed), name);
     return stated ?? valueOf(key, 1000) < machineBehaviours[name].share * 1000;
   };

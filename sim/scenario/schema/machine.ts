@@ -7,6 +7,18 @@ export const machineBehaviours = {
     share: 0.5,
     description: 'What was written to a TCP connection at once may arrive in several chunks.',
   },
+  joined_writes: {
+    share: 1,
+    description: 'Several writes to a TCP connection may arrive as one chunk.',
+  },
+  retransmit_backoff: {
+    share: 1,
+    description: 'After a partition or a crash, TCP sends again only when its timer fires.',
+  },
+  proxied_ports: {
+    share: 0.33,
+    description: 'While a process is down, its ports accept and close, as behind a proxy.',
+  },
   async_delays: {
     share: 0.5,
     description: 'Asynchronous calls of fs, crypto, zlib and dns take time and overlap.',

@@ -1,5 +1,6 @@
 /** Runs all cases one after the other; the same file runs in Node and in the simulation. */
 import { format } from 'node:util';
+import { addresses } from './addresses.ts';
 import type { Cases } from './case.ts';
 import { clients } from './clients.ts';
 import { http2Cases } from './http2.ts';
@@ -14,6 +15,7 @@ const cases: Cases = {
   ...modules,
   ...streams,
   ...sockets,
+  ...addresses,
   ...clients,
   ...http2Cases,
   ...keys,
@@ -34,4 +36,5 @@ for (const [name, run] of Object.entries(cases)) {
   await Promise.race([late, Promise.resolve(run(say)).catch((error) => say('fails:', error))]);
   clearTimeout(limit);
 }
-process.exit(0);
+// An exit loses what a pipe has not taken yet.
+process.stdout.write('', () => process.exit(0));

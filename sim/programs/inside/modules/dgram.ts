@@ -2,87 +2,204 @@
 import { EventEmitter } from 'node:events';
 import type { NodeId } from '../../../engine/index.ts';
 import { running } from '../../turn.ts';
-import type { Call } from '../timer-queue.ts';
-import { lookUp, networkError, notFound, ownAddress } from '../net/index.ts';
-import { ownerOf } from '../net/names.ts';
-import { quietRefusal } from '../refusal.ts';
+import type { Options } from '../net/arguments.ts';
+import { networkError } from '../net/errors.ts';
+import { DELAY_MS } from '../net/loopback.ts';
+import { addressesOf, bindable, familyOf, loopbackFor, ownerOf, sourceOf } from '../net/names.ts';
+import { ANY, ANY_4, ANY_6, findListener, isTaken, portKey } from '../net/ports.ts';
+import { perProcess } from '../overlay.ts';
 import type { Datagram } from '../part.ts';
+import { refusal, refuseOptions, refusing } from '../refusal.ts';
+import type { Call } from '../timer-queue.ts';
+import { coded, expectType, wrongType } from '../wrong-argument.ts';
 
-type Sent = (error: Error | null, bytes?: number) => void;
-type Bytes = string | Uint8Array | readonly (string | Uint8Array)[];
+interface Settings extends Pick<Options, 'lookup' | 'signal' | 'ipv6Only'> {
+  readonly type?: string;
+  readonly reuseAddr?: boolean;
+  readonly recvBufferSize?: number;
+  readonly sendBufferSize?: number;
+  readonly receiveBlockList?: Options['blockList'];
+  readonly sendBlockList?: Options['blockList'];
+}
+interface Place {
+  readonly address: string;
+  readonly family: string;
+  readonly port: number;
+}
+
+const LARGEST = 65_507;
+/** Linux's `rmem_default` and `rmem_max`. */
+const BUFFER_SIZE = 212_992;
+const BY_NAME = 'send to each node by its name';
+const isForMany = (address: string) => /^(?:22[4-9]\.|23\d\.|ff)|\.255$/i.test(address);
+const sockets = () => perProcess('dgram', () => new Map<string, Socket>());
 
 class Socket extends EventEmitter {
-  private port: number | null = null;
+  readonly type: string;
   holds = true;
-  private peer: { readonly port: number; readonly address: string } | null = null;
+  private readonly settings: Settings;
+  private readonly bufferSizes = { receive: BUFFER_SIZE, send: BUFFER_SIZE };
+  private bound: (Place & { readonly key: string }) | null = null;
+  private peer: Place | 'connecting' | null = null;
+  private isClosed = false;
 
   constructor(options: unknown, listener?: Call) {
     super();
-    const type = typeof options === 'string' ? options : (options as { type?: string }).type;
-    if (type !== 'udp4' && type !== 'udp6') throw new TypeError('Bad socket type specified');
-    if (listener !== undefined) this.on('message', listener);
-  }
-  bind(...given: unknown[]): this {
-    const callback = given.find((one) => typeof one === 'function') as Call | undefined;
-    if (callback !== undefined) this.once('listening', callback);
-    const [first] = given;
-    const asked =
-      typeof first === 'object' && first !== null ? (first as { port?: number }).port : first;
-    const { sockets } = datagrams();
-    const port = typeof asked === 'number' && asked > 0 ? asked : running().ports++;
-    if (sockets.has(port)) {
-      const error = networkError('EADDRINUSE', 'bind', '0.0.0.0', port);
-      process.nextTick(() => this.emit('error', error));
-      return this;
+    this.settings = typeof options === 'object' && options !== null ? options : {};
+    const { type = options, lookup, signal, recvBufferSize, sendBufferSize } = this.settings;
+    if (type !== 'udp4' && type !== 'udp6') {
+      const message = 'Bad socket type specified. Valid types are: udp4, udp6';
+      throw coded('ERR_SOCKET_BAD_TYPE', message, TypeError);
     }
-    this.port = port;
-    sockets.set(port, this);
-    running().holding.add(this);
-    process.nextTick(() => this.emit('listening'));
+    this.type = type;
+    if (lookup !== undefined) expectType('lookup', 'function', lookup);
+    if (recvBufferSize) this.setRecvBufferSize(recvBufferSize);
+    if (sendBufferSize) this.setSendBufferSize(sendBufferSize);
+    if (typeof listener === 'function') this.on('message', listener);
+    const abort = () => void (this.isClosed || this.close());
+    if (signal?.aborted === true) abort();
+    else signal?.addEventListener('abort', abort, { once: true });
+  }
+
+  /** ([port, [address]] or options, [callback]) */
+  bind(...given: unknown[]): this {
+    this.expectOpen();
+    if (this.bound !== null) throw coded('ERR_SOCKET_ALREADY_BOUND', 'Socket is already bound');
+    const callback = typeof given.at(-1) === 'function' ? (given.pop() as Call) : null;
+    const [first, second] = given;
+    const asked = typeof first === 'object' && first ? first : { port: first, address: second };
+    refuseOptions('socket.bind', asked, 'fd', 'bind to a port');
+    const { port, address: host } = asked as { port?: unknown; address?: string };
+    const error = this.take(host || (this.type === 'udp4' ? ANY_4 : ANY), Number(port) || 0);
+    if (callback !== null && error === null) this.once('listening', callback);
+    this.later(() => (error === null ? this.emit('listening') : this.emit('error', error)));
     return this;
   }
-  connect(port: number, ...given: unknown[]): void {
-    const host = typeof given[0] === 'string' ? given[0] : 'localhost';
-    this.peer = { port, address: host };
-    const callback = given.at(-1);
-    process.nextTick(() => {
-      if (typeof callback === 'function') (callback as Call)();
-      this.emit('connect');
-    });
-  }
-  /** (message, [offset, length,] [port, [address,]] [callback]) */
-  send(message: Bytes, ...given: unknown[]): void {
-    const callback = given.at(-1);
-    const numbers = given.filter((one) => typeof one === 'number');
-    const isPart = numbers.length > 1;
-    const bytes = joined(message);
-    const [from = 0, size = 0] = isPart ? numbers : [];
-    const host = given.find((one) => typeof one === 'string') ?? this.peer?.address ?? 'localhost';
-    const port = (isPart ? numbers[2] : numbers[0]) ?? this.peer?.port ?? 0;
-    const data = isPart ? bytes.subarray(from, from + size) : bytes;
-    if (this.port === null) this.bind();
-    const address = lookUp(host);
-    const peer = address === null ? null : ownerOf(address);
-    if (peer !== null) {
-      const datagram = { port, from: this.port ?? 0, data: data.toString('latin1') };
-      running().world.sendDatagram(peer, datagram);
+  private take(host: string, wanted: number): Error | null {
+    const found = addressesOf(host, this.type === 'udp4' ? 4 : 6);
+    if (!Array.isArray(found)) return found as Error;
+    const address = found[0] as string;
+    const own = address === ANY && this.settings.ipv6Only === true ? ANY_6 : bindable(address);
+    if (own === null) return networkError('EADDRNOTAVAIL', 'bind', address, wanted);
+    const port = wanted || running().ports++;
+    const key = portKey(own, port);
+    const isShared = this.settings.reuseAddr && sockets().get(key)?.settings.reuseAddr;
+    if (!isShared && isTaken(sockets(), own, port)) {
+      return networkError('EADDRINUSE', 'bind', address, port);
     }
-    const error = address === null ? notFound(host) : null;
-    process.nextTick(() => {
-      if (typeof callback === 'function') (callback as Sent)(error, data.length);
-      else if (error !== null) this.emit('error', error);
+    this.bound = { address, family: familyOf(address), port, key };
+    sockets().set(key, this);
+    running().holding.add(this);
+    return null;
+  }
+
+  connect(port: number | string, ...given: unknown[]): void {
+    expectRemotePort(port);
+    if (this.peer !== null) throw coded('ERR_SOCKET_DGRAM_IS_CONNECTED', 'Already connected');
+    const callback = typeof given.at(-1) === 'function' ? (given.pop() as Call) : null;
+    if (this.bound === null) this.bind();
+    this.peer = 'connecting';
+    this.resolve(given[0] as string | undefined, (found) => {
+      if (typeof found !== 'string') {
+        this.peer = null;
+        return callback === null ? this.emit('error', found) : callback(found);
+      }
+      const address = loopbackFor(found) ?? found;
+      this.peer = { address, family: familyOf(address), port: Number(port) };
+      if (callback !== null) this.once('connect', callback);
+      return this.emit('connect');
     });
   }
+  disconnect(): void {
+    this.remoteAddress();
+    this.peer = null;
+  }
+  remoteAddress(): Place {
+    this.expectOpen();
+    const { peer } = this;
+    if (peer !== null && peer !== 'connecting') return { ...peer };
+    throw coded('ERR_SOCKET_DGRAM_NOT_CONNECTED', 'Not connected');
+  }
+
+  /** (message, [offset, length,] [port, [address,]] [callback]) */
+  send(message: unknown, ...given: unknown[]): void {
+    const callback = typeof given.at(-1) === 'function' ? (given.pop() as Call) : null;
+    const peer = this.peer === 'connecting' ? null : this.peer;
+    const isPart = peer === null ? typeof given[1] === 'number' : given[1] !== undefined;
+    const data = isPart ? slice(joined(message), given.splice(0, 2)) : joined(message);
+    if (peer !== null && (given[0] || given[1])) {
+      throw coded('ERR_SOCKET_DGRAM_IS_CONNECTED', 'Already connected');
+    }
+    const [port, host] = peer === null ? given : [peer.port, peer.address];
+    expectRemotePort(port);
+    if (host) expectType('address', 'string', host);
+    this.expectOpen();
+    if (this.bound === null) this.bind();
+    this.resolve(host as string | undefined, (found) => {
+      const error = typeof found === 'string' ? this.transmit(data, found, Number(port)) : found;
+      if (callback !== null) process.nextTick(callback, ...(error ? [error] : [null, data.length]));
+      // Without a callback, Node reports only a lookup that fails.
+      else if (typeof found !== 'string') this.emit('error', found);
+    });
+  }
+  private transmit(bytes: Buffer, address: string, port: number): Error | null {
+    if (bytes.length > LARGEST) return networkError('EMSGSIZE', 'send', address, port);
+    if (this.settings.sendBlockList?.check(address, familyOf(address).toLowerCase()) === true) {
+      return coded('ERR_IP_BLOCKED', `IP(${address}) is blocked by net.BlockList`);
+    }
+    const it = running();
+    const [peer, to] = [ownerOf(address), loopbackFor(address)];
+    if (peer === null && isForMany(address)) {
+      throw refusal(`broadcast and multicast are not simulated: ${BY_NAME}`);
+    }
+    const datagram = { port, from: this.bound?.port ?? 0, data: bytes.toString('latin1') };
+    if (peer === it.id) {
+      it.timers.soon(() => receiveDatagram(peer, { ...datagram, ...(to && { to }) }), DELAY_MS);
+    } else if (peer !== null) it.world.sendDatagram(peer, datagram);
+    return null;
+  }
+  private resolve(host: string | undefined, then: (found: string | Error) => unknown): void {
+    const { lookup } = this.settings;
+    const family = this.type === 'udp4' ? 4 : 6;
+    const name = host || (family === 4 ? '127.0.0.1' : '::1');
+    if (lookup !== undefined) {
+      lookup(name, family as never, (error, one) =>
+        this.later(() => then(error ?? (one as string))),
+      );
+      return;
+    }
+    const found = addressesOf(name, family);
+    this.later(() => then(Array.isArray(found) ? (found[0] as string) : (found as Error)));
+  }
+  /** A connected socket hears only its peer. */
+  deliver(bytes: Buffer, source: string, port: number): void {
+    const { peer, settings } = this;
+    const address = this.type === 'udp6' && !source.includes(':') ? `::ffff:${source}` : source;
+    const family = familyOf(address);
+    const isOther = typeof peer === 'object' && peer !== null && peer.port !== port;
+    if (isOther || settings.receiveBlockList?.check(address, family.toLowerCase())) return;
+    this.emit('message', bytes, { address, family, port, size: bytes.length });
+  }
+
   close(callback?: Call): this {
-    if (callback !== undefined) this.once('close', callback);
-    if (this.port !== null) datagrams().sockets.delete(this.port);
-    this.port = null;
+    this.expectOpen();
+    if (typeof callback === 'function') this.once('close', callback);
+    this.isClosed = true;
+    if (this.bound !== null && sockets().get(this.bound.key) === this) {
+      sockets().delete(this.bound.key);
+    }
     running().holding.delete(this);
     process.nextTick(() => this.emit('close'));
     return this;
   }
-  address(): object {
-    return { address: ownAddress(), port: this.port, family: 'IPv4' };
+  [Symbol.for('nodejs.asyncDispose')](): Promise<unknown> {
+    return new Promise((resolve) => (this.isClosed ? resolve(undefined) : this.close(resolve)));
+  }
+  address(): Place {
+    this.expectOpen();
+    if (this.bound === null) throw networkError('EBADF', 'getsockname');
+    const { key: _, ...place } = this.bound;
+    return place;
   }
   ref(): this {
     this.holds = true;
@@ -92,39 +209,80 @@ class Socket extends EventEmitter {
     this.holds = false;
     return this;
   }
+  /** Linux doubles a size that it is given. No buffer ever fills. */
+  setRecvBufferSize(size: number): void {
+    this.bufferSizes.receive = 2 * Math.min(size, BUFFER_SIZE);
+  }
+  setSendBufferSize(size: number): void {
+    this.bufferSizes.send = 2 * Math.min(size, BUFFER_SIZE);
+  }
+  getRecvBufferSize(): number {
+    return this.bufferSizes.receive;
+  }
+  getSendBufferSize(): number {
+    return this.bufferSizes.send;
+  }
+  getSendQueueSize(): number {
+    return 0;
+  }
+  getSendQueueCount(): number {
+    return 0;
+  }
+  /** Every node is one hop away, and a send to many addresses is refused when it is made. */
+  setTTL(hops: number): number {
+    expectType('ttl', 'number', hops);
+    if (hops < 1 || hops > 255) throw networkError('EINVAL', 'setTTL');
+    return hops;
+  }
+  setMulticastTTL(hops: number): number {
+    expectType('ttl', 'number', hops);
+    return hops;
+  }
+  setMulticastLoopback(isOn: boolean): boolean {
+    return isOn;
+  }
   setBroadcast(): void {}
-  setTTL(): void {}
-  setMulticastTTL(): void {}
-  setMulticastLoopback(): void {}
-  addMembership(): never {
-    throw quietRefusal('multicast is not simulated: send to each node by its name');
+
+  private expectOpen(): void {
+    if (this.isClosed) throw coded('ERR_SOCKET_DGRAM_NOT_RUNNING', 'Not running');
+  }
+  private later(call: () => unknown): void {
+    process.nextTick(() => this.isClosed || call());
   }
 }
 
-function joined(message: Bytes): Buffer {
-  if (typeof message === 'string') return Buffer.from(message);
-  if (!Array.isArray(message)) return Buffer.from(message as Uint8Array);
-  return Buffer.concat(message.map((one: string | Uint8Array) => Buffer.from(one as Uint8Array)));
+const MULTICAST =
+  'addMembership dropMembership addSourceSpecificMembership dropSourceSpecificMembership ' +
+  'setMulticastInterface';
+Object.assign(Socket.prototype, refusing('dgram.Socket', MULTICAST, `multicast; ${BY_NAME}`));
+
+function expectRemotePort(port: unknown): void {
+  if (Number.isInteger(Number(port)) && Number(port) > 0 && Number(port) < 65_536) return;
+  const message = `Port should be > 0 and < 65536. Received ${String(port)}.`;
+  throw coded('ERR_SOCKET_BAD_PORT', message, RangeError);
 }
 
-interface Datagrams {
-  readonly sockets: Map<number, Socket>;
-}
-function datagrams(): Datagrams {
-  const { modules } = running().own;
-  const known = modules.get('dgram') as Datagrams | undefined;
-  if (known !== undefined) return known;
-  const made = { sockets: new Map<number, Socket>() };
-  modules.set('dgram', made);
-  return made;
+function joined(message: unknown): Buffer {
+  const parts = (Array.isArray(message) ? message : [message]).map((one: unknown) => {
+    if (typeof one === 'string') return Buffer.from(one);
+    if (ArrayBuffer.isView(one)) return Buffer.from(one.buffer, one.byteOffset, one.byteLength);
+    const kinds = 'of type string or an instance of Buffer, TypedArray, or DataView';
+    throw wrongType(Array.isArray(message) ? 'buffer list arguments' : 'buffer', kinds, message);
+  });
+  return Buffer.concat(parts);
 }
 
-/** What arrives where nobody listens is lost. */
-export function receiveDatagram(from: NodeId, { port, from: fromPort, data }: Datagram): void {
-  const bytes = Buffer.from(data, 'latin1');
-  const address = running().birth.hosts.address(from);
-  const about = { address, port: fromPort, family: 'IPv4', size: bytes.length };
-  datagrams().sockets.get(port)?.emit('message', bytes, about);
+function slice(bytes: Buffer, given: readonly unknown[]): Buffer {
+  const [offset = 0, length = 0] = given.map((one) => Number(one) >>> 0);
+  if (offset + length <= bytes.length) return bytes.subarray(offset, offset + length);
+  const message = `"${offset > bytes.length ? 'offset' : 'length'}" is outside of buffer bounds`;
+  throw coded('ERR_BUFFER_OUT_OF_BOUNDS', message, RangeError);
+}
+
+/** A datagram for a port on which no socket listens is lost. */
+export function receiveDatagram(from: NodeId, datagram: Datagram): void {
+  const bytes = Buffer.from(datagram.data, 'latin1');
+  findListener(sockets(), datagram)?.deliver(bytes, sourceOf(from, datagram.to), datagram.from);
 }
 
 export const dgramModule = {

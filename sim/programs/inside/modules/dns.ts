@@ -1,34 +1,74 @@
 /** node:dns for a world in which only the cluster's nodes have names. */
 import dns from 'node:dns';
+import { isIP } from 'node:net';
 import { promisify } from 'node:util';
-import { lookUp, notFound, ownerOf } from '../net/index.ts';
+import { expectPort, familyNumber } from '../net/arguments.ts';
+import { lookupError } from '../net/errors.ts';
+import { addressesOf, isLoopback, lookUp, ownerOf } from '../net/names.ts';
+import { perProcess } from '../overlay.ts';
+import { advise } from '../refusal.ts';
+import { expectType, wrongValue } from '../wrong-argument.ts';
+import { running } from '../../turn.ts';
 import { cost, promisedWork } from './thread-pool.ts';
 
 type Callback = (error: unknown, ...found: unknown[]) => void;
-type Options = { readonly all?: boolean; readonly ttl?: boolean } | null;
+interface Options {
+  readonly all?: boolean;
+  readonly ttl?: boolean;
+  readonly family?: number | string;
+  readonly order?: string;
+}
 type Question = (name: string, options?: never) => object;
 
-function found(name: string): string {
-  const address = lookUp(name);
-  if (address === null) throw notFound(name);
-  return address;
-}
-/** Nodes have one address each, and no other records. */
-function noRecord(hostname: string): never {
-  const code = lookUp(hostname) === null ? 'ENOTFOUND' : 'ENODATA';
-  throw Object.assign(new Error(`query ${code} ${hostname}`), { code, hostname });
+const ORDERS: readonly unknown[] = ['verbatim', 'ipv4first', 'ipv6first'];
+const SERVICES: Readonly<Record<number, string>> = { 22: 'ssh', 80: 'http', 443: 'https' };
+const settings = () => perProcess('dns', () => ({ order: 'verbatim', servers: ['10.0.0.254'] }));
+
+function queryError(code: string, name: string, record: string): Error {
+  return Object.assign(lookupError(code, name, `query${record}`), { errno: undefined });
 }
 
-const questions: Record<string, Question> = {
-  lookup(name, options?: Options) {
-    const one = { address: found(name), family: 4 };
-    return options?.all === true ? [one] : one;
+/** A query to the name server. Nodes have one IPv4 address each, and no other records. */
+function query(name: string, record: string): string {
+  const found = lookUp(name);
+  if (typeof found !== 'string' && record === 'A') return found[0] as string;
+  const code = found === 'EAI_AGAIN' ? 'ESERVFAIL' : typeof found === 'string' ? found : 'ENODATA';
+  throw queryError(code, name, record);
+}
+
+function nameOf(address: string, syscall: string): string {
+  if (isLoopback(address)) return 'localhost';
+  const fails = running().dns?.fails === true;
+  const name = fails ? null : ownerOf(address);
+  if (name === null) throw lookupError(fails ? 'EAI_AGAIN' : 'ENOTFOUND', address, syscall);
+  return name;
+}
+
+/** What the system's resolver answers; a `Resolver` does not have these. */
+const lookups: Record<string, Question> = {
+  lookup(name, given?: Options | number | null) {
+    const options: Options = typeof given === 'number' ? { family: given } : (given ?? {});
+    if (!name) return options.all === true ? [] : { address: null, family: 4 };
+    const found = addressesOf(name, familyNumber(options.family));
+    if (!Array.isArray(found)) throw found as Error;
+    const all = found.map((address: string) => ({ address, family: isIP(address) }));
+    if ((options.order ?? settings().order) === 'ipv6first') all.reverse();
+    return options.all === true ? all : (all[0] as object);
   },
-  resolve: (name, type: string = 'A') => (type === 'A' ? [found(name)] : noRecord(name)),
-  resolve4: (name, options?: Options) => [
-    options?.ttl === true ? { address: found(name), ttl: 60 } : found(name),
+  lookupService: (address, port?: number) => ({
+    hostname: nameOf(address, 'getnameinfo'),
+    service: SERVICES[Number(port)] ?? String(port),
+  }),
+};
+
+const questions: Record<string, Question> = {
+  resolve: (name, type: string = 'A') => [
+    query(name, type.slice(0, 1) + type.slice(1).toLowerCase()),
   ],
-  reverse: (address) => [ownerOf(address) ?? noRecord(address)],
+  resolve4: (name, options?: Options) => [
+    options?.ttl === true ? { address: query(name, 'A'), ttl: 60 } : query(name, 'A'),
+  ],
+  reverse: (address) => [nameOf(address, 'getHostByAddr')],
 };
 for (const record of [
   '6',
@@ -43,40 +83,101 @@ for (const record of [
   'Srv',
   'Txt',
 ]) {
-  questions[`resolve${record}`] = noRecord;
+  questions[`resolve${record}`] = (name) => [query(name, record === '6' ? 'Aaaa' : record)];
+}
+
+/** Wrong arguments throw at once, also in the promise forms. */
+function checkArguments(call: string, name: unknown, second: unknown): void {
+  if (call === 'lookupService') {
+    if (isIP(name as string) === 0) throw wrongValue('address', name, 'is invalid');
+    return expectPort('Port', second);
+  }
+  if (call !== 'lookup' || name)
+    expectType(call === 'lookup' ? 'hostname' : 'name', 'string', name);
+  if (call !== 'lookup') return;
+  const family: unknown = typeof second === 'object' ? Reflect.get(second ?? {}, 'family') : second;
+  if (![0, 4, 6].includes(familyNumber(family))) {
+    throw wrongValue('options.family', family, 'must be one of: 0, 4, 6');
+  }
 }
 
 const withPromise = (ask: Question) => (name: string, options?: never) =>
   promisedWork(`the DNS lookup of ${name}`, () => ask(name, options), cost.lookup);
 
-function withCallback(ask: Question): unknown {
-  const promised = withPromise(ask);
-  const call = (name: string, ...rest: unknown[]) => {
+type Answer = (name: string, options?: never) => Promise<object>;
+
+function withCallback(promised: Answer): unknown {
+  function call(this: unknown, name: string, ...rest: unknown[]): void {
     const callback = rest.pop() as Callback;
-    promised(name, rest[0] as never).then(
+    expectType('callback', 'function', callback);
+    promised.call(this, name, rest[0] as never).then(
       (all) =>
         process.nextTick(callback, null, ...(Array.isArray(all) ? [all] : Object.values(all))),
       (error: unknown) => process.nextTick(callback, error),
     );
-  };
+  }
   return Object.assign(call, { [promisify.custom]: promised });
 }
 
-function moduleOf(answering: (ask: Question) => unknown): object {
-  const calls = {
-    ...Object.fromEntries(Object.entries(questions).map(([name, ask]) => [name, answering(ask)])),
-    setDefaultResultOrder() {},
-    getDefaultResultOrder: () => 'verbatim',
-    getServers: () => [],
-    setServers() {},
+/** A resolver counts how often it was cancelled. */
+type Asker = { readonly cancels?: number } | undefined;
+
+function answerTo(call: string, ask: Question): Answer {
+  const promised = withPromise(ask);
+  return function (this: Asker, name, options) {
+    checkArguments(call, name, options);
+    const before = this?.cancels;
+    if (before === undefined) return promised(name, options);
+    return promised(name, options).finally(() => {
+      if (this?.cancels !== before) throw queryError('ECANCELLED', name, '');
+    });
   };
-  class Resolver {
-    cancel(): void {}
-  }
-  Object.assign(Resolver.prototype, calls);
-  const constants = Object.entries(dns).filter(([name]) => name === name.toUpperCase());
-  return { ...Object.fromEntries(constants), ...calls, Resolver };
 }
 
-export const dnsPromises = moduleOf(withPromise);
+function checkedServers(servers: readonly string[]): string[] {
+  // Node's own resolver checks and normalizes the list, and sends nothing until it is asked.
+  const real = new dns.Resolver();
+  real.setServers(servers);
+  advise("dns.setServers is not simulated: the cluster's own DNS answers all queries");
+  return [...real.getServers()];
+}
+
+function moduleOf(form: (answer: Answer) => unknown): object {
+  const callsOf = (all: Record<string, Question>) =>
+    Object.fromEntries(Object.entries(all).map(([call, ask]) => [call, form(answerTo(call, ask))]));
+  class Resolver {
+    cancels = 0;
+    private servers = settings().servers;
+    cancel(): void {
+      this.cancels++;
+    }
+    getServers(): string[] {
+      return [...this.servers];
+    }
+    setServers(servers: readonly string[]): void {
+      this.servers = checkedServers(servers);
+    }
+    /** A machine has one address. */
+    setLocalAddress(address: string): void {
+      expectType('ipv4', 'string', address);
+    }
+  }
+  Object.assign(Resolver.prototype, callsOf(questions));
+  const constants = Object.entries(dns).filter(([name]) => name === name.toUpperCase());
+  return {
+    ...Object.fromEntries(constants),
+    ...callsOf({ ...lookups, ...questions }),
+    Resolver,
+    getDefaultResultOrder: () => settings().order,
+    setDefaultResultOrder(order: string) {
+      const reason = "must be one of: 'verbatim', 'ipv4first', 'ipv6first'";
+      if (!ORDERS.includes(order)) throw wrongValue('dnsOrder', order, reason);
+      settings().order = order;
+    },
+    getServers: () => [...settings().servers],
+    setServers: (servers: readonly string[]) => void (settings().servers = checkedServers(servers)),
+  };
+}
+
+export const dnsPromises = moduleOf((answer) => answer);
 export const dnsModule = { ...moduleOf(withCallback), promises: dnsPromises };

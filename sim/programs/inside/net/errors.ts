@@ -1,15 +1,28 @@
 /** Errors of the network, with the fields by which programs tell them apart. */
-
 import { advise } from '../refusal.ts';
 
 const numbers: Readonly<Record<string, number>> = {
   EADDRINUSE: -98,
+  EADDRNOTAVAIL: -99,
+  EACCES: -13,
+  EAI_AGAIN: -3001,
+  EBADF: -9,
   ECONNREFUSED: -111,
   ECONNRESET: -104,
   EHOSTUNREACH: -113,
+  EINVAL: -22,
+  EMSGSIZE: -90,
+  ENOENT: -2,
+  ENOTFOUND: -3008,
   EPIPE: -32,
   EPROTO: -71,
   ETIMEDOUT: -110,
+};
+
+/** Only errors of `listen` spell their code out. */
+const descriptions: Readonly<Record<string, string>> = {
+  EADDRINUSE: ': address already in use',
+  EADDRNOTAVAIL: ': address not available',
 };
 
 export interface NetworkError extends Error {
@@ -23,20 +36,20 @@ export function networkError(
   address?: string,
   port?: number | string,
 ): NetworkError {
-  const where = address === undefined ? '' : ` ${address}${port === undefined ? '' : `:${port}`}`;
-  const words = code === 'EADDRINUSE' ? `: address already in use` : '';
-  const error = new Error(`${syscall} ${code}${words}${where}`) as NetworkError;
-  return Object.assign(error, { errno: numbers[code] ?? -1, code, syscall, address, port });
+  const where = address === undefined ? '' : ` ${address}${port ? `:${port}` : ''}`;
+  const words = syscall === 'listen' ? (descriptions[code] ?? '') : '';
+  const error = new Error(`${syscall} ${code}${words}${where}`);
+  const place = { ...(address !== undefined && { address }), ...(port ? { port } : {}) };
+  return Object.assign(error, { errno: numbers[code] ?? -1, code, syscall }, place);
+}
+
+export function lookupError(code: string, hostname: string, syscall = 'getaddrinfo'): NetworkError {
+  const error = new Error(`${syscall} ${code} ${hostname}`);
+  return Object.assign(error, { errno: numbers[code], code, syscall, hostname });
 }
 
 export function notFound(hostname: string): NetworkError {
   const advice = 'add a program of that name, or a stand-in for it (run: http)';
   advise(`no host of this cluster is called ${hostname}: ${advice}`);
-  const error = new Error(`getaddrinfo ENOTFOUND ${hostname}`) as NetworkError;
-  return Object.assign(error, {
-    errno: -3008,
-    code: 'ENOTFOUND',
-    syscall: 'getaddrinfo',
-    hostname,
-  });
+  return lookupError('ENOTFOUND', hostname);
 }

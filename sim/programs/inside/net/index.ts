@@ -1,18 +1,20 @@
 /** node:net as programs see it. */
 import { EventEmitter } from 'node:events';
 import { BlockList, isIP, isIPv4, isIPv6, SocketAddress } from 'node:net';
+import { expectInteger, expectType } from '../wrong-argument.ts';
 import { normalize, type Options } from './arguments.ts';
+import { defaults } from './dialer.ts';
 import { NetServer, setUpServer, type Serving } from './server.ts';
 import { Socket } from './socket.ts';
 
 export { makeListener, receive, type Server } from './server.ts';
 export { Socket } from './socket.ts';
-export { lookUp, ownAddress, ownerOf } from './names.ts';
-export { networkError, notFound } from './errors.ts';
+export { ownAddress } from './names.ts';
 
 const connect = (...given: unknown[]): Socket => {
   const [options] = normalize(given);
-  return new Socket(options).connect(...given);
+  const { signal: _, ...own } = options;
+  return new Socket(own).connect(...given);
 };
 
 /** Some packages make a server without `new`, or of their own `this`. */
@@ -37,8 +39,14 @@ export const net = {
   isIPv4,
   isIPv6,
   SocketAddress,
-  getDefaultAutoSelectFamily: () => false,
-  setDefaultAutoSelectFamily() {},
-  getDefaultAutoSelectFamilyAttemptTimeout: () => 250,
-  setDefaultAutoSelectFamilyAttemptTimeout() {},
+  getDefaultAutoSelectFamily: () => defaults().autoSelectFamily,
+  setDefaultAutoSelectFamily(value: boolean) {
+    expectType('value', 'boolean', value);
+    defaults().autoSelectFamily = value;
+  },
+  getDefaultAutoSelectFamilyAttemptTimeout: () => defaults().attemptMs,
+  setDefaultAutoSelectFamilyAttemptTimeout(value: number) {
+    expectInteger('value', value, 1, 2 ** 31 - 1);
+    defaults().attemptMs = Math.max(10, value);
+  },
 };

@@ -1,11 +1,11 @@
-/** TCP keep-alive: by it alone a silent connection learns that the other machine is gone. */
+/**
+ * TCP keep-alive: by it alone a silent connection learns that the other machine is gone. A probe
+ * needs no answer: the engine ends the connection if the probe cannot get through, and a machine
+ * that does not know the connection resets it.
+ */
 import { running } from '../../turn.ts';
 import type { Timer } from '../timer-queue.ts';
-import { networkError } from './errors.ts';
 import type { SocketEnd } from './socket-end.ts';
-
-/** Node has the kernel ask ten times, once a second; here no probe is lost, so one is enough. */
-const PATIENCE_MS = 10_000;
 
 export class KeepAlive {
   private readonly socket: SocketEnd;
@@ -16,20 +16,15 @@ export class KeepAlive {
     this.socket = socket;
     this.delayMs = delayMs;
   }
-  /** The silence begins anew. Idle connections of a pool, for which nobody waits, ask nothing. */
+  /** The silence begins anew. Unreferenced sockets, such as a pool's idle ones, send no probes. */
   restart(): void {
     const { socket } = this;
     this.stop();
     if (!socket.holds || socket.pending || socket.destroyed) return;
-    this.after(this.delayMs, () => {
-      socket.link.probe();
-      this.after(PATIENCE_MS, () => socket.destroy(networkError('ETIMEDOUT', 'read')));
-    });
+    const probe = () => socket.link.probe() && this.restart();
+    this.timer = running().timers.set(probe, this.delayMs).unref();
   }
   stop(): void {
     this.timer?.close();
-  }
-  private after(ms: number, call: () => void): void {
-    this.timer = running().timers.set(call, ms).unref();
   }
 }

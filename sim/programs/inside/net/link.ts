@@ -5,19 +5,21 @@
 import type { NodeId, OpenStream } from '../../../engine/index.ts';
 import { running } from '../../turn.ts';
 import { PROBE, type Item, type Opening, type Part } from '../part.ts';
-import { setImmediate } from '../timers.ts';
+import { networkError } from './errors.ts';
+import { Inbox } from './inbox.ts';
 import type { KeepAlive } from './keep-alive.ts';
-import type { SocketEnd } from './socket-end.ts';
 import { transmit } from './loopback.ts';
+import type { SocketEnd } from './socket-end.ts';
 
-/** So many bytes may be on their way before write() asks the writer to wait. */
-const WINDOW = 65_536;
-/** So many bytes a socket reads at once. */
-const CHUNK = 65_536;
+/** Linux takes about this many bytes that the peer has not read (the limit of `tcp_wmem`). */
+const WINDOW = 4_194_304;
+
+type Done = (error?: Error | null) => void;
 
 export class Link {
   private readonly socket: SocketEnd;
-  /** Empty: not connected to anybody. */
+  readonly inbox: Inbox = new Inbox(this);
+  /** Empty: not connected. */
   key = '';
   peer: NodeId = '';
   private isOpener = false;
@@ -29,15 +31,15 @@ export class Link {
   private taken = 0;
   private read = 0;
   private told = 0;
-  /** What has arrived and was not read yet. */
-  private late: (string | null)[] = [];
-  private isPaused = false;
-  private isBetweenChunks = false;
-  private resumeWriter: (() => void) | null = null;
-  hasEnded = false;
+  /** The part of a write for which the buffers have no room yet. */
+  private blocked: { bytes: string; readonly done: Done } | null = null;
+  /** The peer's end has arrived, though the socket may not have read up to it. */
+  private hasEnded = false;
+  private hasReadEnd = false;
   private hasFinished = false;
   private isClosed = false;
-  isReset = false;
+  /** The code with which writes fail, once the connection is reset or has timed out. */
+  private failure: string | null = null;
   keepAlive: KeepAlive | null = null;
 
   constructor(socket: SocketEnd) {
@@ -46,19 +48,24 @@ export class Link {
   get isOpen(): boolean {
     return this.key !== '';
   }
+  /** Whether Node waits for it: only a read or a write that is under way keeps a process alive. */
+  get isActive(): boolean {
+    return !this.isClosed && (this.blocked !== null || (this.inbox.isReading && !this.hasReadEnd));
+  }
   private get name(): string {
     return `${this.key}${this.isOpener ? '>' : '<'}`;
   }
 
   /** Opens a connection, or takes part in one that another node has opened. */
-  open(peer: NodeId, key: string, opening: Opening | null): void {
+  open(peer: NodeId, key: string, opening: Opening, isOpener: boolean): void {
     this.peer = peer;
     this.key = key;
-    this.isOpener = opening !== null;
+    this.isOpener = isOpener;
     const it = running();
     it.checkLimit('connections', it.sockets.size + 1);
     it.sockets.set(this.name, this.socket);
-    this.say(opening ?? true);
+    if (isOpener) this.say(opening);
+    else if (opening.isAccepted !== true) this.say(true);
   }
   private say(item: Item): void {
     const last = this.fresh.length - 1;
@@ -70,140 +77,130 @@ export class Link {
   private speakLater(): void {
     if (this.isTalkative) return;
     this.isTalkative = true;
-    running().talkative.push(this.socket);
+    running().talkative.push(this);
   }
   /** The turn is over: all that was said leaves. */
   flush(): void {
     this.isTalkative = false;
-    if (this.isReset) return;
+    if (this.failure !== null) return;
     const items = this.fresh;
     this.fresh = [];
     this.told = this.read;
-    this.send({ key: this.key, up: this.isOpener, items, got: this.read });
+    transmit(this.peer, { key: this.key, up: this.isOpener, items, got: this.read });
   }
-  probe(): void {
-    this.send({ key: this.key, up: this.isOpener, items: [], got: PROBE });
-  }
-  private send(part: Part): void {
-    transmit(this.peer, part);
+  /** False: the connection is gone. */
+  probe(): boolean {
+    if (this.failure !== null || !this.isOpen) return false;
+    transmit(this.peer, { key: this.key, up: this.isOpener, items: [], got: PROBE });
+    return true;
   }
 
-  write(bytes: string, done: () => void): void {
+  write(bytes: string, done: Done): void {
+    if (this.failure !== null) return done(networkError(this.failure, 'write'));
+    this.inbox.isStreaming = false;
+    this.blocked = { bytes, done };
+    this.fillWindow();
+  }
+  private fillWindow(): void {
+    const { blocked } = this;
+    if (blocked === null) return;
+    const bytes = blocked.bytes.slice(0, WINDOW - (this.sent - this.taken));
+    blocked.bytes = blocked.bytes.slice(bytes.length);
     this.sent += bytes.length;
-    this.say(bytes);
-    if (this.sent - this.taken < WINDOW) done();
-    else this.resumeWriter = done;
+    if (bytes !== '') this.say(bytes);
+    if (blocked.bytes !== '') return;
+    this.blocked = null;
+    blocked.done();
   }
   /** No more will be written. */
   finish(): void {
-    if (!this.isOpen || this.hasFinished || this.isReset) return;
+    if (!this.isOpen || this.hasFinished || this.failure !== null) return;
     this.hasFinished = true;
     this.say(null);
   }
 
   receive(part: Part): void {
-    if (part.reset === true) {
-      this.isReset = true;
-      this.forget();
-      if (!this.isClosed) this.socket.wasReset();
-      return;
-    }
+    if (part.reset === true) return this.fail(part.hasTimedOut === true);
     this.taken = Math.max(this.taken, part.got);
-    for (const item of part.items) this.take(item);
-    if (part.got === PROBE) this.speakLater();
+    const { items, nextInMs } = part;
+    if (items.length === 0 && !this.isClosed) this.inbox.poke(nextInMs);
+    for (const item of items) this.take(item, item === items.at(-1) ? nextInMs : undefined);
     this.keepAlive?.restart();
-    if (this.resumeWriter !== null && this.sent - this.taken < WINDOW) {
-      const resume = this.resumeWriter;
-      this.resumeWriter = null;
-      resume();
-    }
+    this.fillWindow();
     if (this.isClosed && this.hasEnded) this.forget();
   }
-  private take(item: Item): void {
-    if (item === true) this.socket.wasAccepted();
-    else if (typeof item === 'object' && item !== null) return;
-    else if (this.isClosed) this.takeTooLate(item);
-    else {
-      this.late.push(item);
-      this.giveLate();
-    }
-  }
-  /** Data for a socket that is gone is answered as by a kernel. */
-  private takeTooLate(item: string | null): void {
+  private take(item: Item, nextInMs: number | undefined): void {
+    if (item === true) return this.isClosed ? undefined : this.socket.wasAccepted();
+    if (typeof item === 'object' && item !== null) return;
     if (item === null) this.hasEnded = true;
-    else if (!this.isReset) this.reset();
+    if (!this.isClosed) this.inbox.add(item, nextInMs);
+    // A kernel answers data for a socket that is gone with a reset.
+    else if (item !== null) this.reset();
   }
-  private give(item: string | null): void {
-    if (item === null) {
-      this.hasEnded = true;
-      this.socket.push(null);
-      this.socket.read(0);
-      return;
+  /** Bytes that have arrived are still read. After the peer's end, only a write gets the error. */
+  private fail(hasTimedOut: boolean): void {
+    const code = hasTimedOut ? 'ETIMEDOUT' : 'ECONNRESET';
+    this.failure = this.hasEnded && !hasTimedOut ? 'EPIPE' : code;
+    this.forget();
+    const { socket, blocked, inbox } = this;
+    if (this.isClosed) return;
+    if (socket.connecting) socket.wasRefused();
+    else if (blocked !== null && (this.hasEnded || !inbox.isReading)) {
+      this.blocked = null;
+      blocked.done(networkError(this.failure, 'write'));
+    } else if (!this.hasEnded) inbox.add(networkError(code, 'read'));
+  }
+  /** For the inbox. */
+  give(entry: string | null | Error): boolean {
+    const { socket } = this;
+    if (typeof entry === 'string') {
+      this.read += entry.length;
+      if (this.read - this.told >= WINDOW / 4) this.speakLater();
+      return socket.gave(Buffer.from(entry, 'latin1'));
     }
-    const part = item.slice(0, this.cut(Math.min(item.length, CHUNK)));
-    if (item.length > part.length) this.late.unshift(item.slice(part.length));
-    this.read += part.length;
-    if (!this.socket.gave(Buffer.from(part, 'latin1'))) this.isPaused = true;
-    if (this.read - this.told >= WINDOW / 2) this.speakLater();
-  }
-  /** The length of the next chunk. The rest follows in the same millisecond, after promises. */
-  private cut(length: number): number {
-    const { harsh, birth } = running();
-    const occasion = length < 2 || birth.isStandIn ? null : harsh.occasion('split_writes', 3);
-    if (occasion === null) return length;
-    const first = 1 + occasion.draw(length - 1);
-    occasion.report(`${length} bytes from ${this.peer} arrived in two chunks, cut after ${first}`);
-    this.isBetweenChunks = true;
-    setImmediate(() => {
-      this.isBetweenChunks = false;
-      if (!this.isClosed) this.giveLate();
-    });
-    return first;
-  }
-  private get hasUnread(): boolean {
-    // The second chunk of a split counts as still in flight.
-    return !this.isBetweenChunks && this.late.some((item) => item !== null);
-  }
-  /** The reader wants more. */
-  resume(): void {
-    if (!this.isPaused) return;
-    this.isPaused = false;
-    this.giveLate();
-  }
-  private giveLate(): void {
-    while (!this.isPaused && !this.isBetweenChunks && this.late.length > 0)
-      this.give(this.late.shift() as string | null);
+    this.hasReadEnd = true;
+    if (entry !== null) socket.destroy(entry);
+    else {
+      socket.push(null);
+      socket.read(0);
+    }
+    return true;
   }
 
+  /** What was written before still leaves. */
   reset(): void {
-    if (!this.isOpen || this.isReset) return;
-    this.isReset = true;
+    if (!this.isOpen || this.failure !== null) return;
+    if (this.fresh.length > 0) this.flush();
+    this.failure = 'EPIPE';
     this.forget();
-    this.send({ key: this.key, up: this.isOpener, reset: true, items: [], got: this.read });
+    const { key, isOpener: up, read: got } = this;
+    transmit(this.peer, { key, up, reset: true, items: [], got });
   }
   /**
    * The socket is destroyed. As by a kernel, what was written still arrives, and then the end;
    * there is a reset when something that had arrived was never read.
    */
   close(isConnecting: boolean): void {
+    const { blocked } = this;
     this.isClosed = true;
+    this.blocked = null;
     this.keepAlive?.stop();
-    if (!this.isOpen || this.isReset) return;
-    if (isConnecting || this.hasUnread) this.reset();
+    if (isConnecting || this.inbox.hasUnread) this.reset();
     else this.finish();
+    this.inbox.close();
     if (this.hasEnded) this.forget();
+    // Node reports no error for a write that it has cancelled.
+    if (blocked !== null) process.nextTick(() => process.nextTick(blocked.done));
   }
-  /** The process ends: what was written still leaves, then the end, as a kernel does it. */
+  /** The process ends: what the kernel has taken still leaves, then the end. */
   hangUp(): void {
-    if (this.isReset) return;
-    if (this.hasUnread) this.reset();
-    else {
-      this.finish();
-      if (this.fresh.length > 0) this.flush();
-    }
+    if (this.inbox.hasUnread) this.reset();
+    else this.finish();
+    if (this.fresh.length > 0) this.flush();
   }
   toStream(): OpenStream {
-    return { key: this.key, up: this.isOpener, peer: this.peer };
+    const { key, isOpener: up, peer } = this;
+    return { key, up, peer, isOpening: this.socket.connecting };
   }
   private forget(): void {
     running().sockets.delete(this.name);

@@ -4,7 +4,7 @@ import { running } from '../../turn.ts';
 import type { Part } from '../part.ts';
 
 /** In milliseconds: time passes, so that two sockets that answer each other never stop it. */
-const DELAY_MS = 0.05;
+export const DELAY_MS = 0.05;
 
 type Receive = (from: NodeId, part: Part) => void;
 let receive: Receive | null = null;

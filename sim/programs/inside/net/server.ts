@@ -2,72 +2,83 @@
 import { EventEmitter } from 'node:events';
 import type { NodeId } from '../../../engine/index.ts';
 import { running } from '../../turn.ts';
-import { PROBE, type Opening, type Part } from '../part.ts';
+import { needsReset, type Opening, type Part } from '../part.ts';
 import type { Listening } from '../running.ts';
+import { refuseOptions } from '../refusal.ts';
+import { coded, wrongType, wrongValue } from '../wrong-argument.ts';
 import { expectPort, isGiven, normalize, type Options } from './arguments.ts';
-import { networkError } from './errors.ts';
-import { LOOPBACK } from './names.ts';
+import { bind, unbind, type Binding } from './binding.ts';
 import { receiveHere, transmit } from './loopback.ts';
+import { familyOf, ownAddress, sourceOf } from './names.ts';
+import { ANY, findListener } from './ports.ts';
 import { Socket } from './socket.ts';
 
+/** The options that a server passes on to its sockets. Node's http server has them as fields. */
+type Accepting = Pick<
+  Options,
+  'allowHalfOpen' | 'pauseOnConnect' | 'keepAlive' | 'highWaterMark' | 'blockList'
+> & {
+  /** In seconds, as Node stores it. */
+  readonly keepAliveInitialDelay?: number;
+};
+
 /** A server with what `makeListener` has put upon it. */
-export interface Server extends EventEmitter, Listening {
-  allowHalfOpen?: boolean;
+export interface Server extends EventEmitter, Listening, Accepting {
   maxConnections?: number;
   closeIdleConnections?: () => void;
   /** Set by servers that expect TLS. */
   expectsTls?: boolean;
+  address(): Binding['address'] | null;
   welcome(socket: Socket): void;
 }
 
 /** Gives a server our way to listen; also a real http server, which then needs no real socket. */
 export function makeListener(server: Server): void {
   const open = new Set<Socket>();
-  let port: number | string | null = null;
+  let binding: Binding | null = null;
   let isClosing = false;
   const finish = () => {
-    if (port !== null || open.size > 0 || !isClosing) return;
+    if (binding !== null || open.size > 0 || !isClosing) return;
     isClosing = false;
     process.nextTick(() => server.emit('close'));
   };
   const methods = {
     listen(...given: unknown[]) {
-      const it = running();
       const [options, callback] = normalize(given);
-      if (callback !== null) server.once('listening', callback);
-      if (isGiven(options.port)) {
-        expectPort('options.port', options.port);
+      if (binding !== null) {
+        const message = 'Listen method has been called more than once without closing.';
+        throw coded('ERR_SERVER_ALREADY_LISTEN', message);
       }
-      const wanted = options.path ?? (Number(options.port ?? 0) || it.ports++);
-      if (port !== null || it.servers.has(wanted)) {
-        const error =
-          port === null
-            ? networkError('EADDRINUSE', 'listen', options.host ?? '::', wanted)
-            : Object.assign(new Error('Listen method has been called more than once'), {
-                code: 'ERR_SERVER_ALREADY_LISTEN',
-              });
-        process.nextTick(() => server.emit('error', error));
+      refuseOptions('server.listen', options, 'fd handle _handle', 'listen on a port or a path');
+      const { port, path, signal } = options;
+      if (isGiven(port)) expectPort('options.port', port);
+      else if (typeof given[0] === 'object' && given[0] && !('port' in options) && !path) {
+        throw wrongValue('options', options, 'must have the property "port" or "path"');
+      }
+      if (signal !== undefined && typeof signal?.aborted !== 'boolean') {
+        throw wrongType('options.signal', 'an instance of AbortSignal', signal);
+      }
+      if (callback !== null) server.once('listening', callback);
+      const bound = bind(server, options);
+      if (!('key' in bound)) {
+        process.nextTick(() => server.emit('error', bound));
         return server;
       }
-      port = wanted;
-      it.servers.set(port, server);
-      process.nextTick(() => {
-        if (port !== null) server.emit('listening');
-      });
+      binding = bound;
+      const abort = () => void (binding === bound && methods.close());
+      if (signal?.aborted === true) process.nextTick(abort);
+      else signal?.addEventListener('abort', abort, { once: true });
+      process.nextTick(() => binding === bound && server.emit('listening'));
       return server;
     },
-    address: () => (typeof port === 'number' ? { address: '::', family: 'IPv6', port } : port),
+    address: () => (binding === null ? null : binding.address),
     close(callback?: (error?: Error) => void) {
-      if (port === null) {
-        const error = Object.assign(new Error('Server is not running.'), {
-          code: 'ERR_SERVER_NOT_RUNNING',
-        });
-        if (callback !== undefined) process.nextTick(callback, error);
-        return server;
+      const error = binding === null && coded('ERR_SERVER_NOT_RUNNING', 'Server is not running.');
+      if (typeof callback === 'function') {
+        server.once('close', () => (error === false ? callback() : callback(error)));
       }
-      if (callback !== undefined) server.once('close', () => callback());
-      running().servers.delete(port);
-      port = null;
+      if (binding !== null) unbind(binding);
+      binding = null;
       isClosing = true;
       server.closeIdleConnections?.();
       finish();
@@ -86,10 +97,16 @@ export function makeListener(server: Server): void {
       return server;
     },
     welcome(socket: Socket) {
-      if (server.maxConnections !== undefined && open.size >= server.maxConnections) {
-        const { localAddress, localPort, remoteAddress, remotePort } = socket;
+      const { localAddress, localPort, localFamily, remotePort, remoteFamily } = socket;
+      const { remoteAddress: address } = socket;
+      if (address && server.blockList?.check(address, familyOf(address).toLowerCase())) {
         socket.destroy();
-        server.emit('drop', { localAddress, localPort, remoteAddress, remotePort });
+        return;
+      }
+      if (isGiven(server.maxConnections) && open.size >= server.maxConnections) {
+        socket.destroy();
+        const local = { localAddress, localPort, localFamily };
+        server.emit('drop', { ...local, remoteAddress: address, remotePort, remoteFamily });
         return;
       }
       open.add(socket);
@@ -106,16 +123,13 @@ export function makeListener(server: Server): void {
       ),
   };
   Object.assign(server, methods);
-  const listening = { get: () => port !== null, set() {}, configurable: true };
+  const listening = { get: () => binding !== null, set() {}, configurable: true };
   Object.defineProperty(server, 'listening', listening);
 }
 
 type Listener = (socket: Socket) => void;
 
-export type Serving = [
-  options?: (Options & { pauseOnConnect?: boolean }) | Listener | undefined,
-  listener?: Listener | undefined,
-];
+export type Serving = [options?: Options | Listener | undefined, listener?: Listener | undefined];
 
 export class NetServer extends EventEmitter {
   constructor(...given: Serving) {
@@ -125,10 +139,15 @@ export class NetServer extends EventEmitter {
 }
 
 export function setUpServer(server: NetServer, ...[options, listener]: Serving): void {
-  const [asked, call] = typeof options === 'function' ? [{}, options] : [options, listener];
-  const { allowHalfOpen = false, pauseOnConnect = false } = asked ?? {};
-  if (call !== undefined) server.on('connection', call);
-  makeListener(Object.assign(server as Server, { allowHalfOpen, pauseOnConnect }));
+  const [asked, call] = typeof options === 'function' ? [undefined, options] : [options, listener];
+  if (isGiven(asked) && typeof asked !== 'object')
+    throw wrongType('options', 'of type object', asked);
+  const { allowHalfOpen = false, pauseOnConnect = false, keepAlive = false } = asked ?? {};
+  const { highWaterMark, blockList, keepAliveInitialDelay: delayMs = 0 } = asked ?? {};
+  if (typeof call === 'function') server.on('connection', call);
+  const accepting = { allowHalfOpen, pauseOnConnect, keepAlive, highWaterMark, blockList };
+  Object.assign(server, accepting, { keepAliveInitialDelay: Math.floor(delayMs / 1000) });
+  makeListener(server as Server);
 }
 
 /** A part of a connection has arrived: at its socket, or at a server when it opens one. */
@@ -143,10 +162,10 @@ export function receive(from: NodeId, part: Part): void {
   const [first] = part.items;
   const opening = typeof first === 'object' && first !== null ? first : null;
   const server =
-    opening === null ? undefined : (it.servers.get(opening.port) as Server | undefined);
+    opening === null ? undefined : (findListener(it.servers, opening) as Server | undefined);
   if (opening !== null && server !== undefined && mayTalk(server, opening)) {
     welcome(server, from, part, opening);
-  } else if (part.got === PROBE || part.items.some((item) => item !== null)) {
+  } else if (needsReset(part)) {
     // Nobody listens, or a former life of this node did.
     transmit(from, { key: part.key, up: !part.up, reset: true, items: [], got: 0 });
   }
@@ -160,11 +179,23 @@ function mayTalk(server: Server, { tls }: Opening): boolean {
 }
 
 function welcome(server: Server, from: NodeId, part: Part, opening: Opening): void {
-  const it = running();
-  const socket = new Socket({ allowHalfOpen: server.allowHalfOpen ?? false });
-  const address = from === it.id ? LOOPBACK : (it.birth.hosts.address(from) ?? LOOPBACK);
-  socket.accept(from, part.key, opening.port, opening.from, address);
+  const { allowHalfOpen = false, highWaterMark, keepAliveInitialDelay: seconds = 0 } = server;
+  const socket = new Socket({
+    allowHalfOpen,
+    ...(highWaterMark !== undefined && { highWaterMark }),
+  });
+  socket.accept(from, part.key, opening, endsOf(server, from, opening));
+  if (server.keepAlive) socket.setKeepAlive(true, seconds * 1000);
+  if (server.pauseOnConnect) socket.pause().link.inbox.pause();
   server.welcome(socket);
-  if (!(server as { pauseOnConnect?: boolean }).pauseOnConnect) socket.read(0);
+  if (!server.pauseOnConnect) socket.read(0);
   socket.link.receive(part);
+}
+
+function endsOf(server: Server, from: NodeId, { port, to, from: remotePort }: Opening) {
+  if (typeof port === 'string') return null;
+  const isDual = (server.address() as { address: string }).address === ANY;
+  const shown = (address: string) => (isDual && address !== '::1' ? `::ffff:${address}` : address);
+  const remoteAddress = shown(sourceOf(from, to));
+  return { remoteAddress, remotePort, localAddress: shown(to ?? ownAddress()), localPort: port };
 }

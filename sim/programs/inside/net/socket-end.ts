@@ -4,8 +4,9 @@ import type { OpenSocket } from '../running.ts';
 
 export interface SocketEnd extends OpenSocket, Pick<Duplex, 'push' | 'read' | 'destroy'> {
   readonly pending: boolean;
+  readonly connecting: boolean;
   wasAccepted(): void;
-  wasReset(): void;
+  wasRefused(): void;
   /** False when it wants no more for now. */
   gave(bytes: Buffer): boolean;
 }

@@ -1,17 +1,16 @@
 /** net.Socket over streams of the engine. */
-import { isIP } from 'node:net';
-import { Duplex } from 'node:stream';
+import { addAbortSignal, Duplex } from 'node:stream';
 import { running, turn } from '../../turn.ts';
-import { setImmediate } from '../timers.ts';
+import type { Opening } from '../part.ts';
+import { refuseOptions } from '../refusal.ts';
 import type { Timer } from '../timer-queue.ts';
-import { expectPlace, isGiven, normalize, type Options } from './arguments.ts';
-import { networkError, notFound } from './errors.ts';
+import { setImmediate } from '../timers.ts';
+import { coded, expectType, outOfRange, wrongValue } from '../wrong-argument.ts';
+import { expectPlace, normalize, type Options } from './arguments.ts';
+import { Dialer, type Ends } from './dialer.ts';
 import { KeepAlive } from './keep-alive.ts';
 import { Link } from './link.ts';
-import { lookUp, LOOPBACK, ownAddress, ownerOf } from './names.ts';
-
-/** So long a kernel asks an address that does not answer. */
-const GIVE_UP_MS = 127_000;
+import { familyOf } from './names.ts';
 
 type Done = (error?: Error | null) => void;
 
@@ -34,23 +33,29 @@ export class Socket extends Duplex {
   server?: unknown;
   declare link: Link;
   private idle: Timer | null = null;
-  private patience: Timer | null = null;
+  private dialer: Dialer | null = null;
+  private readonly onread: Options['onread'];
   /** The name by which a server is to prove itself. */
   protected tlsName: string | undefined;
 
   constructor(options: Options = {}) {
-    super({
-      allowHalfOpen: options.allowHalfOpen ?? false,
-      emitClose: false,
-      autoDestroy: true,
-      ...(options.signal === undefined ? {} : { signal: options.signal }),
-      ...(options.highWaterMark === undefined ? {} : { highWaterMark: options.highWaterMark }),
-    });
+    refuseOptions('net.Socket', options, 'fd handle', 'connect to a port or a path');
+    for (const name of ['objectMode', 'readableObjectMode', 'writableObjectMode']) {
+      if (Reflect.get(Object(options) as object, name)) {
+        throw wrongValue(`options.${name}`, true, 'is not supported');
+      }
+    }
+    const { allowHalfOpen = false, signal, highWaterMark } = options ?? {};
+    const { readableHighWaterMark, writableHighWaterMark, onread } = options ?? {};
+    const marks = { highWaterMark, readableHighWaterMark, writableHighWaterMark };
+    super({ allowHalfOpen, emitClose: false, autoDestroy: true, signal, ...marks });
     Object.defineProperty(this, 'link', { value: new Link(this), writable: true });
+    this.onread = onread;
+    if (options?.keepAlive) this.setKeepAlive(true, options.keepAliveInitialDelay);
   }
   get readyState(): string {
     if (this.connecting) return 'opening';
-    if (this.pending || this.destroyed) return 'closed';
+    if (this.destroyed) return 'closed';
     if (this.readable) return this.writable ? 'open' : 'readOnly';
     return this.writable ? 'writeOnly' : 'closed';
   }
@@ -69,65 +74,32 @@ export class Socket extends Duplex {
       this.pending = true;
     }
     this.connecting = true;
+    if (options.signal) addAbortSignal(options.signal, this);
     turn.onSocketUse?.(this.link);
     if (options.keepAlive === true) this.setKeepAlive(true, options.keepAliveInitialDelay);
     if (options.timeout !== undefined) this.setTimeout(options.timeout);
-    process.nextTick(() => {
-      if (!this.destroyed) this.reach(options);
-    });
+    const dialer = (this.dialer = new Dialer(this, options));
+    process.nextTick(() => dialer.start());
     return this;
   }
-  private reach({ host: named, port, path, lookup }: Options): void {
-    const host = named || 'localhost';
-    if (isGiven(path)) {
-      this.openTo(running().id, path, LOOPBACK);
-      return;
-    }
-    if (!isGiven(lookup) || lookUp(host) !== null) {
-      this.found(host, lookUp(host), Number(port));
-      return;
-    }
-    // A program may have its own way to find names; ours has not found it.
-    lookup(host, { family: 0, hints: 0 }, (error, address) => {
-      const first = Array.isArray(address) ? address[0]?.address : address;
-      if (error !== null) this.destroy(error);
-      else this.found(host, first ?? null, Number(port));
-    });
-  }
-  private found(host: string, address: string | null, port: number): void {
-    if (address === null) {
-      const error = notFound(host);
-      this.emit('lookup', error, undefined, undefined, host);
-      this.destroy(error);
-      return;
-    }
-    if (isIP(host) === 0) this.emit('lookup', null, address, 4, host);
-    const peer = ownerOf(address);
-    if (peer !== null) this.openTo(peer, port, address);
-    // An address outside of the cluster is silence.
-    else this.waitFor(address, port);
-  }
-  private waitFor(address: string, port: number | string): void {
-    const give = () => this.destroy(networkError('ETIMEDOUT', 'connect', address, port));
-    this.patience = running().timers.set(give, GIVE_UP_MS);
-    if (!this.holds) this.patience.unref();
-  }
-  private openTo(peer: string, port: number | string, address: string): void {
+  /** For the dialer. */
+  open(peer: string, opening: Opening, ends: Ends | null): void {
     const it = running();
-    this.remoteAddress = address;
-    if (typeof port === 'number') this.remotePort = port;
-    this.remoteFamily = 'IPv4';
-    this.localAddress = ownAddress();
-    this.localPort = it.ports++;
+    if (this.link.isOpen) {
+      const { keepAlive } = this.link;
+      this.link.close(true);
+      this.link = Object.assign(new Link(this), { keepAlive });
+    }
+    this.setEnds(ends);
     // A former life of this node had other starting times: its names do not come back.
     const key = `${it.id}.${it.startedSteady.toString(36)}.${++it.connections}`;
     const { tlsName: tls } = this;
-    this.waitFor(address, port);
-    this.link.open(peer, key, {
-      port,
-      from: this.localPort,
-      ...(tls === undefined ? {} : { tls }),
-    });
+    this.link.open(peer, key, { ...opening, ...(tls === undefined ? {} : { tls }) }, true);
+  }
+  private setEnds(ends: Ends | null): void {
+    if (ends === null) return;
+    Object.assign(this, ends);
+    this.remoteFamily = this.localFamily = familyOf(ends.remoteAddress);
   }
 
   /** The other side has taken the connection. */
@@ -135,35 +107,46 @@ export class Socket extends Duplex {
     if (!this.connecting) return;
     this.connecting = false;
     this.pending = false;
-    this.forgetPatience();
+    this.dialer?.stop();
     this.emit('connect');
     this.emit('ready');
     this.touch();
   }
   /** Takes part in a connection that another node has opened. */
-  accept(peer: string, key: string, port: number | string, from: number, address: string): void {
-    this.remoteAddress = address;
-    this.remotePort = from;
-    this.remoteFamily = 'IPv4';
-    this.localAddress = ownAddress();
-    if (typeof port === 'number') this.localPort = port;
+  accept(peer: string, key: string, opening: Opening, ends: Ends | null): void {
+    this.setEnds(ends);
     this.pending = false;
-    this.link.open(peer, key, null);
+    this.link.open(peer, key, opening, false);
   }
-  wasReset(): void {
-    const { connecting, remoteAddress: address, remotePort: port } = this;
-    const error = connecting
-      ? networkError('ECONNREFUSED', 'connect', address, port)
-      : networkError('ECONNRESET', 'read');
-    this.destroy(error);
+  wasRefused(): void {
+    this.dialer?.failed('ECONNREFUSED');
   }
   gave(bytes: Buffer): boolean {
     this.bytesRead += bytes.length;
     this.touch();
-    return this.push(bytes);
+    const { onread } = this;
+    if (onread === undefined) return this.push(bytes);
+    let wantsMore = true;
+    for (let from = 0; from < bytes.length && !this.destroyed;) {
+      const buffer = typeof onread.buffer === 'function' ? onread.buffer() : onread.buffer;
+      const length = bytes.copy(buffer, 0, from);
+      if (length === 0) break;
+      from += length;
+      if (onread.callback.call(this, length, buffer) === false) wantsMore = false;
+    }
+    return wantsMore;
+  }
+  /** With `onread` the stream's own buffer is not used, so these reach the connection directly. */
+  override pause(): this {
+    if (this.onread !== undefined) this.link.inbox.pause();
+    return super.pause();
+  }
+  override resume(): this {
+    if (this.onread !== undefined) process.nextTick(() => this.link.inbox.resume());
+    return super.resume();
   }
 
-  /** Who may not be half open has nothing to say to a side that has ended. */
+  /** Without `allowHalfOpen`, a write after the peer's end is an error. */
   override write(chunk: unknown, ...given: unknown[]): boolean {
     if (this.allowHalfOpen || !this.readableEnded || !this.writableEnded) {
       return super.write(chunk, ...(given as []));
@@ -178,11 +161,15 @@ export class Socket extends Duplex {
   override _write(chunk: Buffer | string, encoding: BufferEncoding, done: Done): void {
     turn.onSocketUse?.(this.link);
     if (this.connecting) {
-      this.once('connect', () => this._write(chunk, encoding, done));
+      const message = 'Socket closed before the connection was established';
+      const fail = () => done(coded('ERR_SOCKET_CLOSED_BEFORE_CONNECTION', message));
+      this.once('close', fail).once('connect', () => {
+        this.off('close', fail)._write(chunk, encoding, done);
+      });
       return;
     }
-    if (!this.link.isOpen) {
-      done(networkError('EPIPE', 'write'));
+    if (!this.link.isOpen || this.destroyed) {
+      done(coded('ERR_SOCKET_CLOSED', 'Socket is closed'));
       return;
     }
     const bytes = typeof chunk === 'string' ? Buffer.from(chunk, encoding) : Buffer.from(chunk);
@@ -208,23 +195,20 @@ export class Socket extends Duplex {
     done();
   }
   override _read(): void {
-    this.link.resume();
+    this.link.inbox.resume();
   }
   override _destroy(error: Error | null, done: Done): void {
     if (this.idle !== null) running().timers.remove(this.idle);
-    this.forgetPatience();
+    this.dialer?.stop();
     const wasUsed = this.connecting || !this.pending;
     this.link.close(this.connecting);
     this.connecting = false;
+    this.pending = true;
     done(error);
     const close = () => this.emit('close', error !== null);
     // The machine closes what has been used a moment later.
     if (wasUsed) setImmediate(close);
     else process.nextTick(close);
-  }
-  private forgetPatience(): void {
-    if (this.patience !== null) running().timers.remove(this.patience);
-    this.patience = null;
   }
 
   /** Something happened: the time-out begins anew. */
@@ -232,9 +216,13 @@ export class Socket extends Duplex {
     if (this.timeout === 0 || this.destroyed) return;
     const { timers } = running();
     if (this.idle !== null) timers.remove(this.idle);
-    this.idle = timers.set(() => this.emit('timeout'), this.timeout).unref();
+    this.idle = timers.set(() => this.emit('timeout'), Math.min(this.timeout, 2 ** 31 - 1)).unref();
   }
   setTimeout(ms: number, callback?: () => void): this {
+    if (this.destroyed) return this;
+    expectType('msecs', 'number', ms);
+    if (!(ms >= 0 && ms < Infinity)) throw outOfRange('msecs', 'a non-negative finite number', ms);
+    if (callback !== undefined) expectType('callback', 'function', callback);
     this.timeout = ms;
     if (callback !== undefined) {
       if (ms === 0) this.removeListener('timeout', callback);
@@ -248,6 +236,8 @@ export class Socket extends Duplex {
     return this;
   }
   resetAndDestroy(): this {
+    if (this.connecting) return this.once('connect', () => this.resetAndDestroy());
+    if (this.pending) return this.destroy(coded('ERR_SOCKET_CLOSED', 'Socket is closed'));
     this.link.reset();
     return this.destroy();
   }
@@ -257,9 +247,10 @@ export class Socket extends Duplex {
     else this.once('finish', this.destroy.bind(this, undefined));
   }
   address(): object {
-    return { address: this.localAddress, port: this.localPort, family: 'IPv4' };
+    const { localAddress: address, localFamily: family, localPort: port } = this;
+    return address === undefined ? {} : { address, family, port };
   }
-  // Its effect lies below what is simulated.
+  // Writes are joined with and without it: a reader that is slow has the same effect.
   setNoDelay(): this {
     return this;
   }
@@ -273,13 +264,13 @@ export class Socket extends Duplex {
   }
   ref(): this {
     this.holds = true;
-    this.patience?.ref();
+    this.dialer?.timer?.ref();
     this.link.keepAlive?.restart();
     return this;
   }
   unref(): this {
     this.holds = false;
-    this.patience?.unref();
+    this.dialer?.timer?.unref();
     this.link.keepAlive?.stop();
     return this;
   }

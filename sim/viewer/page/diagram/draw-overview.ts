@@ -95,6 +95,8 @@ const GLYPHS: Readonly<Record<string, string>> = {
   disk: '▬',
   request: '◆',
   break: '≠',
+  blackhole: '≠',
+  'new-address': '▴',
   heal: '+',
 };
 

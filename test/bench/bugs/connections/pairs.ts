@@ -68,4 +68,38 @@ export const connections = [
     },
     duration: '15s',
   }),
+  pair({
+    name: 'split-character',
+    cause: 'A chunk of the body ends inside a character, and each chunk is decoded by itself.',
+    programs: { server: {}, client: {} },
+    faults: {},
+    always: {
+      'the name is stored as sent': ({ server }) =>
+        server.every(({ name = 'Zoë' }) => name === 'Zoë'),
+    },
+  }),
+  pair({
+    name: 'forgotten-connection',
+    cause: 'A firewall drops the connection, and keep-alive does not probe while data is unsent.',
+    programs: { server: {}, client: {} },
+    faults: { blackhole: true },
+    eventually: { 'the client is served': ({ client }) => client.some(({ served }) => served) },
+    duration: '40s',
+  }),
+  pair({
+    name: 'cached-address',
+    cause: 'The server restarts at a new address, and the client never looks it up again.',
+    programs: { server: {}, client: {} },
+    faults: { 'new-address': ['server'], dns: ['client'] },
+    eventually: { 'the client is served': ({ client }) => client.some(({ served }) => served) },
+  }),
+  pair({
+    name: 'retry-only-refused',
+    cause: 'A port that accepts and closes, or a failed lookup, is not among the retried errors.',
+    programs: { feed: {}, client: {} },
+    faults: { kill: ['feed'], dns: ['client'] },
+    eventually: {
+      'the client is subscribed': ({ client }) => client.some(({ subscribed }) => subscribed),
+    },
+  }),
 ];

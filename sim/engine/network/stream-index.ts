@@ -1,0 +1,41 @@
+/** The pending parts of streams by connection, so that no event has to look at all others. */
+import { byAge, EventKind, type PendingEvent } from '../event.ts';
+import type { AnyMessage, StreamPart } from '../protocol.ts';
+
+const NONE: readonly PendingEvent[] = [];
+
+export class StreamIndex {
+  /** For each direction, by the key of the stream, the oldest first. */
+  private readonly up = new Map<string, PendingEvent[]>();
+  private readonly down = new Map<string, PendingEvent[]>();
+
+  parts({ key, up }: StreamPart): readonly PendingEvent[] {
+    return (up ? this.up : this.down).get(key) ?? NONE;
+  }
+
+  add(event: PendingEvent): void {
+    const stream = streamOf(event);
+    if (stream === null) return;
+    const byKey = stream.up ? this.up : this.down;
+    const parts = byKey.get(stream.key) ?? [];
+    const isInOrder = (parts.at(-1)?.id ?? -1) < event.id;
+    parts.push(event);
+    if (!isInOrder) parts.sort(byAge);
+    byKey.set(stream.key, parts);
+  }
+
+  remove(event: PendingEvent): void {
+    const stream = streamOf(event);
+    if (stream === null) return;
+    const byKey = stream.up ? this.up : this.down;
+    const parts = byKey.get(stream.key) ?? [];
+    const place = parts.findIndex(({ id }) => id === event.id);
+    if (place >= 0) parts.splice(place, 1);
+    if (parts.length === 0) byKey.delete(stream.key);
+  }
+}
+
+/** What an event carries of a stream; null: it is no part of any. */
+export function streamOf({ kind, payload }: Pick<PendingEvent, 'kind' | 'payload'>) {
+  return kind === EventKind.message ? ((payload as AnyMessage).stream ?? null) : null;
+}

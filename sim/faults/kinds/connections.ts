@@ -1,0 +1,91 @@
+/** The kinds of faults of connections, names and addresses. */
+import { z } from 'zod';
+import { nodeRef, nodeRefs } from '../../values/index.ts';
+import { performBlackhole, performBreak } from '../effects/connections.ts';
+import { endDns, performDns, performNewAddress } from '../effects/dns.ts';
+import { list, verb } from '../words.ts';
+import { anyNode, asVerb, during, form, lasting, nodesForm, ofNodes, type Rows } from './row.ts';
+
+export const connectionKinds = {
+  break: {
+    title: 'connections are reset while both ends live, and lose what is on its way',
+    ends: null,
+    family: 'messages',
+    form: nodesForm(
+      'break',
+      'Connections between these nodes are reset; of a single node, all that it has.',
+    ),
+    write: asVerb,
+    perform: performBreak,
+    text: ({ nodes }) => `${connectionsText(nodes)} break`,
+    endedBy: null,
+    need: 'a broken connection',
+    random: { part: 'connections', faults: () => [lasting({ kind: 'break', ...anyNode }, 0, 0)] },
+  },
+  blackhole: {
+    title: 'open connections are dropped without a reset, while new ones work',
+    ends: null,
+    family: 'messages',
+    form: nodesForm(
+      'blackhole',
+      'Open connections between these nodes go silent for good; of a single node, all that it has.',
+    ),
+    write: asVerb,
+    perform: performBlackhole,
+    text: ({ nodes }) => `${connectionsText(nodes)} are dropped silently`,
+    endedBy: null,
+    need: 'a broken connection',
+    aimed: {
+      blackhole: ({ node, atUs }) => [{ atUs, fault: { kind: 'blackhole', nodes: [node] } }],
+    },
+  },
+  dns: {
+    title: 'the DNS lookups of programs fail, or a name points to another host',
+    ends: 'DNS answers as before',
+    family: 'messages',
+    form: form(
+      z
+        .union([
+          nodeRefs.describe('The lookups of these nodes fail with EAI_AGAIN.'),
+          z.strictObject({
+            nodes: nodeRefs.describe('The hosts whose names point elsewhere.'),
+            to: nodeRef.describe('The host that they point to.'),
+          }),
+        ])
+        .describe('Lookups fail: app. Or a name points elsewhere: { nodes: db, to: standby }.'),
+      'nodes',
+      (value) => ('nodes' in value ? { kind: 'dns', ...value } : { kind: 'dns', nodes: value }),
+    ),
+    write: ({ nodes, to }) => ({ dns: to === undefined ? nodes : { nodes, to } }),
+    perform: performDns,
+    text: ({ nodes, to }) =>
+      to === undefined
+        ? `the DNS lookups of ${list(nodes)} fail`
+        : `${verb(nodes.length, 'the name', 'the names')} ${list(nodes)} now ` +
+          `${verb(nodes.length, 'points', 'point')} to ${to}`,
+    end: { perform: endDns, text: () => 'DNS answers as before' },
+    aimed: { dns: (aim) => during(aim, { kind: 'dns', nodes: [aim.node] }) },
+  },
+  'new-address': {
+    title: 'processes are killed and start at once at a new IP address; the old one is silent',
+    ends: null,
+    family: 'nodes',
+    form: nodesForm(
+      'new-address',
+      'These processes are killed and start at once at a new IP address, which DNS then gives.',
+    ),
+    write: asVerb,
+    perform: performNewAddress,
+    text: ofNodes('restarts at a new address', 'restart at new addresses'),
+    endedBy: null,
+    need: 'a crash',
+    aimed: {
+      'new-address': ({ node, atUs }) => [{ atUs, fault: { kind: 'new-address', nodes: [node] } }],
+    },
+  },
+} satisfies Partial<Rows>;
+
+function connectionsText(nodes: readonly string[]): string {
+  const where = nodes.length === 2 ? 'between' : nodes.length === 1 ? 'of' : 'among';
+  return `all connections ${where} ${list(nodes)}`;
+}

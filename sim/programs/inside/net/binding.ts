@@ -1,0 +1,46 @@
+/** Gives a server its address and port, or its path. */
+import { running } from '../../turn.ts';
+import type { Listening } from '../running.ts';
+import { isGiven, type Options } from './arguments.ts';
+import { networkError } from './errors.ts';
+import { addressesOf, bindable, familyOf } from './names.ts';
+import { ANY, ANY_4, ANY_6, isTaken, portKey } from './ports.ts';
+import { createSocketFile, hasSocketFile, removeSocketFile } from './socket-file.ts';
+
+export interface Binding {
+  /** Its key in the table of ports. */
+  readonly key: string;
+  /** What `server.address()` returns. */
+  readonly address: string | { address: string; family: string; port: number };
+}
+
+export function bind(server: Listening, { host, port, path, ipv6Only }: Options): Binding | Error {
+  const it = running();
+  if (isGiven(path) && !isGiven(port)) {
+    if (it.servers.has(path) || hasSocketFile(path)) {
+      return Object.assign(networkError('EADDRINUSE', 'listen', path), { port: -1 });
+    }
+    createSocketFile(path);
+    it.servers.set(path, server);
+    return { key: path, address: path };
+  }
+  // The real services have a socket for each family, and so see IPv4 addresses as they are.
+  const found = addressesOf(host || (it.birth.isStandIn === true ? ANY_4 : ANY));
+  if (!Array.isArray(found)) return found as Error;
+  const address = found[0] as string;
+  const own = address === ANY && ipv6Only === true ? ANY_6 : bindable(address);
+  const wanted = Number(port ?? 0);
+  if (own === null) return networkError('EADDRNOTAVAIL', 'listen', address, wanted);
+  if (isTaken(it.servers, own, wanted))
+    return networkError('EADDRINUSE', 'listen', address, wanted);
+  let number = wanted;
+  while (number === 0 || isTaken(it.servers, own, number)) number = it.ports++;
+  const key = portKey(own, number);
+  it.servers.set(key, server);
+  return { key, address: { address, family: familyOf(address), port: number } };
+}
+
+export function unbind({ key, address }: Binding): void {
+  running().servers.delete(key);
+  if (typeof address === 'string') removeSocketFile(address);
+}

@@ -1,0 +1,151 @@
+/** One call of connect(): looks the name up, and tries its addresses in turn. */
+import { isIP } from 'node:net';
+import { running } from '../../turn.ts';
+import { perProcess } from '../overlay.ts';
+import type { Opening } from '../part.ts';
+import type { Timer } from '../timer-queue.ts';
+import { coded } from '../wrong-argument.ts';
+import { familyNumber, isGiven, type Options } from './arguments.ts';
+import { networkError } from './errors.ts';
+import { addressesOf, bindable, isLoopback, loopbackFor, ownAddress } from './names.ts';
+import { ownerOf, sourceOf } from './names.ts';
+import { isTaken, OWN } from './ports.ts';
+import { hasSocketFile } from './socket-file.ts';
+
+/** tcp(7), `tcp_syn_retries`: a kernel tries this long to reach an address that is silent. */
+const GIVE_UP_MS = 127_000;
+
+/** What `net.setDefaultAutoSelectFamily` and its relatives set. */
+export const defaults = (): { autoSelectFamily: boolean; attemptMs: number } =>
+  perProcess('net', () => ({ autoSelectFamily: true, attemptMs: 250 }));
+
+export interface Ends {
+  readonly remoteAddress: string;
+  readonly remotePort: number;
+  readonly localAddress: string;
+  readonly localPort: number;
+}
+
+interface Caller {
+  readonly holds: boolean;
+  readonly autoSelectFamilyAttemptedAddresses: string[];
+  emit(event: string, ...given: unknown[]): unknown;
+  destroy(error: Error): unknown;
+  /** Gives up an earlier attempt, and sends the handshake; `ends` is null for a Unix socket. */
+  open(peer: string, opening: Opening, ends: Ends | null): void;
+}
+
+export class Dialer {
+  private readonly socket: Caller;
+  private readonly options: Options;
+  private untried: string[] = [];
+  private address = '';
+  /** The error of the first address, which is the one that the program hears of. */
+  private error: Error | null = null;
+  private isOver = false;
+  timer: Timer | null = null;
+
+  constructor(socket: Caller, options: Options) {
+    this.socket = socket;
+    this.options = options;
+  }
+
+  start(): void {
+    const { host: named, path, lookup, family, hints = 0, autoSelectFamily } = this.options;
+    if (this.isOver) return;
+    if (isGiven(path)) {
+      this.wait(GIVE_UP_MS);
+      return this.socket.open(running().id, { port: path, from: 0 }, null);
+    }
+    const host = named || 'localhost';
+    if (isIP(host) !== 0) return this.tryAll([host]);
+    const wanted = familyNumber(family);
+    const all = wanted === 0 && (autoSelectFamily ?? defaults().autoSelectFamily);
+    const found = (result: readonly string[] | Error) =>
+      this.found(host, all || !Array.isArray(result) ? result : result.slice(0, 1));
+    if (!isGiven(lookup)) return found(addressesOf(host, wanted));
+    lookup(host, { family, hints, ...(all && { all }) }, (error, result) => {
+      found(error ?? (Array.isArray(result) ? result.map((one) => one.address) : [result]));
+    });
+  }
+
+  stop(): void {
+    this.isOver = true;
+    this.timer?.close();
+  }
+
+  /** The present attempt has failed with this code. */
+  failed(code: string): void {
+    const { port, path } = this.options;
+    this.timer?.close();
+    if (isGiven(path)) {
+      this.socket.destroy(networkError(hasSocketFile(path) ? code : 'ENOENT', 'connect', path));
+      return;
+    }
+    this.error ??= networkError(code, 'connect', this.address, Number(port));
+    if (this.untried.length > 0) this.tryNext();
+    else this.socket.destroy(this.error);
+  }
+
+  private found(host: string, result: readonly string[] | Error): void {
+    const { socket } = this;
+    if (this.isOver) return;
+    if (!Array.isArray(result)) {
+      socket.emit('lookup', result, undefined, undefined, host);
+      return void socket.destroy(result as Error);
+    }
+    const addresses = result as readonly string[];
+    const [first = ''] = addresses;
+    socket.emit('lookup', null, first, isIP(first), host);
+    if (isIP(first) === 0) {
+      socket.destroy(coded('ERR_INVALID_IP_ADDRESS', `Invalid IP address: ${first}`, TypeError));
+    } else if (!this.isOver) this.tryAll(addresses);
+  }
+
+  private tryAll(addresses: readonly string[]): void {
+    this.untried = [...addresses];
+    this.tryNext();
+  }
+
+  private tryNext(): void {
+    const { socket, options } = this;
+    const address = (this.address = this.untried.shift() as string);
+    const port = Number(options.port);
+    const to = loopbackFor(address);
+    const problem = this.problemWith(address, to !== undefined);
+    if (problem !== null) return void socket.destroy(problem);
+    socket.autoSelectFamilyAttemptedAddresses.push(`${address}:${port}`);
+    socket.emit('connectionAttempt', address, port, isIP(address));
+    if (this.isOver) return;
+    const attemptMs = options.autoSelectFamilyAttemptTimeout ?? defaults().attemptMs;
+    // The loopback answers at once, however long the process has been paused.
+    this.wait(this.untried.length > 0 && to === undefined ? attemptMs : GIVE_UP_MS);
+    const peer = ownerOf(address);
+    // An address outside of the cluster is silent.
+    if (peer === null) return;
+    const it = running();
+    const localPort = options.localPort || it.ports++;
+    const localAddress = to === undefined ? ownAddress() : sourceOf(it.id, to);
+    const ends = { remoteAddress: to ?? address, remotePort: port, localAddress, localPort };
+    socket.open(peer, { port, from: localPort, ...(to !== undefined && { to }) }, ends);
+  }
+
+  private problemWith(address: string, isLocal: boolean): Error | null {
+    const { blockList, localAddress, localPort, port } = this.options;
+    if (blockList?.check(address, `ipv${isIP(address)}`) === true) {
+      return coded('ERR_IP_BLOCKED', `IP(${address}) is blocked by net.BlockList`);
+    }
+    if (!localAddress && !localPort) return null;
+    const bound = localAddress ? bindable(localAddress) : OWN;
+    const failure = (code: string) =>
+      networkError(code, 'bind', localAddress ?? '0.0.0.0', localPort);
+    if (bound === null) return failure('EADDRNOTAVAIL');
+    if (localPort && isTaken(running().servers, bound, localPort)) return failure('EADDRINUSE');
+    return isLoopback(bound) && !isLocal ? networkError('EINVAL', 'connect', address, port) : null;
+  }
+
+  private wait(ms: number): void {
+    this.timer = running().timers.set(() => this.failed('ETIMEDOUT'), ms);
+    if (!this.socket.holds) this.timer.unref();
+  }
+}

@@ -1,0 +1,143 @@
+/** A connection's receive buffer: the chunks that it gives to the socket need not be writes. */
+import { running } from '../../turn.ts';
+import type { Occasion } from '../harsh.ts';
+import type { Timer } from '../timer-queue.ts';
+import { setImmediate } from '../timers.ts';
+
+/** Node reads at most this many bytes at once. */
+const CHUNK = 65_536;
+/** Nagle's algorithm holds small writes until an acknowledgement, which Linux delays this long. */
+const HOLD_MS = 40;
+
+/** Bytes as latin1 text, the end of the stream, or the error that follows the last byte. */
+type Entry = string | null | Error;
+
+interface Reader {
+  readonly peer: string;
+  /** False: it wants no more for now. */
+  give(entry: Entry): boolean;
+}
+
+export class Inbox {
+  private readonly reader: Reader;
+  private entries: Entry[] = [];
+  private isPaused = false;
+  private isBetweenChunks = false;
+  /** The last entry waits for the next write. */
+  private hold: { readonly occasion: Occasion; readonly timer: Timer } | null = null;
+  /** The last bytes on the connection came from the peer. */
+  isStreaming = false;
+
+  constructor(reader: Reader) {
+    this.reader = reader;
+  }
+
+  get isReading(): boolean {
+    return !this.isPaused;
+  }
+  /** Bytes that are held back or split off count as still in flight. */
+  get hasUnread(): boolean {
+    if (this.isBetweenChunks || this.hold !== null) return false;
+    return this.entries.some((entry) => typeof entry === 'string');
+  }
+
+  /** `nextInMs`: when the peer's next part is due, if one is in flight. */
+  add(entry: Entry, nextInMs = Infinity): void {
+    const { entries, hold } = this;
+    const last = entries.at(-1);
+    const canJoin = typeof entry === 'string' && typeof last === 'string' && last.length < CHUNK;
+    const joining = canJoin ? (hold?.occasion ?? occasionOf('joined_writes', 1)) : null;
+    if (canJoin && joining !== null) {
+      entries[entries.length - 1] = last + entry;
+      const sizes = `${last.length} and ${entry.length} bytes`;
+      joining.report(`writes of ${sizes} from ${this.reader.peer} arrived as one chunk`);
+      this.release(false);
+    } else {
+      entries.push(entry);
+      this.release(true);
+    }
+    if (typeof entry === 'string') {
+      if (!this.isPaused) this.waitForMore(nextInMs);
+      this.isStreaming = true;
+    }
+    this.deliver();
+  }
+
+  /** A part without content has arrived: it may be the one that the last bytes waited for. */
+  poke(nextInMs = Infinity): void {
+    if (this.hold === null || nextInMs === 0) return;
+    this.release(true);
+    this.deliver();
+  }
+
+  pause(): void {
+    this.isPaused = true;
+  }
+  resume(): void {
+    if (!this.isPaused) return;
+    this.isPaused = false;
+    this.deliver();
+  }
+  close(): void {
+    this.release(true);
+    this.entries = [];
+  }
+
+  /**
+   * A backlog is always joined, which costs no time. Waiting for a later write shifts all that
+   * follows, so only one process in three does it, and never between a request and its reply.
+   */
+  private waitForMore(nextInMs: number): void {
+    const { birth, timers } = running();
+    const mayWait = birth.seed % 3 === 0 && (this.isStreaming || nextInMs < HOLD_MS);
+    if (nextInMs > 0 && !mayWait) return;
+    const occasion = occasionOf('joined_writes', nextInMs > 0 ? 2 : 1);
+    if (occasion === null) return;
+    this.hold = { occasion, timer: timers.set(() => this.poke(), HOLD_MS).unref() };
+  }
+
+  private release(isAlone: boolean): void {
+    const { hold } = this;
+    if (hold === null) return;
+    this.hold = null;
+    const waitedMs = Math.ceil(running().steady - (hold.timer.at - HOLD_MS) - 0.01);
+    hold.timer.close();
+    if (!isAlone || waitedMs <= 0) return;
+    hold.occasion.report(`bytes from ${this.reader.peer} waited ${waitedMs} ms for the next write`);
+  }
+
+  private deliver(): void {
+    while (!this.isPaused && !this.isBetweenChunks) {
+      const { entries } = this;
+      if (entries.length <= (this.hold === null ? 0 : 1)) return;
+      let entry = entries[0] as Entry;
+      const length = typeof entry === 'string' ? this.cut(Math.min(entry.length, CHUNK)) : 0;
+      if (typeof entry === 'string' && length < entry.length) {
+        entries[0] = entry.slice(length);
+        entry = entry.slice(0, length);
+      } else entries.shift();
+      if (!this.reader.give(entry)) this.isPaused = true;
+    }
+  }
+
+  /** The length of the next chunk. The rest follows at the same time, after ticks and promises. */
+  private cut(length: number): number {
+    const occasion = length < 2 ? null : occasionOf('split_writes', 3);
+    if (occasion === null) return length;
+    const first = 1 + occasion.draw(length - 1);
+    const from = this.reader.peer;
+    occasion.report(`${length} bytes from ${from} arrived in two chunks, cut after ${first}`);
+    this.isBetweenChunks = true;
+    setImmediate(() => {
+      this.isBetweenChunks = false;
+      this.deliver();
+    });
+    return first;
+  }
+}
+
+/** Stand-ins are not under test, so they are spared the cost. */
+function occasionOf(behaviour: 'joined_writes' | 'split_writes', odds: number): Occasion | null {
+  const { harsh, birth } = running();
+  return birth.isStandIn === true ? null : harsh.occasion(behaviour, odds);
+}

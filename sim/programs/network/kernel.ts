@@ -1,0 +1,60 @@
+/** What Linux does for a program's connections while the program does nothing. */
+import type { AnyMessage, Kernel, StreamPart } from '../../engine/index.ts';
+import type { MachinePlan } from '../../scenario/index.ts';
+import { planFor } from '../inside/harsh.ts';
+import { findListener } from '../inside/net/ports.ts';
+import { PROBE, type Item, type Opening, type Part } from '../inside/part.ts';
+import type { Life } from '../life.ts';
+
+type Message = AnyMessage & { readonly items?: readonly Item[]; readonly got?: number };
+
+/** tcp(7): `tcp_retries2` is 15, which takes 924.6 s. The socket times a `connect` itself. */
+const data = { firstUs: 200_000, giveUpUs: 924_600_000, isProbe: false };
+const handshake = { firstUs: 1_000_000, giveUpUs: null, isProbe: false };
+/** Node has the kernel send ten keep-alive probes, one a second. */
+const probe = { firstUs: 0, giveUpUs: 10_000_000, isProbe: true };
+
+export const kernel: Kernel = {
+  retransmission({ items = [], got }: Message, machine, node) {
+    if (got === PROBE) return probe;
+    const timers = openingIn(items) === null ? data : handshake;
+    const backsOff = planFor(machine as MachinePlan, node).retransmit_backoff !== undefined;
+    return backsOff ? timers : { ...timers, firstUs: 0 };
+  },
+  takes({ items = [] }: Message) {
+    const opening = openingIn(items);
+    return opening !== null && opening.isAccepted !== true;
+  },
+  whilePaused(message: Message, state) {
+    const { items = [] } = message;
+    const opening = openingIn(items) as Opening;
+    const { life } = state as { readonly life: Life };
+    const back = reversed(message);
+    if (findListener(life.servers(), opening) === undefined) {
+      return { reply: { type: 'Reset', stream: { ...back, reset: true } } };
+    }
+    const reply: Message = { type: 'Accept', stream: back, items: [true], got: 0 };
+    const queued: Message = { ...message, items: items.with(0, { ...opening, isAccepted: true }) };
+    return { reply, queued };
+  },
+  whileDown(message: Message, machine, node): Message | null {
+    if (!this.takes(message)) return null;
+    if (planFor(machine as MachinePlan, node).proxied_ports === undefined) return null;
+    return { type: 'End', stream: reversed(message), items: [true, null], got: 0 };
+  },
+};
+
+/** What tells a socket that its kernel has given up on this direction of its connection. */
+export function timeoutOf(direction: string): Part {
+  const [key, up] = [direction.slice(0, -1), direction.endsWith('<')];
+  return { key, up, reset: true, hasTimedOut: true, items: [], got: 0 };
+}
+
+function openingIn([first]: readonly Item[]): Opening | null {
+  return typeof first === 'object' ? first : null;
+}
+
+function reversed({ stream }: Message): StreamPart {
+  const { key, up } = stream as StreamPart;
+  return { key, up: !up };
+}

@@ -1,0 +1,184 @@
+/** What the kernel does for a connection: timers, handshakes, buffers, and the faults it meets. */
+import { describe, expect, test } from 'vitest';
+import { runPrograms } from '../run-programs.ts';
+
+const prelude = `import net from 'node:net';
+  import dns from 'node:dns/promises';
+  const say = (...what) => console.log(...what, 'at', Math.round(performance.now() / 100) / 10);
+  const at = (ms, call) => setTimeout(call, ms);
+  const dial = (host = 'server') => net.connect(80, host).on('error', (error) => say(error.code));`;
+const serve = (onSocket: string) =>
+  `net.createServer((socket) => { socket.on('error', () => {}); ${onSocket} }).listen(80);`;
+const listener = serve(`socket.on('data', (data) => say(String(data)))`);
+const cut = { partition: [['server'], ['client']] };
+
+/** What both programs print; times are seconds. Splits are off, so that chunks can be compared. */
+async function said(server: string, client: string, faults: object[], more: object = {}) {
+  const programs = { server: prelude + server, client: prelude + client };
+  const rest = { duration: '1000s', faults, machine: { split_writes: false }, ...more };
+  const told = await runPrograms(programs, rest);
+  expect(told.violation).toBeNull();
+  return told.said;
+}
+
+describe('retransmission', () => {
+  const client = `const socket = dial(); at(21_000, () => socket.write('old'));`;
+
+  test('backs off, so that a new connection overtakes the old one', async () => {
+    const fresh = `at(25_100, () => dial().write('new'));`;
+    // Sent again 0.2, 0.6, 1.4, 3.0 and 6.2 s after the write.
+    expect(await said(listener, client + fresh, [{ at: '20s', ...cut, for: '5s' }])).toEqual([
+      'server: new at 25.1',
+      'server: old at 27.2',
+    ]);
+  });
+
+  test('is at once on a mild machine', async () => {
+    const faults = [{ at: '20s', ...cut, for: '5s' }];
+    expect(await said(listener, client, faults, { machine: 'mild' })).toEqual([
+      'server: old at 25',
+    ]);
+  });
+
+  test.each([
+    ['a partition', { ...cut, for: '950s' }],
+    ['a power cut', { crash: 'server', for: '950s' }],
+    ['a blackhole', { blackhole: 'client' }],
+  ])('ends in ETIMEDOUT after 924.6 s of %s, and the bytes never arrive', async (_, fault) => {
+    expect(await said(listener, client, [{ at: '20s', ...fault }])).toEqual([
+      'client: ETIMEDOUT at 945.6',
+    ]);
+  });
+});
+
+describe('keep-alive', () => {
+  const client = `const socket = dial().setKeepAlive(true, 2000).resume();`;
+  const short = { duration: '60s' };
+
+  test.each([
+    ['a paused peer', { pause: 'server', for: '40s' }],
+    ['its own pause', { pause: 'client', for: '40s' }],
+    ['a delayed message', { delay: '20s', for: '1100ms' }],
+    ['a short partition', { ...cut, for: '8s' }],
+  ])('outlasts %s', async (_, fault) => {
+    expect(await said(listener, client, [{ at: '1s', ...fault }], short)).toEqual([]);
+  });
+
+  test.each([
+    ['a blackhole', { blackhole: 'server' }],
+    ['a power cut', { crash: 'server' }],
+    ['a cut of the way back', { 'one-way': { from: 'server', to: 'client' } }],
+  ])('finds %s after ten probes', async (_, fault) => {
+    expect(await said(listener, client, [{ at: '1s', ...fault }], short)).toEqual([
+      'client: ETIMEDOUT at 12',
+    ]);
+  });
+
+  test('does not probe while data is unacknowledged', async () => {
+    const writer = `${client} at(1500, () => socket.write('x'));`;
+    expect(await said(listener, writer, [{ at: '1s', blackhole: 'server' }])).toEqual([
+      'client: ETIMEDOUT at 926.1',
+    ]);
+  });
+});
+
+describe('a paused process', () => {
+  const pause = [{ at: '100ms', pause: 'server', for: '2s' }];
+
+  test('has its handshakes completed, and reads the backlog as one chunk', async () => {
+    const client = `at(500, () => {
+      const socket = dial().on('connect', () => say('connected'));
+      for (const ms of [100, 200, 300]) at(ms, () => socket.write(String(ms)));
+    });`;
+    expect(await said(listener, client, pause)).toEqual([
+      'client: connected at 0.5',
+      'server: 100200300 at 2.1',
+    ]);
+  });
+
+  test('has connections to other ports refused', async () => {
+    const client = `at(500, () => net.connect(81, 'server').on('error', (e) => say(e.code)));`;
+    expect(await said(listener, client, pause)).toEqual(['client: ECONNREFUSED at 0.5']);
+  });
+});
+
+test('a peer that does not read takes 4 MB, and a kill loses the rest', async () => {
+  const server = serve(`let size = 0;
+    at(2000, () => socket.on('data', (data) => (size += data.length)));
+    socket.on('end', () => say(size));`);
+  const client = `const socket = dial();
+    socket.write(Buffer.alloc(3e6), () => {
+      say('first');
+      socket.write(Buffer.alloc(3e6), () => say('second'));
+    });`;
+  expect(await said(server, client, [{ at: '1s', kill: 'client' }])).toEqual([
+    'client: first at 0',
+    'server: 4194304 at 2',
+  ]);
+});
+
+test('a blackhole leaves new connections alone', async () => {
+  const client = `const old = dial(); at(2000, () => { old.write('old'); dial().write('new'); });`;
+  const faults = [{ at: '1s', blackhole: ['client', 'server'] }];
+  expect(await said(listener, client, faults, { duration: '9s' })).toEqual(['server: new at 2']);
+});
+
+test.each([
+  [true, ['client: connected at 2', 'client: end at 2']],
+  [false, ['client: ECONNREFUSED at 2']],
+])('with proxied_ports: %s a killed server answers %j', async (isProxied, lines) => {
+  const client = `at(2000, () => dial().resume()
+    .on('connect', () => say('connected')).on('end', () => say('end')));`;
+  const machine = { proxied_ports: isProxied };
+  expect(await said(listener, client, [{ at: '1s', kill: 'server' }], { machine })).toEqual(lines);
+});
+
+describe('names', () => {
+  const ask = `for (const ms of [500, 1500, 2500]) {
+    at(ms, () => dns.lookup('server').then(({ address }) => say(address), (e) => say(e.code)));
+  }`;
+  const answers = async (fault: object) =>
+    (await said(listener, ask, [{ at: '1s', ...fault }])).map((line) => line.split(' ')[1]);
+
+  test.each([
+    [{ dns: 'client', for: '1s' }, ['10.0.0.1', 'EAI_AGAIN', '10.0.0.1']],
+    [{ dns: 'server', for: '1s' }, ['10.0.0.1', '10.0.0.1', '10.0.0.1']],
+    [{ dns: { nodes: 'server', to: 'client' }, for: '1s' }, ['10.0.0.1', '10.0.0.2', '10.0.0.1']],
+    [{ 'new-address': 'server' }, ['10.0.0.1', '10.1.0.1', '10.1.0.1']],
+  ])('under %j', async (fault, expected) => {
+    expect(await answers(fault)).toEqual(expected);
+  });
+
+  test('the old address of a host is silent', async () => {
+    const client = `at(2000, () => { dial('10.0.0.1'); dial().write('by name'); });`;
+    expect(await said(listener, client, [{ at: '1s', 'new-address': 'server' }])).toEqual([
+      // Its clock counts from its restart.
+      'server: by name at 1',
+      'client: ETIMEDOUT at 129',
+    ]);
+  });
+});
+
+test.each([
+  ["'127.0.0.1'", 'client: ECONNREFUSED'],
+  ["'localhost'", 'client: ECONNREFUSED'],
+  ["'0.0.0.0'", 'server: 10.0.0.2'],
+  ["'server'", 'server: 10.0.0.2'],
+  ['undefined', 'server: ::ffff:10.0.0.2'],
+  ["'10.0.0.2'", 'server: EADDRNOTAVAIL'],
+])('a server that listens on %s: %s', async (host, line) => {
+  const server = `net.createServer((socket) => say(socket.remoteAddress))
+    .on('error', (error) => say(error.code)).listen(80, ${host});`;
+  expect((await said(server, 'dial();', []))[0]).toBe(`${line} at 0`);
+});
+
+test('the file of a Unix socket outlives a kill', async () => {
+  const server = `net.createServer().on('error', (error) => say(error.code)).listen('/tmp/s');`;
+  const faults = [{ at: '1s', kill: 'server', for: '1s' }];
+  expect(await said(server, '', faults)).toEqual(['server: EADDRINUSE at 0']);
+});
+
+test('a socket whose peer has ended does not keep the process alive', async () => {
+  const client = `dial(); process.on('exit', () => say('exit'));`;
+  expect(await said(serve(`socket.end('unread')`), client, [])).toEqual(['client: exit at 0']);
+});
