@@ -101,7 +101,7 @@ export interface LogEvent {
     | 'message_forged'
     | 'conflict_resolved'
     | 'printed'
-    | `sql${'' | '_wait' | '_result'}`
+    | `sql${'' | '_wait' | '_result' | '_closed'}`
     | 'machine';
   readonly term?: number;
   readonly context?: { readonly [field: string]: Plain };

@@ -17,5 +17,7 @@ export {
   setAlonePackages,
   takeSharedPackages,
 } from './sharing.ts';
+export { findCallers, type Callers } from './places/callers.ts';
+export type { Statement } from './stand-ins/postgres-server/statements.ts';
 export { findWaits } from './waits.ts';
 export type { Item } from './words/parts.ts';

@@ -135,9 +135,10 @@ class Memory {
     return hints.join('');
   }
   facts(world: WorldView): Fact[] {
-    return world.nodes.flatMap(({ id }, i): Fact[] => {
-      const shown = this.shown[i];
+    return world.nodes.flatMap((node, i): Fact[] => {
+      const [{ id }, shown] = [node, this.shown[i]];
       if (typeof shown !== 'object' || shown === null || Object.keys(shown).length === 0) return [];
+      if (Object.keys(shown).join() === 'engine' && !stateOf(node)?.life.isUserCode) return [];
       const event = this.since[i] ?? -1;
       const text = `${id} shows ${describe(shown)}`;
       return [{ text, node: id, ...(event < 0 ? {} : { event }) }];

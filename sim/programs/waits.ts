@@ -28,7 +28,7 @@ const AWAIT_FRAMES = 3;
 const SOCKET_FRAMES = 60;
 const LAST_USES = 3;
 
-interface Frame {
+export interface Frame {
   readonly place: string;
   /** Identifies the function that the place is in. */
   readonly owner: string;
@@ -137,11 +137,11 @@ function stuckAwaits(all: readonly Await[], before: number): Await[] {
   return all.filter((one) => !alive.has(one)).sort((a, b) => b.since - a.since);
 }
 
-const isOwn = (frame: Frame | null | undefined): frame is Frame =>
+export const isOwn = (frame: Frame | null | undefined): frame is Frame =>
   frame?.place.includes('node_modules/') === false;
 
 /** Null for frames of Node and of the simulator. */
-function frameOf(site: NodeJS.CallSite): Frame | null {
+export function frameOf(site: NodeJS.CallSite): Frame | null {
   const file = site.getFileName() ?? '';
   const place = sourcePlace(file, site.getLineNumber() ?? 1, site.getColumnNumber() ?? 1);
   const owner = `${file}:${site.getEnclosingLineNumber()}:${site.getEnclosingColumnNumber()}`;
@@ -149,7 +149,7 @@ function frameOf(site: NodeJS.CallSite): Frame | null {
 }
 
 /** The callers of `above`. */
-function callSites(above: (...given: never[]) => void, depth: number): NodeJS.CallSite[] {
+export function callSites(above: (...given: never[]) => void, depth: number): NodeJS.CallSite[] {
   const { stackTraceLimit } = Error;
   const prepare = Object.getOwnPropertyDescriptor(Error, 'prepareStackTrace');
   const holder: { stack?: NodeJS.CallSite[] } = {};

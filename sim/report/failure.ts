@@ -10,13 +10,19 @@ import {
   type TraceEvent,
 } from '../trace/index.ts';
 import type { Style } from '../io/index.ts';
+import type { Tale } from '../story/index.ts';
 import { ms } from '../faults/index.ts';
 
 /** Events of the chain that are shown; `schism explain` shows all. */
 const SHOWN = 12;
 
 /** Empty when nothing is violated. `isWanted`: the scenario expects it, so it is no alarm. */
-export function failureText(trace: Trace, isWanted: boolean, { paint, io }: Style): string {
+export function failureText(
+  trace: Trace,
+  isWanted: boolean,
+  { paint, io }: Style,
+  tale: Tale | null = null,
+): string {
   const found = explain(trace);
   if (found === null) return '';
   const { violation, chain } = found;
@@ -43,6 +49,9 @@ export function failureText(trace: Trace, isWanted: boolean, { paint, io }: Styl
     return `    ${String(index).padStart(5)}  ${ms(event.at).padStart(width)}  ${text}${end}`;
   });
   const left = chain.length - shown.length;
+  // A story lists SQL statements in the server's order, which says all that the chain would.
+  const hasChain = tale?.moments.some(({ statement }) => statement !== undefined) !== true;
+  const earlier = left > 0 ? [`           … ${left} earlier`] : [];
   return [
     alarm(
       `  ${violation.invariant} violated ${whenText(violation, moment)}, ` +
@@ -51,10 +60,7 @@ export function failureText(trace: Trace, isWanted: boolean, { paint, io }: Styl
     `    ${violation.message}`,
     ...byzantineNote(trace),
     ...(facts.length === 0 ? [] : ['', '  Facts in conflict', ...facts]),
-    '',
-    `  Why  (${beforeText(trace, found)})`,
-    ...(left > 0 ? [`           … ${left} earlier`] : []),
-    ...lines,
+    ...(hasChain ? ['', `  Why  (${beforeText(trace, found)})`, ...earlier, ...lines] : []),
     ...cycleLines(trace),
     '',
   ].join('\n');

@@ -53,7 +53,7 @@ export function causeText(reported: Reported, style: Style): string {
   if (hasPrograms && faults !== undefined && tale !== null) {
     return `${headline(reported)}\n\n${story}${factsText(violation)}`;
   }
-  return `${story}${failureText(kept.trace, isExpected, style)}\n`;
+  return `${story}${failureText(kept.trace, isExpected, style, tale)}\n`;
 }
 
 /** How it was found and shrunk. */

@@ -6,6 +6,8 @@ import { capital, type Moment, type Tale } from '../story/index.ts';
 /** A longer tale loses its middle. */
 const PAGE = 45;
 const HEAD = 30;
+/** Places in the source stand in one column after lines up to this length. */
+const ALIGNED = 80;
 
 /** All of its sentences, as terminal and page have them. */
 export function taleLines({ moments, ending, nodeIds }: Tale): StoryLine[] {
@@ -16,9 +18,15 @@ export function taleLines({ moments, ending, nodeIds }: Tale): StoryLine[] {
 export function taleText(tale: Tale, { paint }: Style): string {
   const all = taleLines(tale);
   const width = Math.max(...all.map(({ at }) => time(at).length));
-  const text = ({ at, text: words, details }: Moment) => {
+  const placed = all.filter(({ place, text }) => place !== undefined && text.length <= ALIGNED);
+  const column = Math.max(0, ...placed.map(({ text }) => text.length));
+  const text = ({ at, text: words, details, place }: Moment) => {
     const margin = ' '.repeat(width + 4);
-    const first = `  ${paint.dim(time(at).padStart(width))}  ${words}`;
+    const from =
+      place === undefined
+        ? ''
+        : `${' '.repeat(Math.max(column - words.length, 0))}  ${paint.dim(place)}`;
+    const first = `  ${paint.dim(time(at).padStart(width))}  ${words}${from}`;
     return [first, ...details.map((line) => `${margin}${line}`)]
       .map((line) => `${line}\n`)
       .join('');

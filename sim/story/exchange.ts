@@ -16,6 +16,8 @@ export class Exchange {
   readonly sentAt: number;
   /** What the server replied, whether or not the client got it. */
   reply: Saying | null = null;
+  /** The indexes of the events in which it was sent and answered. */
+  readonly events: { readonly sent: number; answered?: number };
   private readonly timeline: Timeline;
   private readonly text: string;
   private hasArrived = false;
@@ -31,6 +33,7 @@ export class Exchange {
     this.saying = saying;
     this.text = saying.text();
     this.sentAt = timeline.now;
+    this.events = { sent: timeline.event };
     this.line = timeline.add('message', [from, to], saying.isRoutine === true ? '' : this.text);
   }
 
@@ -52,12 +55,15 @@ export class Exchange {
     const { timeline, from, to } = this;
     this.hasArrived = true;
     if (this.saying.isRoutine === true) return;
-    if (timeline.now - this.sentAt >= LATE_US || this.failure !== null) {
+    // What an SQL statement sees depends on when the server gets it.
+    if (this.saying.statement !== undefined) timeline.move(this.line);
+    else if (timeline.now - this.sentAt >= LATE_US || this.failure !== null) {
       this.arrival = timeline.add('message', [to, from], this.text);
     } else timeline.receive(this.line, to);
   }
   answer(): void {
     this.answeredAt = this.timeline.now;
+    this.events.answered = this.timeline.event;
   }
   /** The first reason counts: a client that gave up does not see the reset that follows. */
   fail(reason: string): void {
@@ -94,7 +100,8 @@ export class Exchange {
     return this.line.isUnfinished === true ? ' (in flight)' : ' (not received)';
   }
 
-  private outcome(server: string): string {
+  /** `: 200 ok`, `: no reply yet` */
+  outcome(server: string): string {
     const { answeredAt, sentAt, failure } = this;
     const reply = this.reply?.text();
     if (answeredAt !== null) {

@@ -38,7 +38,7 @@ export function joinBroadcasts(lines: readonly Line[], names: readonly string[])
   const joined: Line[] = [];
   for (const line of lines) {
     const [from = 0, to = 0] = line.nodes;
-    const said = line.kind === 'message' ? rest(line) : null;
+    const said = line.kind === 'message' && line.transaction === undefined ? rest(line) : null;
     const isTwin = (one: Line) => one.nodes[0] === from && rest(one) === said;
     // It may not pass a line about its receiver: that would change the order that one saw.
     const place = joined.findLastIndex(
@@ -81,10 +81,17 @@ export function fold(
 }
 
 function momentOf(group: readonly Line[]): Moment {
-  const { at, text } = group[0] as Line;
-  if (group.length === 1) return { at, text, details: [] };
+  const { at, text, place, statement } = group[0] as Line;
+  const moment = {
+    at,
+    text,
+    details: [],
+    ...(place && { place }),
+    ...(statement && { statement }),
+  };
+  if (group.length === 1) return moment;
   const isSame = group.every((line) => line.text === text);
   const times = isSame ? `${group.length} times` : `and ${group.length - 1} similar`;
   const end = group.at(-1)?.at ?? at;
-  return { at, text: `${text} (${times}${end === at ? '' : `, until ${ms(end)}`})`, details: [] };
+  return { ...moment, text: `${text} (${times}${end === at ? '' : `, until ${ms(end)}`})` };
 }

@@ -17,6 +17,8 @@ import { endText, waitTexts } from './places.ts';
 import { RAFT_FIELDS, RaftLines } from './raft-lines.ts';
 import { selectLines } from './select.ts';
 import { shownText, unchangedText, type View } from './shown.ts';
+import { Issuers } from './sql/issuers.ts';
+import { SqlLines } from './sql/lines.ts';
 import type { Tale } from './tale.ts';
 import { tallyLines, type Tally } from './tally.ts';
 import { Timeline, type Line } from './timeline.ts';
@@ -41,15 +43,20 @@ export class ProgramStory implements RunObserver {
   private traffic!: Traffic;
   private raft!: RaftLines;
   private messages!: JsonMessages;
+  private sql!: SqlLines;
+  private readonly issuers = new Issuers();
   private programs: string[] = [];
   private seen: Seen[] = [];
   private files: Files[] = [];
   private readonly lastStates = new Map<number, { line: Line; before: View; now: View }>();
+  /** By node: `db is Postgres 15.18`. */
+  private readonly engines = new Map<number, string>();
   private readonly deliveries: Delivery[] = [];
   private readonly tally: Tally = { errorExits: [], restarts: [] };
   /** What the current event has done so far. Programs start before `begin` is called. */
   private fault: FaultAction | null = null;
   private printed: { node: number; text: string }[] = [];
+  private statements: { node: number; log: LogEvent }[] = [];
   private sends: SendRecord[] = [];
 
   begin(world: World): void {
@@ -59,6 +66,7 @@ export class ProgramStory implements RunObserver {
     this.messages = new JsonMessages(this.timeline, world);
     this.traffic = new Traffic(this.timeline);
     this.raft = new RaftLines(this.timeline);
+    this.sql = new SqlLines(this.timeline);
     this.programs = nodes.map(({ state }) => (state as ProgramState).program);
     this.seen = nodes.map(() => DOWN);
     this.files = nodes.map(() => new Files());
@@ -67,7 +75,9 @@ export class ProgramStory implements RunObserver {
     this.record(-1);
   }
 
-  onLog(node: number, { event, context }: LogEvent): void {
+  onLog(node: number, log: LogEvent): void {
+    const { event, context } = log;
+    if (/^sql(?:_wait|_result)?$/.test(event)) this.statements.push({ node, log });
     const text = context?.['text'];
     if (event !== 'printed' || typeof text !== 'string') return;
     if (!this.messages?.repeats(text)) this.printed.push({ node, text });
@@ -88,6 +98,9 @@ export class ProgramStory implements RunObserver {
       this.deliveries.push({ from, to: actor, sent: cause, received: index });
       this.traffic.arrive(payload as AnyMessage, isRunning(this.seen[actor]), this.sends);
     }
+    for (const { node, log } of this.statements.splice(0)) {
+      this.sql.see(node, log, (client) => this.traffic.find(node, client));
+    }
     if (kind === EventKind.timer && name === 'restart') this.restart('process', [actor]);
     if (this.fault !== null) this.recordFault(this.fault);
     this.record(actor);
@@ -100,11 +113,13 @@ export class ProgramStory implements RunObserver {
     const { violation, nodeIds, now } = world;
     timeline.now = now;
     const connections = this.traffic.write(violation !== null && isHang(violation));
+    this.sql.write(connections.values());
     if (violation?.invariant.startsWith('always/') === true) this.completeStates();
     const lines = joinBroadcasts(timeline.sorted(), timeline.names);
     const kept = violation === null ? overview(lines) : this.explain(lines, violation);
+    this.issuers.write(connections, kept);
     const { moments, omitted } = fold(violation === null ? [...kept] : lines, kept);
-    const details = stalls(world);
+    const details = [...this.engines.values(), ...stalls(world)];
     if (violation === null) {
       const exchanges = [...connections.values()].flatMap((connection) => connection.exchanges);
       details.push(...tallyLines(this.programs, exchanges, this.tally));
@@ -179,10 +194,13 @@ export class ProgramStory implements RunObserver {
     }
     this.printed = this.printed.filter((one) => one.node !== node);
     if (state === null) return;
+    this.issuers.see(node, state, timeline.event);
     const seen = this.world.protocol.observe(state);
     this.raft.see(node, seen, isStart);
     if (state.shown === before.shown) return;
-    const told = seen.log === null ? [] : RAFT_FIELDS;
+    const engine = state.life.isUserCode ? undefined : state.shown['engine'];
+    if (typeof engine === 'string') this.engines.set(node, `${name} is ${engine}`);
+    const told = seen.log !== null ? RAFT_FIELDS : engine === undefined ? [] : ['engine'];
     const news = shownText(isStart ? {} : before.shown, state.shown, told);
     if (news === '') return;
     const line = timeline.add('state', [node], `${name} state: ${news}`);

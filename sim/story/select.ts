@@ -3,6 +3,7 @@
  * lines with the best scores are shown. A line that no rule names is a repetition.
  */
 import { patternsOf } from './fold.ts';
+import { completeTransactions } from './sql/races.ts';
 import type { Line } from './timeline.ts';
 
 export interface Question {
@@ -30,6 +31,7 @@ const FEW_ROUNDS = 6;
 const SCORE = {
   fault: 1000,
   finalState: 95,
+  race: 92,
   recent: 90,
   trouble: 80,
   aroundFault: 78,
@@ -81,6 +83,8 @@ export function selectLines(lines: readonly Line[], question: Question): Set<Lin
   const recent = isHang ? [] : varied(lines.filter(isInCausalPast).reverse(), RECENT);
   recent.forEach((line, distance) => rate(line, SCORE.recent - 2 * distance));
 
+  for (const line of lines) if (line.isRace === true && !isHang) rate(line, SCORE.race);
+
   const faults = lines.filter(({ kind }) => kind === 'fault');
   for (const fault of faults) rate(fault, SCORE.fault);
   // More faults than lines would fill the story by themselves.
@@ -116,7 +120,7 @@ export function selectLines(lines: readonly Line[], question: Question): Set<Lin
   const isKept = (score: number, rank: number) =>
     isHang || score > SCORE.rare || rank < CONTEXT + faults.length;
   const kept = ranked.slice(0, room).filter(({ score }, rank) => isKept(score, rank));
-  return new Set(kept.map(({ line }) => line));
+  return completeTransactions(new Set(kept.map(({ line }) => line)), room);
 }
 
 const isLost = ({ kind, isTrouble }: Line): boolean => kind === 'message' && isTrouble === true;

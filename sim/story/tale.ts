@@ -7,6 +7,10 @@ export interface Moment {
   readonly event?: number;
   readonly text: string;
   readonly details: readonly string[];
+  /** Of an SQL statement: the line of the user's code that issued it, `worker.ts:12`. */
+  readonly place?: string;
+  /** Of an SQL statement: the event, connection and number under which the server logged it. */
+  readonly statement?: string;
 }
 
 export interface Tale {

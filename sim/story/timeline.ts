@@ -18,6 +18,13 @@ export interface Line {
   isTrouble?: boolean;
   /** The run ended while its message was in flight, which says nothing about the programs. */
   isUnfinished?: boolean;
+  /** Of an SQL statement: the lines of its transaction, itself included. */
+  transaction?: readonly Line[];
+  /** See `Moment`. */
+  place?: string;
+  statement?: string;
+  /** Its transaction ran at the same time as another one, and may have raced with it. */
+  isRace?: boolean;
 }
 
 export class Timeline {
@@ -49,11 +56,14 @@ export class Timeline {
    * Then it moves to its arrival, so that a story shows the order in which a server saw requests.
    */
   receive(line: Line, node: number): void {
-    if ((this.latest[node] ?? 0) > line.order) {
-      line.at = this.now;
-      line.order = ++this.orders;
-    }
+    if ((this.latest[node] ?? 0) > line.order) this.move(line);
     this.latest[node] = line.order;
+  }
+
+  /** Lists a line at this moment. */
+  move(line: Line): void {
+    line.at = this.now;
+    line.order = ++this.orders;
   }
 
   /** The line that was added last, of those that have a text by now. */

@@ -12,6 +12,7 @@ type Message = AnyMessage & {
 export class Traffic {
   private readonly timeline: Timeline;
   private readonly connections = new Map<string, Connection>();
+  private readonly byClient = new Map<string, Connection>();
   private readonly datagrams = new Map<Message, Exchange>();
 
   constructor(timeline: Timeline) {
@@ -28,7 +29,11 @@ export class Traffic {
     }
     if (stream === undefined) return;
     if (stream.up && !this.connections.has(stream.key)) {
-      this.connections.set(stream.key, new Connection(this.timeline, from, to));
+      const opened = new Connection(this.timeline, from, to);
+      const [opening] = (payload as Chunk).items ?? [];
+      const port = typeof opening === 'object' ? opening?.from : undefined;
+      this.connections.set(stream.key, opened);
+      this.byClient.set(`${to} ${this.timeline.name(from)}:${port}`, opened);
     }
     const connection = this.connections.get(stream.key);
     if (isBreak) connection?.break();
@@ -45,6 +50,11 @@ export class Traffic {
       return sent?.key === stream.key && sent.reset === true;
     });
     this.connections.get(stream.key)?.arrive(message as Chunk, isRejected);
+  }
+
+  /** The latest connection to a node from `worker-1:49152`. */
+  find(server: number, client: string): Connection | undefined {
+    return this.byClient.get(`${server} ${client}`);
   }
 
   /** The process on this node has ended. */

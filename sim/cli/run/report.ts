@@ -48,7 +48,7 @@ export function printResult(outcome: RunReport, flags: RunFlags, session: Sessio
   }
   io.print(`${taleText(tale, session)}\n${verdictTable(outcome, session, flags.verbose > 0)}`);
   if (run.violation !== null && trace !== null) {
-    io.print(`\n${failureText(trace, outcome.outcome === 'passed', session)}`);
+    io.print(`\n${failureText(trace, outcome.outcome === 'passed', session, tale)}`);
   }
   io.print(thrown);
   io.print(`\n${verdictLine(outcome, session)}\n\n`);

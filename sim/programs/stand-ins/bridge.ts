@@ -39,8 +39,10 @@ export type TakeStep = (setup: string, host: string, before: State | null, step:
 export interface Bridge {
   /** Takes a step that is given as JSON. */
   readonly takeStep: TakeStep;
+  /** The name of the node that has an address; else the address. */
+  readonly hostOf: (address: string) => string;
   /** Adds an event to the trace. */
-  readonly log: (event: 'sql' | 'sql_wait' | 'sql_result', context: object) => void;
+  readonly log: (event: 'sql' | 'sql_wait' | 'sql_result' | 'sql_closed', context: object) => void;
 }
 
 export const BRIDGE = Symbol.for('schism.bridge');

@@ -1,4 +1,5 @@
 /** What people would say of a piece of a conversation between two programs. */
+import type { Statement } from '../stand-ins/postgres-server/statements.ts';
 
 export interface Saying {
   /** One word that is the same from run to run: `EVALSHA`, `GET`, `200`, `PUBLISH`. */
@@ -15,6 +16,8 @@ export interface Saying {
   readonly part: 'ask' | 'answer' | 'notice';
   /** It serves the connection and nobody's purpose: greetings, pings, receipts. */
   readonly isRoutine?: boolean;
+  /** Of a request to Postgres. */
+  readonly statement?: Statement;
   /** An answer that refuses. */
   readonly isError?: boolean;
 }

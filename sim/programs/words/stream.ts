@@ -1,5 +1,6 @@
 /** Decodes one connection for a story. Earlier data tells how to read what follows. */
 import { bodyText, headAndBody, isUpgrade, readHttp } from './http.ts';
+import { opensPostgres, PostgresStream } from './postgres-stream.ts';
 import { readSayings } from './read.ts';
 import { isFromRedisServer, readBetweenServers } from './redis-servers.ts';
 import { LONGEST_BODY, shortText, textOf, type Saying } from './saying.ts';
@@ -10,6 +11,7 @@ const ALL = 1_000_000;
 
 export class StreamDecoder {
   private protocol: 'http' | 'websocket' | 'redis servers' | 'known' | 'unknown' | null = null;
+  private postgres: PostgresStream | null = null;
 
   get isHttp(): boolean {
     return this.protocol === 'http';
@@ -17,6 +19,8 @@ export class StreamDecoder {
 
   /** The messages in some data; `up`: the client sent it. */
   read(data: string, up: boolean): readonly Saying[] {
+    if (this.protocol === null && up && opensPostgres(data)) this.postgres ??= new PostgresStream();
+    if (this.postgres !== null) return this.postgres.read(data, up);
     this.protocol ??= protocolOf(data, up);
     switch (this.protocol) {
       case 'http':

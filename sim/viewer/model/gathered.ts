@@ -3,6 +3,7 @@ import type { Panel } from '../../engine/index.ts';
 import { stateAfter } from '../../trace/index.ts';
 import type { Snapshot, TracedNode, TraceEvent, TraceHeader } from '../../trace/index.ts';
 import { projectionOf, type Projection } from './project.ts';
+import { SqlLog } from './sql.ts';
 
 /** A node is so from this event on, until its next span begins. */
 export interface Span extends Projection {
@@ -62,6 +63,7 @@ export class Gathered {
   readonly marks: Mark[] = [];
   readonly faults: number[] = [];
   readonly operations: Operation[] = [];
+  readonly sql = new SqlLog();
   /** By name: the event from which on a node may lie. */
   readonly liars = new Map<string, number>();
   /** Events in which somebody began to lead. */
@@ -81,6 +83,7 @@ export class Gathered {
 
   add(event: TraceEvent): void {
     if (event.changes !== undefined) this.addChanges(event);
+    if (event.logs !== undefined) this.sql.add(event);
     if (event.kind === 'fault') this.addFault(event);
     if (event.invoked !== undefined) this.invoke(event, event.invoked);
     for (const { client, sequence, completion } of event.outcomes ?? []) {
@@ -118,6 +121,7 @@ export class Gathered {
     const isSame = last.role === now.role && last.epoch === now.epoch && last.status === now.status;
     if (isSame && last.leads === now.leads) return;
     spans.push({ index, at, ...now });
+    if (now.status === 'down') this.sql.stop(node);
     if (now.leads && (!last.leads || last.epoch !== now.epoch)) this.elections.push(index);
   }
 

@@ -22,6 +22,9 @@ export interface StoryLine {
   readonly event?: number;
   readonly text: string;
   readonly details: readonly string[];
+  /** Of an SQL statement: the line that issued it, and its `id` in `sql.ts`. */
+  readonly place?: string;
+  readonly statement?: string;
 }
 
 export interface PageSource {

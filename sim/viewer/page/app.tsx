@@ -23,6 +23,7 @@ import { isAsking, isTelling, readingMs } from './lesson-state.ts';
 import { Overview } from './diagram/overview.tsx';
 import type { Side } from './side.ts';
 import { SpaceTime } from './diagram/space-time.tsx';
+import { SqlLanes } from './sql-lanes.tsx';
 import { Story } from './story.tsx';
 import { Toolbar } from './toolbar.tsx';
 
@@ -97,6 +98,7 @@ function Runs({ side: own }: { side: Side }) {
     <div class="runs">
       <LessonBar />
       <Story side={own} />
+      <SqlLanes side={own} />
       <Banners side={own} />
       {!isTelling.value && <Overview side={own} />}
       <div class="pair">

@@ -12,12 +12,14 @@ export function Story({ side }: { side: Side }) {
   if (story.value?.side !== side || sides.value.length > 1) return null;
   const { store } = side;
   const { lines } = story.value;
+  void side.scanned.value;
+  const hasLanes = store.gathered.sql.rows.length > 0;
   const since = store.first === 0 ? 0 : store.event(store.first).at;
   return (
-    <details class="banner story" open>
+    <details class="banner story" open={!hasLanes}>
       <summary>What happened</summary>
       <ol>
-        {lines.map(({ at, event, text, details }, i) => (
+        {lines.map(({ at, event, text, details, place }, i) => (
           <li key={i}>
             <span class="quiet">{Math.round(at / 1000)} ms</span>
             <div>
@@ -29,6 +31,7 @@ export function Story({ side }: { side: Side }) {
               >
                 {text}
               </button>
+              {place !== undefined && <span class="quiet"> {place}</span>}
               {details.length > 0 && <p class="quiet">{details.join('\n')}</p>}
             </div>
           </li>

@@ -64,8 +64,10 @@ function deliver(output: Output, client: Client | undefined): void {
   }
   if (client === undefined) return;
   const { socket, statements } = client;
-  if (output.kind === 'closed') socket.end();
-  else if (output.kind === 'blocked') statements.blocked(output.by);
+  if (output.kind === 'closed') {
+    statements.closed();
+    socket.end();
+  } else if (output.kind === 'blocked') statements.blocked(output.by);
   else {
     const bytes = Buffer.from(output.bytes, 'latin1');
     for (const { body } of statements.fromServer(bytes)) checkError(body);

@@ -1,33 +1,42 @@
 /** Follows the messages of one connection, and logs its statements for reports. */
 import { bridge } from '../bridge.ts';
 import { errorField, MessageReader, textAt, type Message } from '../postgres/messages.ts';
-
-type Values = readonly (string | null)[];
+import { cut, resultText, statementText, type Result, type Values } from './texts.ts';
 
 /** The context of the events `sql`, `sql_wait` and `sql_result`. */
 export interface Statement {
   /** Numbered from 1 each time that the server starts. */
   readonly connection: number;
-  /** The client's address and port. */
+  /** The client's address and port; in a trace its host name, `worker-1:49152`. */
   readonly client: string;
   /** Numbered from 1 within the connection. */
   readonly statement: number;
   readonly text: string;
   readonly parameters: Values;
+  /** Text and parameters on one line. */
+  readonly summary: string;
+  /** Whether a transaction block is open after it, judging by the texts so far. */
+  readonly keepsOpen: boolean;
 }
 
-/** `sql_result` has these too. A simple query with several commands has several results. */
-export interface Result {
-  /** `UPDATE 1`; absent after an error. */
-  readonly tag?: string;
-  readonly error?: { readonly code: string; readonly message: string };
-  /** The first rows; `tag` has the number of all. */
-  readonly rows: readonly Values[];
+/** A simple query with several commands has several results. */
+export interface StatementResult extends Statement, Result {
+  /** The result on one line. */
+  readonly outcome: string;
 }
+
+type Log = (event: 'sql' | 'sql_wait' | 'sql_result', context: Statement) => void;
+
+const toTrace: Log = (event, context) => {
+  const { hostOf, log } = bridge();
+  log(event, { ...context, client: context.client.replace(/[\d.]+(?=:\d+$)/, hostOf) });
+};
 
 const [LONGEST_TEXT, LONGEST_VALUE, MOST_VALUES, MOST_ROWS] = [1000, 60, 12, 3];
 
-const cut = (text: string, most: number) => (text.length > most ? `${text.slice(0, most)}…` : text);
+const QUOTED = /'[^']*'|--.*|\/\*[^]*?\*\/|(\$\w*\$)[^]*?\1/g;
+const BLOCK_COMMANDS =
+  /(?:^|;)\s*(?:(begin|start\s+transaction)|commit|end|abort|rollback(?![\s\w]*\sto\s))\b/gi;
 
 /** A request that awaits its answer. A simple query has a statement and is a sync, too. */
 interface Request {
@@ -38,22 +47,31 @@ interface Request {
 export class Statements {
   private readonly connection: number;
   private readonly client: string;
+  private readonly log: Log;
   private readonly readers = { up: new MessageReader(), down: new MessageReader() };
   private readonly prepared = new Map<string, string>();
   private readonly portals = new Map<string, { text: string; parameters: Values }>();
   private readonly requests: Request[] = [];
   private count = 0;
+  private isInBlock = false;
+  /** An autocommit statement can still fail at the sync that follows its result. */
   private lastAnswered: Statement | null = null;
   private rows: Values[] = [];
 
-  constructor(connection: number, client: string) {
+  constructor(connection: number, client: string, log: Log = toTrace) {
+    this.log = log;
     this.connection = connection;
     this.client = client;
   }
 
-  /** The statement that runs now; between statements, the last one. */
+  /** The statement that runs now. */
   get current(): Statement | null {
     return this.requests[0]?.statement ?? this.lastAnswered;
+  }
+
+  isOpen(number: number): boolean {
+    const first = this.requests.find(({ statement }) => statement !== null)?.statement;
+    return number >= (first?.statement ?? Infinity);
   }
 
   fromClient(bytes: Buffer): void {
@@ -82,6 +100,7 @@ export class Statements {
       else if (type === 'E') {
         this.end({ error: { code: errorField(body, 'C'), message: errorField(body, 'M') } });
       } else if (type === 'Z') {
+        this.lastAnswered = null;
         // After an error the server skips all requests up to the next sync.
         this.requests.splice(0, this.requests.findIndex(({ isSync }) => isSync) + 1);
       }
@@ -91,23 +110,44 @@ export class Statements {
 
   /** `by`: the connections that hold the lock, or are ahead in its queue. */
   blocked(by: readonly number[]): void {
-    if (this.current !== null) bridge().log('sql_wait', { ...this.current, by });
+    const wait = this.current && { ...this.current, by };
+    if (wait !== null) this.log('sql_wait', wait);
+  }
+
+  /** The server has ended the connection, and with it any transaction. */
+  closed(): void {
+    bridge().log('sql_closed', { connection: this.connection });
   }
 
   private begin(sql: Pick<Statement, 'text' | 'parameters'> | undefined, isSync: boolean): void {
     const { connection, client } = this;
-    const [text, parameters] = [cut(sql?.text ?? '', LONGEST_TEXT), sql?.parameters ?? []];
-    const statement = { connection, client, statement: ++this.count, text, parameters };
+    const { text: whole = '', parameters = [] } = sql ?? {};
+    const [text, summary] = [cut(whole, LONGEST_TEXT), statementText(whole, parameters)];
+    const last = [...whole.replaceAll(QUOTED, '').matchAll(BLOCK_COMMANDS)].at(-1);
+    if (last !== undefined) this.isInBlock = last[1] !== undefined;
+    const [number, keepsOpen] = [++this.count, this.isInBlock];
+    const statement = {
+      connection,
+      client,
+      statement: number,
+      text,
+      parameters,
+      summary,
+      keepsOpen,
+    };
     this.requests.push({ statement, isSync });
-    bridge().log('sql', statement);
+    this.log('sql', statement);
   }
 
-  private end(outcome: Omit<Result, 'rows'>): void {
+  private end(ending: Omit<Result, 'rows'>): void {
     const { current, rows } = this;
     this.lastAnswered = current;
     this.rows = [];
     if (this.requests[0]?.isSync === false) this.requests.shift();
-    if (current !== null) bridge().log('sql_result', { ...current, ...outcome, rows });
+    if (current === null) return;
+    const outcome = resultText({ ...ending, rows });
+    const result: StatementResult = { ...current, ...ending, rows, outcome };
+    this.log('sql_result', result);
   }
 }
 

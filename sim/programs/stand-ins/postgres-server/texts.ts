@@ -1,0 +1,42 @@
+/** A statement and its result on one line each, as reports and the viewer show them. */
+
+export type Values = readonly (string | null)[];
+
+export interface Result {
+  /** `UPDATE 1`; absent after an error. */
+  readonly tag?: string;
+  readonly error?: { readonly code: string; readonly message: string };
+  /** The first rows; `tag` has the number of all. */
+  readonly rows: readonly Values[];
+}
+
+const [HEAD, TAIL, LONGEST_VALUES, LONGEST_ERROR] = [70, 50, 80, 120];
+
+/** Half of a surrogate pair counts as a control character here. */
+const oneLine = (text: string) => text.replaceAll(/[\s\p{C}]+/gu, ' ').trim();
+
+export const cut = (text: string, most: number): string =>
+  text.length > most ? `${text.slice(0, most).replace(/[\uD800-\uDBFF]$/, '')}…` : text;
+
+const listed = (values: Values) => values.map((value) => value ?? 'null').join(', ');
+
+/** `UPDATE t SET n = $1 [7]`. A long statement keeps its end, where it filters and locks. */
+export function statementText(sql: string, parameters: Values): string {
+  let text = oneLine(sql.replaceAll(/^[ \t]*--.*$/gm, ''));
+  // What ORMs write is mostly quotes and qualifiers.
+  if (text.length > HEAD + TAIL) text = text.replaceAll(/"public"\.|"(\w+)"/g, '$1');
+  if (text.length > HEAD + TAIL) text = oneLine(`${text.slice(0, HEAD)} … ${text.slice(-TAIL)}`);
+  if (parameters.length === 0) return text;
+  return `${text} [${cut(oneLine(listed(parameters)), LONGEST_VALUES)}]`;
+}
+
+/** `2 rows (1, a) (2, b)`, `UPDATE 1`, `ERROR 40P01 deadlock detected` */
+export function resultText({ tag = '', error, rows }: Result): string {
+  if (error !== undefined) {
+    return `ERROR ${error.code} ${cut(oneLine(error.message), LONGEST_ERROR)}`;
+  }
+  const what = tag.replace(/^SELECT 1$/, '1 row').replace(/^SELECT (\d+)$/, '$1 rows');
+  const more = rows.length > 0 && Number(/\d+$/.exec(tag)?.[0]) > rows.length ? ' …' : '';
+  const values = rows.map((row) => `(${listed(row)})`).join(' ') + more;
+  return oneLine(`${what || 'done'} ${cut(values, LONGEST_VALUES)}`);
+}

@@ -1,0 +1,83 @@
+/** A whole Postgres connection for a story: one request and one reply for each statement. */
+import {
+  Statements,
+  type Statement,
+  type StatementResult,
+} from '../stand-ins/postgres-server/statements.ts';
+import { errorField, MessageReader, textAt } from '../stand-ins/postgres/messages.ts';
+import { resultText } from '../stand-ins/postgres-server/texts.ts';
+import { readPostgres } from './postgres.ts';
+import { cut, joined, LONGEST_BODY, type Saying } from './saying.ts';
+
+export const opensPostgres = (data: string): boolean =>
+  ['Startup', 'SSLRequest'].includes(readPostgres(data, true, 1)?.[0]?.name ?? '');
+
+export class PostgresStream {
+  private phase: 'greeting' | 'login' | 'ready' = 'greeting';
+  private readonly reader = new MessageReader();
+  private readonly statements = new Statements(0, '', (event, context) => {
+    if (event === 'sql') this.begun.push(context);
+    else this.results.get(context.statement)?.push(context as StatementResult);
+  });
+  private readonly begun: Statement[] = [];
+  /** By the number of each statement that has no reply yet. */
+  private readonly results = new Map<number, StatementResult[]>();
+
+  /** `up`: the client sent it. */
+  read(data: string, up: boolean): readonly Saying[] {
+    const bytes = Buffer.from(data, 'latin1');
+    if (this.phase !== 'greeting') return up ? this.requests(bytes) : this.replies(bytes);
+    // The server declines encryption with one letter.
+    if (!up) return [routine('Ready', 'no TLS', 'answer')];
+    const sayings = readPostgres(data, up, 1) ?? [];
+    if (sayings[0]?.name === 'Startup') this.phase = 'login';
+    return sayings;
+  }
+
+  private requests(bytes: Buffer): Saying[] {
+    this.statements.fromClient(bytes);
+    return this.begun.splice(0).map((one) => {
+      this.results.set(one.statement, []);
+      const text = () => one.summary;
+      return { name: 'Query', words: '', text, part: 'ask', statement: one };
+    });
+  }
+
+  private replies(bytes: Buffer): Saying[] {
+    this.statements.fromServer(bytes);
+    const sayings: Saying[] = [];
+    const told = new Set<string>();
+    for (const [number, results] of this.results) {
+      if (this.statements.isOpen(number)) break;
+      this.results.delete(number);
+      const error = results.at(-1)?.error;
+      if (error !== undefined) told.add(error.code);
+      const text = () =>
+        results.map(({ outcome }) => outcome).join(', ') || 'skipped after an error';
+      sayings.push({ name: 'Result', words: '', text, part: 'answer', isError: !!error });
+    }
+    for (const { type, body } of this.reader.read(bytes)) {
+      const isLogin = this.phase === 'login';
+      if (type === 'Z' && isLogin) {
+        this.phase = 'ready';
+        sayings.unshift(routine('Ready', 'ready', 'answer'));
+      } else if (type === 'A') {
+        const channel = textAt(body, 4);
+        const payload = cut(textAt(body, channel.end).text, LONGEST_BODY);
+        const text = () => joined('notification', channel.text, payload).replaceAll(/\p{C}/gu, ' ');
+        sayings.push({ name: 'Notification', words: '', text, part: 'notice' });
+      } else if (type === 'E' && !told.has(errorField(body, 'C'))) {
+        // An error of no statement: a refused login, a timeout, a statement that cannot be prepared.
+        const error = { code: errorField(body, 'C'), message: errorField(body, 'M') };
+        const text = () => resultText({ error, rows: [] });
+        const part = isLogin ? 'answer' : 'notice';
+        sayings.push({ name: 'Error', words: '', text, part, isError: true });
+      }
+    }
+    return sayings;
+  }
+}
+
+function routine(name: string, text: string, part: Saying['part']): Saying {
+  return { name, words: '', text: () => text, part, isRoutine: true };
+}

@@ -1,0 +1,43 @@
+/** Which transactions a long story must show, and that it shows them whole. */
+import type { Line } from '../timeline.ts';
+
+/** A statement outside a transaction block is one, too. */
+export interface Transaction {
+  readonly connection: object;
+  readonly server: number;
+  readonly lines: Line[];
+  /** The orders of its first and last line; `to` is infinite while it is open. */
+  readonly from: number;
+  to: number;
+  writes: boolean;
+}
+
+const MOST_COMPARED = 300;
+/** Of a longer transaction, the usual scores choose the lines. */
+const MOST_LINES = 10;
+
+/** Marks the last two transactions that overlap: two writers if there are any, else one. */
+export function markRace(transactions: readonly Transaction[]): void {
+  const latest = transactions.toSorted((a, b) => b.from - a.from).slice(0, MOST_COMPARED);
+  const pairs = latest.flatMap((later, i) =>
+    latest
+      .slice(i + 1)
+      .filter((one) => one.connection !== later.connection && one.server === later.server)
+      .filter(({ to }) => to > later.from)
+      .map((earlier) => [earlier, later]),
+  );
+  const writes = ({ writes: does }: Transaction) => does;
+  const race = pairs.find((pair) => pair.every(writes)) ?? pairs.find((pair) => pair.some(writes));
+  for (const { lines } of race ?? [])
+    for (const line of lines.slice(-MOST_LINES)) line.isRace = true;
+}
+
+/** Adds the other lines of each transaction that is shown, the latest first, up to `room` lines. */
+export function completeTransactions(kept: Set<Line>, room: number): Set<Line> {
+  for (const { transaction = [] } of [...kept].sort((a, b) => b.order - a.order)) {
+    const missing = transaction.filter((line) => !kept.has(line));
+    if (transaction.length > MOST_LINES || kept.size + missing.length > room) continue;
+    for (const line of missing) kept.add(line);
+  }
+  return kept;
+}
