@@ -1,11 +1,11 @@
 /** Runs one script of an anomaly: `anomaly-program.ts P4 0 serializable`. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import pg from 'pg';
+import { Client } from 'pg';
 import { observe } from '../../../sim/programs/observe.ts';
 import { anomalies, Session } from './anomalies.ts';
 
 const [name = '', side, level = ''] = process.argv.slice(2);
-const client = new pg.Client({ host: 'db', user: 'app' });
+const client = new Client({ host: 'db', user: 'app' });
 await client.connect();
 const session = new Session(client, level);
 observe({ isBusy: false, reads: null });

@@ -1,5 +1,5 @@
 /** How stories decode a Postgres connection: one request and one reply for each statement. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { statementText } from '../../../sim/programs/stand-ins/postgres-server/texts.ts';
 import { encode, int32 } from '../../../sim/programs/stand-ins/postgres/messages.ts';
