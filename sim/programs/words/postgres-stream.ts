@@ -67,7 +67,7 @@ export class PostgresStream {
         const text = () => joined('notification', channel.text, payload).replaceAll(/\p{C}/gu, ' ');
         sayings.push({ name: 'Notification', words: '', text, part: 'notice' });
       } else if (type === 'E' && !told.has(errorField(body, 'C'))) {
-        // An error of no statement: a refused login, a timeout, a statement that cannot be prepared.
+        // An error of no statement: a refused login, a timeout, a failure to prepare.
         const error = { code: errorField(body, 'C'), message: errorField(body, 'M') };
         const text = () => resultText({ error, rows: [] });
         const part = isLogin ? 'answer' : 'notice';

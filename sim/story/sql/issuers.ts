@@ -52,7 +52,8 @@ export class Issuers {
     for (const same of uses.values()) {
       // A line that issues several statements for several callers is a helper.
       const texts = new Set(same.map(([{ saying }]) => saying.statement?.text));
-      const isHelper = texts.size > 1 && new Set(same.map(([, callers]) => callers[1])).size > 1;
+      const outer = new Set(same.flatMap(([, callers]) => callers[1] ?? []));
+      const isHelper = texts.size > 1 && outer.size > 1;
       for (const [{ line }, [place = '', caller = place]] of same) {
         line.place = isHelper ? caller : place;
       }

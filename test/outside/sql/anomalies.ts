@@ -1,4 +1,4 @@
-/** The standard isolation anomalies (Adya's names), each as two scripts and a test of their reads. */
+/** The standard isolation anomalies (Adya's names), each as two scripts and a test of reads. */
 import type { Client } from 'pg';
 
 export const SCHEMA =

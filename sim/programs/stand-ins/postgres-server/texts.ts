@@ -24,7 +24,7 @@ const listed = (values: Values) => values.map((value) => value ?? 'null').join('
 export function statementText(sql: string, parameters: Values): string {
   let text = oneLine(sql.replaceAll(/^[ \t]*--.*$/gm, ''));
   // What ORMs write is mostly quotes and qualifiers.
-  if (text.length > HEAD + TAIL) text = text.replaceAll(/"public"\.|"(\w+)"/g, '$1');
+  if (text.length > HEAD) text = text.replaceAll(/"public"\.|"(\w+)"/g, '$1');
   if (text.length > HEAD + TAIL) text = oneLine(`${text.slice(0, HEAD)} … ${text.slice(-TAIL)}`);
   if (parameters.length === 0) return text;
   return `${text} [${cut(oneLine(listed(parameters)), LONGEST_VALUES)}]`;
