@@ -14,7 +14,7 @@ export type { CheckRequest, TransactionModel } from './check.ts';
 export { checkConvergence, checkReplicas, type Replica } from './convergence.ts';
 export { describeOperation } from './explain.ts';
 export { checkLinearizable } from './linearizable/check.ts';
-export type { Access, Foreseen, Foresight, Model } from './model.ts';
+export { canonical, type Access, type Foreseen, type Foresight, type Model } from './model.ts';
 export { appendString } from './models/append-string.ts';
 export { bank } from './models/bank.ts';
 export { counter } from './models/counter.ts';

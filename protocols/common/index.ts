@@ -12,5 +12,5 @@ export { chosen, withErrors, type RuleMutant, type RulesOf } from './mutant.ts';
 export { nthLargest } from './quorum.ts';
 export { defaultRetry, idempotencyKey, retryDelayMs, type RetryConfig } from './retry.ts';
 export type { LoggedCommand } from './sessions.ts';
-export { Machine, type MachineSnapshot } from './state-machine.ts';
+export { executingWith, Machine, type Execute, type MachineSnapshot } from './state-machine.ts';
 export { Table } from './table.ts';

@@ -3,8 +3,8 @@
  * sessions. What it does depends on the sequence of apply() calls only, so replicas agree.
  */
 import { deepFreeze, finish, hashPlain, mix, mixString } from '../../sim/engine/index.ts';
-import type { Forkable, Plain, Response } from '../../sim/engine/index.ts';
-import { execute, type Values } from './commands.ts';
+import type { Command, Forkable, Plain, Response } from '../../sim/engine/index.ts';
+import { execute as keyValueStore, type Values } from './commands.ts';
 import { defaultDedupWindowMs, idempotencyKey } from './retry.ts';
 import { Sessions, type LoggedCommand, type Session } from './sessions.ts';
 import { SharedMap } from './shared-map.ts';
@@ -32,6 +32,21 @@ export type MachineSnapshot = {
 };
 
 const nothing: Response = Object.freeze({ type: 'ok', value: null });
+
+export type Execute = (values: Values, command: Command) => Response;
+
+let execute: Execute = keyValueStore;
+
+/** While `action` runs, machines carry out commands by `own`: a user's state machine. */
+export function executingWith<Result>(own: Execute, action: () => Result): Result {
+  const before = execute;
+  execute = own;
+  try {
+    return action();
+  } finally {
+    execute = before;
+  }
+}
 
 let versions = 0;
 

@@ -12,7 +12,7 @@ import type { ProtocolModule, SubjectInput } from '../run/index.ts';
 export interface ScenariosOptions {
   /** What all have in common: the protocol, its options, mutants, what is expected. */
   readonly base: Omit<SubjectInput, 'cluster_config'>;
-  /** What the module exports when `base.protocol` is the path of one. */
+  /** What the module exports when `base.protocol` or `base.state_machine` is the path of one. */
   readonly module?: ProtocolModule;
   /** The smallest and the largest cluster; default [3, 5]. */
   readonly nodes?: readonly [number, number];
@@ -68,12 +68,15 @@ function* simpler(draft: Draft, least: number): Generator<Draft> {
 function inputOf(draft: Draft, options: ScenariosOptions): SubjectInput {
   const { base, faultFreeMs = options.peaceMs ?? 10_000 } = options;
   const { nodes, faults, operations, latencyMs, seed } = draft;
+  const { clients, limit } = operations;
   const lastMs = Math.max(0, ...faults.map(({ atUs, forUs }) => (atUs + forUs) / 1000));
   return {
     ...base,
     cluster_config: { nodes },
     network_assumptions: { ...base.network_assumptions, latency_ms: latencyMs },
-    ...(operations.clients === 0 ? {} : { workload: workloadOf(operations) }),
+    ...(operations.clients === 0
+      ? {}
+      : { workload: base.state_machine ? { clients, limit } : workloadOf(operations) }),
     ...(faults.length === 0 ? {} : { faults: planOf(faults, nodes) }),
     duration: `${lastMs + faultFreeMs}ms`,
     seed,

@@ -6,3 +6,4 @@ export { mutantScenario } from './mutant-scenarios.ts';
 export { scenarioFiles } from './scenarios.ts';
 export { catalogueFor, entryOf, movedText, withCluster, withEntry } from './user-modules.ts';
 export { codeNamedIn, foreignFiles, outsideProject, rememberChosen } from './named-code.ts';
+export { withStateMachine } from './state-machine/entry.ts';

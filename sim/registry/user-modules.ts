@@ -1,8 +1,5 @@
 /** A user's own protocol: a module that a scenario names by its path. */
-import { existsSync } from 'node:fs';
 import { dirname, relative, resolve, sep } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import type * as Tsx from 'tsx/esm/api';
 import { z } from 'zod';
 import { coreEntry, isCore, loadCore } from '../compiled/index.ts';
 import type { AnyProtocol, Invariant } from '../engine/index.ts';
@@ -11,7 +8,10 @@ import { editScenario, isWritten, moduleNamedIn, programsIn, PROGRAMS } from '..
 import type { Catalogue, ProgramsSection, ProtocolEntry } from '../scenario/index.ts';
 import type { Cluster, TimedRules } from '../programs/index.ts';
 import { recordedHistory } from '../../invariants/history/index.ts';
+import { loadModule, type Module } from './load-module.ts';
 import { observesRaft, withRaft } from './own-raft.ts';
+import { stateMachineIn } from '../scenario/index.ts';
+import { withStateMachine } from './state-machine/entry.ts';
 import { watchCalls } from './watchdog.ts';
 
 /**
@@ -28,10 +28,18 @@ export async function catalogueFor(
   const cluster = programsIn(text);
   if (cluster !== null) return withPrograms(cluster, dirname(file), catalogue);
   const name = moduleNamedIn(text);
-  if (name === null) return catalogue;
+  if (name === null) return loadStateMachine(stateMachineIn(text), dirname(file), catalogue);
   const found = await loadEntry(name, resolve(dirname(file), name), catalogue);
   if (typeof found === 'string') return { ...catalogue, failures: new Map([[name, found]]) };
   return withEntry(catalogue, found);
+}
+
+async function loadStateMachine(name: string | null, folder: string, catalogue: Catalogue) {
+  if (name === null) return catalogue;
+  const module = await loadModule(name, resolve(folder, name));
+  if (typeof module === 'string') return { ...catalogue, failures: new Map([[name, module]]) };
+  watchCalls(name);
+  return withStateMachine(catalogue, name, module);
 }
 
 /** With a protocol of a user's own: when an invariant can make nothing of it, that is said. */
@@ -103,15 +111,12 @@ export async function withCluster(
 
 /** What a module says must hold: its export of that name, else all functions that it exports. */
 async function loadRules(name: string, module: string, path: string): Promise<TimedRules | string> {
-  try {
-    const exported = await importModule(path);
-    const rules = isObject(exported[name]) ? exported[name] : exported;
-    const found = Object.entries(rules).filter(([, rule]) => typeof rule === 'function');
-    if (found.length > 0) return Object.fromEntries(found) as TimedRules;
-    return `the module ${module} exports no function that says what must hold`;
-  } catch (error) {
-    return `the module ${module} cannot be loaded: ${adviceFor(error, path)}${lineOf(error)}`;
-  }
+  const exported = await loadModule(module, path);
+  if (typeof exported === 'string') return exported;
+  const rules = isObject(exported[name]) ? exported[name] : exported;
+  const found = Object.entries(rules).filter(([, rule]) => typeof rule === 'function');
+  if (found.length > 0) return Object.fromEntries(found) as TimedRules;
+  return `the module ${module} exports no function that says what must hold`;
 }
 
 /** A scenario's text for another folder: its modules and programs are named from there. */
@@ -131,6 +136,8 @@ export function movedText(text: string, from: string, to: string): string {
 function filesIn(text: string): { path: string[]; value: string | string[] }[] {
   const protocol = moduleNamedIn(text);
   if (protocol !== null) return [{ path: ['protocol'], value: protocol }];
+  const machine = stateMachineIn(text);
+  if (machine !== null) return [{ path: ['state_machine'], value: machine }];
   const cluster = programsIn(text);
   if (cluster === null) return [];
   const { programs, always, eventually, sometimes } = cluster;
@@ -153,22 +160,10 @@ async function loadEntry(
   known: Catalogue,
 ): Promise<ProtocolEntry | string> {
   if (isCore(name)) return loadCore(name, path);
-  let module: Module;
-  try {
-    module = await importModule(path);
-  } catch (error) {
-    return `the module ${name} cannot be loaded: ${adviceFor(error, path)}${lineOf(error)}`;
-  }
+  const module = await loadModule(name, path);
+  if (typeof module === 'string') return module;
   watchCalls(name);
   return entryOf(name, module, known);
-}
-
-/** Where a module threw while it was loaded; nothing when it was the loader that threw. */
-function lineOf(error: unknown): string {
-  const stack = error instanceof Error ? (error.stack ?? '') : '';
-  const calls = stack.split('\n').filter((line) => /^ +at .*:\d+\)?$/.test(line));
-  const own = calls.find((line) => !/node:|node_modules|data:/.test(line)) ?? '';
-  return own === '' || own.includes('importModule') ? '' : `, thrown ${own.trim()}`;
 }
 
 /** What a module exports as an entry of the catalogue; a sentence when it exports none. */
@@ -272,37 +267,6 @@ function like(value: unknown): z.ZodType {
   if (typeof value === 'number') return z.number().optional();
   if (typeof value === 'boolean') return z.boolean().optional();
   return (typeof value === 'string' ? z.string() : z.unknown()).optional();
-}
-
-type Module = Readonly<Record<string, unknown>>;
-
-/** Node reads TypeScript by itself from 22.18 on; before, tsx does. */
-async function importModule(path: string): Promise<Module> {
-  const { href } = pathToFileURL(path);
-  try {
-    return (await import(href)) as Module;
-  } catch (error) {
-    if (codeOf(error) !== TYPESCRIPT) throw error;
-    // By a name that is computed, so that the page is bundled without it.
-    const tsx = ['tsx', 'esm', 'api'].join('/');
-    const { tsImport } = (await import(tsx)) as typeof Tsx;
-    return tsImport(href, import.meta.url);
-  }
-}
-
-/** What Node says of a file whose kind it does not know. */
-const TYPESCRIPT = 'ERR_UNKNOWN_FILE_EXTENSION';
-
-/** The first line of what was thrown; of a syntax error the second says what and where. */
-function adviceFor(error: unknown, path: string): string {
-  if (!existsSync(path)) return 'there is no such file beside the scenario';
-  const text = error instanceof Error ? error.message : String(error);
-  const [first = '', second = ''] = text.split('\n').filter((line) => line.trim() !== '');
-  return first.trimEnd().endsWith(':') ? `${first.trimEnd()} ${second.trim()}` : first;
-}
-
-function codeOf(error: unknown): unknown {
-  return isObject(error) ? error['code'] : null;
 }
 
 function isObject(value: unknown): value is Record<string, unknown> {

@@ -20,7 +20,17 @@ export function doubtsOf(scenario: Scenario, tally: Readonly<Tally>): string[] {
     const events = `${scenario.max_events} events (max_events)`;
     return [`every run is cut short after ${events}; give it a shorter duration`];
   }
-  const checks = [operations, faults, faultKinds, liars, rules, hangs, values, raftDoubts];
+  const checks = [
+    operations,
+    stateMachine,
+    faults,
+    faultKinds,
+    liars,
+    rules,
+    hangs,
+    values,
+    raftDoubts,
+  ];
   return checks.flatMap((check) => check(scenario, tally));
 }
 
@@ -45,6 +55,25 @@ const operations: Check = (scenario, tally) => {
     `no operation was confirmed in ${formatDuration(duration)} with latency_ms ${latency}; ` +
       'raise the duration or ease the faults, or write `expect: standstill` if that is meant',
   ];
+};
+
+const stateMachine: Check = ({ state_machine: name, cluster_config: cluster, workload }, tally) => {
+  if (name === undefined || tally['machine watched'] === undefined) return [];
+  if (tally['machine applied'] === undefined) {
+    return workload?.clients ? [] : [`${name} got no command; add workload: { clients: 3 }`];
+  }
+  if (tally['machine changed'] === undefined) {
+    return [`no command changed the state of ${name}; apply has to change its argument in place`];
+  }
+  if (tally['machine compared'] === undefined && cluster.nodes > 1) {
+    return [`no two replicas applied the same command of ${name}; raise the duration`];
+  }
+  const levels = ['history/linearizable', 'history/sequential'];
+  return levels
+    .filter((id) => tally[`open ${id}`] === tally['runs'])
+    .map(
+      (id) => `${id} was decided in no run; use fewer clients, and an apply that is deterministic`,
+    );
 };
 
 const faults: Check = ({ faults: entries, random_faults: random, duration }, tally) => {

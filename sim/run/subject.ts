@@ -1,7 +1,13 @@
 /** A scenario that has passed all checks, ready to be prepared again and again. */
 import { isCore } from '../compiled/index.ts';
-import { catalogue, entryOf, withEntry } from '../registry/index.ts';
-import { formatProblems, loadScenario, prepare, writeYaml } from '../scenario/index.ts';
+import { catalogue, entryOf, withEntry, withStateMachine } from '../registry/index.ts';
+import {
+  formatProblems,
+  loadScenario,
+  prepare,
+  stateMachineIn,
+  writeYaml,
+} from '../scenario/index.ts';
 import type { Catalogue, Prepared, Problem, Scenario, ScenarioInput } from '../scenario/index.ts';
 
 export interface Subject {
@@ -29,12 +35,12 @@ export type ProtocolModule = Readonly<Record<string, unknown>>;
  * A scenario for tests, from an object or from YAML text. For a protocol of your own, `protocol` is
  * the path of its module (seen from where the tests run, so that a replay finds it), and `module`
  * what it exports: `import * as lock from './lock.ts'`; a compiled core needs only its path.
- * Throws an Error with all problems.
+ * The same goes for a `state_machine`. Throws an Error with all problems.
  */
 export function subject(source: SubjectInput | string, module?: ProtocolModule): Subject {
   const text = typeof source === 'string' ? source : writeYaml(named(source));
   const file = typeof source === 'string' ? 'scenario.yaml' : `${fileName(source.protocol)}.yaml`;
-  return subjectOf(text, file, withModule(source, module));
+  return subjectOf(text, file, withModule(source, text, module));
 }
 
 /** The same for a text that comes with a catalogue of its own. */
@@ -62,7 +68,13 @@ function named({ name, ...rest }: SubjectInput): ScenarioInput {
   return { name: name ?? `a scenario of ${rest.protocol}`, ...rest };
 }
 
-function withModule(source: SubjectInput | string, module?: ProtocolModule): Catalogue {
+function withModule(
+  source: SubjectInput | string,
+  text: string,
+  module?: ProtocolModule,
+): Catalogue {
+  const machine = stateMachineIn(text);
+  if (machine !== null) return module ? withStateMachine(catalogue, machine, module) : catalogue;
   const name = typeof source === 'string' ? protocolIn(source) : source.protocol;
   if (module === undefined && !isCore(name)) return catalogue;
   const entry = entryOf(name, module ?? {}, catalogue);

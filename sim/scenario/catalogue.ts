@@ -124,6 +124,8 @@ export interface ProtocolEntry {
   readonly lies?: OwnLies;
   /** The names of its nodes, where they are not n1, n2, …: then there are exactly these. */
   readonly hosts?: readonly NodeId[];
+  /** It replicates the scenario's `state_machine` in place of the key-value store. */
+  readonly hasOwnMachine?: true;
   /** Changes the world of a run, where the protocol has clients or a network of its own. */
   configure?(world: WorldConfig, scenario: Scenario): WorldConfig;
   /** What a disk holds for a node that does not begin empty; absent: it always does. */

@@ -20,6 +20,7 @@ export {
   filesNamedIn,
   loadScenario,
   moduleNamedIn,
+  stateMachineIn,
   type Loaded,
   type LoadOptions,
 } from './load.ts';
@@ -55,3 +56,4 @@ export { writeYaml } from './write/yaml.ts';
 export { CLIENT_TIMEOUT_US, RECOVERY_US, serversOf } from './maelstrom.ts';
 export { maelstromConfig, maelstromServices } from './schema/maelstrom.ts';
 export type { MaelstromConfig, MaelstromOperation } from './schema/maelstrom.ts';
+export { REPLICATING } from './check/state-machine.ts';

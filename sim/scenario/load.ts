@@ -74,10 +74,19 @@ function takeFaultModel(data: Record<string, unknown>): { readonly drawsFaults: 
 
 /** The module that a text names as its protocol (`./my-protocol.ts`), if it does. */
 export function moduleNamedIn(text: string): string | null {
+  return pathAt(text, 'protocol');
+}
+
+/** The module that a text names as its state machine, if it does. */
+export function stateMachineIn(text: string): string | null {
+  return /state_machine|\\/.test(text) ? pathAt(text, 'state_machine') : null;
+}
+
+function pathAt(text: string, key: string): string | null {
   const { data } = readSource(text, '');
-  if (typeof data !== 'object' || data === null || !Object.hasOwn(data, 'protocol')) return null;
-  const { protocol } = data as { protocol: unknown };
-  return typeof protocol === 'string' && /^\.{1,2}\//.test(protocol) ? protocol : null;
+  if (typeof data !== 'object' || data === null || !Object.hasOwn(data, key)) return null;
+  const path = (data as Record<string, unknown>)[key];
+  return typeof path === 'string' && /^\.{1,2}\//.test(path) ? path : null;
 }
 
 /** Every file of code that a text names: its protocol, rules and programs. */
@@ -85,9 +94,14 @@ export function filesNamedIn(text: string): string[] {
   const { programs = {}, always, eventually, sometimes } = programsIn(text) ?? {};
   const runs = Object.values(programs).flatMap(({ run, next }) => [run, ...next]);
   const files = runs.filter((run) => /[\\/]/.test(run));
-  return [moduleNamedIn(text), always, eventually, sometimes, ...files].flatMap(
-    (name) => name ?? [],
-  );
+  return [
+    moduleNamedIn(text),
+    stateMachineIn(text),
+    always,
+    eventually,
+    sometimes,
+    ...files,
+  ].flatMap((name) => name ?? []);
 }
 
 /** Where a protocol's transport keeps order, links do unless the scenario says otherwise. */

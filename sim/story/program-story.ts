@@ -122,7 +122,9 @@ export class ProgramStory implements RunObserver {
     const details = [...this.engines.values(), ...stalls(world)];
     if (violation === null) {
       const exchanges = [...connections.values()].flatMap((connection) => connection.exchanges);
-      details.push(...tallyLines(this.programs, exchanges, this.tally));
+      // The tally counts connections, which Maelstrom's nodes do not have.
+      const programs = world.clients.length > 0 ? [] : this.programs;
+      details.push(...tallyLines(programs, exchanges, this.tally));
     } else {
       const text = `violation of ${violation.invariant}: ${violation.message}`;
       moments.push({ at: violation.at, text, details: [] });

@@ -82,6 +82,9 @@ function inexhaustible({ scenario, catalogue }: Subject): string[] {
         '`--strategy exhaustive` out',
     );
   }
+  if (scenario.state_machine !== undefined) {
+    problems.push('exhaustive search sends only puts, not the commands of a state_machine');
+  }
   const { nodes } = scenario.cluster_config;
   if (nodes > MOST_NODES) {
     problems.push(`exhaustive search is for at most ${MOST_NODES} nodes, found ${nodes}`);

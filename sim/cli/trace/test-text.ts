@@ -1,7 +1,7 @@
 /** A trace as a test for vitest: what was violated has to hold from now on. */
 import { dirname, relative } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
-import { editScenario, moduleNamedIn, PROGRAMS } from '../../scenario/index.ts';
+import { editScenario, moduleNamedIn, stateMachineIn, PROGRAMS } from '../../scenario/index.ts';
 import { runScenario, type Trace } from '../../trace/index.ts';
 import { UsageError } from '../terminal/index.ts';
 import { openTrace } from '../../pipeline/index.ts';
@@ -19,7 +19,7 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
     throw new UsageError(`${why}; schism replay performs the events of the trace itself`);
   }
   const text = editScenario(subject.text, [{ path: ['expect'], value: 'holds' }]);
-  const named = moduleNamedIn(text);
+  const named = moduleNamedIn(text) ?? stateMachineIn(text);
   const module = named !== null && isCore(named) ? null : named;
   const given = ['scenario', quoted(seed), ...(module === null ? [] : ['protocol'])];
   const title = `${violation.invariant} holds: ${subject.scenario.name}`;

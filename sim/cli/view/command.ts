@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { foreignFiles } from '../../registry/index.ts';
 import { printable } from '../../values/index.ts';
-import { moduleNamedIn } from '../../scenario/index.ts';
+import { moduleNamedIn, stateMachineIn } from '../../scenario/index.ts';
 import { embedded, openStore, pageOf } from '../../viewer/index.ts';
 import { ExitCode, isFile, quoted, readBytes, UsageError, writeWhole } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
@@ -101,7 +101,9 @@ async function ownModuleIn(
   { allowOutside }: ViewFlags,
   { io }: Session,
 ): Promise<{ own?: string }> {
-  const name = scenarios.map(moduleNamedIn).find((one) => one !== null);
+  const name = scenarios
+    .map((text) => moduleNamedIn(text) ?? stateMachineIn(text))
+    .find((one) => one !== null);
   if (name === undefined || name === null) return {};
   if (allowOutside !== true && foreignFiles([resolve(name)]).length > 0) {
     io.note(`${printable(name)} is outside this project: --allow-outside puts it into the page\n`);

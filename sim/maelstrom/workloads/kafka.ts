@@ -56,7 +56,8 @@ export const kafka: Workload = {
       const reply = completion.value as Body;
       const next = { ...memory };
       if (request.type === 'list_committed_offsets') {
-        for (const key of keysOf(request)) next[key] = (reply['offsets'] as Offsets)[key] ?? 0;
+        const listed = reply['offsets'] as Offsets;
+        for (const key of keysOf(request)) next[key] = Math.max(0, listed[key] ?? 0);
       }
       const polled = request.type === 'poll' ? (reply['msgs'] as Polled) : {};
       for (const [key, entries] of Object.entries(polled)) {

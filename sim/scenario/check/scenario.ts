@@ -6,6 +6,7 @@ import { shapeProblems, type Located, type Path } from './issues.ts';
 import { resolveFaults } from '../fault-model.ts';
 import { checkLiars, mayLie } from '../liars.ts';
 import { maelstromProblems } from '../maelstrom.ts';
+import { checkStateMachine } from './state-machine.ts';
 import { checkInitial, checkLesson } from './parts.ts';
 import { regionProblem, type Names } from '../schema/nodes.ts';
 import { chosenIds, knownInvariants } from '../requirements.ts';
@@ -40,6 +41,7 @@ export function checkMeaning(
     ...checkPrograms(sections),
     ...checkMachine(raw, sections),
     ...maelstromProblems(raw, sections.maelstrom),
+    ...checkStateMachine(raw, sections, catalogue),
     ...checkLiars({ sections, ...parts }),
     ...checkProtocol(raw, sections, catalogue),
   ];

@@ -35,6 +35,11 @@ export const scenarioSchema = z
       .string()
       .min(1)
       .describe("The protocol to run, or a module of one's own: ./my-protocol.ts"),
+    state_machine: z
+      .string()
+      .regex(/^\.{1,2}\//, { error: 'expected a module beside the scenario: ./bank.ts' })
+      .optional()
+      .describe('A module with `initial`, `apply` and `operation`, for the protocol to replicate.'),
     program: z
       .string()
       .optional()

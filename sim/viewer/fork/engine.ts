@@ -1,8 +1,14 @@
 /** Opens scenarios in the page: with the protocols that the page was built with. */
 import { assert, valueOf, type DrawKey, type Strategy } from '../../engine/index.ts';
 import type { RequestFault } from '../../faults/index.ts';
-import { catalogue, entryOf } from '../../registry/index.ts';
-import { editScenario, formatProblems, loadScenario, moduleNamedIn } from '../../scenario/index.ts';
+import { catalogue, entryOf, withStateMachine } from '../../registry/index.ts';
+import {
+  editScenario,
+  formatProblems,
+  loadScenario,
+  moduleNamedIn,
+  stateMachineIn,
+} from '../../scenario/index.ts';
 import { prepare, type Catalogue, type Prepared } from '../../scenario/index.ts';
 import type { TraceHeader } from '../../trace/index.ts';
 import { ownModuleOf } from '../model/own-module.ts';
@@ -18,7 +24,8 @@ export function prepareText(text: string, file: string, seed: string): Prepared 
 
 /** With the user's own protocol, if the page was built with it. */
 function catalogueIn(text: string): Catalogue | string {
-  const name = moduleNamedIn(text);
+  const machine = stateMachineIn(text);
+  const name = moduleNamedIn(text) ?? machine;
   if (name === null) return catalogue;
   const module = ownModuleOf(name);
   if (module === null) {
@@ -27,6 +34,7 @@ function catalogueIn(text: string): Catalogue | string {
       'changed. "schism view", where the module is, builds a page with it if esbuild is installed'
     );
   }
+  if (name === machine) return withStateMachine(catalogue, name, module.exported);
   const entry = entryOf(name, module.exported, catalogue);
   if (typeof entry === 'string') return entry;
   return { ...catalogue, protocols: new Map([...catalogue.protocols, [name, entry]]) };

@@ -1,0 +1,106 @@
+/** The history of clients, held against a user's state machine or its specification. */
+import { checkLinearizable, checkSequential } from '../../../invariants/history/index.ts';
+import { canonical, describeOperation, type Model } from '../../../invariants/history/index.ts';
+import type { Command, Finding, Invariant, Monitor, Plain, WorldView } from '../../engine/index.ts';
+import { historyOf, recorderOf } from '../../history/index.ts';
+import { commandText } from './invariants.ts';
+import type { OwnMachine, Transition, Value } from './machine.ts';
+import { appliedBy } from './protocol.ts';
+
+const checkers = {
+  'history/linearizable': checkLinearizable,
+  'history/sequential': checkSequential,
+} as const;
+
+/** Those of `shipped` that need to know nothing of the operations but their model. */
+export function historyInvariantsOf(
+  shipped: readonly Invariant[],
+  machine: OwnMachine,
+  specification: OwnMachine,
+): Invariant[] {
+  const model = modelOf(specification);
+  return shipped.flatMap((invariant) => {
+    const check = checkers[invariant.id as keyof typeof checkers] as Check | undefined;
+    return check ? [{ ...invariant, create: () => new Judge(check, model, machine) }] : [];
+  });
+}
+
+type Check = typeof checkLinearizable;
+
+/** Null: `apply` throws. An order in which it does is not the one that the replicas had. */
+function tryStep(machine: OwnMachine, state: Value, command: Command): Transition | null {
+  try {
+    return machine.step(state, command, 'model', 0);
+  } catch {
+    return null;
+  }
+}
+
+function modelOf(machine: OwnMachine): Model<Value, Command, Plain> {
+  return {
+    name: 'state-machine',
+    initial: machine.initial,
+    step(state, command, output) {
+      const next = tryStep(machine, state, command);
+      if (next === null) return null;
+      const fits = output === undefined || canonical(output) === canonical(next.result.data);
+      return fits ? next.after : null;
+    },
+    keyOf: ({ text }) => text,
+    describe: (command, output) =>
+      `${commandText(command)} → ${output === undefined ? '?' : JSON.stringify(output)}`,
+  };
+}
+
+/** Up to this many answers a history is checked at each, so that a run stops where it broke. */
+const WINDOW = 40;
+
+class Judge implements Monitor {
+  judged = false;
+  private readonly check: Check;
+  private readonly model: Model;
+  private readonly machine: OwnMachine;
+  private answers = 0;
+  /** An `apply` that is not deterministic is no model: the comparison of replicas reports it. */
+  private isErratic = false;
+
+  constructor(check: Check, model: Model, machine: OwnMachine) {
+    this.check = check;
+    this.model = model;
+    this.machine = machine;
+  }
+
+  afterEvent({ nodes }: WorldView, node: number): null {
+    for (const { before, command, after, result } of appliedBy(nodes[node]?.state ?? null)) {
+      const again = tryStep(this.machine, before, command);
+      this.isErratic ||= again?.after.text !== after.text || again.result.text !== result.text;
+    }
+    return null;
+  }
+
+  afterClient(world: WorldView): Finding | null {
+    const answers = recorderOf(world)?.answers ?? 0;
+    if (answers === this.answers || answers > WINDOW) return null;
+    this.answers = answers;
+    return this.atStop(world);
+  }
+
+  atStop(world: WorldView): Finding | null {
+    const history = historyOf(world);
+    const result = this.isErratic || history.length === 0 ? null : this.check(history, this.model);
+    this.judged = result !== null && result.verdict !== 'unknown';
+    if (result?.verdict !== 'invalid') return null;
+    const { because = [], positions = [] } = result.counterexample ?? {};
+    const facts = positions
+      .flatMap((position) => history[position] ?? [])
+      .map((operation) => ({
+        text: `${operation.client}'s ${describeOperation(operation, this.model)}`,
+        event: operation.completeEvent ?? operation.invokeEvent ?? 0,
+      }));
+    return { message: because.join(' ') || 'no order explains what the clients saw', facts };
+  }
+
+  fork(): Judge {
+    return Object.assign(new Judge(this.check, this.model, this.machine), this);
+  }
+}

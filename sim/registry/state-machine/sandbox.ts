@@ -1,0 +1,49 @@
+/**
+ * While a user's function runs, clocks and randomness are those of its replica. So a function that
+ * reads them differs between replicas, as in production, and the run still repeats from its seed.
+ */
+import { counted } from '../calls.ts';
+
+export interface Sources {
+  /** Milliseconds since the run began. */
+  readonly now: number;
+  /** An integer in [0, bound). */
+  readonly draw: (bound: number) => number;
+}
+
+const EPOCH = Date.UTC(2026, 0, 1);
+const RANGE = 0x1_0000_0000;
+
+/** Adds the names of the sources that `call` has read to `used`. */
+export function withSources<Result>(
+  sources: Sources,
+  used: Set<string>,
+  call: () => Result,
+): Result {
+  const noting =
+    <Value>(name: string, read: () => Value) =>
+    () => {
+      used.add(name);
+      return read();
+    };
+  const now = noting('the clock (Date)', () => EPOCH + Math.floor(sources.now));
+  const date = new Proxy(Date, {
+    construct: (real, given) => Reflect.construct(real, given.length > 0 ? given : [now()]) as Date,
+    get: (real, name) => (name === 'now' ? now : (Reflect.get(real, name) as unknown)),
+  });
+  const uuid = () =>
+    'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replaceAll('x', () => sources.draw(16).toString(16));
+  const patches: readonly (readonly [object, string, unknown])[] = [
+    [globalThis, 'Date', date],
+    [Math, 'random', noting('Math.random()', () => sources.draw(RANGE) / RANGE)],
+    [performance, 'now', noting('performance.now()', () => sources.now)],
+    [crypto, 'randomUUID', noting('crypto.randomUUID()', uuid)],
+  ];
+  const before = patches.map(([owner, name]) => Reflect.get(owner, name) as unknown);
+  for (const [owner, name, value] of patches) Reflect.set(owner, name, value);
+  try {
+    return counted(call);
+  } finally {
+    patches.forEach(([owner, name], i) => Reflect.set(owner, name, before[i]));
+  }
+}
