@@ -94,6 +94,11 @@ export interface Invariant {
    * owed by correct nodes only. It looks at others through `correctNodes`. Left out: all count.
    */
   readonly correctOnly?: boolean;
+  /**
+   * It reports the first wrong step, before any harm is done. A scenario that shows the harm of a
+   * known bug (by `mutants`, or by naming invariants in `expect`) has it only if it lists it.
+   */
+  readonly isEarlyWarning?: boolean;
   create(world: WorldView): Monitor;
   /**
    * Makes one monitor for several invariants that share this very function: they look once for what

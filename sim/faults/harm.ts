@@ -1,5 +1,5 @@
 /** Whether the faults in force still excuse a cluster from making progress. */
-import type { NodeRuntime, World } from '../engine/index.ts';
+import { isEventual, type FaultAction, type NodeRuntime, type World } from '../engine/index.ts';
 import { isLying } from './effects/liars.ts';
 import { decidersOf } from './electorate.ts';
 import { groups } from './reach.ts';
@@ -12,12 +12,14 @@ import { cutsInForce } from './effects/partitions.ts';
  * ways, without link faults; and no link, in either direction, joins it to a node outside that
  * runs. So a node that stays down or a minority that stays cut off is no harm: the others must go
  * on without it. A leader that half of the nodes do not hear is, for it may disturb an election for
- * ever. So is a node that lies, until it is made to stop.
+ * ever. So is a Byzantine node, unless the protocol promises progress in spite of it.
  */
 export function isHarmed(world: World): boolean {
-  const running = world.nodes.filter(({ status }) => status === 'up').map(({ index }) => index);
+  if (isLying(world) && !toleratesLies(world)) return true;
+  const counted = isLying(world) ? world.correctNodes : world.nodes;
+  const running = counted.filter(({ status }) => status === 'up').map(({ index }) => index);
   const decides = decidersOf(world);
-  if (isLying(world) || !decides(running)) return true;
+  if (!decides(running)) return true;
   const cuts = cutsInForce(world);
   const linkFaults = world.network.inForce.filter((rule) => rule instanceof LinkRule);
   const isShut = (a: number, b: number) => cuts.some((cut) => !cut.flaps && cut.severs(a, b));
@@ -32,6 +34,22 @@ export function isHarmed(world: World): boolean {
       (isQuiet || group.every((a) => group.every((b) => a === b || !isTroubled(a, b)))),
   );
   return !isUnharmed;
+}
+
+/** Whether correct nodes owe progress while the Byzantine ones, a third at most, misbehave. */
+export function toleratesLies({ config, nodes, correctNodes }: World): boolean {
+  const isPromised = config.invariants.some((one) => isEventual(one) && one.correctOnly === true);
+  return isPromised && 3 * (nodes.length - correctNodes.length) < nodes.length;
+}
+
+/** The engine performs each act of a Byzantine node as a fault of its own. */
+export function isToleratedLie(world: World, fault: FaultAction | null): boolean {
+  const kind = fault?.kind;
+  return (
+    (kind === 'lie' || kind === 'amnesia' || kind === 'twin') &&
+    isLying(world) &&
+    toleratesLies(world)
+  );
 }
 
 /** Lies, tears and rot on a disk do not slow anybody down: they show after a crash. */

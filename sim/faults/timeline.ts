@@ -4,7 +4,7 @@ import type { Director, FaultAction, PendingEvent, World } from '../engine/index
 import { combine } from './combine.ts';
 import { awaitCondition, holds, type Wait } from './condition.ts';
 import type { Fault, TimelineEntry } from './fault.ts';
-import { isHarmed } from './harm.ts';
+import { isHarmed, isToleratedLie } from './harm.ts';
 import type { TimedFault } from './kinds/row.ts';
 
 /** Where an entry stands. */
@@ -142,8 +142,8 @@ function lasting(fault: Fault, forUs: number): FaultAction {
 
 function countFaults(world: World): number {
   let count = 0;
-  world.schedule.each(({ kind }) => {
-    if (kind === EventKind.fault) count++;
+  world.schedule.each(({ kind, payload }) => {
+    if (kind === EventKind.fault && !isToleratedLie(world, payload as FaultAction)) count++;
   });
   return count;
 }

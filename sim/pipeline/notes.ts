@@ -2,7 +2,7 @@
 import { eventLabel, runPrefix, timed, World } from '../engine/index.ts';
 import type { PendingEvent, PrefixFailure, Strategy } from '../engine/index.ts';
 import { withTimeline } from '../faults/index.ts';
-import type { Prepared } from '../scenario/index.ts';
+import { directorOf, type Prepared } from '../scenario/index.ts';
 import { StepNotes, type RunTimeline } from '../search/index.ts';
 import type { Step } from '../trace/index.ts';
 import type { Subject } from '../run/index.ts';
@@ -41,9 +41,15 @@ export function prepareWith(subject: Subject, seed: string, timeline?: RunTimeli
   if (timeline === undefined) return prepared;
   const { world, limits } = prepared;
   const { faults, durationUs } = timeline;
+  // As in the saved scenario, a timeline that says when nodes lie replaces the random lies.
+  const { scenario } = subject;
+  const honest = { ...scenario.network_assumptions, byzantine: false as const };
+  const own = faults.some(({ fault }) => fault.kind === 'byzantine')
+    ? directorOf({ ...scenario, network_assumptions: honest })
+    : world.director;
   return {
     ...prepared,
-    world: { ...world, director: withTimeline(world.director, faults), lastsUs: durationUs },
+    world: { ...world, director: withTimeline(own, faults), lastsUs: durationUs },
     limits: { ...limits, untilUs: durationUs },
   };
 }

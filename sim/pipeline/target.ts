@@ -54,6 +54,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     hasTimeline: hasTimeline(subject),
     isLong: scenario.duration > SWARM_US + 1_000_000,
     mayLie: mayLie(subject.scenario.network_assumptions),
+    toleratesLies: world.invariants.some((one) => isEventual(one) && one.correctOnly === true),
     leansOnClocks: driftBoundOf(world) !== null,
     assumesSynchrony: world.protocol.assumesSynchrony === true,
     runsPrograms: world.protocol.onKill !== undefined,

@@ -28,7 +28,7 @@ export { drawMachine } from './prepare/machine.ts';
 export { factsOf, prepare } from './prepare/prepare.ts';
 export type { Expectation, Prepared, PrepareOptions } from './prepare/prepare.ts';
 export { scriptSteps } from './prepare/script.ts';
-export { drawnTimeline, faultModelOf, faultOf } from './prepare/timeline.ts';
+export { directorOf, drawnTimeline, faultModelOf, faultOf } from './prepare/timeline.ts';
 export { chosenIds } from './requirements.ts';
 export { operationKinds, workloadConfig } from './schema/clients.ts';
 export {

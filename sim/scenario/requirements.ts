@@ -7,7 +7,8 @@ import { inFull } from './schema/clients.ts';
 
 /** As much of a scenario as the choice depends on; what is left out may be unreadable. */
 export type Wanted = Partial<
-  Pick<Scenario, 'invariants' | 'skip' | 'consistency_requirement' | 'workload' | 'options'>
+  Pick<Scenario, 'invariants' | 'skip' | 'consistency_requirement' | 'workload' | 'options'> &
+    Pick<Scenario, 'mutants' | 'expect'>
 >;
 
 /** Everything that can be checked of this protocol. */
@@ -27,7 +28,12 @@ export function chosenIds(
 ): readonly string[] {
   const { invariants, consistency_requirement: required, options = {} } = wanted;
   const waived = entry.waives?.(options) ?? [];
-  const promised = entry.invariants.map(({ id }) => id).filter((id) => !waived.includes(id));
+  const expected = typeof wanted.expect === 'object' ? Object.keys(wanted.expect) : [];
+  const showsHarm = expected.length + (wanted.mutants?.length ?? 0) > 0;
+  const promised = entry.invariants
+    .filter(({ id, isEarlyWarning }) => !(isEarlyWarning && showsHarm) || expected.includes(id))
+    .map(({ id }) => id)
+    .filter((id) => !waived.includes(id));
   const own = invariants ?? promised;
   const level = invariants === undefined ? (required ?? entry.consistency) : required;
   const history = hasClients(wanted) && level !== undefined ? [`history/${level}`] : [];

@@ -8,6 +8,7 @@ import type { FaultModel } from '../faults/index.ts';
 import { untimedArm, type Arm } from './arm.ts';
 import { aimed } from './strategies/aimed.ts';
 import { branch } from './strategies/branch.ts';
+import { byzantineProgress } from './strategies/byzantine-progress.ts';
 import { ByzantineRounds } from './strategies/byzantine-rounds.ts';
 import { coverageGuided } from './strategies/coverage-guided.ts';
 import { entryAt } from './chance.ts';
@@ -117,6 +118,8 @@ const liveness = livenessArm();
 /** What a portfolio may have to know of a world. */
 export interface AboutWorld {
   readonly mayLie: boolean;
+  /** Its invariants about progress hold whatever the Byzantine nodes do. */
+  readonly toleratesLies?: boolean;
   /** Safety leans on clocks: there are leases. */
   readonly leansOnClocks: boolean;
   /** What is written is not durable at once. */
@@ -150,7 +153,6 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
   if (portfolio !== defaultPortfolio) return portfolio;
   if (faults !== undefined) return withinModel(faults, about);
   if (assumesSynchrony) return { ...only(crashes), name: portfolio.name };
-  // A core in which somebody lies owes nothing.
   const usual = [
     ...portfolio.arms,
     ...(runsPrograms ? timedForPrograms : [{ arm: phases, weight: 400 }]),
@@ -160,7 +162,9 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
   const ordinary = leansOnClocks ? [...always, { arm: staleLeader, weight: 1500 }] : always;
   return {
     name: portfolio.name,
-    arms: mayLie ? amongLiars(ordinary) : ordinary,
+    arms: mayLie
+      ? amongLiars(ordinary, promisesProgress && about.toleratesLies === true)
+      : ordinary,
     blocks: writesTakeTime
       ? [...portfolio.blocks, { arm: crashPoints, first: 5, every: 2 }]
       : portfolio.blocks,
@@ -213,11 +217,12 @@ function demandingProgress(ordinary: Portfolio['arms'], hasClients: boolean): Po
 }
 
 /** A liar has to keep up one story over many messages: that takes a plan, or time. */
-function amongLiars(ordinary: Portfolio['arms']): Portfolio['arms'] {
+function amongLiars(ordinary: Portfolio['arms'], owesProgress: boolean): Portfolio['arms'] {
   const more = [
     { arm: phases, weight: 600 },
     { arm: byzantineRounds, weight: 350 },
     { arm: swarm, weight: 3 },
+    ...(owesProgress ? [{ arm: byzantineProgress, weight: 16 }] : []),
   ];
   return [...ordinary, ...more];
 }
@@ -225,6 +230,7 @@ function amongLiars(ordinary: Portfolio['arms']): Portfolio['arms'] {
 export const arms: readonly Arm[] = [
   ...defaultPortfolio.arms.map(({ arm }) => arm),
   byzantineRounds,
+  byzantineProgress,
   staleLeader,
   crashes,
   crashPoints,

@@ -1,5 +1,5 @@
 /** Certificates: Castro and Liskov, §4.2. */
-import type { Finding, NodeView, WorldView } from '../../../sim/engine/index.ts';
+import type { Finding, NodeView } from '../../../sim/engine/index.ts';
 import type { Slot } from '../message-log.ts';
 import type { Batch, OrderHeader } from '../messages.ts';
 import {
@@ -9,6 +9,7 @@ import {
   isSameBatch,
   knowledgeOf,
   lowestStable,
+  primaryIn,
 } from './replicas.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
 import { pbftInvariant, type Change, type Checker } from './watch.ts';
@@ -185,10 +186,6 @@ const orderChecker: Checker = {
   },
   fork: () => orderChecker,
 };
-
-function primaryIn({ nodeIds }: WorldView, view: number): string | undefined {
-  return nodeIds[view % nodeIds.length];
-}
 
 export const withinWatermarks = pbftInvariant(
   {

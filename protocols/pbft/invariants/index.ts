@@ -1,5 +1,6 @@
 /** The invariants of PBFT: what every run of the protocol is checked against. */
 import type { Invariant } from '../../../sim/engine/index.ts';
+import { acceptanceRules } from './acceptance.ts';
 import { agreement, executedOnce, executedPrefix, validity } from './agreement.ts';
 import {
   certificateKept,
@@ -32,4 +33,9 @@ const internal: readonly Invariant[] = [
 ];
 
 /** In the order in which they are asked: the first to find something ends the run. */
-export const pbftInvariants: readonly Invariant[] = [...promised, ...internal, liveness];
+export const pbftInvariants: readonly Invariant[] = [
+  ...promised,
+  ...internal,
+  ...acceptanceRules,
+  liveness,
+];

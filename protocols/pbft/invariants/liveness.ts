@@ -1,6 +1,11 @@
-/** Bounded liveness: once faults are over, what waits is executed before long. */
+/**
+ * Bounded liveness: once faults are over, what waits is executed before long, whatever up to f
+ * Byzantine replicas go on doing.
+ */
 import { mix, mixNumber } from '../../../sim/engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
+import type { World } from '../../../sim/engine/index.ts';
+import { isToleratedLie } from '../../../sim/faults/index.ts';
 import type { PbftOptions } from '../options.ts';
 import type { PbftState } from '../state.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
@@ -50,8 +55,11 @@ class LivenessMonitor implements Monitor {
   /** O(1), but once in a while: what one replica shows is enough to go on. */
   afterEvent(world: WorldView, node: number): Finding | null {
     const isFaulty = world.faultsPending > 0;
-    if (world.lastFaultAt !== this.lastFaultAt || isFaulty) {
-      this.lastFaultAt = world.lastFaultAt;
+    const isNew =
+      world.lastFaultAt !== this.lastFaultAt &&
+      !isToleratedLie(world as World, (world as World).lastFault);
+    this.lastFaultAt = world.lastFaultAt;
+    if (isNew || isFaulty) {
       this.judged = false;
       this.since = -1;
     }

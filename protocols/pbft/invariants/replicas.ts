@@ -21,6 +21,10 @@ export function faultsOf({ nodes }: WorldView): number {
   return Math.floor((nodes.length - 1) / 3);
 }
 
+export function primaryIn({ nodeIds }: WorldView, view: number): string | undefined {
+  return nodeIds[view % nodeIds.length];
+}
+
 /** How many replicas any two decisions share a correct one of: 2f + 1 of 3f + 1 (§4.2). */
 export function quorumOf(world: WorldView): number {
   return Math.floor((world.nodes.length + faultsOf(world)) / 2) + 1;

@@ -13,6 +13,7 @@ import { recorderOf, type Confirmed } from '../../../sim/history/index.ts';
 import { ask, hooksOf, type Hooks } from '../../../invariants/index.ts';
 import type { LogCursor } from '../../common/index.ts';
 import type { Slot } from '../message-log.ts';
+import type { Checkpoint, ViewChange } from '../messages.ts';
 import type { CertifiedCheckpoint, Executed, OwnCheckpoint, PbftState } from '../state.ts';
 import { NONE, pbftState } from './replicas.ts';
 
@@ -21,6 +22,8 @@ export interface Change {
   readonly world: WorldView;
   readonly node: number;
   readonly state: PbftState;
+  /** Its view before this event; null when it has just started. */
+  readonly before: { readonly view: number } | null;
 }
 
 type Answer = Finding | null;
@@ -39,6 +42,11 @@ export interface Checker {
   /** The replica has taken a checkpoint or fetched one. */
   onCheckpoint?(change: Change, checkpoint: OwnCheckpoint): Answer;
   onStable?(change: Change, stable: CertifiedCheckpoint): Answer;
+  /** It has learnt of a certified checkpoint that it has not reached. */
+  onTarget?(change: Change, target: CertifiedCheckpoint): Answer;
+  onCheckpointVote?(change: Change, vote: Checkpoint): Answer;
+  /** It has stored a VIEW-CHANGE, its own or another's. */
+  onViewChange?(change: Change, message: ViewChange): Answer;
   /** The view has changed, or the replica has become active or inactive in it. */
   onView?(change: Change): Answer;
   /** A client has believed the replies to its request. */
@@ -54,7 +62,7 @@ export interface PbftInvariant extends Invariant {
 
 /** An invariant from its description and its part of the watch. */
 export function pbftInvariant(
-  description: Pick<Invariant, 'id' | 'title' | 'source'>,
+  description: Pick<Invariant, 'id' | 'title' | 'source' | 'isEarlyWarning'>,
   check: () => Checker,
 ): PbftInvariant {
   const invariant: PbftInvariant = {
@@ -81,6 +89,9 @@ interface Seen extends LogCursor {
   logVersion: number;
   checkpoints: readonly OwnCheckpoint[] | null;
   stable: CertifiedCheckpoint | null;
+  target: CertifiedCheckpoint | null;
+  checkpointVotes: readonly Checkpoint[];
+  viewChanges: readonly ViewChange[];
 }
 
 function unseen(): Seen {
@@ -94,6 +105,9 @@ function unseen(): Seen {
     lastIndex: 0,
     checkpoints: null,
     stable: null,
+    target: null,
+    checkpointVotes: [],
+    viewChanges: [],
   };
 }
 
@@ -103,6 +117,9 @@ const hookNames = [
   'onExecuted',
   'onCheckpoint',
   'onStable',
+  'onTarget',
+  'onCheckpointVote',
+  'onViewChange',
   'onView',
   'onConfirmed',
 ] as const;
@@ -123,10 +140,11 @@ class Watch implements Monitor {
   afterEvent(world: WorldView, node: number): Answer {
     const state = pbftState(world, node);
     if (state === null) return null;
-    const change = { world, node, state };
     const { incarnation } = world.nodes[node] as NodeView;
     let seen = this.seen[node] as Seen;
-    if (incarnation !== seen.incarnation) {
+    const before = incarnation === seen.incarnation ? { view: seen.view } : null;
+    const change = { world, node, state, before };
+    if (before === null) {
       seen = { ...unseen(), incarnation };
       this.seen[node] = seen;
       for (const checker of this.checkers) checker.onStart?.(change);
@@ -136,7 +154,8 @@ class Watch implements Monitor {
       this.readLog(change, seen) ??
       this.readCheckpoints(change, seen) ??
       this.readSlots(change, seen) ??
-      this.readView(change, seen)
+      this.readView(change, seen) ??
+      this.readEvidence(change, seen)
     );
   }
 
@@ -216,6 +235,28 @@ class Watch implements Monitor {
       if (finding !== null) return finding;
     }
     return null;
+  }
+
+  private readEvidence(change: Change, seen: Seen): Answer {
+    const { hooks, checkers } = this;
+    const { target, checkpointVotes, viewChanges } = change.state;
+    let finding: Answer = null;
+    if (checkpointVotes !== seen.checkpointVotes) {
+      for (const vote of checkpointVotes.filter((one) => !seen.checkpointVotes.includes(one))) {
+        finding ??= ask(hooks.onCheckpointVote, checkers, change, vote);
+      }
+    }
+    if (viewChanges !== seen.viewChanges) {
+      for (const message of viewChanges.filter((one) => !seen.viewChanges.includes(one))) {
+        finding ??= ask(hooks.onViewChange, checkers, change, message);
+      }
+    }
+    if (target !== null && target !== seen.target)
+      finding ??= ask(hooks.onTarget, checkers, change, target);
+    seen.target = target;
+    seen.checkpointVotes = checkpointVotes;
+    seen.viewChanges = viewChanges;
+    return finding;
   }
 
   private readView(change: Change, seen: Seen): Answer {

@@ -6,6 +6,7 @@ import { LieContext } from './context.ts';
 import { invented, inventions } from './invent.ts';
 import type { Liars, OtherStory, Standing } from './liars.ts';
 import { echo, impersonate, misdate } from './plausible.ts';
+import { mixEvidence, repeatEvidence, retype } from './recombine.ts';
 import { leavesOf, typeOf, valueAt, withValue } from './structure.ts';
 
 export interface Behaviour {
@@ -82,6 +83,9 @@ const searched: readonly Lie[] = [
   ...times(5, ['double-vote', echo]),
   ...times(2, ['forge', impersonate]),
   ...times(4, ['stale-certificate', misdate]),
+  ...times(3, ['stale-certificate', repeatEvidence]),
+  ...times(3, ['stale-certificate', mixEvidence]),
+  ...times(2, ['replay', retype]),
 ];
 
 /** So many different lies a search may choose from about one message. */

@@ -1,0 +1,146 @@
+/**
+ * The paper's rules for what a replica may accept. A replica that breaks one is reported at that
+ * step, long before a Byzantine node could turn it into a disagreement.
+ */
+import { nodeIdOf } from '../../../invariants/index.ts';
+import type { Finding, Invariant } from '../../../sim/engine/index.ts';
+import { digestOf } from '../digest.ts';
+import type { Slot } from '../message-log.ts';
+import type { Vote } from '../messages.ts';
+import type { CertifiedCheckpoint } from '../state.ts';
+import { checkpointProblem, committedProblem, firstProblem, newViewProblem } from './evidence.ts';
+import { orderProblem, preparedProblem, proofProblem, viewChangeProblem } from './evidence.ts';
+import { voteProblem, type Problem } from './evidence.ts';
+import { faultsOf } from './replicas.ts';
+import { pbftInvariant, type Change, type Checker } from './watch.ts';
+
+function rule(id: string, title: string, section: string, hooks: Omit<Checker, 'fork'>): Invariant {
+  const checker: Checker = { ...hooks, fork: () => checker };
+  const source = `Castro and Liskov 1999, ${section}`;
+  return pbftInvariant({ id: `pbft/${id}`, title, source, isEarlyWarning: true }, () => checker);
+}
+
+function finding({ world, node }: Change, does: string, problem: Problem): Finding | null {
+  if (problem === null) return null;
+  const name = nodeIdOf(world, node);
+  const message = `${name} ${does} ${problem}`;
+  return { message, facts: [{ text: message, node: name, event: world.eventIndex }] };
+}
+
+function prePrepareProblem(change: Change, slot: Slot, old: Slot | null): Problem {
+  const { prePrepare, batch } = slot;
+  if (prePrepare === null) return null;
+  if (batch !== null && batch !== old?.batch && digestOf(batch) !== prePrepare.digest) {
+    return `requests for ${slot.sequence} that do not have the digest of the pre-prepare`;
+  }
+  // A replica that restarts reads pre-prepares of earlier views from its disk.
+  if (prePrepare === old?.prePrepare || change.before === null) return null;
+  const { view, isActive } = change.state;
+  if (!isActive) return 'a pre-prepare while it changes the view';
+  if (prePrepare.view !== view) return `a pre-prepare of view ${prePrepare.view} in view ${view}`;
+  return orderProblem(change.world, prePrepare);
+}
+
+function votesProblem(
+  change: Change,
+  type: Vote['type'],
+  votes: readonly Vote[],
+  known: readonly Vote[] = [],
+): Problem {
+  if (votes === known) return null;
+  return firstProblem(votes, (vote) => {
+    if (known.includes(vote)) return null;
+    const isSecond = (other: Vote) => other.replica === vote.replica && other.view === vote.view;
+    if (votes.filter(isSecond).length > 1) return `two ${type} messages of ${vote.replica}`;
+    return voteProblem(change.world, vote, type);
+  });
+}
+
+function quorumProblem({ world }: Change, slot: Slot, old: Slot | null): Problem {
+  const { certificate, prePrepare, isPrepared, isCommitted, commits } = slot;
+  const isNew = certificate !== null && certificate !== old?.certificate;
+  const problem = isNew ? preparedProblem(world, certificate) : null;
+  if (problem !== null || !isCommitted || old?.isCommitted === true) return problem;
+  if (!isPrepared || prePrepare === null) return 'commits although it is not prepared';
+  return committedProblem(world, prePrepare, commits);
+}
+
+function certifiedProblem({ world }: Change, certified: CertifiedCheckpoint): Problem {
+  const { sequence, digest, proof } = certified;
+  return proofProblem(
+    world,
+    sequence,
+    proof.filter((vote) => vote.digest === digest),
+  );
+}
+
+/** Its own timer moves a replica one view on; to skip views it needs f + 1 others. */
+function viewProblem({ world, state, before }: Change): Problem {
+  const { view, isActive, viewChanges, self } = state;
+  if (before === null) return null;
+  if (view < before.view) return `view ${view} after view ${before.view}`;
+  if (isActive || view === before.view + 1) return null;
+  if (view === before.view) return `view ${view} a second time`;
+  const others = viewChanges.filter((one) => one.replica !== self && one.view >= view).length;
+  return others > faultsOf(world) ? null : `view ${view}, which only ${others} others ask for`;
+}
+
+export const acceptanceRules: readonly Invariant[] = [
+  rule(
+    'pre-prepare-valid',
+    'a correct replica accepts only signed pre-prepares of its view, with their own requests',
+    '§4.2',
+    {
+      onSlot: (change, slot, old) =>
+        finding(change, 'accepts', prePrepareProblem(change, slot, old)),
+    },
+  ),
+  rule('votes-valid', 'a correct replica keeps only signed votes, one of each replica', '§4.2', {
+    onSlot(change, { prepares, commits }, old) {
+      const problem =
+        votesProblem(change, 'Prepare', prepares, old?.prepares) ??
+        votesProblem(change, 'Commit', commits, old?.commits);
+      return finding(change, 'accepts', problem);
+    },
+  }),
+  rule(
+    'quorums-complete',
+    'a correct replica prepares with 2f matching prepares, and commits with 2f + 1 commits',
+    '§4.2: prepared and committed-local',
+    {
+      onSlot: (change, slot, old) =>
+        finding(change, `decides ${slot.sequence} with`, quorumProblem(change, slot, old)),
+    },
+  ),
+  rule(
+    'checkpoint-proven',
+    'a correct replica believes a checkpoint only with 2f + 1 equal, signed messages',
+    '§4.3',
+    {
+      onStable: (change, stable) => finding(change, 'believes', certifiedProblem(change, stable)),
+      onTarget: (change, target) => finding(change, 'believes', certifiedProblem(change, target)),
+      onCheckpointVote: (change, vote) =>
+        finding(change, 'accepts', checkpointProblem(change.world, vote)),
+    },
+  ),
+  rule(
+    'view-change-valid',
+    'a correct replica accepts only VIEW-CHANGE and NEW-VIEW messages whose evidence holds',
+    '§4.4',
+    {
+      onViewChange: (change, message) =>
+        finding(change, 'accepts', viewChangeProblem(change.world, message)),
+      onView(change) {
+        const { isActive, newView } = change.state;
+        if (!isActive || newView === null) return null;
+        return finding(change, 'begins a view with', newViewProblem(change.world, newView));
+      },
+    },
+  ),
+  rule(
+    'views-ascend',
+    'the view of a correct replica only grows, by one unless f + 1 others ask for more',
+    '§4.4 and §4.5.2',
+    { onView: (change) => finding(change, 'changes to', viewProblem(change)) },
+  ),
+];

@@ -1,0 +1,119 @@
+/**
+ * What makes a signed message or a certificate valid: Castro and Liskov, §4.2 to §4.4. This is
+ * written apart from the replica's own checks, so that a bug in those does not hide here.
+ * Each function returns what is wrong, or null.
+ */
+import type { NodeId, Plain, Signature, WorldView } from '../../../sim/engine/index.ts';
+import { checkpointPayload, newViewPayload, orderPayload } from '../messages.ts';
+import { viewChangePayload, votePayload } from '../messages.ts';
+import type { Checkpoint, NewView, OrderHeader, PreparedCertificate } from '../messages.ts';
+import type { ViewChange, Vote } from '../messages.ts';
+import type { PbftOptions } from '../options.ts';
+import { primaryIn, quorumOf } from './replicas.ts';
+
+export type Problem = string | null;
+type Signed = { readonly replica: NodeId; readonly signature: Signature };
+
+/** The problem of the first item that has one. */
+export function firstProblem<T>(items: readonly T[], check: (item: T) => Problem): Problem {
+  for (const item of items) {
+    const problem = check(item);
+    if (problem !== null) return problem;
+  }
+  return null;
+}
+
+function unsigned(world: WorldView, what: string, message: Signed, payload: Plain): Problem {
+  const { replica, signature } = message;
+  const isSigned = signature.signer === replica && world.isSigned(signature, payload);
+  return isSigned ? null : `a ${what} that ${replica} has not signed`;
+}
+
+function tooFew(what: string, messages: readonly Signed[], needed: number): Problem {
+  const { size } = new Set(messages.map(({ replica }) => replica));
+  return size >= needed ? null : `${what} of ${size} different replicas, where it takes ${needed}`;
+}
+
+export function orderProblem(world: WorldView, order: OrderHeader): Problem {
+  if (order.replica === primaryIn(world, order.view)) {
+    return unsigned(world, 'pre-prepare', order, orderPayload(order));
+  }
+  return `a pre-prepare of ${order.replica}, which is not the primary of view ${order.view}`;
+}
+
+export function voteProblem(world: WorldView, vote: Vote, type: Vote['type']): Problem {
+  if (vote.type !== type) return `a ${vote.type} in place of a ${type}`;
+  return unsigned(world, type, vote, votePayload(vote));
+}
+
+export function isFor(vote: Vote, { view, sequence, digest }: OrderHeader): boolean {
+  return vote.view === view && vote.sequence === sequence && vote.digest === digest;
+}
+
+/** Without the signatures, which the caller checks. */
+export function preparedProblem(world: WorldView, certificate: PreparedCertificate): Problem {
+  const { prePrepare, prepares } = certificate;
+  const counted = prepares.filter(
+    (vote) => isFor(vote, prePrepare) && vote.replica !== prePrepare.replica,
+  );
+  return tooFew('matching prepares', counted, quorumOf(world) - 1);
+}
+
+export function committedProblem(
+  world: WorldView,
+  order: OrderHeader,
+  commits: readonly Vote[],
+): Problem {
+  const counted = commits.filter((vote) => isFor(vote, order));
+  return tooFew('matching commits', counted, quorumOf(world));
+}
+
+export function checkpointProblem(world: WorldView, vote: Checkpoint): Problem {
+  if (vote.type !== 'Checkpoint') return `a ${String(vote.type)} in place of a checkpoint message`;
+  return unsigned(world, 'checkpoint message', vote, checkpointPayload(vote));
+}
+
+export function proofProblem(
+  world: WorldView,
+  sequence: number,
+  proof: readonly Checkpoint[],
+): Problem {
+  if (sequence === 0) return null;
+  const same = proof.filter((one) => one.sequence === sequence && one.digest === proof[0]?.digest);
+  return (
+    tooFew(`equal checkpoint messages for ${sequence}`, same, quorumOf(world)) ??
+    firstProblem(same, (vote) => checkpointProblem(world, vote))
+  );
+}
+
+export function viewChangeProblem(world: WorldView, message: ViewChange): Problem {
+  const { view, stable, proof, prepared } = message;
+  const high = stable + (world.options as PbftOptions).windowSize;
+  const certificateProblem = (certificate: PreparedCertificate): Problem => {
+    const { prePrepare, prepares } = certificate;
+    const { sequence } = prePrepare;
+    if (prePrepare.view >= view) return `a certificate of view ${prePrepare.view}`;
+    if (sequence <= stable || sequence > high) return `${sequence}, which is outside its window`;
+    return (
+      orderProblem(world, prePrepare) ??
+      preparedProblem(world, certificate) ??
+      firstProblem(prepares, (vote) => voteProblem(world, vote, 'Prepare'))
+    );
+  };
+  const inside = proofProblem(world, stable, proof) ?? firstProblem(prepared, certificateProblem);
+  if (inside !== null) return `a VIEW-CHANGE of ${message.replica} with ${inside}`;
+  return unsigned(world, 'VIEW-CHANGE', message, viewChangePayload(message));
+}
+
+/** That O follows from V is `pbft/new-view-justified`. */
+export function newViewProblem(world: WorldView, message: NewView): Problem {
+  const { view, replica, viewChanges, prePrepares } = message;
+  if (replica !== primaryIn(world, view)) return `a NEW-VIEW of ${replica}, which is no primary`;
+  const plannedProblem = (order: OrderHeader): Problem =>
+    order.view === view ? orderProblem(world, order) : `a pre-prepare of view ${order.view}`;
+  return (
+    unsigned(world, 'NEW-VIEW', message, newViewPayload(message)) ??
+    firstProblem(viewChanges, (one) => viewChangeProblem(world, one)) ??
+    firstProblem(prePrepares, plannedProblem)
+  );
+}

@@ -1,0 +1,57 @@
+/**
+ * Timed runs in which the Byzantine nodes never stop misbehaving. The correct ones have to make
+ * progress all the same, so a run lasts until the invariants about progress have seen some.
+ */
+import { isEventual, judgeStop, run } from '../../engine/index.ts';
+import { pick, type BehaviourName, type TimedFault } from '../../faults/index.ts';
+import { timedArm } from './timed.ts';
+
+/** Those that withhold or confuse; the others need a receiver with a bug to have any effect. */
+const STALLING: readonly BehaviourName[] = [
+  'silent',
+  'selective-silence',
+  'delay',
+  'equivocate',
+  'corrupt',
+  'lying-view-change',
+  'flood',
+  'own',
+];
+/** Above the bound of any liveness check with usual timeouts. A run that progresses ends early. */
+const LEAST_DURATION_US = 60_000_000;
+/** Progress counts only after this long, because the first lies may not have mattered yet. */
+const SETTLE_US = 300_000;
+const STRIDE = 64;
+
+export const byzantineProgress = timedArm(
+  'byzantine-progress',
+  'progress under standing Byzantine faults; Clement et al., Aardvark, NSDI 2009',
+  function* ({ context, setting, worldSeed, draw, watch, faults }) {
+    const atUs = 1000 * draw(pick(draw, [1, 200]));
+    const behaviours = [...new Set([pick(draw, STALLING), pick(draw, STALLING)])];
+    const fault = { kind: 'byzantine', nodes: ['{liars}'], behaviours, ppm: 1_000_000 } as const;
+    const entry: TimedFault = { atUs, fault };
+    faults.push(entry, ...setting.drawRequests(atUs + SETTLE_US, draw));
+    const durationUs = Math.max(setting.durationUs, LEAST_DURATION_US);
+    const timeline = { faults: faults.toSorted((a, b) => a.atUs - b.atUs), durationUs };
+    const world = context.withTimeline(worldSeed, timeline);
+    watch?.(world);
+    const owed = world.config.invariants.filter(isEventual).map(({ id }) => id);
+    const decided = () =>
+      Math.max(
+        ...world.correctNodes.map(({ state }) =>
+          state === null ? 0 : world.protocol.observe(state).decided,
+        ),
+      );
+    let settled = Infinity;
+    while (world.counters.events < setting.maxEvents) {
+      if (run(world, { untilUs: durationUs, maxEvents: STRIDE }).reason !== 'events') break;
+      if (world.now > atUs + SETTLE_US) settled = Math.min(settled, decided());
+      if (decided() > settled && !owed.some((id) => world.unjudged.includes(id))) break;
+      yield;
+    }
+    judgeStop(world);
+    const { counters, violation } = world;
+    return { events: counters.events, violation, world, worldSeed, timeline };
+  },
+);
