@@ -44,3 +44,7 @@ test('a null request may take the number of one whose only execution a crash has
   const executed = (nodes[1]?.state as PbftState | undefined)?.log.at(1);
   expect(executed?.batch).toEqual([]);
 });
+
+test('a checkpoint that a crash has undone contradicts no later one', () => {
+  expect(runText(`${text}options: { checkpoint_interval: 1 }`, '1').violation).toBeNull();
+});

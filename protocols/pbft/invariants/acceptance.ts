@@ -56,11 +56,13 @@ function votesProblem(
   });
 }
 
-function quorumProblem({ world }: Change, slot: Slot, old: Slot | null): Problem {
+function quorumProblem({ world, before }: Change, slot: Slot, old: Slot | null): Problem {
   const { certificate, prePrepare, isPrepared, isCommitted, commits } = slot;
   const isNew = certificate !== null && certificate !== old?.certificate;
   const problem = isNew ? preparedProblem(world, certificate) : null;
   if (problem !== null || !isCommitted || old?.isCommitted === true) return problem;
+  // On its disk, commits for a later view may have replaced those that it committed with.
+  if (before === null) return null;
   if (!isPrepared || prePrepare === null) return 'commits although it is not prepared';
   return committedProblem(world, prePrepare, commits);
 }

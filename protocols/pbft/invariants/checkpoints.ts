@@ -1,6 +1,6 @@
 /** Checkpoints: Castro and Liskov, §4.3. */
 import type { Finding, NodeView } from '../../../sim/engine/index.ts';
-import type { CertifiedCheckpoint, OwnCheckpoint } from '../state.ts';
+import type { CertifiedCheckpoint, OwnCheckpoint, PbftState } from '../state.ts';
 import { nodeIdOf, Positions } from '../../../invariants/index.ts';
 import { correctQuorum, hashOf, knowledgeOf } from './replicas.ts';
 import { pbftInvariant, type Change, type Checker } from './watch.ts';
@@ -12,6 +12,8 @@ interface Taken {
   readonly digest: string;
   readonly node: number;
   readonly event: number;
+  /** The incarnation of the replica, if the checkpoint was not on its disk yet; else null. */
+  readonly unsyncedIn: number | null;
 }
 
 export const checkpointAgreement = pbftInvariant(
@@ -22,6 +24,17 @@ export const checkpointAgreement = pbftInvariant(
   },
   () => new CheckpointAgreement(new Positions()),
 );
+
+function isOnDisk({ durable }: NodeView, sequence: number): boolean {
+  const { checkpoints = [], stable } = (durable ?? {}) as Partial<PbftState>;
+  return (stable?.sequence ?? 0) >= sequence || checkpoints.some((one) => one.sequence >= sequence);
+}
+
+/** A crash has taken the checkpoint, and with it the message that waited for the disk. */
+function isUndone(replica: NodeView, sequence: number, { unsyncedIn }: Taken): boolean {
+  const hasCrashed = replica.state === null || replica.incarnation !== unsyncedIn;
+  return unsyncedIn !== null && hasCrashed && !isOnDisk(replica, sequence);
+}
 
 class CheckpointAgreement implements Checker {
   private readonly taken: Positions<Taken>;
@@ -50,13 +63,18 @@ class CheckpointAgreement implements Checker {
 
   private compare({ world, node }: Change, sequence: number, digest: string): Finding | null {
     const first = this.taken.get(sequence);
-    const second = { digest, node, event: world.eventIndex };
-    if (first === undefined) {
+    const replica = world.nodes[node] as NodeView;
+    const unsyncedIn = isOnDisk(replica, sequence) ? null : replica.incarnation;
+    const second = { digest, node, event: world.eventIndex, unsyncedIn };
+    if (first === undefined || isUndone(world.nodes[first.node] as NodeView, sequence, first)) {
       this.taken.set(sequence, second);
       this.taken.forget(sequence - REMEMBERED);
       return null;
     }
-    if (first.digest === digest) return null;
+    if (first.digest === digest) {
+      if (unsyncedIn === null) this.taken.set(sequence, { ...first, unsyncedIn });
+      return null;
+    }
     const who = `${nodeIdOf(world, first.node)} and ${nodeIdOf(world, node)}`;
     return {
       message: `${who} have different states at checkpoint ${sequence}`,
