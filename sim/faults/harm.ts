@@ -37,14 +37,13 @@ export function isHarmed(world: World): boolean {
 }
 
 /** Whether correct nodes owe progress while the Byzantine ones, a third at most, misbehave. */
-export function toleratesLies({ config, nodes, correctNodes }: World): boolean {
+function toleratesLies({ config, nodes, correctNodes }: World): boolean {
   const isPromised = config.invariants.some((one) => isEventual(one) && one.correctOnly === true);
   return isPromised && 3 * (nodes.length - correctNodes.length) < nodes.length;
 }
 
 /** The engine performs each act of a Byzantine node as a fault of its own. */
-export function isToleratedLie(world: World, fault: FaultAction | null): boolean {
-  const kind = fault?.kind;
+export function isToleratedLie(world: World, { kind }: FaultAction): boolean {
   return (
     (kind === 'lie' || kind === 'amnesia' || kind === 'twin') &&
     isLying(world) &&

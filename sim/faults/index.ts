@@ -68,4 +68,3 @@ export { probe, PROBE_US, PROBES, PROGRESS } from './progress.ts';
 export { groups } from './reach.ts';
 export { scheduleTimed, Timeline, withTimeline } from './timeline.ts';
 export { list, ms, verb } from './words.ts';
-export { isToleratedLie } from './harm.ts';

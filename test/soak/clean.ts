@@ -18,13 +18,14 @@ const BLOCKS = 13;
 
 /** Shares of the events; others have 15. The four small protocols are several times as fast. */
 const shares: Readonly<Record<string, number>> = {
-  raft: 30,
-  'multi-paxos': 25,
+  raft: 180,
+  'multi-paxos': 170,
+  pbft: 170,
   broadcast: 5,
-  'consistent-cut': 130,
-  'two-generals': 150,
-  overload: 240,
-  'unique-ids': 240,
+  'consistent-cut': 55,
+  'two-generals': 55,
+  overload: 100,
+  'unique-ids': 100,
 };
 
 const shareOf = (protocol: string) => shares[protocol] ?? 15;

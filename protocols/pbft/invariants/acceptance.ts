@@ -4,14 +4,13 @@
  */
 import { nodeIdOf } from '../../../invariants/index.ts';
 import type { Finding, Invariant } from '../../../sim/engine/index.ts';
-import { digestOf } from '../digest.ts';
 import type { Slot } from '../message-log.ts';
-import type { Vote } from '../messages.ts';
+import type { Batch, OrderHeader, Vote } from '../messages.ts';
 import type { CertifiedCheckpoint } from '../state.ts';
 import { checkpointProblem, committedProblem, firstProblem, newViewProblem } from './evidence.ts';
 import { orderProblem, preparedProblem, proofProblem, viewChangeProblem } from './evidence.ts';
 import { voteProblem, type Problem } from './evidence.ts';
-import { faultsOf } from './replicas.ts';
+import { faultsOf, isSameBatch, knowledgeOf } from './replicas.ts';
 import { pbftInvariant, type Change, type Checker } from './watch.ts';
 
 function rule(id: string, title: string, section: string, hooks: Omit<Checker, 'fork'>): Invariant {
@@ -27,11 +26,22 @@ function finding({ world, node }: Change, does: string, problem: Problem): Findi
   return { message, facts: [{ text: message, node: name, event: world.eventIndex }] };
 }
 
+function hasOtherBatch(
+  { world }: Change,
+  { sequence, digest }: OrderHeader,
+  batch: Batch,
+): boolean {
+  return world.correctNodes.some((replica) => {
+    const slot = knowledgeOf(replica).slots?.get(sequence);
+    return slot?.prePrepare?.digest === digest && !isSameBatch(slot.batch ?? batch, batch);
+  });
+}
+
 function prePrepareProblem(change: Change, slot: Slot, old: Slot | null): Problem {
   const { prePrepare, batch } = slot;
   if (prePrepare === null) return null;
-  if (batch !== null && batch !== old?.batch && digestOf(batch) !== prePrepare.digest) {
-    return `requests for ${slot.sequence} that do not have the digest of the pre-prepare`;
+  if (batch !== null && batch !== old?.batch && hasOtherBatch(change, prePrepare, batch)) {
+    return `other requests for ${slot.sequence} than a correct replica has under the same digest`;
   }
   // A replica that restarts reads pre-prepares of earlier views from its disk.
   if (prePrepare === old?.prePrepare || change.before === null) return null;

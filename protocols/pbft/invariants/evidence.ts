@@ -4,8 +4,6 @@
  * Each function returns what is wrong, or null.
  */
 import type { NodeId, Plain, Signature, WorldView } from '../../../sim/engine/index.ts';
-import { checkpointPayload, newViewPayload, orderPayload } from '../messages.ts';
-import { viewChangePayload, votePayload } from '../messages.ts';
 import type { Checkpoint, NewView, OrderHeader, PreparedCertificate } from '../messages.ts';
 import type { ViewChange, Vote } from '../messages.ts';
 import type { PbftOptions } from '../options.ts';
@@ -23,8 +21,10 @@ export function firstProblem<T>(items: readonly T[], check: (item: T) => Problem
   return null;
 }
 
-function unsigned(world: WorldView, what: string, message: Signed, payload: Plain): Problem {
+/** A signature covers the fields of `content` in their order, and then the signer's name. */
+function unsigned(world: WorldView, what: string, message: Signed, content: object): Problem {
   const { replica, signature } = message;
+  const payload = Object.assign(content, { replica }) as Plain;
   const isSigned = signature.signer === replica && world.isSigned(signature, payload);
   return isSigned ? null : `a ${what} that ${replica} has not signed`;
 }
@@ -35,18 +35,20 @@ function tooFew(what: string, messages: readonly Signed[], needed: number): Prob
 }
 
 export function orderProblem(world: WorldView, order: OrderHeader): Problem {
-  if (order.replica === primaryIn(world, order.view)) {
-    return unsigned(world, 'pre-prepare', order, orderPayload(order));
+  const { view, sequence, digest, replica } = order;
+  if (replica === primaryIn(world, view)) {
+    return unsigned(world, 'pre-prepare', order, { view, sequence, digest });
   }
-  return `a pre-prepare of ${order.replica}, which is not the primary of view ${order.view}`;
+  return `a pre-prepare of ${replica}, which is not the primary of view ${view}`;
 }
 
 export function voteProblem(world: WorldView, vote: Vote, type: Vote['type']): Problem {
   if (vote.type !== type) return `a ${vote.type} in place of a ${type}`;
-  return unsigned(world, type, vote, votePayload(vote));
+  const { view, sequence, digest } = vote;
+  return unsigned(world, type, vote, { type, view, sequence, digest });
 }
 
-export function isFor(vote: Vote, { view, sequence, digest }: OrderHeader): boolean {
+function isFor(vote: Vote, { view, sequence, digest }: OrderHeader): boolean {
   return vote.view === view && vote.sequence === sequence && vote.digest === digest;
 }
 
@@ -70,7 +72,8 @@ export function committedProblem(
 
 export function checkpointProblem(world: WorldView, vote: Checkpoint): Problem {
   if (vote.type !== 'Checkpoint') return `a ${String(vote.type)} in place of a checkpoint message`;
-  return unsigned(world, 'checkpoint message', vote, checkpointPayload(vote));
+  const { type, sequence, digest } = vote;
+  return unsigned(world, 'checkpoint message', vote, { type, sequence, digest });
 }
 
 export function proofProblem(
@@ -87,7 +90,7 @@ export function proofProblem(
 }
 
 export function viewChangeProblem(world: WorldView, message: ViewChange): Problem {
-  const { view, stable, proof, prepared } = message;
+  const { type, view, stable, proof, prepared } = message;
   const high = stable + (world.options as PbftOptions).windowSize;
   const certificateProblem = (certificate: PreparedCertificate): Problem => {
     const { prePrepare, prepares } = certificate;
@@ -102,17 +105,17 @@ export function viewChangeProblem(world: WorldView, message: ViewChange): Proble
   };
   const inside = proofProblem(world, stable, proof) ?? firstProblem(prepared, certificateProblem);
   if (inside !== null) return `a VIEW-CHANGE of ${message.replica} with ${inside}`;
-  return unsigned(world, 'VIEW-CHANGE', message, viewChangePayload(message));
+  return unsigned(world, 'VIEW-CHANGE', message, { type, view, stable, proof, prepared });
 }
 
 /** That O follows from V is `pbft/new-view-justified`. */
 export function newViewProblem(world: WorldView, message: NewView): Problem {
-  const { view, replica, viewChanges, prePrepares } = message;
+  const { type, view, replica, viewChanges, prePrepares } = message;
   if (replica !== primaryIn(world, view)) return `a NEW-VIEW of ${replica}, which is no primary`;
   const plannedProblem = (order: OrderHeader): Problem =>
     order.view === view ? orderProblem(world, order) : `a pre-prepare of view ${order.view}`;
   return (
-    unsigned(world, 'NEW-VIEW', message, newViewPayload(message)) ??
+    unsigned(world, 'NEW-VIEW', message, { type, view, viewChanges, prePrepares }) ??
     firstProblem(viewChanges, (one) => viewChangeProblem(world, one)) ??
     firstProblem(prePrepares, plannedProblem)
   );

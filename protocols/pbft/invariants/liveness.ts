@@ -5,7 +5,6 @@
 import { mix, mixNumber } from '../../../sim/engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { World } from '../../../sim/engine/index.ts';
-import { isToleratedLie } from '../../../sim/faults/index.ts';
 import type { PbftOptions } from '../options.ts';
 import type { PbftState } from '../state.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
@@ -55,9 +54,7 @@ class LivenessMonitor implements Monitor {
   /** O(1), but once in a while: what one replica shows is enough to go on. */
   afterEvent(world: WorldView, node: number): Finding | null {
     const isFaulty = world.faultsPending > 0;
-    const isNew =
-      world.lastFaultAt !== this.lastFaultAt &&
-      !isToleratedLie(world as World, (world as World).lastFault);
+    const isNew = world.lastFaultAt !== this.lastFaultAt && !wasToleratedLie(world);
     this.lastFaultAt = world.lastFaultAt;
     if (isNew || isFaulty) {
       this.judged = false;
@@ -144,6 +141,13 @@ class LivenessMonitor implements Monitor {
       facts: world.correctNodes.map(({ index }) => describe(world, index)),
     };
   }
+}
+
+/** The engine performs each lie as a fault, but the paper promises progress in spite of them. */
+function wasToleratedLie(world: WorldView): boolean {
+  const kind = (world as World).lastFault?.kind;
+  const isLie = kind === 'lie' || kind === 'amnesia' || kind === 'twin';
+  return isLie && world.nodes.length - world.correctNodes.length <= faultsOf(world);
 }
 
 /**
