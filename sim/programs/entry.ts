@@ -35,10 +35,12 @@ export interface Cluster {
 interface Runnable {
   readonly file: string;
   readonly args: readonly string[];
+  /** What runs behind a stand-in that has several engines. */
+  readonly engine?: string | undefined;
 }
 
 /** A file of the user's, or a stand-in with its options as its first argument. */
-function runnable(config: ProgramConfig, folder: string, host: string): Runnable {
+function runnable(config: ProgramConfig, { folder, programs }: Cluster, host: string): Runnable {
   const { run, args, options } = config;
   if (isFile(run)) return { file: resolve(folder, run), args };
   const schema = (standIns as Readonly<Record<string, ZodType>>)[run];
@@ -53,15 +55,15 @@ function runnable(config: ProgramConfig, folder: string, host: string): Runnable
     const [issue] = checked.error.issues;
     throw new BundleError(`options of ${run}: ${issue?.path.join('.')}: ${issue?.message}`);
   }
-  const { program, settings } =
-    run === 'postgres'
-      ? choosePostgres(standIns.postgres.parse(options), host)
-      : { program: run, settings: checked.data };
-  const missing = missingPeer(program);
+  const missing = run === 'postgres' ? null : missingPeer(run);
   if (missing !== null) throw new BundleError(missing);
+  const { program, settings, engine } =
+    run === 'postgres'
+      ? choosePostgres(host, programs)
+      : { program: run, settings: checked.data, engine: undefined };
   const ending = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
   const file = fileURLToPath(new URL(`./stand-ins/${program}/main.${ending}`, import.meta.url));
-  return { file, args: [JSON.stringify(settings), ...args] };
+  return { file, args: [JSON.stringify(settings), ...args], engine };
 }
 
 const isFile = (run: string) => /^\.{0,2}\//.test(run);
@@ -87,11 +89,13 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   const { programs, folder } = cluster;
   const names = Object.keys(programs);
   const seats: Seat[] = [];
+  const engines = new Set<string>();
   const hosts = hostsOf(hostNames(programs).map((id) => ({ id })));
   // One after the other: the realm evaluates packages.
   for (const [program, config] of Object.entries(programs)) {
     const ids = hostNames({ [program]: config });
-    const { file, args } = runnable(config, folder, ids[0] ?? program);
+    const { file, args, engine } = runnable(config, cluster, ids[0] ?? program);
+    if (engine !== undefined) engines.add(engine);
     const versions: Ready[] = [];
     for (const version of [file, ...config.next.map((one) => resolve(folder, one))]) {
       const settings = { env: config.env, args };
@@ -108,7 +112,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     const arranged = cluster.arrange(seats.splice(0));
     seats.push(...arranged.map((seat) => ({ ...seat, hosts: hostsOf(arranged) })));
   }
-  const protocol = programsProtocol(seats);
+  const protocol = Object.assign(programsProtocol(seats), { engines: [...engines] });
   const isJudged = seats.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);
   const raft = raftInvariants(
     seats.some(({ versions }) => versions.some(({ mayBeRaft }) => mayBeRaft)),

@@ -12,15 +12,19 @@ export interface Covered {
   readonly operations: Readonly<Record<string, number>>;
   /** Whether the last tenth of the runs still reached new states; null: not measured. */
   readonly newStates: boolean | null;
+  /** What ran behind `postgres()`, with its version; absent without that stand-in. */
+  readonly engines?: readonly string[];
 }
 
 export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = null): Covered {
+  const engines = Object.keys(countsOf(tally, 'engine'));
   return {
     runs: tally['runs'] ?? 0,
     virtualMs: Math.round((tally['us'] ?? 0) / 1000),
     faults: faultsIn(tally),
     operations: countsOf(tally, 'operation'),
     newStates,
+    ...(engines.length > 0 && { engines }),
   };
 }
 
@@ -46,6 +50,7 @@ export function coveredRows(covered: Covered): (readonly [string, string])[] {
     ['Covered', `${played}, ${time} of virtual time${newStates === null ? '' : states}`],
     ['Faults', listed(faults) || 'none'],
     ['Requests', listed(operations)],
+    ['Engine', covered.engines?.join(', ') ?? ''],
   ] as const;
   return rows.filter(([, text]) => text !== '');
 }

@@ -52,6 +52,7 @@ export function tallyRun(scenario: Scenario, world: World, tally: Tally = {}): T
     struck.splice(place, 1);
     add(tally, `entry ${i}`);
   });
+  for (const engine of enginesOf(world)) add(tally, `engine ${engine}`);
   const { ok, fail, info } = outcomesOf(scenario, world);
   add(tally, 'operation ok', ok);
   add(tally, 'operation failed', fail);
@@ -88,4 +89,9 @@ function outcomesOf({ programs, consistency_requirement: level }: Scenario, worl
     }
   }
   return outcomes;
+}
+
+/** What runs behind the stand-ins for Postgres: `Postgres 15.18` or `PGlite 0.6.3`. */
+export function enginesOf({ protocol }: Pick<World, 'protocol'>): readonly string[] {
+  return (protocol as { readonly engines?: readonly string[] }).engines ?? [];
 }

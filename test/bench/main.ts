@@ -77,6 +77,11 @@ const benches: Readonly<Record<string, Bench>> = {
     what: "people's own programs beside the same for the engine, and beside Node",
     run: async () => (await import('./programs.ts')).programsBench(),
   },
+  postgres: {
+    what: 'start, reset and runs a minute of the real server, beside PGlite and an ordinary server',
+    onRequest: true,
+    run: async () => (await import('./postgres/index.ts')).postgresBench(),
+  },
   checkers: {
     what: 'CPU milliseconds of the history checkers',
     run: async () => (await import('./checkers.ts')).checkersBench(),

@@ -1,7 +1,10 @@
 /** Chooses the engine behind `postgres()`, and prepares the real server. */
+import { isDeepStrictEqual } from 'node:util';
+import { hostNames, type ProgramsConfig } from '../../scenario/index.ts';
 import { BundleError } from '../code/index.ts';
+import { installedVersion, missingPeer } from '../stand-ins/peers.ts';
 import type { ServerSettings } from '../stand-ins/postgres-server/start.ts';
-import type { PostgresSettings } from '../stand-ins/postgres/options.ts';
+import { postgresOptions, type PostgresSettings } from '../stand-ins/postgres/options.ts';
 import { turn } from '../turn.ts';
 import { hash, ServerError } from './cache.ts';
 import { findInstallation, HOW_TO_INSTALL, type Installation } from './installation.ts';
@@ -12,38 +15,84 @@ interface Choice {
   /** A folder of `stand-ins/`. */
   readonly program: string;
   readonly settings: object;
+  /** Its name and version. */
+  readonly engine: string;
 }
 
-const SERVER_ONLY = ['bin', 'databases', 'settings'] as const;
+/** A replica is a copy of its primary, so it takes these from there. */
+const INHERITED = ['schema', 'engine', 'bin', 'extensions', 'databases', 'settings'] as const;
+const SERVER_ONLY = ['bin', 'extensions', 'databases', 'settings', 'replica_of'] as const;
+const PROMOTE_AFTER_MS = 1000;
 
-/** `host` is the first node that runs it. Throws a `BundleError` with the remedy. */
-export function choosePostgres(options: PostgresSettings, host: string): Choice {
+const refusal = (problem: string) => new BundleError(`options of postgres: ${problem}`);
+
+/** The engine for the node `host`. Throws a `BundleError` with the remedy. */
+export function choosePostgres(host: string, programs: ProgramsConfig): Choice {
+  const cluster = serversIn(programs);
+  const own = cluster.get(host) as PostgresSettings;
+  const primary = own.replica_of === undefined ? null : primaryOf(own, cluster);
+  const options = primary === null ? own : { ...primary, ...own, schema: primary.schema };
+  const hasReplica = [...cluster.values()].some(({ replica_of: name }) => name === host);
+  const needed = hasReplica ? 'a replica' : SERVER_ONLY.find((name) => options[name] !== undefined);
   const variable = process.env['SCHISM_POSTGRES'] || undefined;
-  const needed = SERVER_ONLY.find((name) => options[name] !== undefined);
   const engine = options.engine ?? (variable === 'pglite' && !needed ? 'pglite' : undefined);
-  const embedded = { program: 'postgres', settings: options };
   if (engine === 'pglite') {
-    if (needed === undefined) return embedded;
-    throw new BundleError(`options of postgres: ${needed} needs the real server, not PGlite`);
+    if (needed === undefined) return embedded(options, '');
+    throw refusal(`${needed} needs the real server: remove engine: 'pglite'`);
   }
   const bin = options.bin ?? (variable === 'pglite' ? undefined : variable);
   const installation = findInstallation(bin);
-  if (typeof installation !== 'string') return prepareServer(options, installation, host);
-  if (engine === undefined && needed === undefined && bin === undefined) return embedded;
+  if (typeof installation !== 'string') return real(options, installation, host, primary);
+  if (engine === undefined && needed === undefined && bin === undefined) {
+    return embedded(options, `; or, because ${installation}, ${HOW_TO_INSTALL}`);
+  }
   throw new BundleError(`postgres needs the real server, but ${installation}: ${HOW_TO_INSTALL}`);
 }
 
-function prepareServer(
+/** The options of every node that runs Postgres, where they are valid. */
+function serversIn(programs: ProgramsConfig): Map<string, PostgresSettings> {
+  const servers = Object.entries(programs).flatMap(([name, config]) => {
+    const { data } = postgresOptions.safeParse(config.options);
+    if (config.run !== 'postgres' || data === undefined) return [];
+    return hostNames({ [name]: config }).map((host) => [host, data] as const);
+  });
+  return new Map(servers);
+}
+
+function primaryOf(
+  replica: PostgresSettings,
+  cluster: ReadonlyMap<string, PostgresSettings>,
+): PostgresSettings {
+  const primaries = new Map([...cluster].filter(([, one]) => one.replica_of === undefined));
+  const primary = primaries.get(replica.replica_of ?? '');
+  if (primary === undefined) {
+    const known = [...primaries.keys()].join(', ') || 'none';
+    throw refusal(`replica_of: "${replica.replica_of}" is no Postgres primary; there is ${known}`);
+  }
+  const differs = INHERITED.find(
+    (name) => Boolean(replica[name]) && !isDeepStrictEqual(replica[name], primary[name]),
+  );
+  if (differs === undefined) return primary;
+  throw refusal(`a replica takes ${differs} from its primary: set it there`);
+}
+
+function embedded({ port, directory, schema }: PostgresSettings, alternative: string): Choice {
+  const missing = missingPeer('postgres');
+  if (missing !== null) throw new BundleError(missing + alternative);
+  const engine = `PGlite ${installedVersion('@electric-sql/pglite')}`;
+  return { program: 'postgres', settings: { port, directory, schema, engine }, engine };
+}
+
+function real(
   options: PostgresSettings,
   installation: Installation,
   host: string,
+  primary: PostgresSettings | null,
 ): Choice {
   const { port, directory, schema, extensions = [], databases = [], settings = {} } = options;
   // The stand-in has the TCP socket, so it does the probing.
   const { tcp_keepalives_idle: idle = 0, ...others } = settings;
-  if (!/^\d+s?$/.test(String(idle))) {
-    throw new BundleError('options of postgres: settings.tcp_keepalives_idle: a number of seconds');
-  }
+  if (!/^\d+s?$/.test(String(idle))) throw refusal('tcp_keepalives_idle is a number of seconds');
   const given = { schema, extensions, databases, settings: others };
   const setup = hash([given, installation.version]);
   try {
@@ -53,7 +102,17 @@ function prepareServer(
   }
   turn.takeStep = takeStep;
   const engine = `Postgres ${installation.version}`;
-  const keepAliveMs = 1000 * Number.parseInt(String(idle));
-  const served: ServerSettings = { port, directory, setup, engine, keepAliveMs };
-  return { program: 'postgres-server', settings: served };
+  const served: ServerSettings = {
+    port,
+    directory,
+    setup,
+    engine,
+    keepAliveMs: 1000 * Number.parseInt(String(idle)),
+    primary: primary && {
+      host: options.replica_of ?? '',
+      port: primary.port,
+      silenceMs: options.promote_after_ms ?? PROMOTE_AFTER_MS,
+    },
+  };
+  return { program: 'postgres-server', settings: served, engine };
 }

@@ -1,7 +1,7 @@
 /** The empty cluster from which every server starts, and who may do what in it. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { cachedPath, hash, ServerError } from './cache.ts';
 import type { Installation } from './installation.ts';
 import { serverUser } from './supervisor.ts';
@@ -11,7 +11,8 @@ export const ADMIN = 'schism_admin';
 /** The role of programs, and the database that it owns. */
 export const OWNER = 'postgres';
 
-const INITDB = `-U ${ADMIN} -A trust -E UTF8 --locale=C --no-sync --wal-segsize=1`.split(' ');
+const LOCALE = '-E UTF8 --locale=C --lc-ctype=C.UTF-8';
+const INITDB = `-U ${ADMIN} -A trust ${LOCALE} --no-sync --wal-segsize=1`.split(' ');
 
 const ROLES = [
   `CREATE ROLE ${OWNER} LOGIN CREATEDB CREATEROLE BYPASSRLS`,
@@ -31,7 +32,11 @@ export function clusterTemplate({ bin, version }: Installation, folder: string):
     const { status, stderr, error } = spawnSync(join(bin, program), args, how);
     const complaint = /(?:error|ERROR|FATAL): .*/.exec(String(stderr))?.[0] ?? error?.message;
     if (status === 0 && !String(stderr).includes('ERROR')) return;
-    throw new ServerError(`${join(bin, program)} failed: ${complaint}; reinstall Postgres`);
+    const remedy =
+      serverUser === null
+        ? 'reinstall Postgres'
+        : `under root it runs as nobody, who needs access to ${bin} and ${dirname(folder)}`;
+    throw new ServerError(`${join(bin, program)} failed: ${complaint}; ${remedy}`);
   };
   return cachedPath(`postgres-${version}-${hash([bin, size, mtimeMs, INITDB, ROLES])}`, (path) => {
     run('initdb', ['-D', 'new', ...INITDB]);

@@ -2,8 +2,8 @@
 import { basename, join } from 'node:path';
 import type { Outcome, Step } from '../stand-ins/bridge.ts';
 import { extensionAdvice } from '../stand-ins/postgres-server/extensions.ts';
-import { isCancelRequest, parametersOf } from '../stand-ins/postgres/greeting.ts';
-import { decode, encode, errorField, int32 } from '../stand-ins/postgres/messages.ts';
+import { isCancelRequest, parametersOf, startupMessage } from '../stand-ins/postgres/greeting.ts';
+import { decode, encode, errorField } from '../stand-ins/postgres/messages.ts';
 import { ServerError } from './cache.ts';
 import type { Installation } from './installation.ts';
 import { ADMIN, clusterTemplate, OWNER } from './postgres-template.ts';
@@ -28,7 +28,6 @@ const SETTINGS = `listen_addresses= unix_socket_directories=.. autovacuum=off ji
   log_line_prefix= update_process_title=off`.split(/\s+/);
 
 const EPOCH = Date.UTC(2026, 0, 1) * 1000;
-const PROTOCOL = 3 << 16;
 const PAUSES_PER_REQUEST = 2;
 const MOST_WAKES = 10_000;
 const [NO_SUCH_ROLE, NO_SUCH_DATABASE] = ['28000', '3D000'];
@@ -98,7 +97,7 @@ export class PostgresServer implements Server {
     if (!this.hasNames && database !== 'template1') database = OWNER;
     for (;;) {
       const parameters = new Map([...given, ['user', user], ['database', database]]);
-      const bytes = startupMessage(parameters, greeting.readUInt32BE(4));
+      const bytes = startupMessage(parameters, greeting.readUInt32BE(4)).toString('latin1');
       const reply = this.supervisor.send({ ...command, bytes });
       const error = messagesIn(reply, command.connection).find(({ type }) => type === 'E');
       const field = (letter: string) => (error === undefined ? '' : errorField(error.body, letter));
@@ -140,8 +139,8 @@ export class PostgresServer implements Server {
 
   /** Runs SQL on a connection of its own. */
   private run(user: string, sql: string, failure: string): void {
-    const greeting = startupMessage(new Map(Object.entries({ user, database: OWNER })), PROTOCOL);
-    const bytes = greeting + Buffer.concat([encode('Q', sql), encode('X')]).toString('latin1');
+    const greeting = startupMessage(Object.entries({ user, database: OWNER }));
+    const bytes = Buffer.concat([greeting, encode('Q', sql), encode('X')]).toString('latin1');
     let reply = this.control({ kind: 'open', connection: 1, bytes });
     for (let wakes = 0; ; wakes++) {
       const error = messagesIn(reply, 1).find(({ type }) => type === 'E');
@@ -154,11 +153,6 @@ export class PostgresServer implements Server {
       reply = this.control({ kind: 'wake' });
     }
   }
-}
-
-function startupMessage(parameters: ReadonlyMap<string, string>, protocol: number): string {
-  const body = Buffer.from(`${[...parameters].flat().join('\0')}\0\0`);
-  return Buffer.concat([int32(body.length + 8, protocol), body]).toString('latin1');
 }
 
 function messagesIn({ outputs }: Reply, connection: number | undefined) {

@@ -49,7 +49,7 @@ const running = new Set<Supervisor>();
 process.on('exit', () => running.forEach((one) => one.close()));
 
 export class Supervisor {
-  /** Private, and the working directory of the server. The supervisor removes it when it ends. */
+  /** Private, and the working directory of the server. It is removed when the supervisor ends. */
   readonly folder: string;
   private readonly commands: number;
   private readonly replies: number;
@@ -72,15 +72,14 @@ export class Supervisor {
     if (serverUser !== null) chownSync(this.folder, serverUser.uid, serverUser.gid);
     const env = { LD_PRELOAD: `/proc/self/fd/5/${basename(library)}` };
     // Detached, it survives Ctrl-C long enough to clean up.
-    const how = { ...serverUser, cwd: this.folder, env, detached: true };
+    const how = { cwd: this.folder, env, detached: true };
     const child = spawn(program, args, { ...how, stdio: ['ignore', log, log, ...passed] });
     child.on('error', () => undefined).unref();
     for (const descriptor of [...held, ...passed, log]) closeSync(descriptor);
     running.add(this);
     if (child.pid !== undefined) return;
     this.close();
-    const user = serverUser === null ? 'this user' : 'the user nobody, because it refuses root';
-    throw new ServerError(`cannot start ${program} as ${user}: check the modes of its folders`);
+    throw new ServerError(`cannot start ${program}: reinstall Postgres`);
   }
 
   /** Throws a `ServerError` if the server fails; it cannot be used afterwards. */

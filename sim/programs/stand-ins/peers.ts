@@ -21,7 +21,7 @@ export function missingPeer(standIn: string, versionOf = installedVersion): stri
   return `the stand-in ${standIn} needs ${needs}: npm install --save-dev ${name}@latest`;
 }
 
-function installedVersion(name: string): string | null {
+export function installedVersion(name: string): string | null {
   const folders = createRequire(import.meta.url).resolve.paths(name) ?? [];
   const file = folders.map((folder) => join(folder, name, 'package.json')).find(existsSync);
   if (file === undefined) return null;

@@ -1,4 +1,4 @@
-/** The stand-in and the real Postgres are asked the same by `pg`, and answer the same. */
+/** PGlite and the real Postgres are asked the same by `pg`, and answer the same. */
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { Pool, type PoolClient, type QueryConfig } from 'pg';
@@ -94,38 +94,13 @@ describe('the stand-in for Postgres', () => {
     for (const client of clients) client.release();
   });
 
-  test('runs transactions of several connections one after the other', async () => {
-    await ours.query('CREATE TABLE counter AS SELECT 0 AS n');
-    const add = async () => {
-      const client = await ours.connect();
-      await client.query('BEGIN');
-      const { rows } = await client.query<{ n: number }>('SELECT n FROM counter');
-      await client.query('UPDATE counter SET n = $1', [(rows[0]?.n ?? 0) + 1]);
-      await client.query('COMMIT');
-      client.release();
-    };
-    await Promise.all([add(), add(), add()]);
-    expect((await ours.query('SELECT n FROM counter')).rows).toEqual([{ n: 3 }]);
-  });
-
   test('undoes what a connection has left open, and others go on', async () => {
     await ours.query('CREATE TABLE draft AS SELECT 1 AS n');
     const client = await ours.connect();
     await client.query('BEGIN');
     await client.query('DELETE FROM draft');
     client.release(new Error('gone'));
+    await once(client, 'end');
     expect((await ours.query('SELECT n FROM draft')).rows).toEqual([{ n: 1 }]);
-  });
-
-  test('keeps settings apart, and refuses what it could not keep apart', async () => {
-    const [one, other] = [await ours.connect(), await ours.connect()];
-    await one.query('SET lock_timeout = 5000');
-    expect((await other.query('SHOW lock_timeout')).rows).toEqual([{ lock_timeout: '0' }]);
-    expect((await one.query('SHOW lock_timeout')).rows).toEqual([{ lock_timeout: '5s' }]);
-    await expect(one.query('SELECT pg_advisory_lock(1)')).rejects.toThrow('one session for all');
-    await expect(one.query('CREATE TEMP TABLE t (a int)')).rejects.toThrow('one session for all');
-    expect((await one.query('SELECT 1 AS a')).rows).toEqual([{ a: 1 }]);
-    one.release();
-    other.release();
   });
 });

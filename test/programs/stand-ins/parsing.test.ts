@@ -1,7 +1,8 @@
 /** Bytes of clients come cut anywhere, and may be anything. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { decode, encode } from '../../../sim/programs/stand-ins/postgres/messages.ts';
+import { parametersOf, startupMessage } from '../../../sim/programs/stand-ins/postgres/greeting.ts';
+import { encode, MessageReader } from '../../../sim/programs/stand-ins/postgres/messages.ts';
 import {
   ProtocolError,
   request,
@@ -66,13 +67,20 @@ test('messages of Postgres are whole or not there yet', () => {
   fc.assert(
     fc.property(fc.array(message, { maxLength: 5 }), cuts, (sent, places) => {
       const all = Buffer.concat(sent.map(({ type, body }) => encode(type, body)));
-      let rest = Buffer.alloc(0);
-      const found = pieces(all, places).flatMap((piece) => {
-        const { messages, size } = decode(Buffer.concat([rest, piece]));
-        rest = Buffer.concat([rest, piece]).subarray(size);
-        return messages;
-      });
+      const reader = new MessageReader();
+      const found = pieces(all, places).flatMap((piece) => reader.read(piece));
       expect(found).toEqual(sent);
+    }),
+    settings,
+  );
+});
+
+test('any startup message of Postgres can be rebuilt with the same parameters', () => {
+  const text = fc.array(fc.constantFrom('\0', 'user', 'a', 'ü')).map((parts) => parts.join(''));
+  fc.assert(
+    fc.property(text, bytes, (body, noise) => {
+      const parameters = parametersOf(Buffer.concat([Buffer.alloc(8), Buffer.from(body), noise]));
+      expect(parametersOf(startupMessage(parameters))).toEqual(parameters);
     }),
     settings,
   );

@@ -64,7 +64,8 @@ void write_input(Process *process) {
   Client *client = process->connection ? find_client(process->connection) : NULL;
   if (!client) return;
   while (client->sent < client->size) {
-    ssize_t count = write(client->socket, client->input + client->sent, client->size - client->sent);
+    size_t left = client->size - client->sent;
+    ssize_t count = write(client->socket, client->input + client->sent, left);
     if (count <= 0) break;
     client->sent += count;
   }

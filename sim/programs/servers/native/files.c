@@ -9,7 +9,7 @@
 static const struct timespec UNCHANGED[2];
 
 static int open_folder(int parent, const char *name) {
-  return openat(parent, name, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  return openat(parent, name, O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW);
 }
 
 static const char *next_name(DIR *listing) {

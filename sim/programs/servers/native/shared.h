@@ -75,6 +75,9 @@ void yield(enum state state, int64_t wake_at);
 void sleep_for(int64_t us);
 _Noreturn void leave_process(int code);
 
+/* janitor.c */
+void leave_janitor(void);
+
 /* files.c */
 bool restore_folder(int from_parent, const char *from, const char *to);
 void remove_folder(const char *path);

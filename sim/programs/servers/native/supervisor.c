@@ -1,8 +1,7 @@
 /* Takes over the server's process before its `main`, and carries out Node's commands. A boot is a
- * fork that goes on into `main`. When Node ends, however it does, everything is removed. */
+ * fork that goes on into `main`. It ends when Node closes the channel, or dies. */
 #include "clients.h"
 #include <fcntl.h>
-#include <limits.h>
 #include <poll.h>
 #include <stddef.h>
 #include <stdio.h>
@@ -13,7 +12,6 @@
 enum { POLL_MS = 50, MAX_IDLE_POLLS = 400, MAX_TURNS = 200000, MAX_OUTPUT = 64 << 20 };
 enum { LOG_WRITER_DELAY_US = 200000, FIRST_PID = 100 };
 
-static char folder[PATH_MAX];
 static Machine frozen;
 static char *frozen_arena;
 
@@ -22,23 +20,10 @@ static bool fail(enum reply kind, const char *why) {
   return false;
 }
 
-static void kill_processes(const Machine *of, bool spares_frozen) {
-  for (const Process *one = of->processes; one < of->processes + of->process_count; one++) {
-    bool is_alive = one->state != FREE && one->state != EXITED && one->real_pid > 0;
-    if (is_alive && !(spares_frozen && one->is_frozen)) kill(one->real_pid, SIGKILL);
-  }
-}
-
+/* Kills the whole group; the janitor then removes the folder. */
 static _Noreturn void clean_up(void) {
-  kill_processes(machine, false);
-  kill_processes(&frozen, false);
-  while (wait(NULL) > 0) continue;
-  /* `initdb` may still be writing, if Node was killed during the first start. */
-  for (int tries = 0; tries < 100 && access(folder, F_OK) == 0; tries++) {
-    if (tries) poll(NULL, 0, POLL_MS);
-    remove_folder(folder);
-  }
-  _exit(0);
+  kill(0, SIGKILL);
+  _exit(1);
 }
 
 /* The state letter and the processor time of a real process; 'Z' if it is gone. */
@@ -124,7 +109,10 @@ static void report_done(void) {
 
 /* All processes wait for their turn, so none of them writes anything more. */
 static void stop_processes(void) {
-  kill_processes(machine, true);
+  EACH_PROCESS(one) {
+    bool is_alive = one->state != FREE && one->state != EXITED;
+    if (is_alive && !one->is_frozen) kill(one->real_pid, SIGKILL);
+  }
   drop_clients();
   machine->process_count = machine->log_flushes = machine->connecting = 0;
   while (waitpid(-1, NULL, WNOHANG) > 0) continue;
@@ -234,17 +222,11 @@ static void *share(size_t size) {
   return memory;
 }
 
-/* Ends the wait for a command; only a signal to the supervisor itself gets here. */
-static void on_termination(int number) {
-  if (!self) close(COMMANDS);
-}
-
 __attribute__((constructor)) static void supervise(void) {
-  if (!getcwd(folder, sizeof folder)) _exit(1);
+  leave_janitor();
   unsetenv("LD_PRELOAD");
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   signal(SIGPIPE, SIG_IGN);
-  signal(SIGTERM, on_termination);
   shared = share(sizeof *shared);
   arena = share(ARENA_BYTES);
   machine = &shared->machine;

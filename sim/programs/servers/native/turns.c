@@ -3,7 +3,6 @@
 #include <limits.h>
 #include <linux/futex.h>
 #include <stdio.h>
-#include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -63,11 +62,6 @@ bool await_turn_back(int ms) {
   return __atomic_load_n(word, __ATOMIC_SEQ_CST);
 }
 
-static void after_fork(void) {
-  real_pid = syscall(SYS_getpid);
-  prctl(PR_SET_PDEATHSIG, SIGKILL);
-}
-
 /* A frozen process stays as it is for later runs; it returns from here only as a copy. */
 static void await_turn(void) {
   for (;;) {
@@ -81,15 +75,14 @@ static void await_turn(void) {
     if (copy == 0) break;
     while (REAL(waitpid)(copy, NULL, 0) < 0 && errno == EINTR) continue;
   }
-  after_fork();
-  self->real_pid = real_pid;
+  self->real_pid = real_pid = syscall(SYS_getpid);
   self->is_frozen = false;
 }
 
 /* The first thing that a new process does. */
 void enter_process(Process *process) {
   self = process;
-  after_fork();
+  real_pid = syscall(SYS_getpid);
   await_turn();
 }
 

@@ -3,10 +3,11 @@ import { createServer, type Socket } from 'node:net';
 import { observe } from '../../observe.ts';
 import type { Output } from '../bridge.ts';
 import { inconclusive, misused } from '../misuse.ts';
-import { greet } from '../postgres/greeting.ts';
-import { errorField } from '../postgres/messages.ts';
+import { greet, parametersOf } from '../postgres/greeting.ts';
+import { encode, errorField } from '../postgres/messages.ts';
 import { Database } from './database.ts';
 import { extensionAdvice } from './extensions.ts';
+import { feedReplica, isReplica, standBy, type Primary } from './replication.ts';
 import { Statements } from './statements.ts';
 import { StepLog } from './step-log.ts';
 
@@ -19,19 +20,38 @@ export interface ServerSettings {
   readonly engine: string;
   /** The setting `tcp_keepalives_idle`; 0: the two hours of Linux, which no run reaches. */
   readonly keepAliveMs: number;
+  /** Of a replica. */
+  readonly primary: Primary | null;
 }
 
 interface Client {
   readonly socket: Socket;
   readonly statements: Statements;
+  /** User and database, as the client named them. */
+  readonly parameters: ReadonlyMap<string, string>;
 }
+
+type OnGreeting = (socket: Socket, greeting: Buffer) => (bytes: Buffer) => void;
 
 export function start(settings: ServerSettings): void {
-  observe({ engine: settings.engine });
-  serve(settings, new StepLog(settings.directory));
+  const { engine, directory, primary, port } = settings;
+  observe({ engine });
+  const log = new StepLog(directory);
+  let onGreeting = refuseAsStandby;
+  const open = () => void (onGreeting = serve(settings, log));
+  if (primary === null) open();
+  else standBy(primary, directory, log, open);
+  createServer((socket) => greet(socket, (greeting) => onGreeting(socket, greeting))).listen(port);
 }
 
-function serve({ setup, port, keepAliveMs }: ServerSettings, log: StepLog): void {
+/** As a standby answers that has `hot_standby = off`. */
+const refuseAsStandby: OnGreeting = (socket) => {
+  const message = 'Mthe database system is not accepting connections';
+  socket.end(encode('E', 'SFATAL', 'VFATAL', 'C57P03', message, ''));
+  return () => undefined;
+};
+
+function serve({ setup, keepAliveMs }: ServerSettings, log: StepLog): OnGreeting {
   const clients = new Map<number, Client>();
   const database = new Database(setup, log, (output) => {
     const client = clients.get(output.connection);
@@ -40,21 +60,23 @@ function serve({ setup, port, keepAliveMs }: ServerSettings, log: StepLog): void
   });
   database.recover();
   let count = 0;
-  const accept = (socket: Socket) =>
-    greet(socket, (greeting) => {
-      const id = ++count;
-      const statements = new Statements(id, `${socket.remoteAddress}:${socket.remotePort}`);
-      clients.set(id, { socket, statements });
-      if (keepAliveMs > 0) socket.setKeepAlive(true, keepAliveMs);
-      socket.on('close', () => clients.has(id) && database.take('close', id));
-      database.take('open', id, greeting);
-      return (bytes) => {
-        if (!clients.has(id)) return;
-        statements.fromClient(bytes);
-        database.take('bytes', id, bytes);
-      };
-    });
-  createServer(accept).listen(port);
+  return (socket, greeting) => {
+    if (isReplica(greeting)) {
+      feedReplica(socket, greeting, log);
+      return () => undefined;
+    }
+    const id = ++count;
+    const statements = new Statements(id, `${socket.remoteAddress}:${socket.remotePort}`);
+    clients.set(id, { socket, statements, parameters: parametersOf(greeting) });
+    if (keepAliveMs > 0) socket.setKeepAlive(true, keepAliveMs);
+    socket.on('close', () => clients.has(id) && database.take('close', id));
+    database.take('open', id, greeting);
+    return (bytes) => {
+      if (!clients.has(id)) return;
+      statements.fromClient(bytes);
+      database.take('bytes', id, bytes);
+    };
+  };
 }
 
 function deliver(output: Output, client: Client | undefined): void {
@@ -70,15 +92,15 @@ function deliver(output: Output, client: Client | undefined): void {
   } else if (output.kind === 'blocked') statements.blocked(output.by);
   else {
     const bytes = Buffer.from(output.bytes, 'latin1');
-    for (const { body } of statements.fromServer(bytes)) checkError(body);
+    for (const { body } of statements.fromServer(bytes)) checkError(body, client);
     if (socket.writable) socket.write(bytes);
   }
 }
 
 /** Errors that come from this machine or from our setup must not be blamed on the program. */
-function checkError(body: Buffer): void {
+function checkError(body: Buffer, { parameters }: Client): void {
   const [code, message] = [errorField(body, 'C'), errorField(body, 'M')];
-  const advice = extensionAdvice(message);
+  const advice = extensionAdvice(message) ?? nameAdvice(message, parameters);
   if (/^invalid (?:frontend message type|message length)/.test(message)) {
     misused('a client does not speak the protocol of Postgres');
   } else if (advice !== null) {
@@ -86,4 +108,13 @@ function checkError(body: Buffer): void {
   } else if (['53100', '53200', '53400', '58030'].includes(code) && !message.includes('shared')) {
     inconclusive(`the real server has run out of resources on this machine: ${message}`);
   }
+}
+
+/** The client could connect under this name, so it is right to assume that the name exists. */
+function nameAdvice(message: string, parameters: Client['parameters']): string | null {
+  if (message === `role "${parameters.get('user')}" does not exist`) {
+    return '; the connection got the role postgres instead: create it in the option "schema"';
+  }
+  if (message !== `database "${parameters.get('database')}" does not exist`) return null;
+  return '; the connection got the database postgres instead: list it in the option "databases"';
 }

@@ -8,6 +8,8 @@ const checksum = (text: string) => createHash('sha1').update(text).digest('hex')
 
 export class StepLog {
   readonly steps: string[] = [];
+  /** Called after each append. */
+  readonly listeners = new Set<() => void>();
   private readonly file: string;
 
   /** Reads the file up to the first line that a crash has damaged. */
@@ -38,6 +40,7 @@ export class StepLog {
       this.steps.push(step);
     }
     appendFileSync(this.file, text, { encoding: 'latin1', flush: true });
+    for (const listener of this.listeners) listener();
   }
 
   private lineOf(step: string): string {

@@ -32,7 +32,7 @@ export class Database {
     return this.lines.length === 0;
   }
 
-  answer(request: Buffer): Buffer {
+  answer(request: Buffer): ReturnType<Backend['answer']> {
     const { lines } = this;
     this.catchUp();
     const line = `${Date.now()} ${Math.random()} ${request.toString('base64')}`;
@@ -42,7 +42,7 @@ export class Database {
       appendFileSync(this.file, `${lines.slice(this.synced).join('\n')}\n`, { flush: true });
       this.synced = lines.length;
     }
-    return bytes;
+    return { bytes, hasWritten };
   }
 
   private catchUp(): void {

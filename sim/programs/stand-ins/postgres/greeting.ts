@@ -1,6 +1,7 @@
 /** The beginning of a connection to Postgres, which is the same for both engines. */
 import type { Socket } from 'node:net';
 import { misused } from '../misuse.ts';
+import { int32 } from './messages.ts';
 
 /** Numbers in the place of the protocol's version. */
 const [SSL_REQUEST, GSS_REQUEST, CANCEL_REQUEST] = [80_877_103, 80_877_104, 80_877_102];
@@ -16,6 +17,14 @@ export function parametersOf(greeting: Buffer): Map<string, string> {
   const parameters = new Map<string, string>();
   for (let i = 0; texts[i]; i += 2) parameters.set(texts[i] ?? '', texts[i + 1] ?? '');
   return parameters;
+}
+
+export function startupMessage(
+  parameters: Iterable<readonly [string, string]>,
+  protocol = PROTOCOL_MAJOR << 16,
+): Buffer {
+  const body = Buffer.from(`${[...parameters].flat().join('\0')}\0\0`);
+  return Buffer.concat([int32(body.length + 8, protocol), body]);
 }
 
 export function refuseClient(socket: Socket): void {

@@ -41,6 +41,16 @@ export const postgresOptions = z.strictObject({
     })
     .optional()
     .describe('Settings of the server, as in postgresql.conf.'),
+  replica_of: z
+    .string()
+    .optional()
+    .describe('The host of the primary. Its commits arrive here a little later.'),
+  promote_after_ms: z
+    .int()
+    .min(100)
+    .max(3_600_000)
+    .optional()
+    .describe('A replica takes over when its primary has been silent this long; 1000 by default.'),
 });
 
 export type PostgresOptions = z.input<typeof postgresOptions>;

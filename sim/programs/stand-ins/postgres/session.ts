@@ -1,10 +1,12 @@
 /**
- * PGlite is one session, and connections take turns: who is within a transaction keeps the turn
- * until its end, so that transactions run one after the other. That satisfies every level of
- * isolation. What belongs to one connection only, and could be seen by others here, is refused.
+ * PGlite is one session, which connections use in turn. That equals Postgres only while no two
+ * transactions overlap and no connection leaves state behind; otherwise the run is inconclusive.
  */
+import { inconclusive } from '../misuse.ts';
 import type { Database } from './database.ts';
-import { decode, encode, textAt, type Message } from './messages.ts';
+import { definesRoutine, doubtAbout, hasSessionState, hasSetting, mayWrite } from './limits.ts';
+import { unsupportedIn, USE_THE_SERVER, withoutComments } from './limits.ts';
+import { decode, encode, errorField, textAt, type Message } from './messages.ts';
 
 export interface Connection {
   readonly id: number;
@@ -13,39 +15,31 @@ export interface Connection {
   /** What the connection has set for itself, to be set again when its turn comes. */
   readonly settings: string[];
   readonly channels: Set<string>;
+  /** The text of its prepared statements, by name. */
+  readonly prepared: Map<string, string>;
 }
 
-const refusals: readonly (readonly [RegExp, string])[] = [
-  [
-    /\bpg_(?:try_)?advisory_(?:lock|unlock)(?!_?\w*xact)/i,
-    'this stand-in has one session for all connections: advisory locks last for a transaction at ' +
-      'most, see pg_advisory_xact_lock',
-  ],
-  [
-    /\bcreate\s+(?:(?:global|local)\s+)?temp(?:orary)?\b(?![^;]*\bon\s+commit\s+drop\b)/i,
-    'this stand-in has one session for all connections: temporary tables have to be dropped on ' +
-      'commit',
-  ],
-  [/\bcopy\b[^;]*\bfrom\s+stdin\b/i, 'this stand-in has no COPY FROM STDIN: use INSERT'],
-];
-
-const TURNS =
-  'this stand-in has one session for all connections: transactions take turns, so locks and ' +
-  'isolation between them are not tested';
-const PATIENCE_MS = 1000;
+/** On the real server a statement takes up to this long, so that the next one may overtake it. */
+const STATEMENT_MS = 16;
+const CLEAN_UP = 'CLOSE ALL; SELECT pg_advisory_unlock_all(); DISCARD TEMP';
+const CHANGE_OF_TURN =
+  'SET SESSION AUTHORIZATION DEFAULT; RESET ROLE; RESET ALL; DISCARD SEQUENCES';
 
 export class Session {
   private readonly database: Database;
   private readonly connections = new Set<Connection>();
-  private readonly waiting: { connection: Connection; messages: readonly Message[] }[] = [];
-  /** Who has the turn, and whose settings are in force. */
+  /** The connection that is within a transaction, and the one whose settings are in force. */
   private holder: Connection | undefined;
   private last: Connection | undefined;
-  private patience: ReturnType<typeof setTimeout> | undefined;
-  private hasWarned = false;
+  /** The connection that has left state in the session, and by which statement. */
+  private owner: { readonly connection: Connection; readonly sql: string } | undefined;
+  private lastWrite: { readonly connection: Connection; readonly at: number } | undefined;
+  /** A function leaves state, and any statement may call it. */
+  private hasStatefulRoutine = false;
 
-  constructor(database: Database) {
+  constructor(database: Database, schema: string) {
     this.database = database;
+    this.noteRoutines(withoutComments(schema));
   }
 
   join(connection: Connection): void {
@@ -64,79 +58,93 @@ export class Session {
     for (const one of [rollback, encode('S'), rollback]) this.database.answer(one);
   }
 
-  /** An open transaction is undone, and others go on. */
+  /** An open transaction is undone, and the connection's state is dropped. */
   leave(connection: Connection): void {
     if (!this.connections.delete(connection)) return;
-    const kept = this.waiting.filter((one) => one.connection !== connection);
-    this.waiting.splice(0, this.waiting.length, ...kept);
-    if (this.holder !== connection) return;
-    this.rollBack();
-    this.holder = undefined;
-    this.goOn();
+    if (this.holder === connection) {
+      this.rollBack();
+      this.holder = undefined;
+    }
+    if (this.owner?.connection !== connection) return;
+    // No other connection has been answered since, so no transaction is open.
+    const names = this.run('SELECT quote_ident(name) FROM pg_prepared_statements WHERE from_sql');
+    const rows = names.filter(({ type }) => type === 'D');
+    this.run([CLEAN_UP, ...rows.map((row) => `DEALLOCATE ${firstValue(row)}`)].join('; '));
+    this.owner = undefined;
   }
 
-  /** Messages that ask for an answer together. They wait if it is another connection's turn. */
+  /** Messages that ask for an answer together. */
   ask(connection: Connection, messages: readonly Message[]): void {
     if (!this.connections.has(connection)) return;
-    this.waiting.push({ connection, messages });
-    this.goOn();
+    const sql = withoutComments(messages.flatMap((one) => sqlOf(connection, one)).join(';'));
+    const doubt = this.doubtBefore(connection, sql) ?? this.answer(connection, messages, sql);
+    if (doubt !== undefined) this.giveUp(connection, doubt);
   }
 
-  private goOn(): void {
-    for (;;) {
-      const { holder } = this;
-      const index = this.waiting.findIndex(
-        ({ connection }) => holder === undefined || connection === holder,
-      );
-      const [next] = index === -1 ? [] : this.waiting.splice(index, 1);
-      if (next === undefined) break;
-      clearTimeout(this.patience);
-      this.patience = undefined;
-      this.answer(next.connection, next.messages);
-    }
-    if (this.waiting.length === 0) return;
-    if (!this.hasWarned) console.error(TURNS);
-    this.hasWarned = true;
-    this.patience ??= setTimeout(() => this.evict(), PATIENCE_MS);
-  }
-
-  /** Else a client that has vanished within a transaction would hold up all others for ever. */
-  private evict(): void {
-    const { holder } = this;
-    this.patience = undefined;
-    if (holder === undefined || this.waiting.length === 0) return;
-    const why = `${TURNS}; this one was idle for ${PATIENCE_MS} ms while others waited`;
-    holder.send(encode('E', 'SFATAL', 'VFATAL', 'C25P03', `M${why}`, ''));
-    holder.end();
-    this.leave(holder);
+  giveUp(connection: Connection, doubt: string): void {
+    inconclusive(`${doubt}. ${USE_THE_SERVER}`);
+    connection.send(encode('E', 'SFATAL', 'VFATAL', 'C0A000', `M${doubt}`, ''));
+    connection.end();
+    this.leave(connection);
   }
 
   run(sql: string): Message[] {
-    return decode(this.database.answer(encode('Q', sql))).messages;
+    return decode(this.database.answer(encode('Q', sql)).bytes).messages;
   }
 
-  private answer(connection: Connection, messages: readonly Message[]): void {
-    if (this.last !== connection) {
-      this.run('RESET ALL');
-      for (const setting of connection.settings) this.run(setting);
+  private doubtBefore(connection: Connection, sql: string): string | undefined {
+    const { holder = connection, owner, lastWrite } = this;
+    const lacking = unsupportedIn(sql);
+    if (lacking !== undefined) return `PGlite has no ${lacking}`;
+    const isRace =
+      lastWrite !== undefined &&
+      lastWrite.connection !== connection &&
+      performance.now() - lastWrite.at < STATEMENT_MS &&
+      mayWrite(sql);
+    if (holder !== connection || isRace) {
+      return `two transactions overlap, but PGlite runs one at a time (${shortened(sql)})`;
     }
+    if (owner === undefined || owner.connection === connection) return undefined;
+    return `connections share one session in PGlite, and one has left state in it (${owner.sql})`;
+  }
+
+  private noteRoutines(sql: string): void {
+    if (!definesRoutine(sql)) return;
+    this.hasStatefulRoutine ||= hasSessionState(sql) || unsupportedIn(sql) !== undefined;
+  }
+
+  /** Answers a doubt instead, if the answer of PGlite raises one. */
+  private answer(
+    connection: Connection,
+    messages: readonly Message[],
+    sql: string,
+  ): string | undefined {
+    if (this.last !== connection) this.run([CHANGE_OF_TURN, ...connection.settings].join('; '));
     this.last = connection;
-    this.holder = connection;
-    const bytes = Buffer.concat(messages.map((message) => this.translate(connection, message)));
-    const refusal = messages.map(refusalOf).find((reason) => reason !== undefined);
-    const answers =
-      refusal === undefined
-        ? decode(this.database.answer(bytes)).messages
-        : this.run(`DO $$ BEGIN RAISE feature_not_supported USING MESSAGE = '${refusal}'; END $$`);
-    const own = answers.filter((message) => message.type !== 'A');
+    const request = Buffer.concat(messages.map((message) => this.translate(connection, message)));
+    const { bytes, hasWritten } = this.database.answer(request);
+    const answers = decode(bytes).messages;
+    const error = answers.find(({ type }) => type === 'E')?.body;
+    const state = answers.findLast(({ type }) => type === 'Z')?.body.toString('latin1');
+    const isPlain = this.holder === undefined && state === 'I' && error === undefined;
+    this.holder = state === 'I' ? undefined : connection;
+    if (hasWritten && state === 'I') this.lastWrite = { connection, at: performance.now() };
+    this.noteRoutines(sql);
+    // A semicolon within quotes would cut a statement in the wrong place.
+    const canRepeat = isPlain && !/\$\w*\$|\brollback\b|^[^']*(?:'[^']*'[^']*)*'[^']*;/i.test(sql);
+    if (this.hasStatefulRoutine || hasSessionState(sql) || (hasSetting(sql) && !canRepeat)) {
+      this.owner = { connection, sql: shortened(sql) };
+    }
+    if (error === undefined) remember(connection, sql);
+    const doubt = error && doubtAbout(errorField(error, 'C'), errorField(error, 'M'));
+    if (doubt !== undefined) return doubt;
+    const own = answers.filter(({ type }) => type !== 'A');
     connection.send(Buffer.concat(own.map(({ type, body }) => encode(type, body))));
     for (const message of answers) if (message.type === 'A') this.notify(message);
-    const state = answers.findLast(({ type }) => type === 'Z')?.body.toString('latin1');
-    if (state === 'I') this.holder = undefined;
-    if (!answers.some(({ type }) => type === 'E')) remember(connection, messages);
+    return undefined;
   }
 
-  /** Everybody who listens hears it; the body has a process, the channel and the payload. */
+  /** Every listening connection gets it; the body has a process, the channel and the payload. */
   private notify({ type, body }: Message): void {
     const channel = textAt(body, 4).text;
     for (const { channels, send } of this.connections) {
@@ -167,18 +175,25 @@ export class Session {
   }
 }
 
-/** The SQL of a message, if it has any. */
-function sqlOf({ type, body }: Message): string {
-  if (type === 'Q') return textAt(body).text;
-  return type === 'P' ? textAt(body, textAt(body).end).text : '';
+/** The SQL that a message runs. */
+function sqlOf({ prepared }: Connection, { type, body }: Message): string[] {
+  if (!'QPB'.includes(type)) return [];
+  const first = textAt(body);
+  if (type === 'Q') return [first.text];
+  const second = textAt(body, first.end).text;
+  if (type === 'B') return [prepared.get(second) ?? ''];
+  prepared.set(first.text, second);
+  return [];
 }
 
-const refusalOf = (message: Message): string | undefined =>
-  refusals.find(([pattern]) => pattern.test(sqlOf(message)))?.[1];
+const shortened = (sql: string) => sql.trim().replaceAll(/\s+/g, ' ').slice(0, 80);
+
+/** In a row, it stands behind the number of values and its own length. */
+export const firstValue = ({ body }: Message): string => body.toString('utf8', 6);
 
 /** What a connection has asked for itself. */
-function remember({ settings, channels }: Connection, messages: readonly Message[]): void {
-  for (const sql of messages.flatMap((message) => sqlOf(message).split(';'))) {
+function remember({ settings, channels }: Connection, text: string): void {
+  for (const sql of text.split(';')) {
     const [, word = '', rest = ''] = /^\s*(\w+)\s*([^]*?)\s*$/.exec(sql) ?? [];
     const name = rest.startsWith('"') ? rest.slice(1, -1) : rest.toLowerCase();
     switch (word.toLowerCase()) {

@@ -1,15 +1,15 @@
 /** PGlite behind the protocol of Postgres: greetings are answered here, everything else there. */
 import { createServer, type Server, type Socket } from 'node:net';
-import { misused } from '../misuse.ts';
+import { observe } from '../../observe.ts';
+import { inconclusive, misused } from '../misuse.ts';
 import { openBackend } from './backend.ts';
 import { Database } from './database.ts';
-import { greet, isCancelRequest, refuseClient } from './greeting.ts';
-import { encode, int32, MessageReader, type Message } from './messages.ts';
+import { greet, isCancelRequest, parametersOf, refuseClient } from './greeting.ts';
+import { doubtAbout, unsupportedIn, USE_THE_SERVER } from './limits.ts';
+import { encode, errorField, int32, MessageReader, type Message } from './messages.ts';
 import type { PostgresSettings } from './options.ts';
-import { Session, type Connection } from './session.ts';
+import { firstValue, Session, type Connection } from './session.ts';
 
-/** In a row, behind the number of its values and the length of the first. */
-const FIRST_VALUE = 6;
 /** What a client may say after its greeting. */
 const known = new Set('QPBECDSHFXdcf');
 /** After these the client waits for an answer. */
@@ -18,20 +18,26 @@ const endsRequest = new Set(['Q', 'S', 'H', 'F', 'c', 'f']);
 /** Made when this module is loaded, which a simulation does once for all servers and runs. */
 const backend = openBackend();
 
+export interface EmbeddedSettings extends Pick<PostgresSettings, 'port' | 'directory' | 'schema'> {
+  /** `PGlite 0.6.3`. */
+  readonly engine?: string;
+}
+
 /** Answers when the database is ready; then it listens. */
-export async function start({ port, directory, schema }: PostgresSettings): Promise<Server> {
+export async function start(settings: EmbeddedSettings): Promise<Server> {
+  const { port, directory, schema, engine } = settings;
+  observe({ engine });
   const database = new Database(await backend, directory);
-  const session = new Session(database);
+  const session = new Session(database, schema);
   if (database.isNew) {
-    const error = session.run(schema).find(({ type }) => type === 'E');
-    const words = error?.body
-      .toString()
-      .split('\0')
-      .find((field) => field.startsWith('M'));
-    if (words !== undefined) misused(`the schema fails: ${words.slice(1)}`);
+    const error = session.run(schema).find(({ type }) => type === 'E')?.body;
+    const [code, message] = ['C', 'M'].map((field) => error && errorField(error, field));
+    const doubt = doubtAbout(code ?? '', message ?? '');
+    if (doubt !== undefined) inconclusive(`${doubt}. ${USE_THE_SERVER}`);
+    else if (message !== undefined) misused(`the schema fails: ${message}`);
   } else session.recover();
   const version = session.run('SHOW server_version').find(({ type }) => type === 'D');
-  const greeting = greetingOf(version?.body.toString('utf8', FIRST_VALUE) ?? '');
+  const greeting = greetingOf(version === undefined ? '' : firstValue(version));
   let count = 0;
   return createServer((socket) => serve(session, socket, ++count, greeting)).listen(port);
 }
@@ -59,6 +65,7 @@ function serve(session: Session, socket: Socket, id: number, greeting: Buffer): 
     end: () => void socket.end(),
     settings: [],
     channels: new Set(),
+    prepared: new Map(),
   };
   const reader = new MessageReader();
   let request: Message[] = [];
@@ -77,9 +84,27 @@ function serve(session: Session, socket: Socket, id: number, greeting: Buffer): 
     if (isCancelRequest(startup)) socket.destroy();
     else {
       session.join(connection);
-      socket.write(greeting);
+      connection.settings.push(...settingsIn(startup));
+      const lacking = unsupportedIn(connection.settings.join('; '));
+      if (lacking === undefined) socket.write(greeting);
+      else session.giveUp(connection, `PGlite has no ${lacking}`);
     }
     return onBytes;
   });
   socket.on('close', () => session.leave(connection));
+}
+
+/** The settings of a startup message, as SQL. */
+function settingsIn(startup: Buffer): string[] {
+  const given = parametersOf(startup);
+  const options = (given.get('options') ?? '').matchAll(/(?:-c\s*|--)([\w.-]+)=((?:\\.|\S)*)/g);
+  const flags = Array.from(options, ([, name = '', value = '']) => [
+    name.replaceAll('-', '_'),
+    value.replaceAll(/\\(.)/g, '$1'),
+  ]);
+  const others = [...given].filter(([name]) => !['user', 'database', 'options'].includes(name));
+  return [...flags, ...others].map((pair) => {
+    const texts = pair.map((text) => `'${text.replaceAll("'", "''")}'`);
+    return `SELECT set_config(${texts.join(', ')}, false)`;
+  });
 }

@@ -1,0 +1,76 @@
+/**
+ * Asynchronous replication. A replica holds a prefix of its primary's steps, and its promotion is a
+ * crash recovery from them, so it lacks the commits that had not reached it.
+ */
+import { connect, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { parametersOf, startupMessage } from '../postgres/greeting.ts';
+import { encode, MessageReader } from '../postgres/messages.ts';
+import { StepLog } from './step-log.ts';
+
+export interface Primary {
+  readonly host: string;
+  readonly port: number;
+  /** The replica takes over when it has heard nothing for this long. */
+  readonly silenceMs: number;
+}
+
+const [POSITION, HEARTBEAT] = ['schism.position', 'schism.heartbeat_ms'];
+const LONGEST_LAG_MS = 50;
+/** The protocol's message for data of a stream; ours holds steps, one on each line. */
+const COPY_DATA = 'd';
+
+export const isReplica = (greeting: Buffer): boolean => parametersOf(greeting).has(POSITION);
+
+/** The primary's side: sends synced steps after a random lag, and heartbeats. */
+export function feedReplica(socket: Socket, greeting: Buffer, log: StepLog): void {
+  const parameters = parametersOf(greeting);
+  let sent = Number(parameters.get(POSITION));
+  const send = (end: number) => {
+    if (socket.writable)
+      socket.write(encode(COPY_DATA, Buffer.from(log.steps.slice(sent, end).join('\n'))));
+    sent = Math.max(sent, end);
+  };
+  const onAppend = () => void setTimeout(send, Math.random() * LONGEST_LAG_MS, log.steps.length);
+  const heartbeat = setInterval(() => send(sent), Number(parameters.get(HEARTBEAT)));
+  log.listeners.add(onAppend);
+  socket.on('close', () => {
+    clearInterval(heartbeat);
+    log.listeners.delete(onAppend);
+  });
+  send(log.steps.length);
+}
+
+/** The replica's side: follows until the primary is silent, and stays promoted after that. */
+export function standBy(
+  { host, port, silenceMs }: Primary,
+  directory: string,
+  log: StepLog,
+  onPromoted: () => void,
+): void {
+  const promotions = new StepLog(join(directory, 'promoted'));
+  if (promotions.steps.length > 0) return onPromoted();
+  const heartbeatMs = Math.ceil(silenceMs / 4);
+  let socket: Socket;
+  const follow = () => {
+    const reader = new MessageReader();
+    socket = connect(port, host).on('error', () => undefined);
+    const parameters = { [POSITION]: String(log.steps.length), [HEARTBEAT]: String(heartbeatMs) };
+    socket.write(startupMessage(Object.entries(parameters)));
+    socket.on('data', (chunk: Buffer) => {
+      silence.refresh();
+      for (const { body } of reader.read(chunk)) {
+        if (body.length > 0) log.append(body.toString().split('\n'));
+      }
+    });
+  };
+  const retries = setInterval(() => socket.destroyed && follow(), heartbeatMs);
+  const silence = setTimeout(() => {
+    clearInterval(retries);
+    socket.destroy();
+    promotions.append([new Date().toISOString()]);
+    console.log(`promoted to primary, because ${host} was silent for ${silenceMs} ms`);
+    onPromoted();
+  }, silenceMs);
+  follow();
+}
