@@ -54,7 +54,10 @@ test.each([{ save: '1 1' }, { append_only: 'everysec' } as const])(
 );
 
 test('a failover keeps every write that WAIT has confirmed, and writes resume', async () => {
-  await search({ programs: withSentinels(1), always, eventually, duration: '90s' });
+  const programs = withSentinels(1);
+  // Sentinel knows servers by IP address, so it may never find those that have moved.
+  await search({ programs, always, eventually, duration: '90s' }, ['upgrade', 'new-address']);
+  await search({ programs, always, duration: '20s' });
 });
 
 test('without WAIT the search finds a write that a failover loses', async () => {
