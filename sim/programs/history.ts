@@ -168,6 +168,8 @@ export class Memory {
   /** The turn that is being played, for somebody who wants to know why it takes so long. */
   underWay: (() => string) | null = null;
   readonly heap = new HeapWatch();
+  /** The programs that have read the stack of an error in any run. */
+  readonly stackReaders = new Set<Birth['program']>();
 
   constructor(nodes: number) {
     this.mostPrograms = 2 * nodes + SPARE_PROGRAMS;

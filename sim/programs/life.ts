@@ -75,8 +75,14 @@ export class Life implements Forkable {
     const { memory } = this.origin;
     const it = this.goOn();
     memory.underWay = () => this.explainLoop(input, moment);
-    const deeds = play(this.origin, it, input, moment);
+    const deeds = tryPlay(this.origin, it, input, moment);
     memory.underWay = null;
+    if (deeds === null) {
+      // It has read a stack that was not captured: the turn is played again, with stacks.
+      memory.stackReaders.add(this.origin.birth.program);
+      it.dispose();
+      return this.take(input, moment);
+    }
     this.last = entryOf(this.last, input, moment, deeds);
     memory.add(this.last);
     memory.leave(it, this.last);
@@ -111,7 +117,7 @@ export class Life implements Forkable {
    * something else than it did, and what; null: it does the same to the end.
    */
   retell(): Retold | null {
-    const it = this.origin.realm.create(this.origin.birth, silent);
+    const it = this.create();
     try {
       for (const entry of since(null, this.last)) {
         const deeds = play(this.origin, it, entry.input, entry.moment);
@@ -177,12 +183,27 @@ export class Life implements Forkable {
     return see(it);
   }
 
+  /** Capturing a stack for each error is expensive, and most programs never read one. */
+  private get needsStacks(): boolean {
+    const { memory, birth } = this.origin;
+    return turn.isInspected || birth.isStandIn === true || memory.stackReaders.has(birth.program);
+  }
+  private create(): Instance {
+    const it = this.origin.realm.create(this.origin.birth, silent);
+    if (!this.needsStacks) it.stacks = 'skipped';
+    return it;
+  }
+
   /** The program, at the place of this life: the nearest one behind it is brought here. */
   private goOn(): Instance {
-    const { memory, realm, birth } = this.origin;
+    const { memory } = this.origin;
     let at: Entry | null = this.last;
     while (at !== null && at.it === null) at = at.before;
-    const it = (at === null ? null : memory.pickUp(at)) ?? realm.create(birth, silent);
+    if (at?.it?.stacks === 'skipped' && this.needsStacks) {
+      memory.pickUp(at)?.dispose();
+      return this.goOn();
+    }
+    const it = (at === null ? null : memory.pickUp(at)) ?? this.create();
     for (const { input, moment } of since(at, this.last)) play(this.origin, it, input, moment);
     return it;
   }
@@ -202,6 +223,17 @@ function since(from: Entry | null, to: Entry): Entry[] {
     if (entry.before !== null) entries.push(entry);
   }
   return entries.reverse();
+}
+
+/** Null if the program has missed a stack: what it did then, or threw, does not count. */
+function tryPlay(origin: Origin, it: Instance, input: Input, moment: Moment): Deeds | null {
+  try {
+    const deeds = play(origin, it, input, moment);
+    return it.stacks === 'missed' ? null : deeds;
+  } catch (error) {
+    if (it.stacks === 'missed') return null;
+    throw error;
+  }
 }
 
 function play({ realm, memory }: Origin, it: Instance, input: Input, moment: Moment): Deeds {

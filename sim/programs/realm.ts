@@ -151,7 +151,8 @@ export class Realm {
     const before = turn.current;
     const { stackTraceLimit } = Error;
     const highWaterMark = getDefaultHighWaterMark(false);
-    Error.stackTraceLimit = (this.names['Error'] as typeof Error).stackTraceLimit = FRAMES;
+    Error.stackTraceLimit = (this.names['Error'] as typeof Error).stackTraceLimit =
+      it.stacks === 'captured' ? FRAMES : 0;
     setDefaultHighWaterMark(false, HIGH_WATER_MARK);
     patchCwd();
     turn.current = turn.last = it;

@@ -45,6 +45,11 @@ export function recognizeHostValues(host: Readonly<Record<string, Class>>): void
   }
 }
 
+/** `Life` then plays the turn again, in a process whose errors have their stacks. */
+function noteStackUse(): void {
+  if (turn.current?.stacks === 'skipped') turn.current.stacks = 'missed';
+}
+
 /** Null for frames of Node and of the simulator, which differ from machine to machine. */
 function frameText(frame: NodeJS.CallSite): string | null {
   const file = frame.getFileName();
@@ -63,6 +68,7 @@ export function prepareStackTrace(error: unknown, frames: readonly NodeJS.CallSi
   } catch {
     head = 'Error';
   }
+  noteStackUse();
   const own = frames.map(frameText).filter((text) => text !== null);
   return [head, ...own.slice(0, 10).map((text) => `    at ${text}`)].join('\n');
 }
@@ -75,6 +81,7 @@ Object.defineProperty(Error, 'prepareStackTrace', {
   configurable: true,
   get: () => turn.current?.own.prepareStackTrace ?? prepareStackTrace,
   set(given: Prepare | null | undefined) {
+    noteStackUse();
     const prepare = given ?? prepareStackTrace;
     const filtered: Prepare = (error, frames) =>
       prepare(

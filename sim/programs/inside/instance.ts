@@ -33,6 +33,7 @@ export class Instance extends Machine implements Running {
   readonly syncs: Syncs = new Syncs(this);
   /** The limit that it has passed, in words; null: none. */
   excess: string | null = null;
+  stacks: Running['stacks'] = 'captured';
   private printed = 0;
   private lines = 0;
   isDiskFull = false;

@@ -10,6 +10,8 @@ import type { End, Part, World } from './part.ts';
 import type { Call, Immediate, Timers } from './timer-queue.ts';
 
 export interface Running extends Machine {
+  /** Whether its errors get their stacks. `missed`: they do not, and it has read one. */
+  stacks: 'captured' | 'skipped' | 'missed';
   readonly birth: Birth;
   readonly id: NodeId;
   readonly world: World;
