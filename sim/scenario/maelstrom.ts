@@ -25,7 +25,7 @@ export function serversOf({ node_count: count }: MaelstromConfig): string[] {
 }
 
 /** Every node has a client, for its final read. */
-export function clientCount({ concurrency = 0, node_count: nodes }: MaelstromConfig): number {
+function clientCount({ concurrency = 0, node_count: nodes }: MaelstromConfig): number {
   return Math.max(concurrency, nodes);
 }
 

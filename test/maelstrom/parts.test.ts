@@ -1,7 +1,9 @@
-/** The services, the kafka checker, topologies and the nemesis, each by itself. */
+/** Services, the kafka checker, topologies, the nemesis and the output reader, each alone. */
+import * as fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../sim/engine/index.ts';
+import { readOutput, type NodeState } from '../../sim/maelstrom/protocol.ts';
 import { topologyOf } from '../../sim/maelstrom/topology.ts';
 import { checkLogs } from '../../sim/maelstrom/workloads/kafka-check.ts';
 import { serviceNamed } from '../../sim/programs/stand-ins/maelstrom/services.ts';
@@ -116,4 +118,24 @@ test('the nemesis strikes at least once, spares services, and ends by the time l
     expect(JSON.stringify(faults)).not.toContain('kv');
     for (const { atUs, forUs = Infinity } of faults) expect(atUs + forUs).toBeLessThanOrEqual(5e6);
   }
+});
+
+test('a line of output is sent or refused, wherever it is cut', () => {
+  const id = fc.oneof(fc.constantFrom('n0', 'c1', 'n9'), fc.jsonValue());
+  const message = fc.record({ src: id, dest: id, body: fc.oneof(fc.object(), fc.jsonValue()) });
+  const line = fc.oneof(
+    message.map((one) => JSON.stringify(one)),
+    fc.json(),
+    fc.string(),
+  );
+  const property = fc.property(line, fc.nat(40), (text, cut) => {
+    const state = {} as NodeState;
+    let sent = 0;
+    const effects = { nodes: ['n0'], send: () => sent++, respond: () => sent++ };
+    for (const part of [text.slice(0, cut), `${text.slice(cut)}\n`]) {
+      readOutput(state, part, effects as never);
+    }
+    expect(sent + Number(state.stdio?.malformed !== null)).toBe(text.trim() === '' ? 0 : 1);
+  });
+  fc.assert(property, { seed: 1, numRuns: 300 });
 });

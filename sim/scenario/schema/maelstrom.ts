@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { duration } from '../../values/index.ts';
 
-export const maelstromWorkloads = [
+const maelstromWorkloads = [
   'broadcast',
   'echo',
   'g-counter',
