@@ -44,6 +44,7 @@ export function casesIn(folder: string): Case[] {
     ...runs,
     expiringKeys(folder),
     connections(folder, write),
+    ...diskUse(folder, write),
     ...traces(folder, write),
   ];
 }
@@ -127,6 +128,29 @@ function connections(folder: string, write: Write): Case {
     return ['run', write('connections.yaml', [scenario]), '--no-trace', '--quiet'];
   };
   return { what: 'run programs, connections', sizes: [1, 2000], command };
+}
+
+/** A program that syncs after each of so many writes. */
+function diskUse(folder: string, write: Write): Case[] {
+  const loops = {
+    'synced files': "await fs.promises.writeFile(`/data/${n}`, 'x', { flush: true });",
+    'rewritten pages':
+      'await db.write(page, 0, 4096, n * 4096); await db.write(page, 0, 4096, 0); await db.sync();',
+  };
+  return Object.entries(loops).map(([what, loop]) => ({
+    what: `run programs, ${what}`,
+    sizes: [1, 3000],
+    command(size) {
+      const text = `import fs from 'node:fs';
+        const [db, page] = [await fs.promises.open('db', 'w'), Buffer.alloc(4096, 1)];
+        for (let n = 1; n <= ${size}; n++) { ${loop} }`;
+      writeFileSync(join(folder, 'store.mjs'), text);
+      const programs = { store: { run: './store.mjs' } };
+      const scenario = { name: 'growth', seed: 1, programs, machine: { async_delays: true } };
+      const long = { duration: '1000s', max_events: 1_000_000 };
+      return ['run', write('store.yaml', [{ ...scenario, ...long }]), '--no-trace', '--quiet'];
+    },
+  }));
 }
 
 /** Of a run that goes wrong at its very end. */

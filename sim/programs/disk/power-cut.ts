@@ -55,7 +55,8 @@ export function afterPowerCut(before: Disk, cut: PowerCut): Aftermath {
     if (loss !== null) losses.push(`has lost or damaged data in ${path} (${loss})${tail(outcome)}`);
     record(disk, `${path} ${loss}`);
   }
-  if (lostNames.length > 0) losses.push(lostNamesText(lostNames));
+  // A story shows only the first few.
+  if (lostNames.length > 0) losses.unshift(lostNamesText(lostNames));
   record(disk, `power cut ${lostNames.join()}`);
   return { disk: rebuilt(disk, paths), losses };
 }
@@ -135,9 +136,12 @@ function differingRanges(a: Content, b: Content): [from: number, to: number][] {
   return ranges;
 }
 
+/** Of many, the first two and the last two. */
 function lostNamesText(texts: readonly string[]): string {
-  const more = texts.length > 1 ? ` and ${texts.length - 1} more of its directory changes` : '';
-  return `has lost the ${texts.at(-1)}${more} (the directory was not synced)`;
+  const all = texts.map((text) => `the ${text}`);
+  const shown = all.length > 5 ? all.toSpliced(2, all.length - 4, `${all.length - 4} others`) : all;
+  const list = [shown.slice(0, -1).join(', '), shown.at(-1)].filter(Boolean).join(' and ');
+  return `has lost ${list} (the directory was not synced)`;
 }
 
 /** Keeps the inodes that have a name, with their links counted anew and nothing pending. */

@@ -15,7 +15,7 @@ function* withFile<Result>(
   open: (path: string) => number,
   work: (descriptor: number) => Steps<Result>,
 ): Steps<Result> {
-  if (typeof target === 'number') return yield* work(descriptorOf(target));
+  if (Number.isInteger(target)) return yield* work(descriptorOf(target));
   const path = pathOf(target);
   yield 'open';
   const descriptor = open(path);

@@ -11,6 +11,7 @@ import { attributeCalls, exists } from './attribute-calls.ts';
 import { contentCalls, wholeFileWriter } from './content-calls.ts';
 import { copyCalls } from './copy-calls.ts';
 import { Dir, opendir } from './dir.ts';
+import { nodeError } from './errors.ts';
 import { FileHandle, readArguments } from './handle.ts';
 import { nameCalls } from './name-calls.ts';
 import { Dirent, Stats } from './stats.ts';
@@ -54,6 +55,11 @@ Object.assign(fsPromises, {
   open: withPromise('open', function* (path, flags, mode) {
     return new FileHandle(yield* calls.open(path, flags, mode));
   }),
+  // Only macOS has it.
+  lchmod: () =>
+    Promise.reject(
+      nodeError('ERR_METHOD_NOT_IMPLEMENTED', 'The lchmod() method is not implemented'),
+    ),
   readFile: orHandle('readFile', calls.readFile),
   writeFile: orHandle('writeFile', wholeFileWriter('w', true)),
   appendFile: orHandle('appendFile', wholeFileWriter('a', true)),
@@ -73,7 +79,7 @@ function counting(name: 'read' | 'readv' | 'write' | 'writev', count: string): W
   const promised = async (descriptor: unknown, ...rest: unknown[]) => {
     const given = argumentsOf(rest);
     const bytes = await withPromise(name, calls[name])(descriptor, ...given);
-    return { [count]: bytes, [name.endsWith('v') ? 'buffers' : 'buffer']: given[0] };
+    return { [count]: bytes, [name === 'readv' ? 'buffers' : 'buffer']: given[0] };
   };
   return Object.assign(named(name, work), { [promisify.custom]: promised });
 }
