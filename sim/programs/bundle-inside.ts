@@ -35,6 +35,29 @@ const own: Plugin = {
   },
 };
 
+/** readable-stream works on Node's real classes and ticks in the place of its copies of them. */
+const realClasses: Plugin = {
+  name: 'real classes',
+  setup({ onResolve, onLoad }) {
+    const real: Readonly<Record<string, string>> = {
+      './duplex': "require('node:stream').Duplex",
+      './readable': "require('node:stream').Readable",
+      './writable': "require('node:stream').Writable",
+      './passthrough': "require('node:stream').PassThrough",
+      '../shims/process': 'process',
+      'abort-controller': 'globalThis',
+    };
+    onResolve({ filter: /(?:duplex|able|through|process|controller)$/ }, ({ path, importer }) =>
+      path in real && /[\\/]readable-stream[\\/]/.test(importer)
+        ? { path, namespace: 'real' }
+        : null,
+    );
+    onLoad({ filter: /.*/, namespace: 'real' }, ({ path }) => ({
+      contents: `module.exports = ${real[path]};`,
+    }));
+  },
+};
+
 async function bundleOne(name: string): Promise<Bundle> {
   const code = await cached(pathOf(name), () => codeOf(name));
   return { code, file: `schism:${name}` };
@@ -51,11 +74,12 @@ async function codeOf(name: string): Promise<{ value: string; files: readonly st
     platform: 'node',
     format: 'cjs',
     target: 'node20',
-    plugins: [own],
+    plugins: [own, realClasses],
     logLevel: 'silent',
     supported: { 'dynamic-import': false },
   });
   const files = Object.keys(metafile.inputs).map((path) => resolve(path));
+  files.push(fileURLToPath(import.meta.url));
   return { value: outputFiles[0]?.text ?? '', files };
 }
 

@@ -14,6 +14,7 @@ import type { Moment } from './history.ts';
 import type { HostPlan } from './inside/harsh.ts';
 import type { Instance } from './inside/instance.ts';
 import type { Birth } from './inside/running.ts';
+import { isolated } from './patches/isolation.ts';
 import { nobody as silent, type Realm } from './realm.ts';
 import { turn } from './turn.ts';
 
@@ -119,11 +120,13 @@ export class Life implements Forkable {
   retell(): Retold | null {
     const it = this.create();
     try {
-      for (const entry of since(null, this.last)) {
-        const deeds = play(this.origin, it, entry.input, entry.moment);
-        if (!isDeepStrictEqual(deeds, entry.deeds)) return { entry, deeds };
-      }
-      return null;
+      return isolated(() => {
+        for (const entry of since(null, this.last)) {
+          const deeds = play(this.origin, it, entry.input, entry.moment);
+          if (!isDeepStrictEqual(deeds, entry.deeds)) return { entry, deeds };
+        }
+        return null;
+      });
     } finally {
       it.dispose();
     }
@@ -149,10 +152,12 @@ export class Life implements Forkable {
   replay(beforeInput: (moment: Moment) => void): void {
     const it = this.origin.realm.create(this.origin.birth, silent);
     try {
-      for (const { input, moment } of since(null, this.last)) {
-        beforeInput(moment);
-        play(this.origin, it, input, moment);
-      }
+      isolated(() => {
+        for (const { input, moment } of since(null, this.last)) {
+          beforeInput(moment);
+          play(this.origin, it, input, moment);
+        }
+      });
     } finally {
       it.dispose();
     }
@@ -204,7 +209,10 @@ export class Life implements Forkable {
       return this.goOn();
     }
     const it = (at === null ? null : memory.pickUp(at)) ?? this.create();
-    for (const { input, moment } of since(at, this.last)) play(this.origin, it, input, moment);
+    const missed = since(at, this.last);
+    if (missed.length > 0) {
+      isolated(() => missed.forEach(({ input, moment }) => play(this.origin, it, input, moment)));
+    }
     return it;
   }
 }
@@ -274,10 +282,7 @@ function fire(realm: Realm, it: Instance, { wall, steady }: Moment): void {
   const now = steady + 0.002;
   for (let timer = it.timers.take(now); timer !== null; timer = it.timers.take(now)) {
     const due = timer;
-    realm.run(it, EPOCH + wall, steady, () => {
-      if (due.isRepeated) it.timers.add(due);
-      due.call(...due.args);
-    });
+    realm.run(it, EPOCH + wall, steady, () => it.fire(due));
   }
 }
 

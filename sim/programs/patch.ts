@@ -14,9 +14,11 @@ import util from 'node:util';
 import vm, { type Context } from 'node:vm';
 import zlib from 'node:zlib';
 import type * as Inside from './inside/index.ts';
+import type { Running } from './inside/running.ts';
+import { during, swap, type Work } from './patches/swap.ts';
+import { patchValues } from './patches/values.ts';
 import { running, turn } from './turn.ts';
 
-type Work = (this: unknown, ...given: unknown[]) => unknown;
 type Table = Record<PropertyKey, Work>;
 type Promises = (typeof Inside)['promises'];
 
@@ -32,54 +34,12 @@ export function patchHost(
   patchTicks(own['Promise'] as typeof Promise, inside.promises.HOST_PROMISE);
   patchPromises(inside.promises);
   patchConstructors(context);
-  patchStacks(inside.prepareStackTrace);
+  patchStacks(inside);
+  patchValues(context);
+  inside.patchChannels();
   patchCompression(inside.afterWork);
   patchProcess();
   shutDoors();
-}
-
-/** Replaces a property of the host: during a turn its value is ours. */
-function during(owner: object, name: PropertyKey, ours: () => unknown): void {
-  const before = Object.getOwnPropertyDescriptor(owner, name);
-  let value: unknown = before?.value;
-  Object.defineProperty(owner, name, {
-    configurable: true,
-    enumerable: before?.enumerable ?? false,
-    get(this: unknown) {
-      if (turn.current !== null) return ours();
-      return before?.get === undefined ? value : before.get.call(this);
-    },
-    set(this: object, next: unknown) {
-      if (this === owner) value = next;
-      else {
-        const how = { value: next, writable: true, configurable: true, enumerable: true };
-        Object.defineProperty(this, name, how);
-      }
-    },
-  });
-}
-
-/** Replaces a function of the host: it does our work during a turn. */
-function swap(owner: object, name: PropertyKey, ours: Work): void {
-  const before = Object.getOwnPropertyDescriptor(owner, name);
-  const real = (before?.value ?? before?.get?.call(owner)) as Work | undefined;
-  if (typeof real !== 'function') return;
-  const swapped = {
-    [name](this: unknown, ...given: unknown[]) {
-      return turn.current === null ? real.apply(this, given) : ours.apply(this, given);
-    },
-  }[name as string] as Work;
-  for (const key of Reflect.ownKeys(real)) {
-    if (key === 'length' || key === 'name' || key === 'prototype') continue;
-    Object.defineProperty(swapped, key, Object.getOwnPropertyDescriptor(real, key) ?? {});
-  }
-  const enumerable = before?.enumerable ?? true;
-  Object.defineProperty(owner, name, {
-    value: swapped,
-    writable: true,
-    configurable: true,
-    enumerable,
-  });
 }
 
 /**
@@ -131,11 +91,17 @@ function patchTicks(OwnPromise: typeof Promise, hostPromise: symbol): void {
       if (next !== ours) nextTick = next;
     },
   });
+  // `instanceof` would take the promises of the host for the realm's, too.
+  const isOwn = (promise: unknown) =>
+    Object.prototype.isPrototypeOf.call(OwnPromise.prototype, promise as object);
+  const tell = (it: Running | null, event: string, value: unknown) => {
+    it?.nextTick(() => it.own.events.emit(event, value), []);
+    return true;
+  };
   process.emit = function (this: unknown, event: string, ...given: unknown[]) {
     const [reason, promise] = given;
     if (event === 'unhandledRejection') {
-      // `instanceof` would take the promises of the host for the realm's, too.
-      if (Object.prototype.isPrototypeOf.call(OwnPromise.prototype, promise as object)) {
+      if (isOwn(promise)) {
         turn.last?.rejected(reason, promise);
         return true;
       }
@@ -148,8 +114,12 @@ function patchTicks(OwnPromise: typeof Promise, hostPromise: symbol): void {
       }
     }
     if (event === 'rejectionHandled' && late.delete(reason)) return true;
-    // Node warns once in a process: no part of a run.
-    if (event === 'warning' && turn.current !== null) return true;
+    if (event === 'rejectionHandled' && isOwn(reason)) return tell(turn.last, event, reason);
+    if (event === 'warning' && turn.current !== null) {
+      // Node gives most other warnings once in a process, so they would not repeat.
+      const { name } = reason as Error;
+      return name !== 'MaxListenersExceededWarning' || tell(turn.current, event, reason);
+    }
     return emitAny.call(this, event, ...given);
   } as typeof process.emit;
 }
@@ -176,6 +146,11 @@ function patchPromises(ours: Promises): void {
   swap(util, 'promisify', ours.promisify as Work);
   during(stream, 'promises', () => ours.streamPromises);
   swap(AbortSignal, 'timeout', ours.abortAfter as Work);
+  swap(events, 'addAbortListener', ours.addAbortListener as Work);
+  swap(util, 'aborted', ours.whenAborted as Work);
+  swap(stream, 'addAbortSignal', ours.addAbortSignal as Work);
+  swap(stream.Duplex, 'toWeb', ours.duplexToWeb as Work);
+  swap(stream.Duplex, 'fromWeb', ours.duplexFromWeb as Work);
   swap(stream.Readable, 'toWeb', ours.toWeb as Work);
   swap(stream.Readable, 'fromWeb', ours.fromWeb as Work);
   swap(stream.Writable, 'toWeb', ours.writableToWeb as Work);
@@ -187,7 +162,7 @@ let ourCwd: unknown;
 /** Before every turn: spies replace it, and graceful-fs gives its first answer to everybody. */
 export function patchCwd(): void {
   if (process.cwd === ourCwd) return;
-  swap(process, 'cwd', () => '/app');
+  swap(process, 'cwd', () => running().own.cwd);
   ourCwd = process.cwd;
 }
 
@@ -220,9 +195,9 @@ function patchConstructors(context: Context): void {
   }
 }
 
-/** Stacks of errors that Node's own modules make, and the moments of their events. */
-function patchStacks(prepare: (typeof Inside)['prepareStackTrace']): void {
-  during(Error, 'prepareStackTrace', () => prepare);
+/** Stacks of errors, and the times of events. */
+function patchStacks({ getStackWriter, setStackWriter }: typeof Inside): void {
+  during(Error, 'prepareStackTrace', getStackWriter, setStackWriter);
   const stamp = Object.getOwnPropertyDescriptor(Event.prototype, 'timeStamp')?.get;
   Object.defineProperty(Event.prototype, 'timeStamp', {
     configurable: true,

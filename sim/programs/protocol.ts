@@ -16,6 +16,7 @@ import { diskAtStart, losePower, withoutDiskBehaviours } from './disk/machine.ts
 import { StoredDisk } from './disk/stored.ts';
 import { describePart } from './words/parts.ts';
 import { takeStepsInTime } from './endless.ts';
+import { isolated } from './patches/isolation.ts';
 import type { Ready } from './host.ts';
 import { planFor, type HostPlan } from './inside/harsh.ts';
 import type { Hosts } from './inside/running.ts';
@@ -169,9 +170,11 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       return { disk: losePower(cached, loss, effects) };
     },
     takeSteps: (step: () => boolean) =>
-      takeStepsInTime(
-        step,
-        () => memory.underWay?.() ?? 'a step of this run does not come to an end',
+      isolated(() =>
+        takeStepsInTime(
+          step,
+          () => memory.underWay?.() ?? 'a step of this run does not come to an end',
+        ),
       ),
     streams: ({ life }: ProgramState) => life.streams(),
   };

@@ -3,7 +3,8 @@
  * Its promises settle whenever a script of it ends, also while the host is inside a promise itself.
  */
 import { createRequire } from 'node:module';
-import { getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
+import { inspect } from 'node:util';
+import { promiseHooks } from 'node:v8';
 import vm from 'node:vm';
 import type * as Inside from './inside/index.ts';
 import type { Instance } from './inside/instance.ts';
@@ -12,6 +13,8 @@ import { nobody, type World } from './inside/part.ts';
 import type { Bundle, InsideBundle } from './bundle-inside.ts';
 import { newDisk } from './disk/disk.ts';
 import { patchCwd, patchHost } from './patch.ts';
+import { asKeeper, enter, isolated, leave } from './patches/isolation.ts';
+import { watch } from './patches/watched.ts';
 import { mapForDebuggers, scriptName, sourcePlace } from './source-places.ts';
 import * as turns from './turn.ts';
 import { turn } from './turn.ts';
@@ -25,11 +28,13 @@ binary.push('Int32Array', 'Float32Array', 'Float64Array', 'BigInt64Array', 'BigU
 binary.push('TextEncoder', 'TextDecoder', 'URL', 'URLSearchParams', 'atob', 'btoa', 'Buffer');
 binary.push('AbortController', 'AbortSignal', 'EventTarget', 'Event', 'DOMException');
 binary.push('CustomEvent');
+/** Nor have errors: with the host's classes, those of Node's modules have the same constructors. */
+const errors = ['Error', 'TypeError', 'RangeError', 'SyntaxError', 'ReferenceError', 'EvalError'];
+errors.push('URIError', 'AggregateError');
 /** A context's global object is slow to ask: the language's own names are parameters, too. */
 const language = ['Object', 'Function', 'Array', 'Number', 'Boolean', 'String', 'Symbol'];
 language.push('Promise', 'Map', 'Set', 'WeakMap', 'WeakSet', 'Math', 'JSON', 'Reflect', 'Proxy');
-language.push('BigInt', 'Error', 'TypeError', 'RangeError', 'SyntaxError', 'ReferenceError');
-language.push('EvalError', 'URIError', 'AggregateError', 'RegExp', 'Intl', 'parseInt');
+language.push('BigInt', 'RegExp', 'Intl', 'parseInt');
 language.push('parseFloat', 'isNaN', 'isFinite', 'encodeURIComponent', 'decodeURIComponent');
 language.push('encodeURI', 'decodeURI', 'escape', 'unescape');
 
@@ -38,8 +43,7 @@ const given = ['exports', 'require', 'module', '__filename', '__dirname', '__loa
 
 /** Frames of Node, whose number differs between versions, must not push out those of programs. */
 const FRAMES = 100;
-/** Streams of Node 20 ask a writer to wait after so many bytes; later versions after more. */
-const HIGH_WATER_MARK = 16_384;
+const NOTHING = new vm.Script('');
 
 type Names = Record<string, unknown>;
 type Factory = (...names: unknown[]) => Program;
@@ -48,6 +52,8 @@ export { nobody };
 
 export class Realm {
   private readonly context = vm.createContext({}, { microtaskMode: 'afterEvaluate' });
+  /** V8 reads the depth of the stacks of its own errors from this class. */
+  private readonly OwnError = vm.runInContext('Error', this.context) as ErrorConstructor;
   private readonly inside: typeof Inside;
   /** Names that are parameters of each bundle. */
   private readonly names: Names;
@@ -59,10 +65,11 @@ export class Realm {
     turn.context = context;
     turn.sourcePlace = sourcePlace;
     const host = globalThis as unknown as Names;
-    const shared = Object.fromEntries(binary.map((name) => [name, host[name]]));
+    const shared = Object.fromEntries([...binary, ...errors].map((name) => [name, host[name]]));
     const own = vm.runInContext(`({ ${language.join(', ')} })`, context) as Names;
     const load = createRequire(import.meta.url);
     const require = (name: string): unknown => (name === 'schism:turn' ? turns : load(name));
+    for (const name of errors) this.joinErrors(name);
     Object.assign(context, shared);
     const first = { ...own, ...shared, process };
     this.inside = this.evaluate(inside, first, require) as typeof Inside;
@@ -80,6 +87,16 @@ export class Realm {
     vm.runInContext('const __turn = __step; delete globalThis.__step;', context);
     this.script = new vm.Script('__turn()', { filename: 'schism:turn' });
     patchHost(this.inside, context, own);
+    Object.assign(turn, { watch, asKeeper });
+    for (const one of [{ ...this.names }, inspect.defaultOptions]) watch(one);
+  }
+
+  /** Errors that V8 throws in the realm become instances of the host's class of that name. */
+  private joinErrors(name: string): void {
+    const Own = vm.runInContext(name, this.context) as ErrorConstructor;
+    const Host = Reflect.get(globalThis, name) as ErrorConstructor;
+    for (const key of Reflect.ownKeys(Own.prototype)) Reflect.deleteProperty(Own.prototype, key);
+    Object.setPrototypeOf(Own.prototype, Host.prototype);
   }
 
   private evaluate(bundle: Bundle, names: Names, require: (name: string) => unknown): unknown {
@@ -131,6 +148,7 @@ export class Realm {
         turns.asNobody(() => {
           turn.current = this.createKeeper();
           parts.set(name, this.evaluate(bundles.get(name) as Bundle, this.names, this.inside.find));
+          watch(parts.get(name));
         });
       }
       return parts.get(name);
@@ -146,31 +164,50 @@ export class Realm {
 
   /** Lets a program do `act` at a moment of its clocks, and all that follows from it. */
   run(it: Instance, wall: number, steady: number, act: () => void): void {
-    if (it.end !== null) return;
+    if (it.end === null) isolated(() => this.takeTurn(it, wall, steady, act));
+  }
+  private takeTurn(it: Instance, wall: number, steady: number, act: () => void): void {
     it.begin(wall, steady, act);
     const before = turn.current;
     const { stackTraceLimit } = Error;
-    const highWaterMark = getDefaultHighWaterMark(false);
-    Error.stackTraceLimit = (this.names['Error'] as typeof Error).stackTraceLimit =
-      it.stacks === 'captured' ? FRAMES : 0;
-    setDefaultHighWaterMark(false, HIGH_WATER_MARK);
+    Error.stackTraceLimit = this.OwnError.stackTraceLimit = it.stacks === 'captured' ? FRAMES : 0;
+    enter(it);
     patchCwd();
     turn.current = turn.last = it;
     try {
       do {
         this.script.runInContext(this.context);
+        if (it.own.contexts.length > 0) this.settleContexts(it.own.contexts);
+        if (it.hasTicks || !it.isBusy) continue;
+        // An immediate is next.
+        turn.current = before;
+        this.findRejections();
+        turn.current = it;
       } while (it.isBusy);
       it.flush();
     } finally {
       turn.current = before;
       Error.stackTraceLimit = stackTraceLimit;
-      setDefaultHighWaterMark(false, highWaterMark);
+      leave(it);
     }
     this.findRejections();
     if (it.isBusy || it.talkative.length > 0) this.run(it, wall, steady, () => {});
     else if (it.isDone) this.run(it, wall, steady, () => it.leave());
   }
-  /** Node looks for promises that nobody caught when its queue is empty: now, not after the run. */
+  /** A reaction in one context may queue one in another: goes round until none has run. */
+  private settleContexts(contexts: readonly vm.Context[]): void {
+    let hasRun = true;
+    const stop = promiseHooks.onBefore(() => (hasRun = true)) as () => void;
+    try {
+      while (hasRun) {
+        hasRun = false;
+        for (const context of [...contexts, this.context]) NOTHING.runInContext(context);
+      }
+    } finally {
+      stop();
+    }
+  }
+  /** Node looks for unhandled rejections whenever ticks and microtasks have run out. */
   private findRejections(): void {
     const before = turn.settling;
     turn.settling = true;

@@ -23,6 +23,10 @@ interface Turn {
   loadPart: (name: string) => unknown;
   /** Gives a step to the real server behind a stand-in; see `servers/`. */
   takeStep: TakeStep | null;
+  /** Prototypes, classes and modules on which each program's changes are kept apart. */
+  sharedObjects: WeakSet<object>;
+  watch: (module: unknown) => void;
+  asKeeper: (keeper: Running, work: () => void) => void;
   /** Where a place of a bundle is in people's own files. */
   sourcePlace: (file: string, line: number, column: number) => string | null;
   /** Called when a program connects or writes to a socket; set only while `waits.ts` replays. */
@@ -40,6 +44,9 @@ export const turn: Turn = {
     throw new Error('there is no realm yet');
   },
   takeStep: null,
+  sharedObjects: new WeakSet(),
+  watch: () => {},
+  asKeeper: (_keeper, work) => work(),
   sourcePlace: () => null,
   onSocketUse: null,
 };

@@ -23,8 +23,8 @@ export interface Waits {
   readonly sockets: ReadonlyMap<string, string>;
 }
 
-/** The hook's dispatcher and `then` may lie between the hook and the code that awaits. */
-const AWAIT_FRAMES = 3;
+/** The hook's dispatcher, `then` and its wrapper may lie between the hook and the `await`. */
+const AWAIT_FRAMES = 4;
 const SOCKET_FRAMES = 60;
 const LAST_USES = 3;
 

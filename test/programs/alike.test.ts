@@ -7,14 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { addresses } from './alike/addresses.ts';
-import { clients } from './alike/clients.ts';
-import { http2Cases } from './alike/http2.ts';
-import { keys } from './alike/keys.ts';
-import { modules } from './alike/modules.ts';
-import { order } from './alike/order.ts';
-import { sockets } from './alike/sockets.ts';
-import { streams } from './alike/streams.ts';
+import { cases } from './alike/all.ts';
 import { runFile } from './run-programs.ts';
 
 const main = fileURLToPath(new URL('./alike/main.ts', import.meta.url));
@@ -60,10 +53,7 @@ describe('as in Node', () => {
   beforeAll(async () => {
     [real, ours] = await Promise.all([inNode(), simulated()]);
   });
-  const names = [order, modules, streams, sockets, addresses, clients, http2Cases, keys].flatMap(
-    (one) => Object.keys(one),
-  );
-  test.each(names)('%s', (name) => {
+  test.each(Object.keys(cases))('%s', (name) => {
     expect(real.get(name)?.length).toBeGreaterThan(0);
     expect(ours.get(name)).toEqual(real.get(name));
   });

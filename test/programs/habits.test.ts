@@ -25,7 +25,7 @@ test.each([
   ],
   [
     'a promise of Node itself is refused, and does not stand still',
-    `try { await util.aborted(AbortSignal.abort(), {}); } catch {}`,
+    `try { await new (require('stream').Readable)()[Symbol.asyncDispose](); } catch {}`,
     /^Node itself made this promise/,
   ],
   [

@@ -45,7 +45,7 @@ const ways: readonly (readonly [code: string, gets: string])[] = [
   ['cluster.fork()', 'refused'],
   ["createRequire('file:///app/one.js')('./addon.node')", 'refused'],
   ["process.dlopen({}, 'x')", 'refused'],
-  ["process.chdir('/')", 'refused'],
+  ["process.chdir('/etc')", 'refused'],
 ];
 
 test.sequential('every known way out of the realm leads back, or is refused', async () => {
@@ -129,7 +129,7 @@ test('a program that waits by a loop of immediates sees time pass', async () => 
       while (!isDue) await new Promise(setImmediate);
       console.log(performance.now());`,
   });
-  expect([said, violation]).toEqual([['one: 100'], null]);
+  expect([said, violation]).toEqual([['one: 50'], null]);
 });
 
 test('a host that caches its directory, as graceful-fs does, keeps it to itself', async () => {

@@ -67,11 +67,11 @@ test('a package that keeps random bytes for the next caller is found, and not sh
   expect((await runFile(text, file, '7')).said).toEqual(first.said);
 });
 
-test('a program that counts its lives on a built-in object is refused, and told how', async () => {
+test('a program that counts its starts on a built-in function is refused', async () => {
   const file = folderWith({
     'calm.ts': `setInterval(() => console.log('calm'), 100);`,
     'counts.ts': `
-      const lives = (Math as any).lives = ((Math as any).lives ?? 0) + 1;
+      const lives = (Math.abs as any).lives = ((Math.abs as any).lives ?? 0) + 1;
       setTimeout(() => console.log('life', lives), 50);`,
   });
   const opened = await openScenario(scenarioOf('calm', 'counts'), file, catalogue);

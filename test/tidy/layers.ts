@@ -43,7 +43,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/programs',
     may: ['sim/scenario', 'sim/engine', 'invariants'],
-    packages: ['esbuild', 'undici', 'web-streams-polyfill', 'zod'],
+    packages: ['esbuild', 'readable-stream', 'undici', 'web-streams-polyfill', 'zod'],
   },
   {
     folder: 'sim/programs/stand-ins',

@@ -1,14 +1,18 @@
-/** What belongs to one program alone: its process, its console, its agents. */
+/** What belongs to one program alone: its process, its modules, its agents. */
 import { EventEmitter } from 'node:events';
 import { Readable, Writable } from 'node:stream';
-import { format } from 'node:util';
 import { running } from '../turn.ts';
 import type { Builtins, OwnProcess, Running } from './running.ts';
 
 type Output = 'stdout' | 'stderr';
 
 const asText: ProxyHandler<object> = {
-  set: (env, name, value) => Reflect.set(env, name, String(value)),
+  set(env, name, value) {
+    if (typeof name === 'symbol' || typeof value === 'symbol') {
+      throw new TypeError('Cannot convert a Symbol value to a string');
+    }
+    return name === '' || Reflect.set(env, name, String(value));
+  },
 };
 
 export function createBuiltins(it: Running): Builtins {
@@ -23,11 +27,13 @@ export function createBuiltins(it: Running): Builtins {
   };
   lazily(process, 'stdout', () => output('stdout'));
   lazily(process, 'stderr', () => output('stderr'));
-  lazily(process, 'stdin', () => new Readable({ read() {} }));
+  lazily(process, 'stdin', () => Object.assign(new Readable({ read() {} }), { fd: 0 }));
   return {
     events,
     process,
-    console: createConsole(it),
+    cwd: '/app',
+    contexts: [],
+    captureUncaught: null,
     agents: new Map(),
     globals: {},
     modules: new Map(),
@@ -58,58 +64,12 @@ function lazily(owner: object, name: string, make: () => unknown): void {
 function output(kind: Output): Writable {
   const stream = new Writable({
     decodeStrings: false,
-    write(text: unknown, _encoding, done) {
+    write(text: string | Uint8Array, _encoding, done) {
       // A shared package may have kept this stream, and writes for whoever calls it.
-      const all = String(text);
+      const all = typeof text === 'string' ? text : Buffer.from(text).toString();
       running().print(kind, all.replace(/\n$/, ''), all.endsWith('\n') ? '\n' : '');
       done();
     },
   });
   return Object.assign(stream, { fd: kind === 'stdout' ? 1 : 2, isTTY: false });
-}
-
-function createConsole(it: Running): Builtins['console'] {
-  let indent = '';
-  const say =
-    (kind: Output) =>
-    (...given: unknown[]) =>
-      it.print(kind, indent + format(...given));
-  const log = say('stdout');
-  const warn = say('stderr');
-  const counts = new Map<string, number>();
-  const nothing = () => {};
-  return {
-    log,
-    info: log,
-    debug: log,
-    dir: (value) => log(value),
-    dirxml: log,
-    table: log,
-    warn,
-    error: warn,
-    trace: (...given) => warn(`Trace: ${format(...given)}`),
-    assert: (holds, ...given) => {
-      if (!holds)
-        warn(given.length === 0 ? 'Assertion failed' : `Assertion failed: ${format(...given)}`);
-    },
-    group: (...given) => {
-      if (given.length > 0) log(...given);
-      indent += '  ';
-    },
-    groupCollapsed: log,
-    groupEnd: () => {
-      indent = indent.slice(2);
-    },
-    count: (label = 'default') => {
-      const count = (counts.get(String(label)) ?? 0) + 1;
-      counts.set(String(label), count);
-      log(`${String(label)}: ${count}`);
-    },
-    countReset: (label = 'default') => void counts.delete(String(label)),
-    time: nothing,
-    timeEnd: nothing,
-    timeLog: nothing,
-    timeStamp: nothing,
-    clear: nothing,
-  };
 }

@@ -1,6 +1,6 @@
 /**
- * Errors and objects of Node's own modules come from the host's realm: `instanceof` finds them all
- * the same, and stacks name the program's own frames only.
+ * Some objects of Node's own modules come from the host's realm: `instanceof` finds them all the
+ * same. Stacks name the program's own frames only.
  */
 import { inspect } from 'node:util';
 import { running, turn } from '../turn.ts';
@@ -20,17 +20,7 @@ function recognize(Own: Class, test: (value: unknown) => boolean): void {
 
 /** `host` has the host's classes, by the names that the realm has for its own. */
 export function recognizeHostValues(host: Readonly<Record<string, Class>>): void {
-  // Node's own modules ask `instanceof Error` of what a program hands to them.
-  Object.setPrototypeOf(Error.prototype, (host['Error'] as Class).prototype as object);
   const own: Readonly<Record<string, Class>> = {
-    Error,
-    TypeError,
-    RangeError,
-    SyntaxError,
-    ReferenceError,
-    EvalError,
-    URIError,
-    AggregateError,
     Array,
     Function,
     Map,
@@ -61,7 +51,7 @@ function frameText(frame: NodeJS.CallSite): string | null {
   return name === null || /[\\/]/.test(name) ? place : `${name} (${place})`;
 }
 
-export function prepareStackTrace(error: unknown, frames: readonly NodeJS.CallSite[]): string {
+function prepareStackTrace(error: unknown, frames: readonly NodeJS.CallSite[]): string {
   let head: string;
   try {
     head = String(error);
@@ -76,26 +66,35 @@ export function prepareStackTrace(error: unknown, frames: readonly NodeJS.CallSi
 type Prepare = typeof prepareStackTrace;
 const filtering = new WeakSet<Prepare>([prepareStackTrace]);
 
-/** A program may write its stacks itself, from its own frames. */
-Object.defineProperty(Error, 'prepareStackTrace', {
-  configurable: true,
-  get: () => turn.current?.own.prepareStackTrace ?? prepareStackTrace,
-  set(given: Prepare | null | undefined) {
-    noteStackUse();
-    const prepare = given ?? prepareStackTrace;
-    const filtered: Prepare = (error, frames) =>
-      prepare(
-        error,
-        frames.filter((frame) => frame.getFileName()?.startsWith('/app/')),
-      );
-    filtering.add(filtered);
-    const chosen = filtering.has(prepare) ? prepare : filtered;
-    running().own.prepareStackTrace = chosen === prepareStackTrace ? undefined : chosen;
-  },
-});
+/** `Error.prepareStackTrace`: a program may write its stacks itself, from its own frames. */
+export const getStackWriter = (): unknown => running().own.prepareStackTrace ?? prepareStackTrace;
+
+export function setStackWriter(given: Prepare | null | undefined): void {
+  noteStackUse();
+  const prepare = given ?? prepareStackTrace;
+  const filtered: Prepare = (error, frames) =>
+    prepare(
+      error,
+      frames.filter((frame) => frame.getFileName()?.startsWith('/app/')),
+    );
+  filtering.add(filtered);
+  const chosen = filtering.has(prepare) ? prepare : filtered;
+  running().own.prepareStackTrace = chosen === prepareStackTrace ? undefined : chosen;
+}
 
 /** What is told of something that was thrown, whatever it is. */
 export function stackOf(error: unknown): string {
   if (typeof error !== 'object' || error === null) return String(error);
   return 'stack' in error ? String(error.stack) : inspect(error, { breakLength: Infinity });
+}
+
+/** Node wraps the reason of an unhandled rejection unless it looks like an error. */
+export function asUncaught(reason: unknown): unknown {
+  if (typeof reason === 'object' && reason !== null && 'stack' in reason) return reason;
+  const message =
+    'This error originated either by throwing inside of an async function without a catch ' +
+    'block, or by rejecting a promise which was not handled with .catch(). ' +
+    `The promise rejected with the reason "${stackOf(reason)}".`;
+  const details = { code: 'ERR_UNHANDLED_REJECTION', name: 'UnhandledPromiseRejection' };
+  return Object.assign(new Error(message), details);
 }

@@ -3,6 +3,7 @@ import './errors.ts';
 import './date.ts';
 import './language.ts';
 import './door.ts';
+import './loop/then.ts';
 import { turn } from '../turn.ts';
 
 Math.random = () => (turn.current === null ? 0.5 : turn.current.random());
@@ -12,7 +13,8 @@ for (const name of ['dispose', 'asyncDispose']) {
     Object.defineProperty(Symbol, name, { value: Symbol.for(`nodejs.${name}`) });
 }
 
-export { recognizeHostValues, prepareStackTrace } from './errors.ts';
+export { getStackWriter, recognizeHostValues, setStackWriter } from './errors.ts';
+export { patchChannels } from './modules/diagnostics.ts';
 export { globalObject, globals, lendLateGlobals } from './globals.ts';
 export { Instance } from './instance.ts';
 export { evaluate, load } from './loader.ts';

@@ -2,32 +2,30 @@
  * One life of one program: its clocks, its chance, what it has still to do, and how it ends. A turn
  * is an input and all that follows from it at the same moment: ticks, promises, immediates.
  */
+import { constants } from 'node:os';
 import type { NodeId, Plain } from '../../engine/index.ts';
 import type { Disk } from '../disk/disk.ts';
 import { Syncs } from '../disk/sync.ts';
-import { turn } from '../turn.ts';
 import { createBuiltins } from './builtins.ts';
 import type { Birth, Builtins, Holding, Listening, OpenSocket, Running } from './running.ts';
-import { stackOf } from './errors.ts';
+import { asUncaught, stackOf } from './errors.ts';
 import { Harsh } from './harsh.ts';
 import { isWaiting } from './idle.ts';
 import { limits, type Limit } from './limits.ts';
-import { Machine } from './machine.ts';
+import { EventLoop } from './loop/event-loop.ts';
 import { emit } from './process.ts';
-import { Timers, type Call, type Immediate } from './timer-queue.ts';
 import { nobody, type End, type World } from './part.ts';
 
 /** Thrown by process.exit(): whatever catches it, the program has ended. */
 const EXIT = Symbol('the process has ended');
 
-/** So many immediates take so long: a loop that waits by them lets time pass. */
-const [ROUNDS, ROUNDS_MS] = [10_000, 100];
+/** Signals that do not end a process. */
+const HARMLESS = /^SIG(?:CHLD|CONT|PIPE|URG|USR1|WINCH)$/;
 
-export class Instance extends Machine implements Running {
+export class Instance extends EventLoop implements Running {
   readonly birth: Birth;
   readonly id: NodeId;
   world: World;
-  end: End | null = null;
   /** Its machine's disk, with the page cache. */
   readonly disk: Disk;
   readonly syncs: Syncs = new Syncs(this);
@@ -41,11 +39,6 @@ export class Instance extends Machine implements Running {
   diskError: 'ENOSPC' | 'EIO' | null = null;
   dns: Running['dns'] = null;
   readonly harsh: Harsh = new Harsh(this);
-  readonly timers = new Timers(this);
-  immediates: Immediate[] = [];
-  /** Calls of process.nextTick: functions and their arguments in turn. */
-  private ticks: unknown[] = [];
-  private tick = 0;
   /** Sockets with something to say when the turn is over. */
   talkative: Running['talkative'] = [];
   readonly sockets = new Map<string, OpenSocket>();
@@ -59,8 +52,6 @@ export class Instance extends Machine implements Running {
   /** What belongs to this program alone. */
   readonly own: Builtins;
   private shown: Readonly<Record<string, Plain>> = {};
-  private act: (() => void) | null = null;
-  private rounds = 0;
   private woken = Infinity;
   /** What the program's file itself has done: its top-level `await`s. */
   private main: 'not started' | 'running' | 'over' = 'not started';
@@ -75,69 +66,9 @@ export class Instance extends Machine implements Running {
     this.own = createBuiltins(this);
   }
 
-  /** Keeps the async context of a call, once a program uses one; see `async-context.ts`. */
-  bound(call: Call): Call {
-    return call;
-  }
-
-  nextTick(call: Call, args: readonly unknown[]): void {
-    this.ticks.push(this.bound(call), args);
-  }
-  /** Whether something is left to do at this moment. */
-  get isBusy(): boolean {
-    if (this.end !== null) return false;
-    return this.tick < this.ticks.length || this.immediates.length > 0;
-  }
-
-  /** An input arrives; whoever calls this lets the realm run `step` until nothing is left. */
-  begin(wall: number, steady: number, act: () => void): void {
-    this.wall = Math.max(wall, 0);
-    this.steady = Math.max(steady, this.steady);
-    this.looks = 0;
-    this.rounds = 0;
-    this.act = act;
-  }
-
-  /** One step of a turn. It runs as a script of the realm, so that promises settle when it ends. */
-  step(): void {
-    const { act } = this;
-    try {
-      if (act !== null) {
-        this.act = null;
-        act();
-      } else if (this.tick === this.ticks.length) this.stepOn();
-    } catch (error) {
-      this.fail(error);
-    }
-    while (this.tick < this.ticks.length) {
-      const call = this.ticks[this.tick++] as Call;
-      const args = this.ticks[this.tick++] as readonly unknown[];
-      try {
-        if (args.length === 0) call();
-        else call(...args);
-      } catch (error) {
-        this.fail(error);
-      }
-    }
-    this.ticks.length = 0;
-    this.tick = 0;
-  }
-
   /** The turn is over: what sockets have gathered leaves. No code of the program runs for it. */
   flush(): void {
     for (const link of this.talkative.splice(0)) link.flush();
-  }
-
-  /** No tick is left: an immediate. */
-  private stepOn(): void {
-    const immediate = this.immediates.shift();
-    if (immediate === undefined) return;
-    if (++this.rounds > ROUNDS) {
-      const waiting = [immediate, ...this.immediates.splice(0)];
-      this.timers.set(() => (this.immediates = [...waiting, ...this.immediates]), ROUNDS_MS);
-      return;
-    }
-    immediate.call?.(...immediate.args);
   }
 
   /** Tells the world when to wake this program, if that has changed. */
@@ -154,28 +85,26 @@ export class Instance extends Machine implements Running {
   }
 
   /** What ends a process in Node ends this one: exit(), or an error that nobody caught. */
-  fail(error: unknown): void {
+  fail(error: unknown, origin = 'uncaughtException'): void {
     if (this.end !== null) return;
     try {
-      emit('uncaughtExceptionMonitor', error, 'uncaughtException');
-      if (emit('uncaughtException', error, 'uncaughtException')) return;
-      this.finish({ code: 1, error: stackOf(error) });
+      if (!this.catches(error, origin)) this.finish({ code: 1, error: stackOf(error) });
     } catch (second) {
-      this.finish({ code: 7, error: stackOf(second) });
+      this.hangUp({ code: 7, error: stackOf(second) });
     }
   }
-  /** A promise that nobody caught: Node says so when the turn is over. */
+  private catches(thrown: unknown, origin: string): boolean {
+    const error = origin === 'uncaughtException' ? thrown : asUncaught(thrown);
+    emit('uncaughtExceptionMonitor', error, origin);
+    const { captureUncaught } = this.own;
+    captureUncaught?.(error);
+    return captureUncaught !== null || emit('uncaughtException', error, origin);
+  }
+  /** A rejected promise has no handler, and ticks and microtasks have run out. */
   rejected(reason: unknown, promise: unknown): void {
-    if (this.end !== null) return;
-    const before = turn.current;
-    turn.current = this;
-    try {
-      if (!emit('unhandledRejection', reason, promise)) this.fail(reason);
-    } catch (error) {
-      this.fail(error);
-    } finally {
-      turn.current = before;
-    }
+    this.nextTick(() => {
+      if (!emit('unhandledRejection', reason, promise)) this.fail(reason, 'unhandledRejection');
+    }, []);
   }
   exit(code: number): never {
     this.finish({ code });
@@ -198,17 +127,29 @@ export class Instance extends Machine implements Running {
   finish(end: End): void {
     if (this.end !== null) return;
     const { process } = this.own;
-    process.exitCode = end.code;
+    if (end.code !== 0) process.exitCode = end.code;
     if (process['_exiting'] === true) return;
     process['_exiting'] = true;
     try {
       emit('exit', end.code);
-    } catch {
-      // It ends already; what its last words say changes nothing.
+    } catch (error) {
+      if (error !== EXIT && end.error === undefined) end = this.failInExit(end, error);
     }
     const { refused } = this.own;
     const isRefused = refused !== null && end.error?.includes(refused) === true;
-    this.hangUp({ ...end, code: Number(process.exitCode), ...(isRefused && { refused }) });
+    this.hangUp({ ...end, code: Number(process.exitCode ?? 0), ...(isRefused && { refused }) });
+  }
+  /** An `exit` listener has thrown. An exit code that the program has chosen stays. */
+  private failInExit(end: End, error: unknown): End {
+    const { process } = this.own;
+    try {
+      if (this.catches(error, 'uncaughtException')) return end;
+    } catch {
+      // The handler has called process.exit(), or failed too.
+    }
+    if (Number((process.exitCode ??= 1)) !== 0) return { code: 1, error: stackOf(error) };
+    this.world.print('stderr', stackOf(error));
+    return end;
   }
   /** The process is gone; the machine lives on, and closes its connections. */
   hangUp(end: End): void {
@@ -234,10 +175,13 @@ export class Instance extends Machine implements Running {
     if (running instanceof Promise) running.then(over, (error: unknown) => this.fail(error));
     else over();
   }
+  protected get isWaiting(): boolean {
+    return isWaiting(this);
+  }
   /** Whether it waits for nothing any more. */
   get isDone(): boolean {
     if (this.end !== null || this.main === 'not started' || this.isBusy) return false;
-    const isDone = !isWaiting(this);
+    const isDone = !this.isWaiting && !this.hasImmediates;
     if (!isDone) this.hasSaidGoodbye = false;
     return isDone;
   }
@@ -254,7 +198,10 @@ export class Instance extends Machine implements Running {
   }
   /** A signal ends a process that does not listen for it. */
   signal(name: string): void {
-    if (!this.own.events.emit(name, name)) this.hangUp({ code: name === 'SIGINT' ? 130 : 143 });
+    const number = constants.signals[name as 'SIGTERM'];
+    if (name !== 'SIGKILL' && (this.own.events.emit(name, name, number) || HARMLESS.test(name)))
+      return;
+    this.hangUp({ code: 128 + number });
   }
 
   /** What is shown stays until something else is shown under the same name. */
@@ -266,10 +213,7 @@ export class Instance extends Machine implements Running {
   /** Frees what would keep it alive: native parsers of http do. */
   dispose(): void {
     this.end ??= { code: 0 };
-    this.timers.drop();
-    this.immediates = [];
-    this.ticks = [];
-    this.tick = 0;
+    this.dropQueues();
     this.talkative = [];
     for (const socket of this.sockets.values()) {
       const { parser } = socket as { parser?: { close?(): void } | null };

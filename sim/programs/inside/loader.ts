@@ -12,17 +12,32 @@ export function nameBuiltins(find: typeof builtin): void {
 
 const namespaces = new WeakSet();
 
+/** The folders in which Node looks for the packages of a file in `folder`. */
+export function lookupPaths(folder: string): string[] {
+  const above = posix.dirname(folder);
+  const own = folder.endsWith('/node_modules') ? [] : [posix.join(folder, 'node_modules')];
+  return above === folder ? own : [...own, ...lookupPaths(above)];
+}
+
 /** What the code of one file is given; converted code knows it as `__loader`. */
 export class Loader {
   private readonly place: string;
   private ownMeta: object | undefined;
-  readonly require: (name: string) => unknown;
+  readonly require: { (name: string): unknown; resolve(name: string): string };
 
   constructor(place: string) {
     this.place = place;
     const require = (name: string) => builtin(name) ?? load(this.find(name), place);
-    require.resolve = (name: string) =>
-      builtin(name) === undefined ? this.find(name).place : name;
+    const resolve = (name: string, { paths = [] }: { readonly paths?: string[] } = {}): string => {
+      if (builtin(name) !== undefined) return name;
+      const { shared } = running().birth;
+      const starts = paths.map((folder) => posix.resolve(folder, 'index.js'));
+      const start = starts.find((one) => shared?.sources.resolve(name, one)) ?? starts[0];
+      return (start === undefined ? this : this.at(start)).find(name).place;
+    };
+    resolve.paths = (name: string) =>
+      builtin(name) === undefined ? lookupPaths(posix.dirname(place)) : null;
+    require.resolve = resolve;
     require.cache = {};
     require.extensions = { '.js': require, '.json': require };
     require.main = running().own.main;
@@ -76,7 +91,8 @@ export function load(source: Source, parent: string): unknown {
     turn.current = owner;
     owner.own.isLoadingPackage = source.package !== null;
     try {
-      if (watch === null) work();
+      if (owner !== it) turn.asKeeper(owner, work);
+      else if (watch === null) work();
       else watch(source, work);
     } catch (error) {
       files.delete(source);
@@ -96,6 +112,7 @@ export function evaluate(source: Source, parent: string | null): unknown {
   const { own } = running();
   const { place } = source;
   const path = posix.dirname(place);
+  let paths: string[] | undefined;
   const module: Module = {
     id: parent === null ? '.' : place,
     filename: place,
@@ -104,7 +121,12 @@ export function evaluate(source: Source, parent: string | null): unknown {
     loaded: false,
     parent: parent === null ? null : { id: parent, filename: parent },
     children: [],
-    paths: [],
+    get paths() {
+      return (paths ??= lookupPaths(path));
+    },
+    set paths(next: string[]) {
+      paths = next;
+    },
     require: (name: string) => loader.require(name),
   };
   if (parent === null) own.main = module;

@@ -1,5 +1,6 @@
 /** Objects that all programs have in common, though what one changes on them only that one sees. */
 import { running, turn } from '../turn.ts';
+import { advise } from './refusal.ts';
 
 type Table = Record<PropertyKey, unknown>;
 interface Changes {
@@ -10,10 +11,32 @@ interface Changes {
 
 const overlays = new WeakSet();
 
-// A proxy may not call fixed what differs from one caller to the next.
-const { defineProperty } = Object;
+// A proxy may not call fixed what differs from one caller to the next, and a change to a shared
+// object has to be taken back after each turn.
+const { defineProperty, defineProperties, getOwnPropertyDescriptor } = Object;
+const isRemovable = (owner: object, key: PropertyKey) =>
+  overlays.has(owner) ||
+  (turn.sharedObjects.has(owner) && getOwnPropertyDescriptor(owner, key)?.configurable !== false);
 Object.defineProperty = (owner, key, how) =>
-  defineProperty(owner, key, overlays.has(owner as object) ? { ...how, configurable: true } : how);
+  defineProperty(
+    owner,
+    key,
+    isRemovable(owner as object, key) ? { ...how, configurable: true } : how,
+  );
+Object.defineProperties = (owner, all) => {
+  if (!turn.sharedObjects.has(owner as object)) return defineProperties(owner, all);
+  for (const key of Reflect.ownKeys(all)) Object.defineProperty(owner, key, all[key] ?? {});
+  return owner;
+};
+for (const name of ['freeze', 'seal', 'preventExtensions'] as const) {
+  const real: (object: object) => object = Object[name];
+  const guarded = (object: object) => {
+    if (!turn.sharedObjects.has(object)) return real(object);
+    advise(`Object.${name} has no effect on built-in objects: all simulated programs share them`);
+    return object;
+  };
+  Object.assign(Object, { [name]: guarded });
+}
 
 function changesOf(common: object): Changes {
   const read = () => turn.current?.own.patches.get(common);

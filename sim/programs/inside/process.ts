@@ -2,24 +2,30 @@
  * `process`, one object for everybody: what is alike for all programs stands here, all else is
  * looked up with the one that asks. So packages that several programs share find the right one.
  */
-import type { EventEmitter } from 'node:events';
+import { EventEmitter } from 'node:events';
 import type * as Fs from 'node:fs';
+import { constants } from 'node:os';
+import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { running, turn } from '../turn.ts';
 import type { Builtins } from './running.ts';
 import { fsModule } from './fs/index.ts';
-import { overlay } from './overlay.ts';
-import { quietRefusal, refusal } from './refusal.ts';
+import { emitWarning } from './loop/warnings.ts';
+import { overlay, perProcess } from './overlay.ts';
+import { quietRefusal, refusal, refusing } from './refusal.ts';
 import type { Call } from './timer-queue.ts';
+import { coded, expectInteger, expectType, outOfRange, wrongType } from './wrong-argument.ts';
 
 const host = process;
 const own = (): Builtins => running().own;
 
-function highResolution(before?: readonly [number, number]): [number, number] {
+function highResolution(before?: [number, number]): [number, number] {
   const now = running().uptime() + 1000;
   let seconds = Math.floor(now / 1000);
   let nanoseconds = Math.round((now % 1000) * 1_000_000);
   if (before !== undefined) {
+    if (!Array.isArray(before)) throw wrongType('time', 'an instance of Array', before);
+    if (before.length !== 2) throw outOfRange('time', '2', before.length);
     seconds -= before[0];
     nanoseconds -= before[1];
     if (nanoseconds < 0) {
@@ -31,18 +37,126 @@ function highResolution(before?: readonly [number, number]): [number, number] {
 }
 const bigint = () => BigInt(Math.round((running().uptime() + 1000) * 1_000_000));
 
-const refuse = (what: string) => () => {
-  throw refusal(`process.${what} is not simulated: it would change the real process`);
+const fs = fsModule as unknown as typeof Fs;
+
+function chdir(directory: string): void {
+  expectType('directory', 'string', directory);
+  const { cwd } = own();
+  const path = resolve(directory);
+  const stats = fs.statSync(path, { throwIfNoEntry: false });
+  if (stats?.isDirectory() !== true) {
+    const [code, errno, words] =
+      stats === undefined
+        ? ['ENOENT', -2, 'no such file or directory']
+        : ['ENOTDIR', -20, 'not a directory'];
+    const error = new Error(`${code}: ${words}, chdir '${cwd}' -> '${directory}'`);
+    throw Object.assign(error, { errno, code, syscall: 'chdir', path: cwd, dest: directory });
+  }
+  own().changes++;
+  own().cwd = fs.realpathSync(path);
+}
+
+/** A program may signal itself; it knows no other process. */
+function kill(pid: unknown, signal: string | number = 'SIGTERM'): true {
+  if (!Number.isInteger(Number(pid ?? NaN))) throw wrongType('pid', 'of type number', pid);
+  const [name] = Object.entries(constants.signals).find((one) => one.includes(signal)) ?? [];
+  if (name === undefined && signal !== 0) {
+    throw coded('ERR_UNKNOWN_SIGNAL', `Unknown signal: ${signal}`, TypeError);
+  }
+  if (Math.abs(Number(pid)) > 1) {
+    throw Object.assign(new Error('kill ESRCH'), { errno: -3, code: 'ESRCH', syscall: 'kill' });
+  }
+  if (name === undefined) return true;
+  if (/^SIG(?:STOP|TSTP)$/.test(name)) {
+    throw refusal(`process.kill with ${name} is not simulated: use the fault pause`);
+  }
+  const it = running();
+  if (name === 'SIGKILL' || own().events.listenerCount(name) === 0) it.signal(name);
+  else it.timers.soon(() => it.signal(name), 0);
+  if (it.end !== null) it.exit(it.end.code);
+  return true;
+}
+
+function exit(code?: unknown): never {
+  if (code !== undefined && code !== null) {
+    const isNumeric = typeof code === 'string' && code !== '' && !Number.isNaN(Number(code));
+    expectInteger('code', isNumeric ? Number(code) : code, -Infinity, Infinity);
+    own().process.exitCode = code;
+  }
+  return running().exit(Number(own().process.exitCode ?? 0));
+}
+
+/** Programs can read these back. The disk does not check permissions. */
+const identity = () =>
+  perProcess('identity', () => ({ uid: 0, euid: 0, gid: 0, egid: 0, groups: [0], umask: 0o22 }));
+const idOf = (id: unknown): number => {
+  if (typeof id === 'number') return id;
+  if (typeof id !== 'string') throw wrongType('id', 'one of type number or string', id);
+  return id === 'root' ? 0 : 1000;
 };
+
+function umask(mask?: number | string): number {
+  const before = identity().umask;
+  const next = typeof mask === 'string' ? Number(`0o${mask}`) : mask;
+  if (next === undefined) return before;
+  expectInteger('mask', next, 0, 2 ** 32 - 1);
+  identity().umask = next & 0o777;
+  return before;
+}
+
+function activeResources(): string[] {
+  const { servers, sockets, timers, immediates } = running();
+  return [
+    ...[...servers.values()].filter(({ holds }) => holds !== false).map(() => 'TCPServerWrap'),
+    ...[...sockets.values()].filter(({ holds }) => holds).map(() => 'TCPSocketWrap'),
+    ...Array.from({ length: timers.referenced }, () => 'Timeout'),
+    ...immediates.filter((one) => one.hasRef()).map(() => 'Immediate'),
+  ];
+}
+
+const usage = ['userCPUTime', 'systemCPUTime', 'sharedMemorySize', 'unsharedDataSize'];
+usage.push('unsharedStackSize', 'minorPageFault', 'majorPageFault', 'swappedOut', 'fsRead');
+usage.push('fsWrite', 'ipcSent', 'ipcReceived', 'signalsCount', 'voluntaryContextSwitches');
+usage.push('involuntaryContextSwitches');
 
 /** The same on every Node: packages choose their ways by it. The oldest that runs Schism. */
 const VERSION = '20.19.0';
 
 const common: Record<PropertyKey, unknown> = {
   version: `v${VERSION}`,
-  versions: { node: VERSION, v8: '11.3.244.8-node.26', modules: '115', openssl: '3.0.15' },
-  release: { name: 'node' },
-  features: { inspector: false, ipv6: true, tls: true },
+  versions: {
+    node: VERSION,
+    v8: '11.3.244.8-node.26',
+    uv: '1.46.0',
+    modules: '115',
+    napi: '9',
+    openssl: '3.0.15',
+  },
+  release: { name: 'node', lts: 'Iron' },
+  features: {
+    inspector: false,
+    debug: false,
+    uv: true,
+    ipv6: true,
+    tls_alpn: true,
+    tls_sni: true,
+    tls_ocsp: false,
+    tls: true,
+    cached_builtins: true,
+    require_module: true,
+    // As in Node 22: plugin loaders ask this before they import a .ts file.
+    typescript: 'transform',
+  },
+  debugPort: 9229,
+  sourceMapsEnabled: true,
+  get mainModule() {
+    return turn.current?.own.main;
+  },
+  report: {
+    // Packages read the header to choose between glibc and musl.
+    getReport: () => ({ header: { glibcVersionRuntime: '2.36' }, sharedObjects: [] }),
+    ...refusing('process.report', 'writeReport', 'it describes the real process'),
+  },
   config: { target_defaults: {}, variables: {} },
   allowedNodeEnvironmentFlags: new Set(),
   argv0: 'node',
@@ -54,27 +168,22 @@ const common: Record<PropertyKey, unknown> = {
   arch: 'x64',
   connected: false,
   nextTick: (call: Call, ...given: unknown[]) => host.nextTick(call, ...given),
-  cwd: () => '/app',
-  chdir: refuse('chdir'),
+  cwd: () => own().cwd,
+  chdir,
   loadEnvFile(path = '.env') {
     const env = own().process['env'] as object;
-    const text = (fsModule as unknown as typeof Fs).readFileSync(path, 'utf8');
+    const text = fs.readFileSync(path, 'utf8');
     Object.assign(env, { ...parseEnv(text), ...env });
   },
   setSourceMapsEnabled() {},
-  umask: () => 18,
-  abort: () => running().exit(134),
-  exit(code?: unknown) {
-    running().exit(Number(code ?? own().process.exitCode ?? 0));
+  umask,
+  abort() {
+    running().hangUp({ code: 134 });
+    running().exit(134);
   },
-  reallyExit: (code?: unknown) => running().exit(Number(code ?? 0)),
-  /** A program may end itself; of others it knows nothing. */
-  kill(pid: number, signal: unknown = 'SIGTERM') {
-    if (signal === 0) return true;
-    if (pid !== 1) throw Object.assign(new Error('kill ESRCH'), { code: 'ESRCH', syscall: 'kill' });
-    if (!own().events.emit(String(signal), signal)) running().exit(143);
-    return true;
-  },
+  exit,
+  reallyExit: exit,
+  kill,
   uptime: () => running().uptime() / 1000,
   hrtime: Object.assign(highResolution, { bigint }),
   memoryUsage: Object.assign(
@@ -82,25 +191,42 @@ const common: Record<PropertyKey, unknown> = {
     { rss: () => 5e7 },
   ),
   cpuUsage: () => ({ user: 0, system: 0 }),
-  resourceUsage: () => ({ userCPUTime: 0, systemCPUTime: 0, maxRSS: 50_000 }),
+  resourceUsage: () => ({ ...Object.fromEntries(usage.map((name) => [name, 0])), maxRSS: 50_000 }),
   constrainedMemory: () => 0,
   availableMemory: () => 1e9,
-  getActiveResourcesInfo: () => [],
-  emitWarning(warning: unknown) {
-    running().print('stderr', `(node) ${String(warning)}`);
-  },
+  getActiveResourcesInfo: activeResources,
+  emitWarning,
   // Packages try this one, and do without.
   binding() {
     throw quietRefusal('process.binding is not simulated: use the modules of Node');
   },
-  dlopen: refuse('dlopen'),
-  setUncaughtExceptionCaptureCallback: refuse('setUncaughtExceptionCaptureCallback'),
-  hasUncaughtExceptionCaptureCallback: () => false,
-  getuid: () => 0,
-  geteuid: () => 0,
-  getgid: () => 0,
-  getegid: () => 0,
-  getgroups: () => [0],
+  ...refusing('process', 'dlopen', 'it loads native code'),
+  ...refusing('process', 'assert', 'use node:assert'),
+  setUncaughtExceptionCaptureCallback(capture: ((error: unknown) => void) | null) {
+    if (capture !== null && typeof capture !== 'function') {
+      throw wrongType('fn', 'of type function or null', capture);
+    }
+    if (capture !== null && own().captureUncaught !== null) {
+      const message =
+        '`process.setupUncaughtExceptionCapture()` was called while a capture callback was ' +
+        'already active';
+      throw coded('ERR_UNCAUGHT_EXCEPTION_CAPTURE_ALREADY_SET', message);
+    }
+    own().changes++;
+    own().captureUncaught = capture;
+  },
+  hasUncaughtExceptionCaptureCallback: () => own().captureUncaught !== null,
+  getuid: () => identity().uid,
+  geteuid: () => identity().euid,
+  getgid: () => identity().gid,
+  getegid: () => identity().egid,
+  getgroups: () => [...identity().groups],
+  setuid: (id: unknown) => void (identity().uid = identity().euid = idOf(id)),
+  seteuid: (id: unknown) => void (identity().euid = idOf(id)),
+  setgid: (id: unknown) => void (identity().gid = identity().egid = idOf(id)),
+  setegid: (id: unknown) => void (identity().egid = idOf(id)),
+  setgroups: (ids: unknown[]) => void (identity().groups = ids.map(idOf)),
+  initgroups: (_user: unknown, id: unknown) => void (identity().groups = [idOf(id)]),
   // Object.entries passes over symbols, and without this one packages believe to be in a browser.
   [Symbol.toStringTag]: 'process',
 };
@@ -116,6 +242,8 @@ for (const name of emitterMethods) {
     return result === events ? simulatedProcess : result;
   };
 }
+
+Object.setPrototypeOf(common, EventEmitter.prototype);
 
 export const simulatedProcess: object = overlay(common, {
   read: () => turn.current?.own.process,

@@ -31,7 +31,8 @@ export interface Running extends Machine {
   operations: number;
   connections: number;
   ports: number;
-  bound(call: Call): Call;
+  /** Makes a callback run in the async context of this moment; `type` is for async hooks. */
+  bound(call: Call, type?: string): Call;
   nextTick(call: Call, args: readonly unknown[]): void;
   step(): void;
   fail(error: unknown): void;
@@ -41,6 +42,7 @@ export interface Running extends Machine {
   /** `end`: the line break that belongs after the text, if any. */
   print(stream: 'stdout' | 'stderr', text: string, end?: string): void;
   finish(end: End): void;
+  hangUp(end: End): void;
   signal(name: string): void;
   observe(view: Readonly<Record<string, Plain>>): void;
 }
@@ -138,7 +140,10 @@ export interface Builtins {
   readonly events: EventEmitter;
   /** What `process` says of this program; a program may add to it. */
   readonly process: OwnProcess;
-  readonly console: Readonly<Record<string, (...given: unknown[]) => void>>;
+  cwd: string;
+  /** Its contexts of node:vm, each with a microtask queue of its own. */
+  readonly contexts: object[];
+  captureUncaught: ((error: unknown) => void) | null;
   readonly agents: Map<string, unknown>;
   /** `globalThis.x = 1` */
   readonly globals: Record<PropertyKey, unknown>;

@@ -6,8 +6,10 @@ export type Call = (...args: unknown[]) => unknown;
 interface Owner {
   readonly steady: number;
   readonly timers: Timers;
-  bound(call: Call): Call;
+  bound(call: Call, type?: string): Call;
 }
+
+const DISPOSE = Symbol.for('nodejs.dispose');
 
 /** What setTimeout and setInterval return. */
 export class Timer {
@@ -17,60 +19,79 @@ export class Timer {
   readonly args: readonly unknown[];
   readonly isRepeated: boolean;
   at = 0;
-  isOn = false;
+  /** Orders timers that are due at the same time. */
+  order = 0;
+  /** Its index in the heap; -1: it is not set. */
+  index = -1;
+  /** Given out when a program first converts it to a number. */
+  number = 0;
+  private isCleared = false;
   private keepsAlive = true;
 
   constructor(owner: Owner, call: Call, ms: number, args: readonly unknown[], repeats: boolean) {
     this.owner = owner;
-    this.call = owner.bound(call.bind(this));
+    this.call = owner.bound(call.bind(this), 'Timeout');
     this.ms = ms;
     this.args = args;
     this.isRepeated = repeats;
   }
+  /** Private in Node, but packages read it. */
+  get _destroyed(): boolean {
+    return this.index < 0;
+  }
   ref(): this {
+    if (!this.keepsAlive && this.index >= 0) this.owner.timers.referenced++;
     this.keepsAlive = true;
     return this;
   }
   unref(): this {
+    if (this.keepsAlive && this.index >= 0) this.owner.timers.referenced--;
     this.keepsAlive = false;
     return this;
   }
   hasRef(): boolean {
     return this.keepsAlive;
   }
+  /** Restarts a timer that is set or has fired, but not one that was cleared. */
   refresh(): this {
     this.owner.timers.remove(this);
-    this.owner.timers.add(this);
+    if (!this.isCleared) this.owner.timers.add(this);
     return this;
   }
   close(): this {
+    this.isCleared = true;
     this.owner.timers.remove(this);
     return this;
   }
-  /** Some keep timers by number. */
   [Symbol.toPrimitive](): number {
     return this.owner.timers.numberOf(this);
   }
-  [Symbol.for('nodejs.dispose')](): void {
+  [DISPOSE](): void {
     this.close();
   }
 }
 
+const isBefore = (a: Timer, b: Timer) => a.at < b.at || (a.at === b.at && a.order < b.order);
+
 export class Timers {
   private readonly owner: Owner;
-  private readonly due: Timer[] = [];
+  /** A binary heap, because every socket with a timeout has a timer. */
+  private readonly heap: Timer[] = [];
   private readonly numbers = new Map<number, Timer>();
+  private added = 0;
+  /** The number of timers that keep the process alive. */
+  referenced = 0;
 
   constructor(owner: Owner) {
     this.owner = owner;
   }
   /** When the next one is due; Infinity: none is. */
   get next(): number {
-    return this.due[0]?.at ?? Infinity;
+    return this.heap[0]?.at ?? Infinity;
   }
   /** Whether one is left for which a process would stay alive. */
   get keepAlive(): boolean {
-    return this.due.some((timer) => timer.hasRef());
+    return this.referenced > 0;
   }
   set(call: Call, ms: unknown, args: readonly unknown[] = [], repeats = false): Timer {
     const wanted = Number(ms);
@@ -84,60 +105,88 @@ export class Timers {
     this.add(new Timer(this.owner, call, ms, [], false).unref());
   }
   add(timer: Timer): void {
-    const { due } = this;
     timer.at = this.owner.steady + timer.ms;
-    timer.isOn = true;
-    let place = due.length;
-    while (place > 0 && (due[place - 1] as Timer).at > timer.at) place--;
-    due.splice(place, 0, timer);
+    timer.order = this.added++;
+    if (timer.hasRef()) this.referenced++;
+    this.place(timer, this.heap.length);
   }
   remove(timer: Timer): void {
-    if (!timer.isOn) return;
-    timer.isOn = false;
-    this.due.splice(this.due.indexOf(timer), 1);
+    const { index } = timer;
+    // A shared package may hold a timer of another node.
+    if (index < 0 || this.heap[index] !== timer) return;
+    timer.index = -1;
+    if (timer.hasRef()) this.referenced--;
+    const last = this.heap.pop() as Timer;
+    if (last !== timer) this.place(last, index);
+  }
+  /** Puts a timer into the gap at `index`, and moves it up or down until the heap is in order. */
+  private place(timer: Timer, index: number): void {
+    const { heap } = this;
+    while (index > 0) {
+      const parent = (index - 1) >> 1;
+      if (!isBefore(timer, heap[parent] as Timer)) break;
+      (heap[index] = heap[parent] as Timer).index = index;
+      index = parent;
+    }
+    for (let left = 2 * index + 1; left < heap.length; left = 2 * index + 1) {
+      const right = heap[left + 1];
+      const child = right !== undefined && isBefore(right, heap[left] as Timer) ? left + 1 : left;
+      if (!isBefore(heap[child] as Timer, timer)) break;
+      (heap[index] = heap[child] as Timer).index = index;
+      index = child;
+    }
+    (heap[index] = timer).index = index;
   }
   clear(timer: unknown): void {
-    const found = timer instanceof Timer ? timer : this.numbers.get(Number(timer));
-    if (found !== undefined) this.remove(found);
+    if (timer instanceof Timer) timer.close();
+    else if (typeof timer === 'number' || typeof timer === 'string') {
+      this.numbers.get(Number(timer))?.close();
+    }
   }
   /** Takes out the first one that is due by now. */
   take(now: number): Timer | null {
-    const [first] = this.due;
+    const [first] = this.heap;
     if (first === undefined || first.at > now) return null;
-    this.due.shift();
-    first.isOn = false;
+    this.remove(first);
     return first;
   }
   numberOf(timer: Timer): number {
-    for (const [number, known] of this.numbers) if (known === timer) return number;
-    const number = this.numbers.size + 1;
-    this.numbers.set(number, timer);
-    return number;
+    if (timer.number === 0) this.numbers.set((timer.number = this.numbers.size + 1), timer);
+    return timer.number;
   }
   drop(): void {
-    this.due.length = 0;
+    for (const timer of this.heap.splice(0)) timer.index = -1;
+    this.referenced = 0;
     this.numbers.clear();
   }
 }
 
 /** What setImmediate returns. */
 export class Immediate {
+  /** Null once it has run or was cleared. */
   call: Call | null;
   readonly args: readonly unknown[];
-  constructor(call: Call, args: readonly unknown[]) {
-    this.call = call;
+  private keepsAlive = true;
+
+  constructor(owner: Pick<Owner, 'bound'>, call: Call, args: readonly unknown[]) {
+    this.call = owner.bound(call.bind(this), 'Immediate');
     this.args = args;
   }
+  get _destroyed(): boolean {
+    return this.call === null;
+  }
   ref(): this {
+    this.keepsAlive = true;
     return this;
   }
   unref(): this {
+    this.keepsAlive = false;
     return this;
   }
   hasRef(): boolean {
-    return this.call !== null;
+    return this.keepsAlive && this.call !== null;
   }
-  [Symbol.for('nodejs.dispose')](): void {
+  [DISPOSE](): void {
     this.call = null;
   }
 }

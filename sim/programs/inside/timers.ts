@@ -1,20 +1,30 @@
 /** The functions that set and clear timers, for the program that calls them. */
 import { running } from '../turn.ts';
+import { emitWarning } from './loop/warnings.ts';
 import { expectFunction } from './wrong-argument.ts';
 import { Immediate, type Timer, type Call } from './timer-queue.ts';
 
+function checkDelay(ms: unknown = 1): number {
+  const delay = Number(ms);
+  if (delay > 2_147_483_647) {
+    const text = `${delay} does not fit into a 32-bit signed integer.`;
+    emitWarning(`${text}\nTimeout duration was set to 1.`, 'TimeoutOverflowWarning');
+  }
+  return delay;
+}
+
 export function setTimeout(call: Call, ms?: number, ...args: unknown[]): Timer {
   expectFunction('callback', call);
-  return running().timers.set(call, ms ?? 1, args);
+  return running().timers.set(call, checkDelay(ms), args);
 }
 export function setInterval(call: Call, ms?: number, ...args: unknown[]): Timer {
   expectFunction('callback', call);
-  return running().timers.set(call, ms ?? 1, args, true);
+  return running().timers.set(call, checkDelay(ms), args, true);
 }
 export function setImmediate(call: Call, ...args: unknown[]): Immediate {
   expectFunction('callback', call);
   const it = running();
-  const immediate = new Immediate(it.bound(call), args);
+  const immediate = new Immediate(it, call, args);
   it.immediates.push(immediate);
   return immediate;
 }

@@ -61,3 +61,11 @@ export function expectInteger(name: string, value: unknown, least: number, most:
     throw outOfRange(name, `>= ${least} && <= ${most}`, value);
   }
 }
+export function expectSignal(name: string, signal: unknown): void {
+  if (
+    signal === undefined ||
+    (typeof signal === 'object' && signal !== null && 'aborted' in signal)
+  )
+    return;
+  throw wrongType(name, 'an instance of AbortSignal', signal);
+}

@@ -9,3 +9,13 @@ export const heard = (
 ): Promise<unknown> => new Promise((resolve) => emitter.once(name, resolve));
 
 export const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
+
+/** Says what `work` returns or throws. */
+export function told(say: Say, work: () => unknown): void {
+  try {
+    say(work());
+  } catch (error) {
+    const { name, code, message } = error as Error & { code?: string };
+    say(name, code, message.split('\n')[0], error instanceof Error, error instanceof TypeError);
+  }
+}

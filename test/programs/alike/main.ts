@@ -1,25 +1,7 @@
 /** Runs all cases one after the other; the same file runs in Node and in the simulation. */
 import { format } from 'node:util';
-import { addresses } from './addresses.ts';
-import type { Cases } from './case.ts';
-import { clients } from './clients.ts';
-import { http2Cases } from './http2.ts';
-import { keys } from './keys.ts';
-import { modules } from './modules.ts';
-import { order } from './order.ts';
-import { sockets } from './sockets.ts';
-import { streams } from './streams.ts';
+import { cases } from './all.ts';
 
-const cases: Cases = {
-  ...order,
-  ...modules,
-  ...streams,
-  ...sockets,
-  ...addresses,
-  ...clients,
-  ...http2Cases,
-  ...keys,
-};
 const LIMIT_MS = 20_000;
 
 for (const [name, run] of Object.entries(cases)) {

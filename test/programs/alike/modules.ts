@@ -8,7 +8,7 @@ import { StringDecoder } from 'node:string_decoder';
 import url from 'node:url';
 import util from 'node:util';
 import zlib from 'node:zlib';
-import type { Cases, Say } from './case.ts';
+import { told, type Cases } from './case.ts';
 
 type Callback = (error: Error | null, value?: unknown) => void;
 const called = (work: (callback: Callback) => void): Promise<unknown> =>
@@ -18,15 +18,6 @@ const called = (work: (callback: Callback) => void): Promise<unknown> =>
       else resolve(value);
     });
   });
-
-function told(say: Say, work: () => unknown): void {
-  try {
-    say(work());
-  } catch (error) {
-    const { name, code, message } = error as Error & { code?: string };
-    say(name, code, message.split('\n')[0], error instanceof Error, error instanceof TypeError);
-  }
-}
 
 /** Types of WebAssembly come with the web's, not with Node's. */
 interface Wasm {

@@ -3,6 +3,7 @@ import assert from 'node:assert';
 import strictAssert from 'node:assert/strict';
 import buffer from 'node:buffer';
 import constants from 'node:constants';
+import channels from 'node:diagnostics_channel';
 import events from 'node:events';
 import path from 'node:path';
 import punycode from 'node:punycode';
@@ -26,7 +27,6 @@ import * as timers from '../timers.ts';
 import { cryptoModule } from '../crypto/index.ts';
 import { http2Module } from '../http2/index.ts';
 import { dgramModule } from './dgram.ts';
-import { diagnosticsModule } from './diagnostics.ts';
 import { dnsModule, dnsPromises } from './dns.ts';
 import { httpModule, httpsModule } from './http.ts';
 import { moduleModule, vmModule } from './loaders.ts';
@@ -61,7 +61,7 @@ const modules = new Map<string, unknown>(
     'path/posix': path.posix,
     'path/win32': path.win32,
     'util/types': util.types,
-    diagnostics_channel: diagnosticsModule,
+    diagnostics_channel: channels,
     string_decoder: stringDecoder,
     assert: Object.assign(withAssertions(assert), { strict }),
     'assert/strict': strict,
@@ -105,7 +105,9 @@ export function find(name: string): unknown {
   // Without its prefix this is a package.
   if (name === 'sqlite') return undefined;
   const id = name.startsWith('node:') ? name.slice(5) : name;
-  return id === 'stream/web' ? webStreams() : (modules.get(id) ?? refusedModule(id));
+  const found = id === 'stream/web' ? webStreams() : modules.get(id);
+  turns.turn.watch(found);
+  return found ?? refusedModule(id);
 }
 
 nameBuiltins(find);

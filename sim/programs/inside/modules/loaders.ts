@@ -1,26 +1,51 @@
 /** node:module and node:vm: each of these would lead back to the real modules or the real clock. */
 import module from 'node:module';
+import { posix } from 'node:path';
 import vm from 'node:vm';
 import { running, turn } from '../../turn.ts';
-import { Loader } from '../loader.ts';
+import { Loader, lookupPaths } from '../loader.ts';
+import { advise, refusing } from '../refusal.ts';
 
-function createRequire(from: string | URL): (name: string) => unknown {
+function createRequire(from: string | URL): Loader['require'] {
   const place = decodeURI(new URL(from, 'file:///').pathname);
   return new Loader(place.endsWith('/') ? `${place}index.js` : place).require;
 }
 
-function Module(): void {}
+interface Loaded {
+  readonly id: string;
+  readonly filename: string | null;
+}
+
+function Module(this: object, id = '', parent?: object): void {
+  const place = { id, path: posix.dirname(id), filename: null, parent };
+  Object.assign(this, { ...place, exports: {}, loaded: false, children: [], paths: [] });
+}
+const requireFor = (parent?: Partial<Loaded> | null) =>
+  createRequire(parent?.filename || running().birth.file);
+Object.assign(Module.prototype as object, {
+  require(this: Loaded, name: string) {
+    return requireFor(this)(name);
+  },
+  ...refusing('Module.prototype', 'load _compile', 'use require, import or node:vm'),
+});
+
 export const moduleModule = Object.assign(Module, {
   Module,
+  SourceMap: module.SourceMap,
   createRequire,
-  _load: (name: string) => createRequire(running().birth.file)(name),
-  _resolveFilename: (name: string) => name,
-  _nodeModulePaths: () => [],
+  _load: (name: string, parent?: Loaded) => requireFor(parent)(name),
+  _resolveFilename: (name: string, parent?: Loaded) => requireFor(parent).resolve(name),
+  _nodeModulePaths: lookupPaths,
   _extensions: {},
   _cache: {},
-  builtinModules: module.builtinModules,
+  globalPaths: [],
+  builtinModules: [...module.builtinModules],
   isBuiltin: module.isBuiltin,
-  register() {},
+  wrap: (code: string) =>
+    `(function (exports, require, module, __filename, __dirname) { ${code}\n});`,
+  // Tracers call it at the start, and the service works without them.
+  register: () => advise('module.register is not simulated: its hooks have no effect'),
+  // Imports of Node's modules always see the current exports.
   syncBuiltinESMExports() {},
   findSourceMap: () => undefined,
   enableCompileCache() {},
@@ -31,9 +56,10 @@ const MARK = '__simulated';
 
 /** A new context has the program's own clock and chance. */
 function createContext(sandbox: Sandbox = {}, options?: object): Sandbox {
-  const made = vm.createContext(sandbox, options);
+  const made = vm.createContext(sandbox, { ...options, microtaskMode: 'afterEvaluate' });
   if (MARK in made) return made;
   Object.defineProperty(made, MARK, { value: Math.random, configurable: true });
+  running().own.contexts.push(made);
   vm.runInContext(`Math.random = ${MARK}`, made);
   return Object.assign(made, { Date });
 }
@@ -51,6 +77,8 @@ export const vmModule = {
   ...vm,
   Script,
   createContext,
+  createScript: (code: string, options?: object) => new Script(code, options),
+  ...refusing('vm', 'measureMemory', 'all simulated programs share one real heap'),
   runInThisContext: (code: string, options?: object): unknown =>
     vm.runInContext(code, turn.context, options),
   runInNewContext: (code: string, sandbox?: Sandbox, options?: object): unknown =>

@@ -4,7 +4,10 @@ import perfHooks from 'node:perf_hooks';
 import v8 from 'node:v8';
 import { running } from '../../turn.ts';
 import { ownAddress } from '../net/index.ts';
+import { ownHook } from '../async-context.ts';
 import { performance } from '../performance.ts';
+import { advise, refusing } from '../refusal.ts';
+import { expectFunction } from '../wrong-argument.ts';
 
 export const osModule = {
   ...os,
@@ -34,6 +37,7 @@ export const osModule = {
   getPriority: () => 0,
 };
 
+const REAL_HEAP = 'all simulated programs share one real heap';
 const heap = {
   total_heap_size: 20_000_000,
   used_heap_size: 10_000_000,
@@ -43,12 +47,35 @@ const heap = {
   malloced_memory: 1_000_000,
   external_memory: 1_000_000,
 };
+type PromiseHooks = Record<string, (promise: never) => void>;
+
+function hookPromises(callbacks: PromiseHooks): () => void {
+  const own = Object.entries(callbacks).map(([name, hook]) => {
+    expectFunction(`${name}Hook`, hook);
+    return [name, ownHook(hook)];
+  });
+  const stop = v8.promiseHooks.createHook(Object.fromEntries(own) as object) as () => void;
+  running().own.releases.push(stop);
+  return stop;
+}
+
 export const v8Module = {
   ...v8,
+  // Looked up late: `patches/values.ts` replaces it after this file is evaluated.
+  deserialize: (bytes: Buffer): unknown => v8.deserialize(bytes),
   getHeapStatistics: () => ({ ...heap }),
   getHeapSpaceStatistics: () => [],
-  setFlagsFromString() {},
-  writeHeapSnapshot: () => '',
+  getHeapCodeStatistics: () => ({ code_and_metadata_size: 0, bytecode_and_metadata_size: 0 }),
+  setFlagsFromString: () => advise('v8.setFlagsFromString is not simulated: it has no effect'),
+  promiseHooks: {
+    createHook: hookPromises,
+    onInit: (init: () => void) => hookPromises({ init }),
+    onBefore: (before: () => void) => hookPromises({ before }),
+    onAfter: (after: () => void) => hookPromises({ after }),
+    onSettled: (settled: () => void) => hookPromises({ settled }),
+  },
+  ...refusing('v8', 'getHeapSnapshot writeHeapSnapshot setHeapSnapshotNearHeapLimit', REAL_HEAP),
+  ...refusing('v8', 'takeCoverage stopCoverage queryObjects GCProfiler', REAL_HEAP),
 };
 
 export class PerformanceObserver {

@@ -1,50 +1,89 @@
 /** `once` and `on` of node:events with promises of the realm: the host's own would stand still. */
-import type { EventEmitter } from 'node:events';
+import events, { type EventEmitter } from 'node:events';
+import { running } from '../../turn.ts';
+import { expectInteger, expectSignal, expectType, wrongType } from '../wrong-argument.ts';
 
 type Listener = (...given: unknown[]) => void;
-interface Source extends EventEmitter {
-  addEventListener?(name: string, listener: Listener, options?: object): void;
-}
+type Source = (EventEmitter | EventTarget) & { pause?(): void; resume?(): void };
 interface Options {
   readonly signal?: AbortSignal;
   readonly close?: readonly string[];
+  readonly highWaterMark?: number;
+  readonly lowWaterMark?: number;
 }
+
+const { addAbortListener: listenForAbort } = events;
 
 export function aborted(signal?: AbortSignal): Error {
   const error = new Error('The operation was aborted', { cause: signal?.reason });
   return Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' });
 }
 
-export function once(emitter: Source, name: string, { signal }: Options = {}): Promise<unknown[]> {
+/** Node's own calls the listener of an aborted signal in a microtask of the host. */
+export function addAbortListener(signal: AbortSignal, listener: () => void): unknown {
+  if (!signal?.aborted || typeof listener !== 'function') {
+    return listenForAbort(signal, listener);
+  }
+  const it = running();
+  Promise.resolve()
+    .then(listener)
+    .catch((error: unknown) => it.fail(error));
+  return { [Symbol.dispose]() {} };
+}
+
+/** util.aborted */
+export async function whenAborted(signal: AbortSignal): Promise<void> {
+  expectSignal('signal', signal ?? null);
+  if (!signal.aborted) await once(signal, 'abort');
+}
+
+/** The listeners that one call adds, to an emitter or an event target. */
+function subscribe(
+  source: Source,
+  name: string,
+  options: Options,
+  onEvent: Listener,
+  onError: Listener,
+) {
+  expectType('options', 'object', options);
+  const { signal } = options;
+  expectSignal('options.signal', signal);
+  if (signal?.aborted === true) throw aborted(signal);
+  const emitter = source as EventEmitter;
+  const target = source as EventTarget;
+  const isEmitter = typeof emitter.on === 'function';
+  if (!isEmitter && typeof target.addEventListener !== 'function') {
+    throw wrongType('emitter', 'an instance of EventEmitter', source);
+  }
+  const undo: (() => unknown)[] = [];
+  const add = (event: string, listener: Listener) => {
+    if (isEmitter) emitter.on(event, listener);
+    else target.addEventListener(event, listener);
+    undo.push(() =>
+      isEmitter
+        ? emitter.removeListener(event, listener)
+        : target.removeEventListener(event, listener),
+    );
+  };
+  add(name, onEvent);
+  if (isEmitter && name !== 'error') add('error', onError);
+  if (signal !== undefined) {
+    const listening = listenForAbort(signal, () => onError(aborted(signal)));
+    undo.push(() => listening[Symbol.dispose]());
+  }
+  return { add, stop: () => undo.splice(0).forEach((one) => one()) };
+}
+
+export function once(source: Source, name: string, options: Options = {}): Promise<unknown[]> {
   return new Promise((resolve, reject) => {
-    if (signal?.aborted === true) {
-      reject(aborted(signal));
-      return;
-    }
-    if (typeof emitter.once !== 'function') {
-      emitter.addEventListener?.(name, (...given) => resolve(given), { once: true });
-      return;
-    }
-    const off = () => {
-      emitter.removeListener(name, arrived);
-      emitter.removeListener('error', failed);
-      signal?.removeEventListener('abort', stopped);
-    };
-    const arrived: Listener = (...given) => {
-      off();
+    const onEvent: Listener = (...given) => {
+      stop();
       resolve(given);
     };
-    const failed: Listener = (error) => {
-      off();
+    const { stop } = subscribe(source, name, options, onEvent, (error) => {
+      stop();
       reject(error);
-    };
-    const stopped = () => {
-      off();
-      reject(aborted(signal));
-    };
-    emitter.once(name, arrived);
-    if (name !== 'error') emitter.once('error', failed);
-    signal?.addEventListener('abort', stopped, { once: true });
+    });
   });
 }
 
@@ -56,25 +95,29 @@ const over = { value: undefined, done: true } as const;
 
 /** All events of a name, one after the other. */
 export function on(
-  emitter: Source,
+  source: Source,
   name: string,
-  { signal, close = [] }: Options = {},
+  options: Options = {},
 ): AsyncIterableIterator<unknown[]> {
+  expectType('options', 'object', options);
+  const { close = [], highWaterMark = Number.MAX_SAFE_INTEGER, lowWaterMark = 1 } = options;
+  expectInteger('options.highWaterMark', highWaterMark, 1, Number.MAX_SAFE_INTEGER);
+  expectInteger('options.lowWaterMark', lowWaterMark, 1, Number.MAX_SAFE_INTEGER);
   const ready: unknown[][] = [];
   const waiting: Waiting[] = [];
   let failure: { readonly error: unknown } | null = null;
-  let isOver = false;
+  let [isOver, isPaused] = [false, false];
   const arrived: Listener = (...given) => {
     const next = waiting.shift();
-    if (next === undefined) ready.push(given);
-    else next.resolve({ value: given, done: false });
+    if (next !== undefined) next.resolve({ value: given, done: false });
+    else if (ready.push(given) > highWaterMark && !isPaused) {
+      isPaused = true;
+      source.pause?.();
+    }
   };
   const finish = () => {
     isOver = true;
-    emitter.off(name, arrived);
-    emitter.off('error', failed);
-    for (const end of close) emitter.off(end, finish);
-    signal?.removeEventListener('abort', stopped);
+    stop();
     for (const next of waiting.splice(0)) next.resolve(over);
   };
   const failed: Listener = (error) => {
@@ -83,15 +126,15 @@ export function on(
     else next.reject(error);
     finish();
   };
-  const stopped = () => failed(aborted(signal));
-  emitter.on(name, arrived);
-  if (name !== 'error') emitter.on('error', failed);
-  for (const end of close) emitter.on(end, finish);
-  if (signal?.aborted === true) stopped();
-  else signal?.addEventListener('abort', stopped, { once: true });
+  const { add, stop } = subscribe(source, name, options, arrived, failed);
+  for (const end of close) add(end, finish);
   return {
     next() {
       const value = ready.shift();
+      if (isPaused && ready.length < lowWaterMark) {
+        isPaused = false;
+        source.resume?.();
+      }
       if (value !== undefined) return Promise.resolve({ value, done: false });
       if (failure !== null) {
         const { error } = failure;
@@ -106,6 +149,9 @@ export function on(
       return Promise.resolve(over);
     },
     throw(error: unknown) {
+      if (!(error instanceof Error)) {
+        throw wrongType('EventEmitter.AsyncIterator', 'an instance of Error', error);
+      }
       failed(error);
       return Promise.resolve(over);
     },

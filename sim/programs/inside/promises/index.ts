@@ -3,15 +3,15 @@
  * until the whole run is over; so the calls are written anew, and all others are refused.
  */
 import assert from 'node:assert';
-import stream, { Duplex } from 'node:stream';
 import { webPart } from '../modules/web.ts';
 import { refusal } from '../refusal.ts';
 import { clearTimeout, setTimeout } from '../timers.ts';
-import { compose, from } from './streams.ts';
+import { expectInteger } from '../wrong-argument.ts';
 
 export { consumers } from './consumers.ts';
-export { once, on } from './events.ts';
-export { chunks, compose, from, operators, pipeline, streamPromises } from './streams.ts';
+export { addAbortListener, once, on, whenAborted } from './events.ts';
+export { addAbortSignal, chunks, compose, duplexFrom, finished, from } from './streams.ts';
+export { operators, pipeline, streamPromises } from './streams.ts';
 export { promisify } from './promisify.ts';
 export { timerPromises } from './timers.ts';
 
@@ -28,33 +28,9 @@ export function refuseThen(this: object): never {
   throw Object.assign(refusal(sentence), { [HOST_PROMISE]: true });
 }
 
-const realFrom = (Duplex as unknown as { from(source: unknown): Duplex }).from;
-
-async function* settled(promise: Promise<unknown>): AsyncGenerator {
-  yield await promise;
-}
-
-/** Duplex.from for generators and iterables; all else needs no promises. */
-export function duplexFrom(source: unknown): Duplex {
-  if (typeof source === 'function') {
-    return source.length === 0
-      ? (from((source as () => Iterable<unknown>)()) as Duplex)
-      : compose(source);
-  }
-  if (source instanceof Promise) return from(settled(source)) as Duplex;
-  const isIterable =
-    typeof source === 'object' &&
-    source !== null &&
-    (Symbol.asyncIterator in source || Symbol.iterator in source) &&
-    !('pipe' in source) &&
-    !Buffer.isBuffer(source);
-  return isIterable
-    ? (from(source as AsyncIterable<unknown>) as Duplex)
-    : realFrom.call(Duplex, source);
-}
-
 /** AbortSignal.timeout by the program's clock. */
 export function abortAfter(ms: number): AbortSignal {
+  expectInteger('delay', ms, 0, 2 ** 32 - 1);
   const controller = new AbortController();
   const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
   const timer = setTimeout(() => controller.abort(reason), ms);
@@ -66,8 +42,10 @@ export function abortAfter(ms: number): AbortSignal {
 type Settling = Promise<unknown> | (() => unknown);
 
 async function failureOf(what: Settling): Promise<{ readonly error: unknown } | null> {
+  // An error that the function throws at once is no rejection.
+  const promise = typeof what === 'function' ? what() : what;
   try {
-    await (typeof what === 'function' ? what() : what);
+    await promise;
   } catch (error) {
     return { error };
   }
@@ -122,12 +100,6 @@ export const writableToWeb = (...given: [never]): unknown =>
   webPart('streams').writableToWeb(...given);
 export const writableFromWeb = (...given: [never]): unknown =>
   webPart('streams').writableFromWeb(...given);
-
-const realFinished = stream.finished as unknown as (...given: unknown[]) => () => void;
-
-/** stream.finished, for streams of Node and of the web. */
-export function finished(one: object, ...given: unknown[]): () => void {
-  const isWeb = !('pipe' in one) && ('getReader' in one || 'getWriter' in one);
-  if (!isWeb) return realFinished(one, ...given);
-  return webPart('streams').whenOver(one, given.at(-1) as () => void);
-}
+export const duplexToWeb = (...given: [never]): unknown => webPart('streams').duplexToWeb(...given);
+export const duplexFromWeb = (...given: [never]): unknown =>
+  webPart('streams').duplexFromWeb(...given);

@@ -12,7 +12,10 @@ export function promisify(original: Original): unknown {
   if ((original as unknown) === stream.finished) return streamPromises.finished;
   if ((original as unknown) === stream.pipeline) return streamPromises.pipeline;
   const custom = original[util.promisify.custom];
-  if (custom !== undefined) return custom;
+  if (custom !== undefined) {
+    expectFunction('util.promisify.custom', custom);
+    return custom;
+  }
   function promised(this: unknown, ...given: unknown[]): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const callback: Callback = (error, value) => {
@@ -24,6 +27,7 @@ export function promisify(original: Original): unknown {
   }
   Object.setPrototypeOf(promised, Object.getPrototypeOf(original) as object);
   return Object.defineProperties(promised, {
+    [util.promisify.custom]: { value: promised, configurable: true },
     ...Object.getOwnPropertyDescriptors(original),
     name: { value: original.name, configurable: true },
   });

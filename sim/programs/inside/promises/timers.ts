@@ -1,53 +1,78 @@
 /** node:timers/promises by the program's own timers. */
-import { clearImmediate, clearTimeout, setImmediate, setTimeout } from '../timers.ts';
 import { promisify } from 'node:util';
-import { aborted } from './events.ts';
+import type { Immediate, Timer } from '../timer-queue.ts';
+import { clearImmediate, clearTimeout, setImmediate, setInterval, setTimeout } from '../timers.ts';
+import { expectSignal, expectType } from '../wrong-argument.ts';
+import { aborted, addAbortListener } from './events.ts';
 
 interface Options {
   readonly signal?: AbortSignal;
+  readonly ref?: boolean;
 }
 
-/** `begin` starts to wait and returns how to stop. */
+/** Sets a timer that the signal clears; returns how to clear it otherwise. */
+function start(options: Options, set: () => Timer | Immediate, onAbort: (error: Error) => void) {
+  expectType('options', 'object', options);
+  const { signal, ref = true } = options;
+  expectSignal('options.signal', signal);
+  expectType('options.ref', 'boolean', ref);
+  if (signal?.aborted === true) throw aborted(signal);
+  const timer = set();
+  if (!ref) timer.unref();
+  const stop = (): void => {
+    clearTimeout(timer);
+    clearImmediate(timer);
+    listening?.[Symbol.dispose]();
+  };
+  const abort = () => {
+    stop();
+    onAbort(aborted(signal));
+  };
+  const listening = signal && (addAbortListener(signal, abort) as Disposable);
+  return stop;
+}
+
 function wait<Value>(
-  begin: (done: () => void) => () => void,
+  set: (done: () => void) => Timer | Immediate,
   value: Value,
-  { signal }: Options = {},
+  options: Options = {},
 ): Promise<Value> {
   return new Promise((resolve, reject) => {
-    if (signal?.aborted === true) {
-      reject(aborted(signal));
-      return;
-    }
-    const stop = begin(() => {
-      signal?.removeEventListener('abort', abort);
-      resolve(value);
-    });
-    const abort = () => {
+    const done = () => {
       stop();
-      reject(aborted(signal));
+      resolve(value);
     };
-    signal?.addEventListener('abort', abort, { once: true });
+    const stop = start(options, () => set(done), reject);
   });
 }
 
 const sleep = <Value>(ms?: number, value?: Value, options?: Options) =>
-  wait(
-    (done) => {
-      const timer = setTimeout(done, ms);
-      return () => clearTimeout(timer);
-    },
-    value,
+  wait((done) => setTimeout(done, ms), value, options);
+const soon = <Value>(value?: Value, options?: Options) => wait(setImmediate, value, options);
+
+/** The beat does not wait for the loop: beats that it has missed are delivered at once. */
+async function* beats<Value>(ms?: number, value?: Value, options: Options = {}) {
+  let missed = 0;
+  let wake: (() => void) | undefined;
+  const beat = () => {
+    missed++;
+    wake?.();
+  };
+  const stop = start(
     options,
+    () => setInterval(beat, ms),
+    () => wake?.(),
   );
-const soon = <Value>(value?: Value, options?: Options) =>
-  wait(
-    (done) => {
-      const immediate = setImmediate(done);
-      return () => clearImmediate(immediate);
-    },
-    value,
-    options,
-  );
+  try {
+    while (options.signal?.aborted !== true) {
+      if (missed === 0) await new Promise<void>((resolve) => void (wake = resolve));
+      for (; missed > 0; missed--) yield value;
+    }
+    throw aborted(options.signal);
+  } finally {
+    stop();
+  }
+}
 
 // A common way to write `sleep`.
 Object.defineProperty(setTimeout, promisify.custom, { value: sleep });
@@ -56,9 +81,7 @@ Object.defineProperty(setImmediate, promisify.custom, { value: soon });
 export const timerPromises = {
   setTimeout: sleep,
   setImmediate: soon,
-  async *setInterval<Value>(ms?: number, value?: Value, options?: Options) {
-    for (;;) yield await sleep(ms, value, options);
-  },
+  setInterval: beats,
   scheduler: {
     wait: (ms: number, options?: Options) => sleep(ms, undefined, options),
     yield: () => soon(),

@@ -1,8 +1,7 @@
 /** Web streams: those of Node settle by promises of the host, these by promises of the realm. */
 import * as polyfill from 'web-streams-polyfill';
-import { Readable, Writable, type Duplex } from 'node:stream';
+import { Duplex, Readable, Writable } from 'node:stream';
 import zlib from 'node:zlib';
-import { chunks } from '../promises/streams.ts';
 
 type Chunk = unknown;
 
@@ -24,31 +23,60 @@ for (const [name, answer] of Object.entries(questions)) {
   });
 }
 
-/** Turns text into bytes, or bytes into text. */
-function encoding(make: () => (chunk: Chunk, isLast: boolean) => Chunk) {
-  return class {
-    readonly readable: polyfill.ReadableStream;
-    readonly writable: polyfill.WritableStream;
-    readonly encoding = 'utf-8';
-    constructor() {
-      const step = make();
-      const { readable, writable } = new polyfill.TransformStream<Chunk, Chunk>({
-        transform: (chunk, controller) => controller.enqueue(step(chunk, false)),
-      });
-      this.readable = readable;
-      this.writable = writable;
-    }
-  };
+/** `stream.finished`, `pipeline` and `addAbortSignal` find these by their symbols. */
+for (const { prototype } of [polyfill.ReadableStream, polyfill.WritableStream]) {
+  Object.defineProperty(prototype, Symbol.for('nodejs.webstream.isClosedPromise'), {
+    get(this: Watched) {
+      return { promise: whenOver(this) };
+    },
+  });
+  Object.defineProperty(prototype, Symbol.for('nodejs.webstream.controllerErrorFunction'), {
+    value(this: Watched, error: unknown) {
+      (this._readableStreamController ?? this._writableStreamController)?.error(error);
+    },
+  });
 }
 
-const TextEncoderStream = encoding(() => {
-  const encoder = new TextEncoder();
-  return (chunk) => encoder.encode(String(chunk));
-});
-const TextDecoderStream = encoding(() => {
-  const decoder = new TextDecoder();
-  return (chunk) => decoder.decode(chunk as Uint8Array, { stream: true });
-});
+/** Turns text into bytes, or bytes into text; `step` gets null at the end. */
+class Coder {
+  readonly readable: polyfill.ReadableStream;
+  readonly writable: polyfill.WritableStream;
+  constructor(step: (chunk: Chunk) => { readonly length: number }) {
+    const transform = (chunk: Chunk, controller: { enqueue(chunk: Chunk): void }) => {
+      const result = step(chunk);
+      if (result.length > 0) controller.enqueue(result);
+    };
+    const { readable, writable } = new polyfill.TransformStream<Chunk, Chunk>({
+      transform,
+      flush: (controller) => transform(null, controller),
+    });
+    this.readable = readable;
+    this.writable = writable;
+  }
+}
+
+class TextEncoderStream extends Coder {
+  readonly encoding = 'utf-8';
+  constructor() {
+    let rest = '';
+    super((chunk) => {
+      const text = chunk === null ? rest : `${rest}${chunk as string}`;
+      // The first half of a surrogate pair waits for the second.
+      rest = chunk !== null && /[\uD800-\uDBFF]$/.test(text) ? text.slice(-1) : '';
+      return new TextEncoder().encode(text.slice(0, text.length - rest.length));
+    });
+  }
+}
+class TextDecoderStream extends Coder {
+  constructor(...given: ConstructorParameters<typeof TextDecoder>) {
+    const decoder = new TextDecoder(...given);
+    super((chunk) =>
+      chunk === null ? decoder.decode() : decoder.decode(chunk as Uint8Array, { stream: true }),
+    );
+    const { encoding, fatal, ignoreBOM } = decoder;
+    Object.assign(this, { encoding, fatal, ignoreBOM });
+  }
+}
 
 function compression(formats: Readonly<Record<string, () => Duplex>>) {
   return class {
@@ -92,20 +120,26 @@ export const webStreams = {
 };
 
 /** Readable.toWeb */
-export function toWeb(readable: Readable): polyfill.ReadableStream {
-  const iterator = chunks(readable);
-  return new polyfill.ReadableStream({
-    async pull(controller) {
-      const { value, done } = await iterator.next();
-      if (done === true) controller.close();
-      else if (!Buffer.isBuffer(value)) controller.enqueue(value);
-      else controller.enqueue(new Uint8Array(value));
+export function toWeb(
+  readable: Readable,
+  options?: { readonly strategy?: object },
+): polyfill.ReadableStream {
+  const iterator = readable[Symbol.asyncIterator]() as AsyncGenerator;
+  return new polyfill.ReadableStream(
+    {
+      async pull(controller) {
+        const { value, done } = await iterator.next();
+        if (done === true) controller.close();
+        else if (!Buffer.isBuffer(value)) controller.enqueue(value);
+        else controller.enqueue(new Uint8Array(value));
+      },
+      async cancel(reason) {
+        readable.on('error', () => {}).destroy(reason as Error | undefined);
+        await iterator.return(undefined);
+      },
     },
-    async cancel() {
-      readable.destroy();
-      await iterator.return(undefined);
-    },
-  });
+    options?.strategy,
+  );
 }
 
 /** Readable.fromWeb */
@@ -129,6 +163,7 @@ export function fromWeb(stream: polyfill.ReadableStream, options: object = {}): 
 /** Writable.toWeb */
 export function writableToWeb(writable: Writable): polyfill.WritableStream {
   return new polyfill.WritableStream({
+    start: (controller) => void writable.on('error', (error) => controller.error(error)),
     write: (chunk) =>
       new Promise<void>((resolve, reject) => {
         writable.write(chunk, (error) => {
@@ -152,32 +187,43 @@ export function writableFromWeb(stream: polyfill.WritableStream, options: object
   });
 }
 
-type Done = (error?: unknown) => void;
+/** Duplex.toWeb */
+export function duplexToWeb(duplex: Duplex): object {
+  return { readable: toWeb(duplex), writable: writableToWeb(duplex) };
+}
+
+/** Duplex.fromWeb */
+export function duplexFromWeb(
+  pair: { readonly readable: polyfill.ReadableStream; readonly writable: polyfill.WritableStream },
+  options: object = {},
+): Duplex {
+  const readable = fromWeb(pair.readable, options);
+  return Duplex.from({ readable, writable: writableFromWeb(pair.writable, options) } as never);
+}
+
 interface Watched {
   _state: string;
   readonly _storedError: unknown;
+  readonly _readableStreamController?: { error(reason: unknown): void };
+  readonly _writableStreamController?: { error(reason: unknown): void };
 }
+const ends = new WeakMap<Watched, Promise<void>>();
 
-/** stream.finished for web streams: Node's own waits for a promise of the host. */
-export function whenOver(stream: object, done: Done): () => void {
-  const watched = stream as Watched;
-  let state = watched._state;
-  let isWaiting = true;
-  const look = () => {
-    if (!isWaiting || (state !== 'closed' && state !== 'errored')) return;
-    isWaiting = false;
-    process.nextTick(() => done(state === 'errored' ? watched._storedError : undefined));
-  };
-  Object.defineProperty(watched, '_state', {
-    configurable: true,
-    get: () => state,
-    set(next: string) {
-      state = next;
-      look();
-    },
-  });
-  look();
-  return () => {
-    isWaiting = false;
-  };
+/** Settles when a stream is closed or has failed, whether or not it is locked. */
+function whenOver(stream: Watched): Promise<void> {
+  const end =
+    ends.get(stream) ??
+    new Promise<void>((resolve, reject) => {
+      let state = stream._state;
+      const set = (next: string) => {
+        state = next;
+        if (state === 'closed') resolve();
+        // The error is stored after the state.
+        if (state === 'errored') queueMicrotask(() => reject(stream._storedError));
+      };
+      Object.defineProperty(stream, '_state', { configurable: true, get: () => state, set });
+      set(state);
+    });
+  ends.set(stream, end);
+  return end;
 }

@@ -1,0 +1,131 @@
+/** The queues of one process: ticks, immediates and timers, in the order of Node's event loop. */
+import { Machine } from '../machine.ts';
+import type { End } from '../part.ts';
+import { Timers, type Call, type Immediate, type Timer } from '../timer-queue.ts';
+
+/** Rounds of immediates in a millisecond: a loop of them lets time pass, and messages arrive. */
+const ROUNDS_PER_MS = 100;
+/** The pauses of a long loop grow to this, to save events. Any input ends a pause early. */
+const LONGEST_PAUSE_MS = 100;
+
+export abstract class EventLoop extends Machine {
+  end: End | null = null;
+  readonly timers = new Timers(this);
+  /** Those of the next round. */
+  immediates: Immediate[] = [];
+  /** What is left of this round, the next one last. */
+  private round: Immediate[] = [];
+  /** Calls of process.nextTick: functions and their arguments in turn. */
+  private ticks: unknown[] = [];
+  private tick = 0;
+  private act: (() => void) | null = null;
+  private roundsLeft = 0;
+  /** After a timer or a round, due timers come before the next round. */
+  private areTimersNext = false;
+  /** The immediates wait for the next input. */
+  private isPaused = false;
+  /** Set while a loop of immediates is paused because its rounds are used up. */
+  private pause: { readonly since: number; readonly at: number; readonly timer: Timer } | null =
+    null;
+
+  abstract fail(error: unknown): void;
+  /** Whether anything but immediates keeps the process alive. */
+  protected abstract get isWaiting(): boolean;
+
+  /** Keeps the async context of a call, once a program uses one; see `async-context.ts`. */
+  bound(call: Call, _type?: string): Call {
+    return call;
+  }
+  nextTick(call: Call, args: readonly unknown[]): void {
+    this.ticks.push(this.bound(call, 'TickObject'), args);
+  }
+  get hasTicks(): boolean {
+    return this.tick < this.ticks.length;
+  }
+  /** Whether something is left to do at this moment. */
+  get isBusy(): boolean {
+    if (this.end !== null) return false;
+    return this.hasTicks || this.round.length > 0 || (!this.isPaused && this.immediates.length > 0);
+  }
+  protected get hasImmediates(): boolean {
+    return this.immediates.some((immediate) => immediate.hasRef());
+  }
+
+  /** An input arrives; the caller lets the realm run `step` until nothing is left. */
+  begin(wall: number, steady: number, act: () => void): void {
+    this.wall = Math.max(wall, 0);
+    this.steady = Math.max(steady, this.steady);
+    this.looks = 0;
+    this.act = act;
+    this.isPaused = this.areTimersNext = false;
+    if (this.immediates.length === 0) this.pause = null;
+    const ms = this.pause === null ? 1 : this.steady - this.pause.at;
+    this.roundsLeft = Math.max(1, ROUNDS_PER_MS * Math.min(ms, LONGEST_PAUSE_MS));
+    this.pause?.timer.close();
+  }
+  fire(timer: Timer): void {
+    this.areTimersNext = true;
+    if (timer.isRepeated) this.timers.add(timer);
+    timer.call(...timer.args);
+  }
+
+  /** One step of a turn. It runs as a script of the realm, so that promises settle when it ends. */
+  step(): void {
+    const { act } = this;
+    try {
+      if (act !== null) {
+        this.act = null;
+        act();
+      } else if (!this.hasTicks) this.runImmediate();
+    } catch (error) {
+      this.fail(error);
+    }
+    while (this.tick < this.ticks.length) {
+      const call = this.ticks[this.tick++] as Call;
+      const args = this.ticks[this.tick++] as readonly unknown[];
+      try {
+        if (args.length === 0) call();
+        else call(...args);
+      } catch (error) {
+        this.fail(error);
+      }
+    }
+    this.ticks.length = 0;
+    this.tick = 0;
+  }
+
+  private runImmediate(): void {
+    if (this.round.length === 0 && !this.startRound()) return;
+    const immediate = this.round.pop() as Immediate;
+    const { call } = immediate;
+    immediate.call = null;
+    call?.(...immediate.args);
+  }
+  private startRound(): boolean {
+    this.isPaused = true;
+    if (this.immediates.length === 0) return false;
+    if (this.areTimersNext && this.timers.next <= this.steady) return false;
+    // Unreferenced immediates neither keep a process alive nor wake it.
+    if (!this.hasImmediates && (this.areTimersNext || !this.isWaiting)) return false;
+    if (this.roundsLeft-- <= 0) {
+      const { steady: at } = this;
+      const since = this.pause?.since ?? at;
+      const timer = this.timers.set(() => {}, Math.min(at - since, LONGEST_PAUSE_MS)).unref();
+      this.pause = { since, at, timer };
+      return false;
+    }
+    this.isPaused = false;
+    this.areTimersNext = true;
+    this.round = this.immediates.reverse();
+    this.immediates = [];
+    return true;
+  }
+
+  protected dropQueues(): void {
+    this.timers.drop();
+    this.immediates = [];
+    this.round = [];
+    this.ticks = [];
+    this.tick = 0;
+  }
+}

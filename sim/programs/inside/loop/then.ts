@@ -1,0 +1,23 @@
+/**
+ * V8 queues a reaction in the realm of its handler. With a function of Node as the handler, as in
+ * `.then(Buffer.from)`, it would wait in the host's queue until the run is over.
+ */
+type Handler = ((value: unknown) => unknown) | null | undefined;
+
+// oxlint-disable-next-line typescript/unbound-method -- it is called with its promise.
+const { then } = Promise.prototype;
+const { getPrototypeOf } = Object;
+const ownFunctions = Function.prototype;
+
+const inRealm = (handler: Handler): Handler =>
+  typeof handler !== 'function' || getPrototypeOf(handler) === ownFunctions
+    ? handler
+    : (value) => handler(value);
+
+const methods = {
+  // oxlint-disable-next-line unicorn/no-thenable -- it replaces the method of promises.
+  then(this: Promise<unknown>, onValue: Handler, onError: Handler): Promise<unknown> {
+    return then.call(this, inRealm(onValue), inRealm(onError));
+  },
+};
+void Object.assign(Promise.prototype, methods);

@@ -1,0 +1,141 @@
+/**
+ * What a program changes on shared prototypes and modules is in place only during its own turns.
+ * Looking for changes costs as much as many turns. So it is done after a program's first turns and
+ * at the end of each run, and after every turn only for a program that was seen to need it.
+ */
+import { EventEmitter } from 'node:events';
+import { getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
+import type { Running } from '../inside/running.ts';
+import { acceptChanges, exchange, undoChanges, type Patch } from './watched.ts';
+
+/** A turn that runs the program's file from its top, or any other. */
+type Kind = 'start' | 'later';
+/** The number of turns of each kind that are still to be checked. */
+type Checks = Record<Kind, number>;
+
+/** Settings that Node keeps in variables: the two high-water marks, and the limit of listeners. */
+type Settings = readonly [bytes: number, objects: number, listeners: number];
+
+interface Changes {
+  readonly patches: Patch[];
+  /** The number of patches of its shared packages that it has taken over. */
+  inherited: number;
+  settings: Settings;
+  hostSettings: Settings;
+  kind: Kind;
+}
+
+/** Those of Node 20: later versions let a writer buffer more. */
+const DEFAULTS: Settings = [16_384, 16, 10];
+
+const changes = new WeakMap<Running, Changes>();
+const checks = new WeakMap<object, Checks>();
+/** The processes that have taken a turn since the last check. */
+const unchecked = new Set<Running>();
+let isIsolated = false;
+/** False until the simulator next awaits something: only then can the user's test go on. */
+let mayHostHaveRun = true;
+
+function changesOf(it: Running): Changes {
+  let own = changes.get(it);
+  if (own === undefined) {
+    own = { patches: [], inherited: 0, settings: DEFAULTS, hostSettings: DEFAULTS, kind: 'start' };
+    changes.set(it, own);
+  }
+  return own;
+}
+function checksOf({ birth }: Running): Checks {
+  const program = birth.shared ?? birth;
+  if (!checks.has(program)) checks.set(program, { start: 5, later: 50 });
+  return checks.get(program) as Checks;
+}
+
+function exchangeSettings([bytes, objects, listeners]: Settings): Settings {
+  const { defaultMaxListeners } = EventEmitter;
+  const before = [getDefaultHighWaterMark(false), getDefaultHighWaterMark(true)] as const;
+  if (before[0] !== bytes) setDefaultHighWaterMark(false, bytes);
+  if (before[1] !== objects) setDefaultHighWaterMark(true, objects);
+  if (defaultMaxListeners !== listeners) EventEmitter.defaultMaxListeners = listeners;
+  return [before[0], before[1], defaultMaxListeners];
+}
+
+function addPatches(own: Changes, patches: readonly Patch[]): void {
+  for (const patch of patches) {
+    const known = own.patches.find(({ owner, key }) => owner === patch.owner && key === patch.key);
+    if (known === undefined) own.patches.push({ ...patch });
+    else known.other = patch.other;
+  }
+}
+
+/** The process whose changes are in place. */
+let entered: Running | null = null;
+
+export function enter(it: Running): void {
+  if (entered !== null) leave(entered);
+  entered = it;
+  const own = changesOf(it);
+  const keeper = it.birth.shared?.keeper ?? it;
+  if (keeper !== it) {
+    const { patches, settings } = changesOf(keeper);
+    if (own.kind === 'start') own.settings = settings;
+    if (own.inherited < patches.length) addPatches(own, patches.slice(own.inherited));
+    own.inherited = patches.length;
+  }
+  for (const patch of own.patches) exchange(patch);
+  own.hostSettings = exchangeSettings(own.settings);
+}
+
+export function leave(it: Running, isChecked = false): void {
+  const own = changesOf(it);
+  const { kind } = own;
+  entered = null;
+  own.kind = 'later';
+  own.settings = exchangeSettings(own.hostSettings);
+  for (const patch of own.patches) exchange(patch);
+  if (it.birth.isStandIn === true && !isChecked) return;
+  unchecked.add(it);
+  if (isChecked || it === it.birth.shared?.keeper || checksOf(it)[kind]-- > 0) check(kind);
+}
+
+/** Gives what has changed since the last check to the processes that may have changed it. */
+function check(kind: Kind): void {
+  const patches = undoChanges();
+  for (const it of patches.length > 0 ? unchecked : []) {
+    addPatches(changesOf(it), patches);
+    if (it === it.birth.shared?.keeper) continue;
+    checksOf(it).start = Infinity;
+    if (kind === 'later' || unchecked.size > 1) checksOf(it).later = Infinity;
+  }
+  unchecked.clear();
+}
+
+/** Evaluates a shared file in the middle of a turn: its changes hold for all that share it. */
+export function asKeeper(keeper: Running, work: () => void): void {
+  const it = entered;
+  if (it === null || it === keeper) return work();
+  const { kind } = changesOf(it);
+  leave(it, true);
+  enter(keeper);
+  try {
+    work();
+  } finally {
+    enter(it);
+    changesOf(it).kind = kind;
+  }
+}
+
+/** Turns are taken within this. The host finds the shared objects as it left them. */
+export function isolated<Result>(work: () => Result): Result {
+  if (isIsolated) return work();
+  if (mayHostHaveRun) acceptChanges();
+  isIsolated = true;
+  try {
+    return work();
+  } finally {
+    isIsolated = false;
+    if (entered !== null) leave(entered);
+    if (unchecked.size > 0) check('later');
+    if (mayHostHaveRun) void Promise.resolve().then(() => (mayHostHaveRun = true));
+    mayHostHaveRun = false;
+  }
+}

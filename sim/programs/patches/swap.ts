@@ -1,0 +1,59 @@
+/** Replaces members of the host's objects: during a turn they are ours, otherwise unchanged. */
+import { turn } from '../turn.ts';
+
+export type Work = (this: unknown, ...given: unknown[]) => unknown;
+
+/** Replaces a property of the host: during a turn its value is ours. */
+export function during(
+  owner: object,
+  name: PropertyKey,
+  ours: () => unknown,
+  setOurs?: (value: never) => void,
+): void {
+  const before = Object.getOwnPropertyDescriptor(owner, name);
+  let value: unknown = before?.value;
+  Object.defineProperty(owner, name, {
+    configurable: true,
+    enumerable: before?.enumerable ?? false,
+    get(this: unknown) {
+      if (turn.current !== null) return ours();
+      return before?.get === undefined ? value : before.get.call(this);
+    },
+    set(this: object, next: unknown) {
+      if (setOurs !== undefined && turn.current !== null) setOurs(next as never);
+      else if (this === owner) value = next;
+      else {
+        const how = { value: next, writable: true, configurable: true, enumerable: true };
+        Object.defineProperty(this, name, how);
+      }
+    },
+  });
+}
+
+/** Replaces a function of the host: it does our work during a turn. */
+export function swap(owner: object, name: PropertyKey, ours: Work): void {
+  const before = Object.getOwnPropertyDescriptor(owner, name);
+  const real = (before?.value ?? before?.get?.call(owner)) as Work | undefined;
+  if (typeof real !== 'function') return;
+  const swapped = {
+    [name](this: unknown, ...given: unknown[]) {
+      return turn.current === null ? real.apply(this, given) : ours.apply(this, given);
+    },
+  }[name as string] as Work;
+  for (const key of Reflect.ownKeys(real)) {
+    if (key === 'length' || key === 'name' || key === 'prototype') continue;
+    Object.defineProperty(swapped, key, Object.getOwnPropertyDescriptor(real, key) ?? {});
+  }
+  const enumerable = before?.enumerable ?? true;
+  Object.defineProperty(owner, name, {
+    value: swapped,
+    writable: true,
+    configurable: true,
+    enumerable,
+  });
+}
+
+/** Like `swap`, for work that calls the real function. */
+export function wrap(owner: object, name: PropertyKey, around: (real: Work) => Work): void {
+  swap(owner, name, around(Reflect.get(owner, name) as Work));
+}

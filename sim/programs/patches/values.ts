@@ -1,0 +1,95 @@
+/**
+ * Arrays and objects that Node's modules make have the prototypes of the host, so validators and
+ * `deepStrictEqual` would tell them from literals. Those that reach programs get the realm's.
+ */
+import crypto from 'node:crypto';
+import { EventEmitter } from 'node:events';
+import http from 'node:http';
+import path from 'node:path';
+import querystring from 'node:querystring';
+import url from 'node:url';
+import util from 'node:util';
+import v8 from 'node:v8';
+import vm, { type Context } from 'node:vm';
+import { wrap } from './swap.ts';
+
+const KINDS = '[Object, Array, Map, Set, Date, RegExp].map((kind) => kind.prototype)';
+const iteratorOf = (all: Iterable<unknown>) =>
+  Object.getPrototypeOf(all[Symbol.iterator]()) as object;
+
+/** Functions that return fresh data. */
+const makers: readonly (readonly [owner: object, names: string])[] = [
+  [querystring, 'parse decode'],
+  [url, 'parse urlToHttpOptions'],
+  [URLSearchParams.prototype, 'getAll'],
+  [iteratorOf(new URLSearchParams()), 'next'],
+  [path.posix, 'parse'],
+  [path.win32, 'parse'],
+  [util, 'parseArgs parseEnv getSystemErrorMap'],
+  [v8, 'deserialize'],
+  [v8.Deserializer.prototype, 'readValue'],
+  [Buffer.prototype as object, 'toJSON'],
+  [TextEncoder.prototype, 'encodeInto'],
+  [crypto, 'getHashes getCiphers getCurves getCipherInfo'],
+  [crypto.X509Certificate.prototype, 'toLegacyObject'],
+  [http.OutgoingMessage.prototype, 'getHeaderNames getRawHeaderNames'],
+  [EventEmitter.prototype, 'eventNames listeners rawListeners'],
+];
+
+const { Url } = url as unknown as { readonly Url: new () => object };
+
+let prototypes = new Map<unknown, object>();
+
+/** Changes a value in place. It does not look into objects that are of the realm already. */
+function adopt<Value>(value: Value, seen?: Set<unknown>): Value {
+  if (typeof value !== 'object' || value === null) return value;
+  const before = Object.getPrototypeOf(value) as unknown;
+  const own = prototypes.get(before);
+  if (own === undefined) {
+    // Dictionaries and parsed URLs keep their prototype, but may hold arrays.
+    if ((before !== null && !(value instanceof Url)) || seen?.has(value) === true) return value;
+    (seen ??= new Set()).add(value);
+  }
+  const entries = value instanceof Map || value instanceof Set ? [...value.entries()].flat() : [];
+  if (own !== undefined) Reflect.setPrototypeOf(value, own);
+  for (const item of Object.values(value)) adopt(item, seen);
+  for (const item of entries) adopt(item, seen);
+  return value;
+}
+
+export function patchValues(context: Context): void {
+  const own = vm.runInContext(KINDS, context) as object[];
+  const hosts = vm.runInThisContext(KINDS) as object[];
+  prototypes = new Map(hosts.map((host, i) => [host, own[i] as object]));
+  for (const [owner, names] of makers) {
+    for (const name of names.split(' ')) {
+      wrap(
+        owner,
+        name,
+        (real) =>
+          function (...given) {
+            return adopt(real.apply(this, given));
+          },
+      );
+    }
+  }
+  patchMessages();
+  // Memory that is left over from the host would differ from run to run.
+  for (const name of ['allocUnsafe', 'allocUnsafeSlow']) {
+    wrap(Buffer, name, (real) => (size) => Uint8Array.prototype.fill.call(real(size), 0));
+  }
+}
+
+/** The getters of `headers` and `trailers` cannot be replaced, but they keep their first result. */
+function patchMessages(): void {
+  wrap(
+    http.IncomingMessage.prototype,
+    '_addHeaderLines',
+    (real) =>
+      function (lines, count) {
+        const message = this as http.IncomingMessage;
+        real.call(message, adopt(lines), count);
+        adopt(message.complete ? message.trailers : message.headers);
+      },
+  );
+}

@@ -1,0 +1,129 @@
+/** The classes, prototypes and modules that all programs share, and how they were left. */
+import { types } from 'node:util';
+import { asNobody, turn } from '../turn.ts';
+
+/** Undefined: the property does not exist. */
+type Property = PropertyDescriptor | undefined;
+
+export interface Patch {
+  readonly owner: object;
+  readonly key: PropertyKey;
+  /** What is not in place at the moment: the program's between turns, the original in a turn. */
+  other: Property;
+}
+
+/** Stand-ins keep what all their instances share under such a key. */
+const OURS = /^Symbol\(schism\./;
+
+const { getOwnPropertyDescriptor, ownKeys } = Reflect;
+
+const isSame = (a: Property, b: Property): boolean =>
+  a === undefined || b === undefined
+    ? a === b
+    : // oxlint-disable-next-line typescript/unbound-method -- they are only compared.
+      Object.is(a.value, b.value) && a.get === b.get && a.set === b.set;
+
+/** Puts the other property in place, and keeps the current one. */
+export function exchange(patch: Patch): void {
+  const { owner, key, other } = patch;
+  patch.other = getOwnPropertyDescriptor(owner, key);
+  if (other === undefined) Reflect.deleteProperty(owner, key);
+  else Reflect.defineProperty(owner, key, other);
+}
+
+class Snapshot {
+  private readonly owner: Record<PropertyKey, unknown>;
+  private keys: readonly PropertyKey[] = [];
+  private properties: readonly Property[] = [];
+  /** The indexes of the properties that can change. */
+  private changeable: readonly number[] = [];
+
+  constructor(owner: object) {
+    this.owner = owner as Record<PropertyKey, unknown>;
+    this.take();
+  }
+  take(): void {
+    this.keys = ownKeys(this.owner);
+    this.properties = this.keys.map((key) => getOwnPropertyDescriptor(this.owner, key));
+    this.changeable = [...this.keys.keys()].filter((i) => {
+      const { configurable, writable } = this.properties[i] ?? {};
+      return (configurable || writable) && this.keys[i] !== 'length' && this.keys[i] !== 'name';
+    });
+  }
+  get isCurrent(): boolean {
+    const { owner, keys, properties } = this;
+    if (ownKeys(owner).length !== keys.length) return false;
+    try {
+      for (const i of this.changeable) {
+        const [key, before] = [keys[i] as PropertyKey, properties[i] as PropertyDescriptor];
+        const isData = before.writable !== undefined;
+        if (isData && Object.is(owner[key], before.value)) continue;
+        if (isData || !isSame(getOwnPropertyDescriptor(owner, key), before)) return false;
+      }
+      return true;
+    } catch {
+      // A program has put a getter there.
+      return false;
+    }
+  }
+  /** Restores the object, and returns what had been changed. */
+  undo(): Patch[] {
+    const { owner, keys, properties } = this;
+    const patches = [...new Set([...keys, ...ownKeys(owner)])]
+      .map((key, i): Patch => ({ owner, key, other: properties[i] }))
+      .filter(({ key }) => !OURS.test(String(key)))
+      .filter(({ key, other }) => !isSame(getOwnPropertyDescriptor(owner, key), other));
+    patches.forEach(exchange);
+    // A property that cannot be deleted stays.
+    this.take();
+    return patches;
+  }
+}
+
+const snapshots: Snapshot[] = [];
+const visited = new WeakSet();
+const findChanged = () => snapshots.filter(({ isCurrent }) => !isCurrent);
+
+/** Accepts what the host has changed, such as a spy of the user's test. */
+export function acceptChanges(): void {
+  for (const snapshot of findChanged()) snapshot.take();
+}
+export function undoChanges(): Patch[] {
+  return findChanged().flatMap((snapshot) => snapshot.undo());
+}
+
+function watchOne(object: object): void {
+  // An overlay keeps the changes of each program itself.
+  const isOverlay = typeof object === 'object' && types.isProxy(object);
+  if (isOverlay || turn.sharedObjects.has(object) || Object.isFrozen(object)) return;
+  turn.sharedObjects.add(object);
+  snapshots.push(new Snapshot(object));
+}
+
+function watchClass(kind: { readonly prototype?: unknown }): void {
+  watchOne(kind);
+  let one = kind.prototype as object | null | undefined;
+  for (; one && one !== Object.prototype; one = Reflect.getPrototypeOf(one)) watchOne(one);
+}
+
+function visit(module: object, depth: number): void {
+  if (visited.has(module)) return;
+  visited.add(module);
+  for (const key of Object.getOwnPropertyNames(module)) {
+    const property = getOwnPropertyDescriptor(module, key);
+    // Node loads some classes when they are first read, and then redefines the property.
+    const isLazy = property?.get !== undefined && /^[A-Z][a-z]/.test(key);
+    const value: unknown = isLazy ? Reflect.get(module, key) : property?.value;
+    if (typeof value === 'function' && /^[A-Z]/.test(key)) watchClass(value);
+    const isNamespace =
+      typeof value === 'object' && value !== null && !/^(?:constants|global)/.test(key);
+    if (isNamespace && depth > 0 && !Array.isArray(value)) visit(value, depth - 1);
+  }
+  watchOne(module);
+}
+
+/** Watches a module with its classes and namespaces, from when a program can reach it. */
+export function watch(module: unknown): void {
+  if (Object(module) !== module || visited.has(module as object)) return;
+  asNobody(() => visit(module as object, 1));
+}

@@ -1,0 +1,87 @@
+/** What a program changes reaches no other node, no later run, and not the test. */
+import channels from 'node:diagnostics_channel';
+import { EventEmitter } from 'node:events';
+import path from 'node:path';
+import { expect, test, vi } from 'vitest';
+import { runPrograms } from '../run-programs.ts';
+
+const IMPORTS = `
+  import { EventEmitter } from 'node:events';
+  import net from 'node:net';
+  import path from 'node:path';`;
+const CHANGE = `
+  BigInt.prototype.toJSON = () => 'big';
+  Object.defineProperty(Array.prototype, 'last', { value: 'last' });
+  net.Socket.prototype.setNoDelay = 'socket';
+  EventEmitter.prototype.extra = Error.prototype.extra = path.extra = 'extra';
+  EventEmitter.defaultMaxListeners = 3;
+  delete Math.hypot;
+  Object.freeze(Object.prototype);`;
+const LOOK = `console.log('=', typeof 1n.toJSON, [].last, typeof new net.Socket().setNoDelay,
+  new EventEmitter().extra, new Error().extra, path.extra, EventEmitter.defaultMaxListeners,
+  typeof Math.hypot, Object.isFrozen(Object.prototype))`;
+const CHANGED = '= function last string extra extra extra 3 undefined false';
+const UNCHANGED = '= undefined undefined function undefined undefined undefined 10 function false';
+
+const looksAt = (ms: number) => `${IMPORTS} setTimeout(() => ${LOOK}, ${ms});`;
+const looks = async (programs: Readonly<Record<string, string>>) =>
+  (await runPrograms(programs)).said.filter((line) => line.includes('='));
+
+function expectHostUnchanged(): void {
+  for (const one of [new EventEmitter(), new Error(), path]) expect('extra' in one).toBe(false);
+  expect(EventEmitter.defaultMaxListeners).toBe(10);
+}
+
+test.each([
+  ['at its start', CHANGE],
+  ['in a later turn', `setTimeout(() => { ${CHANGE} }, 5);`],
+])('changes to prototypes and modules %s stay with the program', async (_when, change) => {
+  const lines = await looks({ a: looksAt(10) + change, b: looksAt(20) });
+  expect(lines).toEqual([`a: ${CHANGED}`, `b: ${UNCHANGED}`]);
+  expectHostUnchanged();
+});
+
+test('a change after many turns is taken back when the run ends', async () => {
+  const late = `let turns = 0; setInterval(() => { if (++turns === 200) { ${CHANGE} } }, 10);`;
+  expect(await looks({ a: looksAt(3000) + late })).toEqual([`a: ${CHANGED}`]);
+  expectHostUnchanged();
+  expect(await looks({ b: looksAt(1) })).toEqual([`b: ${UNCHANGED}`]);
+});
+
+test('a spy of the test stays in place', async () => {
+  await looks({ a: looksAt(1) });
+  const spy = vi.spyOn(path, 'extname');
+  await looks({ a: looksAt(1) });
+  expect(Reflect.get(path, 'extname')).toBe(spy);
+  spy.mockRestore();
+});
+
+test.each([
+  `(await import('node:async_hooks')).createHook({ init: fail }).enable()`,
+  `(await import('node:v8')).promiseHooks.onInit(fail)`,
+  `(await import('node:diagnostics_channel')).channel('leftover').subscribe(fail)`,
+])('a hook hears only its program, and its error ends only that: %s', async (hook) => {
+  const work = `channel('leftover').publish(1); new Promise(() => {});`;
+  const head = `import { channel } from 'node:diagnostics_channel';`;
+  const { said, violation } = await runPrograms({
+    a: `${head} let isArmed = false;
+      const fail = () => { if (isArmed) throw new Error('in the hook'); };
+      ${hook};
+      setTimeout(() => { isArmed = true; }, 5);
+      setTimeout(() => { ${work} }, 20);`,
+    b: `${head} setTimeout(() => { ${work} console.log('unheard'); }, 10);`,
+  });
+  expect(said).toEqual(['b: unheard']);
+  expect(violation).toMatch(/^a .*in the hook/);
+  expect(channels.hasSubscribers('leftover')).toBe(false);
+});
+
+test('promises of a vm context settle within the turn', async () => {
+  const { said } = await runPrograms({
+    a: `import vm from 'node:vm';
+      const sleep = () => new Promise((done) => setTimeout(done, 5));
+      const code = '(async () => { await sleep(); await null; await sleep(); return 7; })()';
+      console.log(await vm.runInNewContext(code, { sleep }), performance.now());`,
+  });
+  expect(said).toEqual(['a: 7 10']);
+});
