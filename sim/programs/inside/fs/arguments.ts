@@ -4,8 +4,6 @@ import { fileURLToPath } from 'node:url';
 import { isDate } from 'node:util/types';
 import { outOfRange, wrongType, wrongValue } from '../wrong-argument.ts';
 
-export type Bytes = NodeJS.ArrayBufferView;
-
 export function pathOf(given: unknown, name = 'path'): string {
   let text: string;
   if (typeof given === 'string') text = given;
@@ -46,7 +44,7 @@ export function timeOf(given: unknown, name: string): number {
   throw wrongType(name, 'an instance of Date or an Time in seconds', given);
 }
 
-export function bufferOf(given: unknown, name = 'buffer'): Buffer {
+function bufferOf(given: unknown, name = 'buffer'): Buffer {
   if (ArrayBuffer.isView(given)) {
     return Buffer.from(given.buffer, given.byteOffset, given.byteLength);
   }

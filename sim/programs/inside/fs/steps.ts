@@ -8,7 +8,7 @@ import { setImmediate } from '../timers.ts';
 import { expectFunction } from '../wrong-argument.ts';
 import { pathBehind, sync } from './files.ts';
 
-export type Step =
+type Step =
   /** The name of the system call that comes next. */
   | string
   | { readonly sync: number; readonly syscall: string }
