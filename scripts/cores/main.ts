@@ -1,4 +1,5 @@
-/** `npm run cores [-- NAME...]`: compiles the WebAssembly modules of the repository. */
+/** `npm run cores [-- etcd own]`: compiles the WebAssembly modules of the repository. */
+import { buildEtcd, missingForEtcd } from './etcd.ts';
 import { buildOwn, missingFor, ownCores } from './toolchains.ts';
 
 interface Recipe {
@@ -8,6 +9,7 @@ interface Recipe {
 }
 
 const recipes = new Map<string, Recipe>([
+  ['etcd', { missing: missingForEtcd, build: buildEtcd }],
   [
     'own',
     {
@@ -18,7 +20,7 @@ const recipes = new Map<string, Recipe>([
 ]);
 
 const args = process.argv.slice(2);
-const names = args.length > 0 ? args : ['own'];
+const names = args.length > 0 ? args : ['etcd'];
 
 const problems = names.flatMap((name) => {
   const recipe = recipes.get(name);

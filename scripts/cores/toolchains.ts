@@ -15,6 +15,12 @@ export function missingFor(language: Language): string | null {
   return isThere ? null : `apt-get install ${names.join(' ')}`;
 }
 
+/** Exports to WebAssembly came with Go 1.24. */
+export function missingGo(): string | null {
+  const version = /go1\.(\d+)/.exec(String(spawnSync('go', ['version']).stdout))?.[1];
+  return Number(version) >= 24 ? null : 'install Go 1.24 or later';
+}
+
 function isInstalled(name: string): boolean {
   const { stdout } = spawnSync('dpkg-query', ['-Wf', '${db:Status-Status}', name]);
   return String(stdout) === 'installed';

@@ -28,6 +28,8 @@ function read(path: string): Buffer | string {
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code !== 'ENOENT') return message;
-    return `there is no file ${path}: compile it first, or go to the folder of the run`;
+    return /out.cores.etcd\.wasm$/.test(path)
+      ? 'it is not built yet: run `npm run cores` in a checkout of Schism'
+      : `there is no file ${path}: compile it first, or go to the folder of the run`;
   }
 }

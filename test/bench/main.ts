@@ -94,6 +94,10 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'processor time of a start beside `node -e 0`, from the package and from the checkout',
     run: async () => (await import('./start.ts')).startBench(),
   },
+  compiled: {
+    what: 'the Raft of etcd, compiled to WebAssembly, beside the native one',
+    run: async () => (await import('./compiled.ts')).compiledBench(),
+  },
   viewer: {
     what: 'the page of a long trace in Chromium: size, first paint, a step, scrolling, a million',
     run: async () => (await import('./viewer.ts')).viewerBench(),

@@ -1,5 +1,5 @@
 /** A compiled core under the commands and in a property, with no compiler at hand. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -54,6 +54,14 @@ test('links that a core declares fifo keep order unless the scenario frees them'
   expect((await search({})).out).toContain('no violation');
   const free = await search({ network_assumptions: { fifo: false } });
   expect(free.out).toContain('failed: out of order, in schism_receive');
+});
+
+test('a library that is not built yet is a mistake that names the command', async () => {
+  const file = join(folder, 'scenarios/compiled/etcd.yaml');
+  mkdirSync(join(file, '..'), { recursive: true });
+  copyFileSync('scenarios/compiled/etcd.yaml', file);
+  const err = expect.stringContaining('not built yet: run `npm run cores`');
+  expect(await cli(['search', file])).toEqual({ code: 2, out: '', err });
 });
 
 test('an endless loop is a violation whose trace replays', async () => {

@@ -1,19 +1,17 @@
 /** "Test your core" is followed in each language, with the packed package in an empty folder. */
-import { spawnSync } from 'node:child_process';
 import { beforeAll, expect, test } from 'vitest';
-import { debianRust, missingFor } from '../../../scripts/cores/toolchains.ts';
+import { debianRust, missingFor, missingGo } from '../../../scripts/cores/toolchains.ts';
 import { checkout, packed, Project } from '../install/project.ts';
 
 const [beginning = '', ...sections] = checkout.read('docs/test-your-core.md').split(/^## /m);
 const sectionOn = (title: string) => sections.find((one) => one.startsWith(`${title}\n`)) ?? '';
 
-const goVersion = /go1\.(\d+)/.exec(String(spawnSync('go', ['version']).stdout))?.[1];
 const rust = missingFor('rust');
 const missing = {
   Rust: rust,
   'Rust with tokio': rust,
   C: missingFor('c'),
-  Go: Number(goVersion) >= 24 ? null : 'install Go 1.24 or later',
+  Go: missingGo(),
 };
 
 const project = new Project();
