@@ -58,6 +58,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     leansOnClocks: driftBoundOf(world) !== null,
     assumesSynchrony: world.protocol.assumesSynchrony === true,
     runsPrograms: world.protocol.onKill !== undefined,
+    runsRaft: hasPrograms(subject) && world.invariants.some(({ id }) => id.startsWith('raft/')),
     hasClients: world.clients !== null,
     writesTakeTime: world.disk.syncUs > 0,
     // Bounded liveness is checked, and no fault of a timeline comes when all is healed.

@@ -15,6 +15,7 @@ import { entryAt } from './chance.ts';
 import { crashes } from './strategies/crashes.ts';
 import { CrashPoints } from './strategies/crash-points.ts';
 import { Follow } from './strategies/follow.ts';
+import { leaderChanges } from './strategies/leader-changes.ts';
 import { livenessArm } from './strategies/liveness.ts';
 import { Pct } from './strategies/pct.ts';
 import { phases, phasesLiveness } from './phases/index.ts';
@@ -130,6 +131,8 @@ export interface AboutWorld {
   readonly assumesSynchrony: boolean;
   /** Its nodes are ordinary programs: they read clocks, and may stand still. */
   readonly runsPrograms?: boolean;
+  /** They are checked as a Raft, so they show roles and terms. */
+  readonly runsRaft?: boolean;
   readonly hasClients?: boolean;
   /** Its scenario has faults at fixed or random times. */
   readonly hasTimeline?: boolean;
@@ -144,7 +147,7 @@ export interface AboutWorld {
  * where they have leases, demands progress where that is promised, and later crashes nodes at their
  * writes in every other block. Where silence is taken for a crash there is nothing but crashes.
  * A quarter of the runs of programs are timed: only those have clocks that jump, disks that fail
- * and an end. Phases need types of messages and roles, which programs do not show. Any other
+ * and an end. Phases need roles, which programs show only if they are a Raft. Any other
  * portfolio stays as it is.
  */
 export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio {
@@ -156,6 +159,7 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
   const usual = [
     ...portfolio.arms,
     ...(runsPrograms ? timedForPrograms : [{ arm: phases, weight: 400 }]),
+    ...(about.runsRaft === true ? forRaftPrograms : []),
     ...(isLong && !runsPrograms ? [{ arm: timelines, weight: 1 }] : []),
   ];
   const always = promisesProgress && !mayLie ? demandingProgress(usual, hasClients) : usual;
@@ -177,6 +181,11 @@ const timedForPrograms = [
   { arm: swarm, weight: 30 },
 ];
 
+const forRaftPrograms = [
+  { arm: phases, weight: 400 },
+  { arm: leaderChanges, weight: 60 },
+];
+
 /** These inject faults of their own choice, so no fault model can limit them. */
 export const unlimitedArms: readonly Arm[] = [swarm, crashes, liveness, phasesLiveness];
 
@@ -190,6 +199,9 @@ function withinModel(faults: FaultModel, about: AboutWorld): Portfolio {
   const timed = [
     { arm: aimed, weight: 15 },
     { arm: timelines, weight: 5 },
+    ...(about.runsRaft === true && (faults.partition ?? faults.crash) !== undefined
+      ? [{ arm: leaderChanges, weight: 10 }]
+      : []),
   ];
   const mayReorder = (faults.pause !== undefined && about.hasTimeline !== true) || about.mayLie;
   if (about.runsPrograms === true || !mayReorder) return { name, arms: timed, blocks: [] };
@@ -240,6 +252,7 @@ export const arms: readonly Arm[] = [
   phasesLiveness,
   timelines,
   aimed,
+  leaderChanges,
 ];
 
 /** All runs of one arm. */

@@ -20,7 +20,7 @@ const BATCH_EVENTS = { protocol: 60_000, programs: 4000 };
 const LEAST_WEIGHT = 25;
 /** So many times as long as others is a timed run, about. */
 const TIMED = 20;
-const timedArms = ['swarm', 'crashes', 'timelines', 'aimed'];
+const timedArms = ['swarm', 'crashes', 'timelines', 'aimed', 'leader-changes'];
 
 const SCENARIO = /(?:^|^\{.*\b|")(?:protocol|programs?|cluster_config)"?\s*:/m;
 

@@ -88,7 +88,7 @@ function explored({ ledger, plan, saved }: SearchResult): string {
   const never = (searchFor(plan).probes ?? []).filter(
     ({ id }) => (ledger.probes.get(id) ?? 0) === 0,
   );
-  const timed = ['swarm', 'timelines', 'aimed'].reduce(
+  const timed = ['swarm', 'timelines', 'aimed', 'leader-changes'].reduce(
     (sum, arm) => sum + (ledger.arms.get(arm)?.runs ?? 0),
     0,
   );

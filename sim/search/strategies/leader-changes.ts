@@ -1,0 +1,108 @@
+/**
+ * Timed runs in which one leader after another is deposed early in its term. In most runs each is
+ * isolated until the next one is, so logs diverge as in Figure 8 of the Raft paper. In the others
+ * each is restarted, and so is a voter just before a second candidate asks for its vote.
+ */
+import { EventKind, takeSteps, type World } from '../../engine/index.ts';
+import { FAULTY_SHARE, pick, type Draw, type Fault, type TimedFault } from '../../faults/index.ts';
+import { UnderSearch } from '../arm.ts';
+import { observationOf } from './liveness.ts';
+import { runUntil, SLICE, timedArm, type Setting } from './timed.ts';
+
+/** How many messages a server gets in its term before it is deposed. The first is often a vote. */
+const MESSAGES = [0, 0, 0, 0, 0, 1, 1, 2, 2, 2, 3, 4, 8];
+
+export const leaderChanges = timedArm(
+  'leader-changes',
+  'Raft (extended), Figure 8',
+  function* ({ context, setting, worldSeed, draw, watch }) {
+    const { durationUs, maxEvents, needsEnd } = setting;
+    const untilUs = Math.floor(durationUs * (needsEnd ? FAULTY_SHARE : 0.95));
+    const requests = setting.drawRequests(untilUs, draw);
+    // A timeline states the length of each fault, which only a first pass can find out.
+    const trial = context.withTimeline(worldSeed, { faults: requests, durationUs });
+    trial.director = new UnderSearch(trial.director);
+    const plan = new Plan(setting, draw, untilUs);
+    while (trial.counters.events < maxEvents && plan.advance(trial)) yield;
+    const faults = [...requests, ...plan.faults].toSorted((a, b) => a.atUs - b.atUs);
+    const timeline = { faults, durationUs };
+    const world = context.withTimeline(worldSeed, timeline);
+    watch?.(world);
+    yield* runUntil(world, durationUs, maxEvents);
+    const { counters, violation } = world;
+    return { events: counters.events, violation, world, worldSeed, timeline };
+  },
+);
+
+class Plan {
+  readonly faults: TimedFault[] = [];
+  private readonly restarts: boolean;
+  private readonly targets: readonly string[];
+  private readonly draw: Draw;
+  private readonly untilUs: number;
+  /** The term of the server that was deposed last, and that server if it is isolated. */
+  private epoch = -1;
+  private isolated = -1;
+  private left: number;
+
+  constructor({ model: { partition, crash } }: Setting, draw: Draw, untilUs: number) {
+    this.restarts = partition === undefined || (crash !== undefined && draw(4) === 0);
+    this.targets = (this.restarts ? crash : partition) ?? [];
+    this.draw = draw;
+    this.untilUs = untilUs;
+    this.left = pick(draw, MESSAGES);
+  }
+
+  /** Performs some events. False: no more faults will come. */
+  advance(world: World): boolean {
+    let count = 0;
+    let goesOn = true;
+    takeSteps(world.protocol, () => (goesOn = this.step(world)) && ++count < SLICE);
+    return goesOn;
+  }
+
+  private step(world: World): boolean {
+    const event = world.next();
+    const atUs = world.nextTime();
+    if (event === null || atUs >= this.untilUs || world.violation !== null) return false;
+    const isAim = event.kind === EventKind.message && this.isAim(world, event.actor, event.from);
+    // A fault never shares its time with an event, so the timeline repeats the order exactly.
+    if (!isAim || atUs <= world.now + 2) world.perform(event);
+    else if (this.restarts) this.restart(world, event.actor, atUs - 2);
+    else this.isolate(world, event.actor, atUs - 1);
+    return true;
+  }
+
+  /** Whether to hit a server just before a message from another one arrives. */
+  private isAim(world: World, node: number, from: number): boolean {
+    const [seen, sender] = [observationOf(world, node), observationOf(world, from)];
+    if (seen === null || sender?.epoch !== seen.epoch || node === this.isolated) return false;
+    if (!this.targets.includes(world.nodeIds[node] ?? '')) return false;
+    if (seen.role === 'follower') return this.restarts && sender.role === 'candidate';
+    const isRising = seen.leads || (seen.role === 'candidate' && !this.restarts);
+    if (!isRising || seen.epoch <= this.epoch || sender.role !== 'follower') return false;
+    return this.left-- <= 0;
+  }
+
+  private restart(world: World, node: number, atUs: number): void {
+    const fault: Fault = { kind: 'crash', nodes: [world.nodeIds[node] as string] };
+    this.faults.push({ atUs, forUs: 1, fault });
+    world.scheduleFault(atUs, fault);
+    world.scheduleFault(atUs + 1, { ...fault, kind: 'restart' });
+    this.left = pick(this.draw, MESSAGES);
+  }
+
+  private isolate(world: World, node: number, atUs: number): void {
+    const last = this.faults.pop();
+    if (last !== undefined) {
+      this.faults.push({ ...last, forUs: atUs - 1 - last.atUs });
+      world.scheduleFault(atUs - 1, { kind: 'heal', what: 'partitions' });
+    }
+    const fault: Fault = { kind: 'isolate', nodes: [world.nodeIds[node] as string] };
+    world.scheduleFault(atUs, fault);
+    this.faults.push({ atUs, forUs: this.untilUs - atUs, fault });
+    this.epoch = observationOf(world, node)?.epoch ?? this.epoch;
+    this.isolated = node;
+    this.left = pick(this.draw, MESSAGES);
+  }
+}
