@@ -8,6 +8,7 @@ import { quoted, UsageError, writeWhole, type Session } from '../terminal/index.
 import { nightlyWorkflow } from './campaign-workflow.ts';
 import type { InitFlags } from './flags.ts';
 import { programsExample } from './programs.ts';
+import { courseFiles } from './raft-course.ts';
 import { compilerText, ownScenarioText, scenarioText, testText, workflowText } from './texts.ts';
 import { schemaText } from '../schema/command.ts';
 
@@ -28,12 +29,14 @@ const others = [
 ];
 
 export function initCommand(folder: string, flags: InitFlags, { io }: Session): void {
-  if (flags.programs === true && (flags.protocol === true || flags.campaign === true)) {
-    throw new UsageError('--programs: writes nothing else; call init again with the other flags');
+  const given = (['raft', 'programs', 'protocol', 'campaign'] as const).filter((one) => flags[one]);
+  if (given.length > 1 && given[0] !== 'protocol') {
+    throw new UsageError(
+      `--${given[0]}: writes nothing else; call init again with the other flags`,
+    );
   }
   const manager = others.find(({ lock }) => existsSync(join(folder, lock))) ?? npm;
-  const { files, packages, commands, outlook } =
-    flags.programs === true ? withPrograms : withScenario(folder, flags, manager.install);
+  const { files, packages, commands, outlook } = beginningFor(folder, flags, manager.install);
   for (const [name, text] of Object.entries({ ...files, 'out/.gitignore': '*\n' })) {
     const path = join(folder, name);
     const isThere = existsSync(path);
@@ -48,6 +51,17 @@ export function initCommand(folder: string, flags: InitFlags, { io }: Session): 
     ...commands,
   ];
   io.print(`\nNow run\n${steps.map((step) => `  ${step}\n`).join('')}\n${outlook}\n`);
+}
+
+function beginningFor(folder: string, flags: InitFlags, install: string): Beginning {
+  if (flags.programs === true) return withPrograms;
+  if (flags.raft !== true) return withScenario(folder, flags, install);
+  return {
+    files: courseFiles(),
+    packages: ['@types/node'],
+    commands: ['node raft/grade.mjs'],
+    outlook: 'Stage 1 fails until raft/raft.ts elects a leader. Begin with raft/README.md.',
+  };
 }
 
 const withPrograms: Beginning = {
@@ -102,7 +116,7 @@ function ownProtocol(schema: string): Readonly<Record<string, string>> {
 
 /** Whether modules in the folder can import a package. pnpm's NODE_PATH serves only `require`. */
 function has(folder: string, name: string): boolean {
-  if (existsSync(join(folder, 'node_modules', name.replace(/@.*/, '')))) return true;
+  if (existsSync(join(folder, 'node_modules', name.replace(/(?!^)@.*/, '')))) return true;
   const above = resolve(folder, '..');
   return above !== resolve(folder) && has(above, name);
 }

@@ -4,6 +4,7 @@ import type { GlobalOptions } from '../terminal/index.ts';
 export interface InitFlags extends GlobalOptions {
   readonly protocol?: boolean;
   readonly programs?: boolean;
+  readonly raft?: boolean;
   readonly campaign?: boolean;
   readonly ci: boolean;
 }

@@ -11,6 +11,7 @@ export function registerInit(program: Command, io: Io): void {
     .argument('[folder]', 'where', '.')
     .option('--protocol', 'also a protocol of your own, its invariant, its scenario and its test')
     .option('--programs', 'two programs and a test that plays them under faults, and nothing else')
+    .option('--raft', 'a course: a skeleton of Raft and six graded stages, and nothing else')
     .option('--campaign', 'also a workflow that searches the scenarios every night')
     .option('--no-ci', 'leave out the workflow that runs at every push')
     .action(async (folder: string, _flags: object, command: Command) => {

@@ -1,0 +1,31 @@
+name: 'Stage 6: linearizable clients'
+description: >
+  Hint: read §8. Apply a retried command only once, also after a snapshot. A leader may have been
+  replaced without knowing it, so it cannot answer a read from its own state alone.
+programs:
+  raft:
+    run: ../server.ts
+    count: 3
+    env: { SERVERS: 'raft-1,raft-2,raft-3', SNAPSHOT_EVERY: 3 }
+  client:
+    run: ../client.ts
+    count: 2
+    env: { SERVERS: 'raft-1,raft-2,raft-3' }
+invariants:
+  - raft/election-safety
+  - raft/leader-append-only
+  - raft/log-matching
+  - raft/leader-completeness
+  - raft/state-machine-safety
+  - programs/linearizable
+  - programs/no-uncaught-error
+faults:
+  partition: true
+  one-way: true
+  loss: true
+  delay: true
+  duplicate: true
+  reorder: true
+  crash: raft
+duration: 3s
+seed: 1
