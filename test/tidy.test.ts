@@ -18,7 +18,7 @@ const files = folders
   )
   .filter((path) => /\.(?:tsx?|mjs)$/.test(path))
   // A user's project, written as users write.
-  .filter((path) => !path.startsWith('test/outside/packages/project/'))
+  .filter((path) => !/^test\/outside\/\w+\/project\//.test(path))
   .toSorted((a, b) => (a < b ? -1 : 1))
   .map((path) => read({ path, text: readFileSync(`${root}${path}`, 'utf8') }));
 

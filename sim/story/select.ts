@@ -3,7 +3,7 @@
  * lines with the best scores are shown. A line that no rule names is a repetition.
  */
 import { patternsOf } from './fold.ts';
-import { completeTransactions } from './sql/races.ts';
+import { beforeRace, completeTransactions } from './sql/races.ts';
 import type { Line } from './timeline.ts';
 
 export interface Question {
@@ -96,6 +96,12 @@ export function selectLines(lines: readonly Line[], question: Question): Set<Lin
       // Only the nearest round of each loop.
       const nearest = [...groupBy(side, (line) => [patterns.get(line)]).values()];
       nearest.slice(0, AROUND_FAULT).forEach(([line], i) => rate(line, SCORE.aroundFault - 4 * i));
+    }
+  }
+
+  if (faults.length === 0 && !isHang) {
+    for (const line of beforeRace(lines)) {
+      if (scores.get(line) !== SCORE.finalState) scores.delete(line);
     }
   }
 

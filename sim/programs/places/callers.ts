@@ -39,7 +39,9 @@ export function findCallers(life: Life): InputCallers[] {
     const callers: string[] = [];
     for (const site of callSites(above, FRAMES)) {
       // A pool that gets a connection back runs the next caller's request on this stack.
-      if (callers.length === 0 && /release/i.test(site.getFunctionName() ?? '')) return NONE;
+      if (callers.length === 0 && /^_?release$/.test(site.getFunctionName() ?? '')) return NONE;
+      // An `await` further out says less than the call that began this work.
+      if (callers.length === 0 && context !== NONE && site.isAsync()) break;
       const frame = frameOf(site);
       if (isOwn(frame)) callers.push(frame.place);
     }

@@ -53,7 +53,7 @@ export class PostgresStream {
       const error = results.at(-1)?.error;
       if (error !== undefined) told.add(error.code);
       const text = () =>
-        results.map(({ outcome }) => outcome).join(', ') || 'skipped after an error';
+        shortened(results.map(({ outcome }) => outcome)).join(', ') || 'skipped after an error';
       sayings.push({ name: 'Result', words: '', text, part: 'answer', isError: !!error });
     }
     for (const { type, body } of this.reader.read(bytes)) {
@@ -77,6 +77,10 @@ export class PostgresStream {
     return sayings;
   }
 }
+
+/** A script has a result for each of its commands. */
+const shortened = (all: readonly string[]) =>
+  all.length <= 4 ? all : [all[0], '…', ...all.slice(-2)];
 
 function routine(name: string, text: string, part: Saying['part']): Saying {
   return { name, words: '', text: () => text, part, isRoutine: true };

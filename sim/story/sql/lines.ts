@@ -103,11 +103,12 @@ export class SqlLines {
           : [{ connection, first, pair: `${first.from} ${first.to}` }];
       })
       .sort((a, b) => a.first.line.order - b.first.line.order);
+    const counts = new Map<string, number>();
+    const numbers = used.map(({ pair }) => counts.set(pair, (counts.get(pair) ?? 0) + 1).get(pair));
     return new Map(
-      used.map((one) => {
-        const same = used.filter(({ pair }) => pair === one.pair);
-        const number = same.length === 1 ? '' : `#${same.indexOf(one) + 1}`;
-        return [one.connection, `${this.timeline.name(one.first.from)}${number}`];
+      used.map(({ connection, first, pair }, i) => {
+        const number = counts.get(pair) === 1 ? '' : `#${numbers[i]}`;
+        return [connection, `${this.timeline.name(first.from)}${number}`];
       }),
     );
   }

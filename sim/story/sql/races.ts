@@ -32,6 +32,16 @@ export function markRace(transactions: readonly Transaction[]): void {
     for (const line of lines.slice(-MOST_LINES)) line.isRace = true;
 }
 
+/** The statements and states from before a race of two transaction blocks; it explains more. */
+export function beforeRace(lines: readonly Line[]): Set<Line> {
+  const race = lines.filter(({ isRace }) => isRace === true);
+  const start = race[0]?.order ?? 0;
+  if (race.some(({ transaction = [] }) => transaction.length < 3)) return new Set();
+  const isEarlier = ({ kind, order, transaction }: Line) =>
+    (transaction?.at(-1)?.order ?? (kind === 'state' ? order : Infinity)) < start;
+  return new Set(lines.filter((line) => line.isTrouble !== true && isEarlier(line)));
+}
+
 /** Adds the other lines of each transaction that is shown, the latest first, up to `room` lines. */
 export function completeTransactions(kept: Set<Line>, room: number): Set<Line> {
   for (const { transaction = [] } of [...kept].sort((a, b) => b.order - a.order)) {

@@ -84,6 +84,23 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
     expect(out).not.toMatch(/Why|engine/);
   });
 
+  test('the search of the shipped scenario tells its lost update in a dozen lines', async () => {
+    const file = 'scenarios/programs/lost-update.yaml';
+    const { code, out } = await cli(['search', file, '-j', '1', '-o', `${folder}/`]);
+    expect(code).toBe(1);
+    const [before = ''] = out.slice(out.indexOf(' ms ')).split('Violation of');
+    expect(before.match(/ ms {2}/g)?.length, out).toBeLessThanOrEqual(14);
+    expect(before.match(/SELECT sold FROM tickets: 1 row \(0\) +\S*worker\.ts:14/g)).toHaveLength(
+      2,
+    );
+  });
+
+  test('with PGlite, statements have their lines too, and the story names it', async () => {
+    const { lines } = await story({ a: sale(3000, 0) }, {}, 'pglite');
+    expect(lines).toContain('a → db SELECT n FROM t WHERE id = 1: 1 row (0) a:4');
+    expect(lines).toContainEqual(line(/^db is PGlite \d/));
+  });
+
   test('a deadlock between two connections of one program, through a helper', async () => {
     const { lines } = await story({
       a: `
@@ -132,11 +149,11 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
     expect(lines).toContainEqual(line(/^db → c ERROR 57P05 terminating connection/));
   });
 
-  test('a long run keeps the two transactions that overlap, whole', async () => {
+  test('a long run begins with the two transactions that overlap, whole', async () => {
     const calm = `for (let i = 0; i < 30; i++) await db.query('SELECT $1::int', [i]);`;
     const { lines } = await story({
-      a: sale(0, 500),
-      b: `${sale(200, 0)} ${calm} observe({ bad: true });`,
+      a: `await pool.query('DELETE FROM t WHERE n < 0'); ${sale(0, 500)}`,
+      b: `${sale(300, 0)} ${calm} observe({ bad: true });`,
     });
     for (const name of 'ab') {
       const own = lines.flatMap((one) => new RegExp(`^${name} → db (\\w+)`).exec(one)?.[1] ?? []);

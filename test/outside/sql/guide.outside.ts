@@ -1,0 +1,66 @@
+/** "Find races in your SQL" is followed to the letter, with the packed package in an empty folder. */
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { expect, test } from 'vitest';
+import { temporaryFolder } from '../../cli/harness.ts';
+import { hasServer } from './server.ts';
+
+const root = join(import.meta.dirname, '../../..');
+const folder = temporaryFolder();
+const guide = readFileSync(join(root, 'docs/find-races-in-your-sql.md'), 'utf8');
+const blocks = (language: string) =>
+  [...guide.matchAll(new RegExp(`\`\`\`${language}\\n([^]*?)\`\`\``, 'g'))].map(
+    ([, text = '']) => text,
+  );
+
+function shell(command: string, cwd = folder) {
+  const env = { ...process.env, SCHISM_SEED: '1' };
+  const { stdout, stderr, status } = spawnSync(command, {
+    cwd,
+    env,
+    shell: true,
+    encoding: 'utf8',
+  });
+  return { text: stripVTControlCharacters(stdout + stderr), status };
+}
+
+/** Which customer comes first, and when, depends on the seed. */
+const general = (text: string) =>
+  text.replaceAll(/customer-\d|\d+ ms|\d+\.\d+/g, '').replaceAll(/ +/g, ' ');
+
+test.skipIf(!hasServer)(
+  'it leads from a failing test to a passing one',
+  { timeout: 400_000 },
+  () => {
+    expect(shell(`npm pack --pack-destination ${folder}`, root).status).toBe(0);
+    const [packed = ''] = readdirSync(folder);
+    const [install = '', run = ''] = blocks('sh');
+    expect(shell('npm init -y').status).toBe(0);
+    const installed = shell(install.replace('/path/to/schism-0.1.0.tgz', `./${packed}`));
+    expect(installed.status, installed.text).toBe(0);
+    const files = [...guide.matchAll(/`([\w.]+\.mjs)`.*\n\n```js\n([^]*?)```/g)];
+    expect(files).toHaveLength(3);
+    for (const [, name = '', text = ''] of files) writeFileSync(join(folder, name), text);
+
+    const failed = shell(run);
+    expect(failed.status, failed.text).toBe(1);
+    const shown = (blocks('text')[0] ?? '').trim().split('\n');
+    expect(shown.length).toBeGreaterThan(10);
+    // The seed decides whether the second customer has to wait, and the first has exited.
+    const certain = shown.filter((line) => !/wait|exit/.test(line));
+    for (const line of certain) expect(general(failed.text)).toContain(general(line).trim());
+
+    const [before = '', after = ''] = (blocks('diff')[0] ?? '')
+      .split('\n')
+      .map((line) => line.slice(1));
+    const file = join(folder, 'redeem.mjs');
+    writeFileSync(
+      file,
+      readFileSync(file, 'utf8').replace(before, () => after),
+    );
+    const passed = shell(run);
+    expect(passed.status, passed.text).toBe(0);
+  },
+);
