@@ -13,7 +13,7 @@ export const opensPostgres = (data: string): boolean =>
   ['Startup', 'SSLRequest'].includes(readPostgres(data, true, 1)?.[0]?.name ?? '');
 
 export class PostgresStream {
-  private phase: 'greeting' | 'login' | 'ready' = 'greeting';
+  private phase: 'greeting' | 'login' | 'ready' | 'replicating' = 'greeting';
   private readonly reader = new MessageReader();
   private readonly statements = new Statements(0, '', (event, context) => {
     if (event === 'sql') this.begun.push(context);
@@ -58,9 +58,13 @@ export class PostgresStream {
     }
     for (const { type, body } of this.reader.read(bytes)) {
       const isLogin = this.phase === 'login';
-      if (type === 'Z' && isLogin) {
-        this.phase = 'ready';
+      // A primary answers its replica's greeting with data.
+      if (isLogin && (type === 'Z' || type === 'd')) {
+        this.phase = type === 'Z' ? 'ready' : 'replicating';
         sayings.unshift(routine('Ready', 'ready', 'answer'));
+      }
+      if (type === 'd' && this.phase === 'replicating' && body.length > 0) {
+        sayings.push({ name: 'WAL', words: '', text: () => 'WAL records', part: 'notice' });
       } else if (type === 'A') {
         const channel = textAt(body, 4);
         const payload = cut(textAt(body, channel.end).text, LONGEST_BODY);

@@ -1,4 +1,4 @@
-/** "Find races in your SQL" is followed to the letter, with the packed package in an empty folder. */
+/** "Find races in your SQL" is followed to the letter, with the packed package. */
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Published database libraries, unchanged: the search finds a wrong use, and passes the right one. */
+/** Published database libraries, unchanged: the search finds a wrong use and passes a right one. */
 import { execFile } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -67,3 +67,11 @@ test('any messages give lines without control characters', () => {
   });
   fc.assert(property, { seed: 1, numRuns: 300 });
 });
+
+test("a replica's greeting is answered by the log, and its heartbeats are left out", () => {
+  const decoder = new StreamDecoder();
+  decoder.read(`${int32(9, 196_608).toString('latin1')}\0`, true);
+  const down = Buffer.concat([encode('d'), encode('d', 'step'), encode('d')]).toString('latin1');
+  const sayings = decoder.read(down, false).map(({ part, text }) => `${part}: ${text()}`);
+  expect(sayings).toEqual(['answer: ready', 'notice: WAL records']);
+});
