@@ -117,6 +117,26 @@ test('a peer that does not read takes 4 MB, and a kill loses the rest', async ()
   ]);
 });
 
+test('a reset may cut a message in its middle, and nothing else does', async () => {
+  const server = serve(`let text = '';
+    socket.on('data', (data) => (text += data));
+    socket.on('close', (wasReset) => console.log(wasReset, text === 'a message'));`);
+  const client = `for (let i = 0; i < 60; i++) {
+    const socket = dial().on('connect', () => {
+      socket.write('a message', () => (i % 2 ? socket.resetAndDestroy() : socket.end()));
+    });
+  }`;
+  const programs = { server: prelude + server, client: prelude + client };
+  const outcomes = new Set<string>();
+  for (const seed of ['1', '2', '3', '4']) {
+    const told = await runPrograms(programs, { machine: { split_writes: true } }, seed);
+    for (const line of told.said) outcomes.add(line);
+  }
+  expect(outcomes).toEqual(
+    new Set(['server: false true', 'server: true true', 'server: true false']),
+  );
+});
+
 test('a blackhole leaves new connections alone', async () => {
   const client = `const old = dial(); at(2000, () => { old.write('old'); dial().write('new'); });`;
   const faults = [{ at: '1s', blackhole: ['client', 'server'] }];

@@ -23,6 +23,8 @@ export class Inbox {
   private entries: Entry[] = [];
   private isPaused = false;
   private isBetweenChunks = false;
+  /** Runs while the second chunk of a split is still in flight. */
+  private gap: Timer | null = null;
   /** The last entry waits for the next write. */
   private hold: { readonly occasion: Occasion; readonly timer: Timer } | null = null;
   /** The last bytes on the connection came from the peer. */
@@ -43,6 +45,8 @@ export class Inbox {
 
   /** `nextInMs`: when the peer's next part is due, if one is in flight. */
   add(entry: Entry, nextInMs = Infinity): void {
+    // A reset overtakes what is in flight, so a message may end in its middle.
+    if (entry instanceof Error && this.gap !== null) this.close();
     const { entries, hold } = this;
     const last = entries.at(-1);
     const canJoin = typeof entry === 'string' && typeof last === 'string' && last.length < CHUNK;
@@ -80,20 +84,24 @@ export class Inbox {
   }
   close(): void {
     this.release(true);
+    this.gap?.close();
+    this.gap = null;
+    this.isBetweenChunks = false;
     this.entries = [];
   }
 
-  /**
-   * A backlog is always joined, which costs no time. Waiting for a later write shifts all that
-   * follows, so only one process in three does it, and never between a request and its reply.
-   */
+  /** A backlog is always joined, which costs no time. A lone request or reply never waits. */
   private waitForMore(nextInMs: number): void {
-    const { birth, timers } = running();
-    const mayWait = birth.seed % 3 === 0 && (this.isStreaming || nextInMs < HOLD_MS);
+    const mayWait = mayShiftTime() && (this.isStreaming || nextInMs < HOLD_MS);
     if (nextInMs > 0 && !mayWait) return;
     const occasion = occasionOf('joined_writes', nextInMs > 0 ? 2 : 1);
     if (occasion === null) return;
-    this.hold = { occasion, timer: timers.set(() => this.poke(), HOLD_MS).unref() };
+    this.hold = {
+      occasion,
+      timer: running()
+        .timers.set(() => this.poke(), HOLD_MS)
+        .unref(),
+    };
   }
 
   private release(isAlone: boolean): void {
@@ -120,21 +128,28 @@ export class Inbox {
     }
   }
 
-  /** The length of the next chunk. The rest follows at the same time, after ticks and promises. */
+  /** The length of the next chunk. The rest follows after ticks and promises, or a little later. */
   private cut(length: number): number {
     const occasion = length < 2 ? null : occasionOf('split_writes', 3);
     if (occasion === null) return length;
     const first = 1 + occasion.draw(length - 1);
-    const from = this.reader.peer;
-    occasion.report(`${length} bytes from ${from} arrived in two chunks, cut after ${first}`);
+    const gapMs = mayShiftTime() && occasion.draw(2) === 0 ? 1 + occasion.draw(HOLD_MS / 2) : 0;
+    const how = `in two chunks${gapMs === 0 ? '' : ` ${gapMs} ms apart`}, cut after ${first}`;
+    occasion.report(`${length} bytes from ${this.reader.peer} arrived ${how}`);
     this.isBetweenChunks = true;
-    setImmediate(() => {
+    const goOn = () => {
       this.isBetweenChunks = false;
+      this.gap = null;
       this.deliver();
-    });
+    };
+    if (gapMs === 0) setImmediate(goOn);
+    else this.gap = running().timers.set(goOn, gapMs).unref();
     return first;
   }
 }
+
+/** A delay shifts all later events and so is hard to shrink away: one process in three has any. */
+const mayShiftTime = (): boolean => running().birth.seed % 3 === 0;
 
 /** Stand-ins are not under test, so they are spared the cost. */
 function occasionOf(behaviour: 'joined_writes' | 'split_writes', odds: number): Occasion | null {
