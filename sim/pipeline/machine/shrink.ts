@@ -1,6 +1,7 @@
 /** Removes the harsh behaviours of the machine that a failure does not need; names the others. */
 import { ModuleError, NotSimulatedError, timed, World } from '../../engine/index.ts';
-import type { Observer } from '../../engine/index.ts';
+import { EventKind, eventStem, type Observer } from '../../engine/index.ts';
+import type { TimedFault } from '../../faults/index.ts';
 import { subjectOf, type Subject } from '../../run/index.ts';
 import {
   behaviourNames,
@@ -14,6 +15,8 @@ import { followSteps, runInSlices, type Trace } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
 import { prepareWith } from '../notes.ts';
 import type { TimelineShrink } from '../shrink-timeline.ts';
+import type { Moment } from '../simpler-timelines.ts';
+import { realign } from './realign.ts';
 
 /** One time that a machine behaved harshly. */
 interface Occasion {
@@ -24,15 +27,21 @@ interface Occasion {
 }
 
 interface Run {
+  readonly failure: Failure;
   readonly plan: MachinePlan;
-  readonly subject: Subject;
   readonly occasions: readonly Occasion[];
+  /** Its messages and syncs: the machine's delays add timer events. */
+  readonly moments: readonly Moment[];
+  /** Null: a rule or a program could not run. */
+  readonly world: World | null;
 }
 
 type Work<Result> = Generator<void, Result, unknown>;
 
 /** A report names this many occasions of a behaviour. */
 const NAMED = 3;
+/** Moving faults costs a run for each, so it is tried only with this many. */
+const MOST_MOVED = 4;
 
 /**
  * The failure on a milder machine, or the same object if there is none. Whole behaviours are
@@ -47,35 +56,51 @@ export function* shrinkMachine(
   const active = behaviourNames.filter((name) => found[name] !== false);
   if (failure.subject.scenario.programs === undefined || active.length === 0) return failure;
   let events = 0;
-  let best: Run | null = null;
-  const current = () => best?.plan ?? found;
+  let best: Run = { failure, plan: found, occasions: [], moments: [], world: null };
   const isSpent = () => events >= budget || isOver();
 
+  function* attempt(plan: MachinePlan, faults?: readonly TimedFault[]): Work<Run> {
+    const { subject, timeline } = best.failure;
+    const moved = timeline && faults && { timeline: { ...timeline, faults } };
+    const run = yield* runAgain(
+      { ...best.failure, ...moved, subject: withMachine(subject, plan) },
+      isOver,
+    );
+    events += run.world?.counters.events ?? 0;
+    return { ...run, plan };
+  }
   /** Keeps the plan if the violation still happens with it. */
-  function* accepts(plan: MachinePlan): Work<boolean> {
+  function* accepts(plan: MachinePlan, faults?: readonly TimedFault[]): Work<boolean> {
     if (isSpent()) return false;
-    const subject = withMachine(failure.subject, plan);
-    const occasions: Occasion[] = [];
-    const world = yield* runAgain({ ...failure, subject }, occasions, isOver);
-    events += world?.counters.events ?? 0;
-    if (!world?.violation || !isSameKind(world.violation, failure.violation)) return false;
-    best = { plan, subject, occasions };
+    const run = yield* attempt(plan, faults);
+    const violation = run.world?.violation;
+    if (!violation || !isSameKind(violation, failure.violation)) return false;
+    best = run;
     return true;
   }
+  function* acceptsWithMovedFaults(plan: MachinePlan): Work<boolean> {
+    const faults = best.failure.timeline?.faults ?? [];
+    if (faults.length === 0 || faults.length > MOST_MOVED || isSpent()) return false;
+    const moved = yield* realign(faults, best.moments, function* (some) {
+      return (yield* attempt(plan, some)).moments;
+    });
+    return moved.some(({ atUs }, i) => atUs !== faults[i]?.atUs) && (yield* accepts(plan, moved));
+  }
   const without = (names: readonly MachineBehaviour[]): MachinePlan => ({
-    ...current(),
+    ...best.plan,
     ...Object.fromEntries(names.map((name) => [name, false])),
   });
-  const latest = (): Run | null => best;
+  const remaining = () => active.filter((name) => best.plan[name] !== false);
 
   if (!(yield* accepts(without(active))) && active.length > 1) {
     for (const name of active) yield* accepts(without([name]));
   }
-  const needed = byOccasion ? active.filter((name) => current()[name] !== false) : [];
-  if (needed.length > 0 && latest() === null) yield* accepts(found);
-  for (const name of needed) {
-    let kept = distinct(latest()?.occasions ?? []).filter(({ behaviour }) => behaviour === name);
-    const only = (some: readonly Occasion[]) => ({ ...current(), [name]: byHost(some) });
+  if (!byOccasion || remaining().length === 0) return best.failure;
+  if (best.world === null && !(yield* accepts(found))) return failure;
+  for (const name of remaining()) yield* acceptsWithMovedFaults(without([name]));
+  for (const name of remaining()) {
+    let kept = distinct(best.occasions).filter(({ behaviour }) => behaviour === name);
+    const only = (some: readonly Occasion[]) => ({ ...best.plan, [name]: byHost(some) });
     if (kept.length === 0 || !(yield* accepts(only(kept)))) continue;
     for (let size = kept.length >> 1; size > 0; size >>= 1) {
       for (let from = 0; from < kept.length && size < kept.length && !isSpent();) {
@@ -85,8 +110,7 @@ export function* shrinkMachine(
       }
     }
   }
-  const subject = latest()?.subject;
-  return subject === undefined ? failure : { ...failure, subject };
+  return best.failure;
 }
 
 /** Lines for a report: what the machine did in a shrunk run, by behaviour. */
@@ -99,7 +123,7 @@ export function machineNeeds({ subject, seed }: Failure, { events }: Trace): str
     // A shrink that has tested a behaviour writes it into the scenario.
     const isTested = typeof scenario.machine === 'object' && scenario.machine[name] !== undefined;
     if (plan[name] === false || !isTested) return [];
-    const own = distinct(all).filter(({ behaviour }) => behaviour === name);
+    const own = all.filter(({ behaviour }) => behaviour === name);
     const texts = own.slice(0, NAMED).map(({ host, text }) => `${host}: ${text}`);
     if (own.length > NAMED) texts.push(`and ${own.length - NAMED} more`);
     if (own.length === 0) texts.push(machineBehaviours[name].description);
@@ -113,15 +137,16 @@ function withMachine(subject: Subject, plan: MachinePlan): Subject {
   return { ...subject, ...subjectOf(text, subject.file, subject.catalogue) };
 }
 
-/** The world after the failure's timeline or steps; null: a rule or a program could not run. */
-function* runAgain(
-  { subject, seed, timeline, steps, atEnd }: Failure,
-  occasions: Occasion[],
-  interrupted: () => boolean,
-): Work<World | null> {
+/** Runs the failure's timeline, or follows its steps. */
+function* runAgain(failure: Failure, interrupted: () => boolean): Work<Omit<Run, 'plan'>> {
+  const { subject, seed, timeline, steps, atEnd } = failure;
+  const seen = { failure, occasions: [] as Occasion[], moments: [] as Moment[] };
   const observer: Observer = {
-    afterEvent() {},
-    onLog: (_node, event) => void occasions.push(...occasionsIn(event)),
+    afterEvent(world, { at: atUs, event }) {
+      if (event.kind !== EventKind.message && event.kind !== EventKind.disk) return;
+      seen.moments.push({ atUs, what: eventStem(world as World, event) });
+    },
+    onLog: (_node, event) => void seen.occasions.push(...occasionsIn(event)),
   };
   const prepared = prepareWith(subject, seed, timeline);
   try {
@@ -130,17 +155,17 @@ function* runAgain(
       followSteps(world, steps);
       if (atEnd && world.violation === null) world.finish();
       yield;
-      return world;
+      return { ...seen, world };
     }
     const slices = runInSlices(prepared, { observers: [observer], interrupted }, 512);
     for (;;) {
       const { done, value } = slices.next();
       yield;
-      if (done === true) return value.world;
+      if (done === true) return { ...seen, world: value.world };
     }
   } catch (error) {
-    if (error instanceof ModuleError || error instanceof NotSimulatedError) return null;
-    throw error;
+    if (!(error instanceof ModuleError || error instanceof NotSimulatedError)) throw error;
+    return { ...seen, world: null };
   }
 }
 
