@@ -4,14 +4,19 @@ import { behaviourNames, machineBehaviours } from '../schema/machine.ts';
 import type { MachineBehaviour, MachinePlan } from '../schema/machine.ts';
 import type { Scenario } from '../schema/scenario.ts';
 
+/**
+ * A timeline that a user has written means its times, and a `kill` in it means a refused
+ * connection. So these are drawn only where the faults are drawn too.
+ */
+const ONLY_WITH_MODEL: readonly MachineBehaviour[] = ['late_chunks', 'proxied_ports'];
+
 /** Each behaviour has a draw of its own, so that a new one does not change the others. */
 export function drawMachine(scenario: Scenario, seed: string): MachinePlan {
   const { machine = 'harsh', allowed_faults: model } = scenario;
   const decide = (name: MachineBehaviour) => {
     if (machine === 'mild') return false;
     const stated = machine === 'harsh' ? undefined : machine[name];
-    // A `kill` that the user has written into a timeline means a refused connection.
-    if (name === 'proxied_ports' && model === undefined) return stated ?? false;
+    if (model === undefined && ONLY_WITH_MODEL.includes(name)) return stated ?? false;
     const key = mixString(mixString(0x6d_6163, seed), name);
     return stated ?? valueOf(key, 1000) < machineBehaviours[name].share * 1000;
   };

@@ -11,6 +11,10 @@ export const machineBehaviours = {
     share: 1,
     description: 'Several writes to a TCP connection may arrive as one chunk.',
   },
+  late_chunks: {
+    share: 0.25,
+    description: 'The rest of a split write may be late, and a write may wait for the next one.',
+  },
   retransmit_backoff: {
     share: 1,
     description: 'After a partition or a crash, TCP sends again only when its timer fires.',

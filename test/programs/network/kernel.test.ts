@@ -127,15 +127,22 @@ test('a reset may cut a message in its middle, and nothing else does', async () 
     });
   }`;
   const programs = { server: prelude + server, client: prelude + client };
-  const outcomes = new Set<string>();
-  for (const seed of ['1', '2', '3', '4']) {
-    const told = await runPrograms(programs, { machine: { split_writes: true } }, seed);
-    for (const line of told.said) outcomes.add(line);
-  }
+  const machine = { split_writes: true, late_chunks: true };
+  const outcomes = new Set((await runPrograms(programs, { machine })).said);
   expect(outcomes).toEqual(
     new Set(['server: false true', 'server: true true', 'server: true false']),
   );
 });
+
+test.each([true, false])(
+  'writes 20 ms apart are joined only with late_chunks: %s',
+  async (isLate) => {
+    const client = `const socket = dial(); setInterval(() => socket.write('x'), 20);`;
+    const machine = { split_writes: false, late_chunks: isLate };
+    const lines = await said(listener, client, [], { machine, duration: '1s' });
+    expect(lines.slice(2).some((line) => line.includes('xx'))).toBe(isLate);
+  },
+);
 
 test('a blackhole leaves new connections alone', async () => {
   const client = `const old = dial(); at(2000, () => { old.write('old'); dial().write('new'); });`;

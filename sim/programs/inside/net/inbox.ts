@@ -148,8 +148,7 @@ export class Inbox {
   }
 }
 
-/** A delay shifts all later events and so is hard to shrink away: one process in three has any. */
-const mayShiftTime = (): boolean => running().birth.seed % 3 === 0;
+const mayShiftTime = (): boolean => running().harsh.isOn('late_chunks');
 
 /** Stand-ins are not under test, so they are spared the cost. */
 function occasionOf(behaviour: 'joined_writes' | 'split_writes', odds: number): Occasion | null {
