@@ -66,7 +66,8 @@ describe('programs', () => {
     const code = `const term = fs.existsSync('/term') ? 2 : 1;
       show('follower', 0);
       if (isFirst) setTimeout(() => {
-        fs.writeFileSync('/term', '', { flush: true });
+        fs.writeFileSync('/term', '');
+        fs.fsyncSync(fs.openSync('/', 'r'));
         show('leader', term, [term], 1);
       }, 100);`;
     const crash = async (at: string) =>
