@@ -92,6 +92,6 @@ function outcomesOf({ programs, consistency_requirement: level }: Scenario, worl
 }
 
 /** What runs behind the stand-ins for Postgres: `Postgres 15.18` or `PGlite 0.6.3`. */
-export function enginesOf({ protocol }: Pick<World, 'protocol'>): readonly string[] {
+function enginesOf({ protocol }: Pick<World, 'protocol'>): readonly string[] {
   return (protocol as { readonly engines?: readonly string[] }).engines ?? [];
 }

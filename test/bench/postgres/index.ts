@@ -136,7 +136,7 @@ export async function postgresBench(): Promise<{ goals: Row[] }> {
         measured: runs,
         goal: { atLeast: 1000 },
         baseline,
-        limit: 'about 90 steps a run, each with four switches between processes',
+        limit: 'Node, with pg and the simulated network, takes two thirds; the server one third',
       },
     ];
     return { goals };
