@@ -42,6 +42,17 @@ describe.skipIf(!hasServer).each(versions)('the real server %o', (version) => {
     expect(await said(text)).toEqual(['2', '2 40P01 after 1 s', '55P03 after 2 s', '1 after 3 s']);
   });
 
+  test('two single statements race between snapshot and commit', async () => {
+    const text = `
+      const claim =
+        'UPDATE t SET n = 1 WHERE id = (SELECT min(id) FROM t WHERE n = 0) RETURNING id';
+      for (let round = 0; round < 40; round++) {
+        await a('UPDATE t SET n = 0');
+        log((await Promise.all([a(claim), b(claim)])).sort().join(' '));
+      }`;
+    expect(new Set(await said(text))).toEqual(new Set(['1 1', '1 2']));
+  });
+
   test('sleeps, timeouts and cancel requests take virtual time', async () => {
     const text = `
       log(await timed(a('SELECT 1 FROM pg_sleep(3600)')));
