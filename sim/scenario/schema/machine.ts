@@ -73,7 +73,6 @@ export const machineConfig = z
   );
 
 export type MachineConfig = z.output<typeof machineConfig>;
-export type BehaviourSetting = z.output<typeof setting>;
 
 /** The behaviours of one run. */
-export type MachinePlan = Readonly<Record<MachineBehaviour, BehaviourSetting>>;
+export type MachinePlan = Readonly<Record<MachineBehaviour, z.output<typeof setting>>>;

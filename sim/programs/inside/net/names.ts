@@ -5,7 +5,7 @@ import { running } from '../../turn.ts';
 import { lookupError, notFound } from './errors.ts';
 import { ANY, ANY_4, OWN } from './ports.ts';
 
-export const LOOPBACK = '127.0.0.1';
+const LOOPBACK = '127.0.0.1';
 
 /** The machine's /etc/hosts, beside its own name. */
 const HOSTS_FILE = new Map([
@@ -14,7 +14,7 @@ const HOSTS_FILE = new Map([
 ]);
 
 /** An IPv4 address without the prefix that a socket of both families gives it. */
-export const unmapped = (address: string): string => address.replace(/^::ffff:(?=\d+\.)/i, '');
+const unmapped = (address: string): string => address.replace(/^::ffff:(?=\d+\.)/i, '');
 
 export const isLoopback = (address: string): boolean =>
   address === '::1' || address.startsWith('127.');
@@ -44,7 +44,7 @@ export function addressesOf(host: string, family = 0): readonly string[] | Error
 }
 
 /** A node's address now: each `new-address` fault counts up its second number. */
-export function addressOf(node: NodeId): string | null {
+function addressOf(node: NodeId): string | null {
   const { birth, dns } = running();
   const first = birth.hosts.address(node.toLowerCase());
   const moves = dns?.moved.filter((one) => one === node).length ?? 0;
