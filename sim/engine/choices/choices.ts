@@ -224,6 +224,8 @@ export class Choices implements Enabled {
     const { world, statuses, lives } = this;
     // A byzantine node goes on as another within one event.
     if (world.adversary !== null) return true;
+    // A fault of the network starts and stops the retransmission timers of any node.
+    if (world.protocol.kernel !== undefined) return true;
     return world.nodes.some(
       ({ status, incarnation }, i) => status !== statuses[i] || incarnation !== lives[i],
     );
