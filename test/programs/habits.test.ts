@@ -113,7 +113,8 @@ test.each([
   [
     'a server turns a connection to TLS on its way',
     `net.createServer((socket) => new (require('tls').TLSSocket)(socket, { isServer: true })
-       .on('secure', () => console.log('secure'))).listen(25, () => net.connect(25));`,
+       .on('secure', () => console.log('secure'))).listen(25, () =>
+         require('tls').connect({ socket: net.connect(25) }));`,
     'secure',
   ],
   [

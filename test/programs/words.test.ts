@@ -165,3 +165,10 @@ test('whatever arrives has a name of one word and a short line of text (seed 5)'
     { seed: 5, numRuns: 500 },
   );
 });
+
+test('a TLS handshake is left out of a story, also when it arrives in pieces', () => {
+  const decoder = new StreamDecoder();
+  const pieces = ['\x16TLS{"versions":', '[]}\n', '\x16TLS{}\nGET /a HTTP/1.1\r\n\r\n'];
+  expect(pieces.map((piece) => decoder.read(piece, true).length)).toEqual([0, 0, 1]);
+  expect(decoder.isHttp).toBe(true);
+});

@@ -33,7 +33,8 @@ export function graphOf(file: string, folders: Folders, external: readonly strin
       ...optionsIn(root),
       ...following,
       entryPoints: [file],
-      external: ['*.node', '*.wasm', ...external],
+      // esbuild knows these two modules of Node only with their prefix.
+      external: ['*.node', '*.wasm', 'readline/promises', 'inspector/promises', ...external],
     });
     const files = new Map<string, Listed>();
     for (const [input, { format, imports: all }] of Object.entries(metafile.inputs)) {

@@ -5,11 +5,11 @@ import { simulatedConsole } from './console.ts';
 import { simulatedDate } from './date.ts';
 import { MessageChannel, MessagePort } from './web/message-channel.ts';
 import { CryptoKey, webCrypto } from './crypto/index.ts';
-import { PerformanceObserver } from './modules/system.ts';
 import { webClient, webStreams } from './modules/web.ts';
 import { overlay } from './overlay.ts';
-import { performance } from './performance.ts';
+import { performance, performanceClasses } from './performance.ts';
 import { simulatedProcess } from './process.ts';
+import { refusing } from './refusal.ts';
 import { structuredClone } from './structured-clone.ts';
 import { clearImmediate, clearTimeout, setImmediate, setInterval, setTimeout } from './timers.ts';
 import { expectFunction } from './wrong-argument.ts';
@@ -76,7 +76,8 @@ export const globals: Readonly<Record<string, unknown>> = {
   FinalizationRegistry: SilentRegistry,
   MessageChannel,
   MessagePort,
-  PerformanceObserver,
+  ...performanceClasses,
+  ...refusing('globalThis', 'BroadcastChannel', 'it connects threads; use an EventEmitter'),
   WeakRef: KeptRef,
   WebAssembly: simulatedWasm,
   clearImmediate,

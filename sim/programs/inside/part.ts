@@ -11,8 +11,6 @@ export type Opening = {
   readonly to?: string;
   /** The kernel has completed the handshake while the process was paused. */
   readonly isAccepted?: boolean;
-  /** The name under which the server is to prove itself; absent: no TLS. */
-  readonly tls?: string;
 };
 
 /** Bytes as latin1 text; `null`: no more will come; an opening; `true`: it is accepted. */

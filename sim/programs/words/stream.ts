@@ -12,13 +12,17 @@ const ALL = 1_000_000;
 export class StreamDecoder {
   private protocol: 'http' | 'websocket' | 'redis servers' | 'known' | 'unknown' | null = null;
   private postgres: PostgresStream | null = null;
+  /** The directions in which a line of a handshake is not complete. */
+  private readonly inHandshake = new Set<boolean>();
 
   get isHttp(): boolean {
     return this.protocol === 'http';
   }
 
   /** The messages in some data; `up`: the client sent it. */
-  read(data: string, up: boolean): readonly Saying[] {
+  read(sent: string, up: boolean): readonly Saying[] {
+    const data = this.withoutHandshake(sent, up);
+    if (data === '') return [];
     if (this.protocol === null && up && opensPostgres(data)) this.postgres ??= new PostgresStream();
     if (this.postgres !== null) return this.postgres.read(data, up);
     this.protocol ??= protocolOf(data, up);
@@ -38,6 +42,14 @@ export class StreamDecoder {
           notice(shortText(line, LONGEST_BODY)),
         );
     }
+  }
+
+  /** The lines of a simulated TLS handshake say nothing about the protocol above it. */
+  private withoutHandshake(data: string, up: boolean): string {
+    if (!this.inHandshake.delete(up) && !data.startsWith('\x16TLS')) return data;
+    const end = data.indexOf('\n');
+    if (end < 0) this.inHandshake.add(up);
+    return end < 0 ? '' : data.slice(end + 1);
   }
 
   private http(data: string, up: boolean): readonly Saying[] {

@@ -10,6 +10,7 @@ import { order } from './order.ts';
 import { processCases } from './process.ts';
 import { sockets } from './sockets.ts';
 import { streams } from './streams.ts';
+import { tlsCases } from './tls.ts';
 import { values } from './values.ts';
 
 export const cases: Cases = {
@@ -22,6 +23,7 @@ export const cases: Cases = {
   ...http2Cases,
   ...keys,
   ...loop,
+  ...tlsCases,
   ...values,
   ...processCases,
 };

@@ -3,6 +3,8 @@ import crypto from 'node:crypto';
 import { promisify } from 'node:util';
 import { running } from '../../turn.ts';
 import { afterWork, cost, promisedWork } from '../modules/thread-pool.ts';
+import { refusing } from '../refusal.ts';
+import { expectFunction } from '../wrong-argument.ts';
 import { drawPrivateKey, seededBytes, sign, unseeded, type KeyOptions } from './keys.ts';
 import { subtle } from './subtle.ts';
 
@@ -18,11 +20,14 @@ function fill<View extends ArrayBufferView | ArrayBuffer>(
   size?: number,
 ): View {
   const it = running();
+  // Checks the range, which counts elements; its bytes are replaced.
+  if (from !== 0 || size !== undefined) crypto.randomFillSync(view as Uint8Array, from, size);
+  const width = (view as Partial<Uint8Array>).BYTES_PER_ELEMENT ?? 1;
   const all = ArrayBuffer.isView(view)
     ? new Uint8Array(view.buffer, view.byteOffset, view.byteLength)
     : new Uint8Array(view);
-  const end = size === undefined ? all.length : from + size;
-  for (let i = from; i < end; i++) all[i] = it.random32() >>> 24;
+  const end = size === undefined ? all.length : (from + size) * width;
+  for (let i = from * width; i < end; i++) all[i] = it.random32() >>> 24;
   return view;
 }
 
@@ -44,14 +49,23 @@ function randomUUID(): string {
 function answered(work: Work, name = 'a call of crypto', factor?: number): Work {
   return (...given) => {
     const callback = given.pop() as Callback;
+    expectFunction('callback', callback);
+    const answer: Callback = callback;
     let value: unknown;
     try {
       value = work(...given);
     } catch (error) {
-      afterWork(name, () => callback(error));
+      // Node checks the arguments before it starts the work.
+      if (
+        /^ERR_(?:INVALID_ARG|OUT_OF_RANGE|CRYPTO_INVALID_(?:DIGEST|SCRYPT))/.test(
+          String((error as { code?: string }).code),
+        )
+      )
+        throw error;
+      afterWork(name, () => answer(error));
       return;
     }
-    afterWork(name, () => callback(null, value), factor);
+    afterWork(name, () => answer(null, value), factor);
   };
 }
 /** With a callback or without: randomBytes and its like do both. */
@@ -62,6 +76,8 @@ function either(work: Work): Work {
 
 const randomBytes: Work = (size) => fill(Buffer.alloc(size as number));
 const randomInt: Work = (first, second) => {
+  // Checks the arguments.
+  crypto.randomInt(...((second === undefined ? [first] : [first, second]) as [number]));
   const [least, most] =
     second === undefined ? [0, first as number] : [first as number, second as number];
   return least + Math.floor(running().random() * (most - least));
@@ -99,6 +115,10 @@ function createSign(hash: string): crypto.Sign {
       parts.push(Buffer.from(data, encoding));
       return signer;
     },
+    _write(data: Buffer, _encoding: string, done: () => void) {
+      parts.push(data);
+      done();
+    },
     sign(key: unknown, encoding?: BufferEncoding) {
       const signature = sign(hash, Buffer.concat(parts), key);
       return encoding === undefined ? signature : signature.toString(encoding);
@@ -116,6 +136,11 @@ export const cryptoModule: Record<string, unknown> = {
   randomUUID,
   randomBytes: either(randomBytes),
   pseudoRandomBytes: either(randomBytes),
+  prng: either(randomBytes),
+  rng: either(randomBytes),
+  fips: 0,
+  ...refusing('crypto', 'setEngine setFips', 'it would change the real process'),
+  ...refusing('crypto', 'createCipher createDecipher', 'use createCipheriv and createDecipheriv'),
   randomInt: either(randomInt),
   randomFillSync: fill,
   randomFill: answered(fill as Work),
@@ -134,4 +159,8 @@ for (const name of ['generatePrime', 'generatePrimeSync']) {
   cryptoModule[name] = () => {
     throw unseeded(`crypto.${name}`);
   };
+}
+// Looked up late: `patches/values.ts` replaces them after this file is evaluated.
+for (const name of ['getHashes', 'getCiphers', 'getCurves', 'getCipherInfo']) {
+  cryptoModule[name] = (...given: unknown[]) => real[name]?.(...given);
 }

@@ -2,7 +2,7 @@
 import type http from 'node:http';
 import http2 from 'node:http2';
 import { httpModule } from '../modules/http.ts';
-import { encrypt, tls } from '../modules/tls.ts';
+import { secure, tls } from '../tls/index.ts';
 import { net, type Socket } from '../net/index.ts';
 import { NetServer } from '../net/server.ts';
 import { mayBePreface } from './frames.ts';
@@ -20,17 +20,17 @@ const sorted = ([first = {}, second]: Given): [Options, Listener | undefined] =>
   typeof first === 'function' ? [{}, first] : [first, second];
 
 class Server extends NetServer {
-  readonly expectsTls: boolean;
   timeout = 0;
   private settings: object;
 
-  constructor(isSecure: boolean, { settings = {}, allowHTTP1 }: Options, listener?: Listener) {
+  constructor(isSecure: boolean, options: Options, listener?: Listener) {
     super();
-    this.expectsTls = isSecure;
+    const { settings = {}, allowHTTP1 } = options;
+    const ALPNProtocols = allowHTTP1 === true ? ['h2', 'http/1.1'] : ['h2'];
+    if (isSecure) secure(this, { ALPNProtocols, ...(options as object) });
     this.settings = settings;
     if (listener !== undefined) this.on('request', listener);
-    this.on('connection', (socket: Socket) => {
-      if (isSecure) this.emit('secureConnection', encrypt(socket));
+    this.on(isSecure ? 'secureConnection' : 'connection', (socket: Socket) => {
       if (isSecure && allowHTTP1 === true) this.serveEither(socket);
       else this.serve(socket);
     });
@@ -77,9 +77,16 @@ function connect(authority: string | URL, ...given: Given): Session {
   const [options, listener] = sorted(given);
   const origin = new URL(authority);
   const [way, port] = origin.protocol === 'https:' ? [tls, 443] : [net, 80];
+  const host = origin.hostname.replace(/^\[|\]$/g, '');
   const socket =
     options.createConnection?.(origin, options) ??
-    way.connect({ host: origin.hostname, port: origin.port || port });
+    way.connect({
+      host,
+      servername: net.isIP(host) ? '' : host,
+      port: origin.port || port,
+      ALPNProtocols: ['h2'],
+      ...options,
+    });
   const session = new Session(socket, origin, options.settings);
   return listener === undefined ? session : session.once('connect', listener);
 }

@@ -4,6 +4,7 @@ import { constants, getDefaultSettings } from 'node:http2';
 import { addAbortSignal } from 'node:stream';
 import { running } from '../../turn.ts';
 import type { Socket } from '../net/index.ts';
+import { refusing } from '../refusal.ts';
 import { setImmediate } from '../timers.ts';
 import { failure, mayBePreface, type Frame, type Headers } from './frames.ts';
 import { Stream, type Sending } from './stream.ts';
@@ -43,7 +44,7 @@ export class Session extends EventEmitter {
     socket.on('end', () => socket.end());
     socket.on('close', () => this.wasCut());
     const connected = () => this.emit('connect', this, socket);
-    if (socket.connecting) socket.once('connect', connected);
+    if (socket.connecting) socket.once(this.encrypted ? 'secureConnect' : 'connect', connected);
     else process.nextTick(connected);
     this.settings(settings);
   }
@@ -181,3 +182,8 @@ export class Session extends EventEmitter {
 
 const sessionError = (code: number) =>
   code === 0 ? undefined : failure('SESSION_ERROR', `Session closed with error code ${code}`);
+
+Object.assign(
+  Session.prototype,
+  refusing('Http2Session', 'altsvc origin', 'there are no such frames'),
+);

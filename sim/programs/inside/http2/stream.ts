@@ -1,6 +1,7 @@
 /** One request of an HTTP/2 session and its response, at either end. */
 import { constants } from 'node:http2';
 import { Duplex } from 'node:stream';
+import { refusing } from '../refusal.ts';
 import { clearTimeout, setTimeout } from '../timers.ts';
 import type { Timer } from '../timer-queue.ts';
 import { failure, fieldsOf, headersOf, type Frame, type Headers } from './frames.ts';
@@ -166,3 +167,9 @@ export class Stream extends Duplex {
     done(error);
   }
 }
+
+Object.assign(
+  Stream.prototype,
+  refusing('Http2Stream', 'respondWithFile respondWithFD', 'use respond, and pipe a stream'),
+  refusing('Http2Stream', 'additionalHeaders priority', 'there are no such frames'),
+);

@@ -1,10 +1,11 @@
 /** Node's real http over simulated sockets: only connections, agents and dates are ours. */
 import http, { type RequestOptions } from 'node:http';
+import https from 'node:https';
 import { inherits } from 'node:util';
 import { running } from '../../turn.ts';
-import { makeListener, net, type Server as Listening } from '../net/index.ts';
+import { makeListener, net, type Server as Listening, type Socket } from '../net/index.ts';
 import { overlay } from '../overlay.ts';
-import { encrypt, tls } from './tls.ts';
+import { secure, tls } from '../tls/index.ts';
 
 type Kind = 'http:' | 'https:';
 interface Internals {
@@ -14,15 +15,18 @@ interface Internals {
 /** The real one writes the date of the real clock. */
 function ServerResponse(this: http.ServerResponse, ...given: unknown[]): void {
   Reflect.apply(http.ServerResponse, this, given);
-  this.sendDate = false;
 }
 inherits(ServerResponse, http.ServerResponse);
 Object.assign(ServerResponse.prototype as object, {
   _storeHeader(this: http.ServerResponse, firstLine: string, headers: unknown): void {
     const given = Array.isArray(headers) ? headers.flat() : Object.keys(headers ?? {});
     const hasDate = this.hasHeader('date') || given.some((name) => /^date$/i.test(String(name)));
-    const line = hasDate ? firstLine : `${firstLine}Date: ${new Date().toUTCString()}\r\n`;
+    const { sendDate } = this;
+    this.sendDate = false;
+    const line =
+      hasDate || !sendDate ? firstLine : `${firstLine}Date: ${new Date().toUTCString()}\r\n`;
     (http.ServerResponse.prototype as unknown as Internals)._storeHeader.call(this, line, headers);
+    this.sendDate = sendDate;
   },
 });
 
@@ -41,6 +45,10 @@ function agentOf(protocol: Kind, defaultPort: number, connect: typeof net.connec
 }
 const PlainAgent: typeof http.Agent = agentOf('http:', 80, net.connect);
 const SecureAgent = agentOf('https:', 443, tls.connect);
+// Connections that were checked in different ways are in different pools.
+Object.assign(SecureAgent.prototype, {
+  getName: Reflect.get(https.Agent.prototype, 'getName') as unknown,
+});
 
 /** The agent of the program that asks, as Node makes it for itself. */
 function ownAgent(kind: Kind): http.Agent {
@@ -69,15 +77,23 @@ function withAgent(kind: Kind, given: readonly unknown[]): unknown[] {
 
 function serverOf(isSecure: boolean): (...given: unknown[]) => http.Server {
   function Server(this: unknown, options?: unknown, listener?: unknown): http.Server {
-    const server =
-      this instanceof http.Server ? this : (Object.create(http.Server.prototype) as http.Server);
+    const isMade = this instanceof http.Server;
+    const server = (isMade ? this : Object.create(Server.prototype)) as http.Server;
     const [asked, call] = typeof options === 'function' ? [{}, options] : [options, listener];
     Reflect.apply(http.Server, server, [{ ServerResponse, ...(asked as object) }, call]);
-    makeListener(Object.assign(server as unknown as Listening, { expectsTls: isSecure }));
-    if (isSecure) server.prependListener('connection', encrypt);
+    makeListener(server as unknown as Listening);
+    if (isSecure) {
+      const [serve] = server.listeners('connection') as [() => void];
+      server.off('connection', serve).on('secureConnection', serve);
+      server.on('tlsClientError', (error, socket) => server.emit('clientError', error, socket));
+      const chooses = 'ALPNCallback' in Object(asked);
+      secure(server, { ...(!chooses && { ALPNProtocols: ['http/1.1'] }), ...(asked as object) });
+    }
     return server.on('listening', () => stopPolling(server));
   }
-  Server.prototype = http.Server.prototype;
+  Server.prototype = isSecure
+    ? (Object.create(http.Server.prototype) as object)
+    : http.Server.prototype;
   return Server;
 }
 
@@ -94,6 +110,11 @@ function moduleOf(kind: Kind): object {
   class ClientRequest extends http.ClientRequest {
     constructor(...given: unknown[]) {
       super(...(withAgent(kind, given) as [RequestOptions]));
+    }
+    /** A socket that an agent has kept takes the async context of its new request. */
+    override onSocket(socket: never, ...rest: []): void {
+      (socket as Partial<Socket> | undefined)?.link?.keepContext();
+      super.onSocket(socket, ...rest);
     }
   }
   const request = (...given: unknown[]) => new ClientRequest(...given);

@@ -23,6 +23,7 @@ import { overlay } from '../overlay.ts';
 import { net } from '../net/index.ts';
 import { nameModules, simulatedProcess } from '../process.ts';
 import { assertions, consumers, streamPromises, timerPromises } from '../promises/index.ts';
+import { refusing } from '../refusal.ts';
 import * as timers from '../timers.ts';
 import { cryptoModule } from '../crypto/index.ts';
 import { http2Module } from '../http2/index.ts';
@@ -33,7 +34,7 @@ import { moduleModule, vmModule } from './loaders.ts';
 import { readlineModule, readlinePromises } from './readline.ts';
 import { refusedModule } from './refused.ts';
 import { osModule, perfHooksModule, v8Module } from './system.ts';
-import { tls } from './tls.ts';
+import { tls } from '../tls/index.ts';
 import { SimulatedBlob, SimulatedFile } from '../web/blob.ts';
 import { webStreams } from './web.ts';
 
@@ -85,10 +86,15 @@ const modules = new Map<string, unknown>(
     'readline/promises': readlinePromises,
     'stream/consumers': consumers,
     'stream/promises': streamPromises,
-    timers: { ...timers, clearInterval: timers.clearTimeout, promises: timerPromises },
+    timers: {
+      ...timers,
+      clearInterval: timers.clearTimeout,
+      promises: timerPromises,
+      ...refusing('timers', 'active enroll unenroll', 'use setTimeout'),
+    },
     'timers/promises': timerPromises,
     tls,
-    tty: { ...tty, isatty: () => false },
+    tty: { ...tty, isatty: () => false, ...refusing('tty', 'ReadStream', 'there is no terminal') },
     v8: v8Module,
     vm: vmModule,
   }),

@@ -1,101 +1,54 @@
-/** node:readline over streams: line by line, without a terminal. */
-import { EventEmitter } from 'node:events';
-import type { Readable, Writable } from 'node:stream';
-import { StringDecoder } from 'node:string_decoder';
-import { on } from '../promises/index.ts';
+/** node:readline: Node's own, without a terminal and with promises of the realm. */
+import readline, { type ReadLineOptions } from 'node:readline';
+import { promisify } from 'node:util';
+import { aborted, on } from '../promises/events.ts';
+import { refuseOptions, refusing } from '../refusal.ts';
 
-interface Options {
-  readonly input: Readable;
-  readonly output?: Writable;
-  readonly prompt?: string;
-}
-type Answer = (line: string) => void;
+type Given = [options: ReadLineOptions | NodeJS.ReadableStream, output?: NodeJS.WritableStream];
+type Asking = { readonly signal?: AbortSignal };
+const Base = readline.Interface as unknown as new (options: ReadLineOptions) => readline.Interface;
 
-class Interface extends EventEmitter {
-  private readonly input: Readable;
-  private readonly output: Writable | undefined;
-  private rest = '';
-  private endsInReturn = false;
-  private question_: Answer | null = null;
-  closed = false;
-
-  constructor(options: Options | Readable) {
-    super();
-    const { input, output } = 'input' in options ? options : { input: options, output: undefined };
-    this.input = input;
-    this.output = output;
-    const decoder = new StringDecoder('utf8');
-    input.on('data', (chunk: Buffer | string) => {
-      this.take(typeof chunk === 'string' ? chunk : decoder.write(chunk));
-    });
-    input.on('end', () => {
-      if (this.rest !== '') this.line(this.rest);
-      this.close();
-    });
-  }
-  private take(text: string): void {
-    // A chunk may end between the two characters of CRLF.
-    const fresh = this.endsInReturn && text.startsWith('\n') ? text.slice(1) : text;
-    this.endsInReturn = text.endsWith('\r');
-    const lines = (this.rest + fresh).split(/\r\n|\n|\r/);
-    this.rest = lines.pop() ?? '';
-    for (const line of lines) this.line(line);
-  }
-  private line(line: string): void {
-    const { question_: answer } = this;
-    this.question_ = null;
-    if (answer === null) this.emit('line', line);
-    else answer(line);
-  }
-  question(query: string, ...given: unknown[]): void {
-    this.output?.write(query);
-    this.question_ = given.at(-1) as Answer;
-  }
-  close(): void {
-    if (this.closed) return;
-    this.closed = true;
-    this.input.pause();
-    this.emit('close');
-  }
-  write(text: string): void {
-    this.output?.write(text);
-  }
-  prompt(): void {}
-  setPrompt(): void {}
-  pause(): this {
-    this.input.pause();
-    return this;
-  }
-  resume(): this {
-    this.input.resume();
-    return this;
-  }
-  async *[Symbol.asyncIterator](): AsyncGenerator<string> {
-    for await (const [line] of on(this, 'line', { close: ['close'] })) yield line as string;
+class Interface extends Base {
+  constructor(...[first, output]: Given) {
+    const options = 'input' in first ? first : { input: first, output };
+    refuseOptions('readline', options, 'terminal', 'programs have no terminal');
+    // Node measures crlfDelay by the real clock.
+    super({ ...options, terminal: false, crlfDelay: Infinity });
   }
 }
-
-const nothing = (...given: unknown[]) => {
-  const callback = given.at(-1);
-  if (typeof callback === 'function') process.nextTick(callback);
-  return true;
-};
-export const readlineModule = {
-  Interface,
-  createInterface: (options: Options) => new Interface(options),
-  clearLine: nothing,
-  cursorTo: nothing,
-  moveCursor: nothing,
-  clearScreenDown: nothing,
-  emitKeypressEvents() {},
-};
-
-class PromisingInterface extends Interface {
-  override question(query: string): Promise<string> {
-    return new Promise((resolve) => super.question(query, resolve));
-  }
+function ask(this: Interface, query: string, options: Asking = {}): Promise<string> {
+  const { signal } = options;
+  return new Promise((resolve, reject) => {
+    if (signal?.aborted === true) return reject(aborted(signal));
+    signal?.addEventListener('abort', () => reject(aborted(signal)), { once: true });
+    question.call(this, query, options, resolve);
+  });
 }
+function question(this: Interface, ...given: unknown[]): void {
+  Reflect.apply(Reflect.get(Base.prototype as object, 'question') as () => void, this, given);
+}
+Object.assign(Interface.prototype, {
+  question: Object.assign(question, { [promisify.custom]: ask }),
+  [Symbol.asyncIterator](this: Interface): AsyncGenerator {
+    // Lines are kept from now on, not from the first `next`.
+    const lines = on(this, 'line', { close: ['close'] });
+    return (async function* () {
+      for await (const [line] of lines) yield line;
+    })();
+  },
+});
+
+class PromisingInterface extends Interface {}
+Object.assign(PromisingInterface.prototype, { question: ask });
+
 export const readlinePromises = {
   Interface: PromisingInterface,
-  createInterface: (options: Options) => new PromisingInterface(options),
+  createInterface: (...given: Given): Interface => new PromisingInterface(...given),
+  ...refusing('readline/promises', 'Readline', 'programs have no terminal'),
+};
+export const readlineModule = {
+  ...readline,
+  Interface,
+  createInterface: (...given: Given): Interface => new Interface(...given),
+  promises: readlinePromises,
 };

@@ -5,9 +5,13 @@ import v8 from 'node:v8';
 import { running } from '../../turn.ts';
 import { ownAddress } from '../net/index.ts';
 import { ownHook } from '../async-context.ts';
-import { performance } from '../performance.ts';
+import { perProcess } from '../overlay.ts';
+import { performance, performanceClasses } from '../performance.ts';
 import { advise, refusing } from '../refusal.ts';
 import { expectFunction } from '../wrong-argument.ts';
+
+const env = () => running().own.process['env'] as NodeJS.ProcessEnv;
+const priority = () => perProcess('priority', () => ({ value: 0 }));
 
 export const osModule = {
   ...os,
@@ -27,14 +31,15 @@ export const osModule = {
   loadavg: () => [0, 0, 0],
   freemem: () => 1_000_000_000,
   totalmem: () => 2_000_000_000,
-  tmpdir: () => '/tmp',
-  homedir: () => '/root',
+  tmpdir: () =>
+    (env()['TMPDIR'] || env()['TMP'] || env()['TEMP'] || '/tmp').replace(/(?<=.)\/$/, ''),
+  homedir: () => env()['HOME'] ?? '/root',
   userInfo: () => ({ username: 'root', uid: 0, gid: 0, shell: '/bin/sh', homedir: '/root' }),
   networkInterfaces: () => ({
     eth0: [{ address: ownAddress(), netmask: '255.0.0.0', family: 'IPv4', internal: false }],
   }),
-  setPriority() {},
-  getPriority: () => 0,
+  setPriority: (...given: number[]) => void (priority().value = given.at(-1) ?? 0),
+  getPriority: () => priority().value,
 };
 
 const REAL_HEAP = 'all simulated programs share one real heap';
@@ -78,19 +83,24 @@ export const v8Module = {
   ...refusing('v8', 'takeCoverage stopCoverage queryObjects GCProfiler', REAL_HEAP),
 };
 
-export class PerformanceObserver {
-  observe(): void {}
-  disconnect(): void {}
-  takeRecords(): readonly unknown[] {
-    return [];
-  }
-  static readonly supportedEntryTypes: readonly string[] = [];
-}
-const histogram = { enable: () => true, disable: () => true, reset() {}, percentile: () => 0 };
+/** Code takes no simulated time, so the event loop is never late. */
+const noDelay = { count: 0, min: 0, max: 0, mean: 0, stddev: 0, exceeds: 0 };
 export const perfHooksModule = {
+  ...performanceClasses,
   constants: perfHooks.constants,
   performance,
-  PerformanceObserver,
-  monitorEventLoopDelay: () => ({ ...histogram, min: 0, max: 0, mean: 0, stddev: 0 }),
-  createHistogram: () => ({ ...histogram, record() {} }),
+  monitorEventLoopDelay: () => ({
+    ...noDelay,
+    percentiles: new Map(),
+    enable: () => true,
+    disable: () => true,
+    reset() {},
+    percentile: () => 0,
+    percentileBigInt: () => 0n,
+  }),
+  createHistogram: (options?: object) =>
+    Object.assign(
+      perfHooks.createHistogram(options),
+      refusing('histogram', 'recordDelta', 'use record'),
+    ),
 };

@@ -60,6 +60,7 @@ export class Link {
   open(peer: NodeId, key: string, opening: Opening, isOpener: boolean): void {
     this.peer = peer;
     this.key = key;
+    this.keepContext();
     this.isOpener = isOpener;
     const it = running();
     it.checkLimit('connections', it.sockets.size + 1);
@@ -119,7 +120,12 @@ export class Link {
     this.say(null);
   }
 
-  receive(part: Part): void {
+  /** From now on, the events of the socket have the current async context. */
+  keepContext(): void {
+    this.receive = running().bound((part) => this.handle(part as Part), 'TCPWRAP');
+  }
+  receive: (part: Part) => void = (part) => this.handle(part);
+  private handle(part: Part): void {
     if (part.reset === true) return this.fail(part.hasTimedOut === true);
     this.taken = Math.max(this.taken, part.got);
     const { items, nextInMs } = part;

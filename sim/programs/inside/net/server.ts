@@ -26,8 +26,6 @@ type Accepting = Pick<
 export interface Server extends EventEmitter, Listening, Accepting {
   maxConnections?: number;
   closeIdleConnections?: () => void;
-  /** Set by servers that expect TLS. */
-  expectsTls?: boolean;
   address(): Binding['address'] | null;
   welcome(socket: Socket): void;
 }
@@ -163,7 +161,7 @@ export function receive(from: NodeId, part: Part): void {
   const opening = typeof first === 'object' && first !== null ? first : null;
   const server =
     opening === null ? undefined : (findListener(it.servers, opening) as Server | undefined);
-  if (opening !== null && server !== undefined && mayTalk(server, opening)) {
+  if (opening !== null && server !== undefined) {
     welcome(server, from, part, opening);
   } else if (needsReset(part)) {
     // Nobody listens, or a former life of this node did.
@@ -172,11 +170,6 @@ export function receive(from: NodeId, part: Part): void {
 }
 
 receiveHere(receive);
-
-/** One side that speaks TLS and one that does not end in a broken connection. */
-function mayTalk(server: Server, { tls }: Opening): boolean {
-  return (tls !== undefined) === (server.expectsTls === true);
-}
 
 function welcome(server: Server, from: NodeId, part: Part, opening: Opening): void {
   const { allowHalfOpen = false, highWaterMark, keepAliveInitialDelay: seconds = 0 } = server;

@@ -35,8 +35,6 @@ export class Socket extends Duplex {
   private idle: Timer | null = null;
   private dialer: Dialer | null = null;
   private readonly onread: Options['onread'];
-  /** The name by which a server is to prove itself. */
-  protected tlsName: string | undefined;
 
   constructor(options: Options = {}) {
     refuseOptions('net.Socket', options, 'fd handle', 'connect to a port or a path');
@@ -93,8 +91,7 @@ export class Socket extends Duplex {
     this.setEnds(ends);
     // A former life of this node had other starting times: its names do not come back.
     const key = `${it.id}.${it.startedSteady.toString(36)}.${++it.connections}`;
-    const { tlsName: tls } = this;
-    this.link.open(peer, key, { ...opening, ...(tls === undefined ? {} : { tls }) }, true);
+    this.link.open(peer, key, opening, true);
   }
   private setEnds(ends: Ends | null): void {
     if (ends === null) return;

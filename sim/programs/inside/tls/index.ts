@@ -1,0 +1,98 @@
+/** node:tls: a handshake with real certificates, and no encryption. */
+import { EventEmitter } from 'node:events';
+import type { Duplex } from 'node:stream';
+import real from 'node:tls';
+import { normalize } from '../net/arguments.ts';
+import { NetServer, setUpServer } from '../net/server.ts';
+import type { Socket } from '../net/socket.ts';
+import { refusing } from '../refusal.ts';
+import { clearTimeout, setTimeout } from '../timers.ts';
+import { coded } from '../wrong-argument.ts';
+import { SecureContext } from './certificates.ts';
+import { TLSSocket, type SecureOptions } from './socket.ts';
+
+export type { SecureOptions };
+type Listener = (socket: TLSSocket) => void;
+
+function connect(...given: unknown[]): Socket {
+  const [place] = normalize(given);
+  const asked = Object.assign(
+    {},
+    place,
+    ...given.filter((one) => typeof one === 'object'),
+  ) as SecureOptions;
+  const socket = new TLSSocket(asked.socket, asked);
+  const callback = given.at(-1);
+  if (typeof callback === 'function') socket.once('secureConnect', callback as () => void);
+  if (!asked.socket) (socket.transport as Socket).connect(asked);
+  if ((socket.transport as Socket).connecting) socket.once('connect', () => socket._start());
+  else socket._start();
+  return socket as unknown as Socket;
+}
+
+/** Makes a server shake hands on each connection, and then emit `secureConnection`. */
+export function secure(server: EventEmitter, options: SecureOptions): void {
+  let secureContext = new SecureContext(options);
+  const named: [pattern: RegExp, context: SecureContext][] = [];
+  const byName: SecureOptions['SNICallback'] = (name, done) =>
+    done(null, named.findLast(([pattern]) => pattern.test(name))?.[1]);
+  Object.assign(server, {
+    setSecureContext: (next: SecureOptions) => void (secureContext = new SecureContext(next)),
+    addContext(name: string, context: SecureOptions | SecureContext) {
+      const pattern = name.replaceAll(/[^\w*-]/g, '\\$&').replaceAll('*', '[^.]*');
+      const made = context instanceof SecureContext ? context : new SecureContext(context);
+      named.push([new RegExp(`^${pattern}$`), made]);
+    },
+    ...refusing('tls.Server', 'getTicketKeys setTicketKeys setOptions', 'nothing is encrypted'),
+  });
+  server.on('connection', (transport: Duplex) => {
+    const { SNICallback = byName, handshakeTimeout = 120_000 } = options;
+    const socket = new TLSSocket(transport, {
+      ...options,
+      SNICallback,
+      secureContext,
+      isServer: true,
+    });
+    const late = () => socket.destroy(coded('ERR_TLS_HANDSHAKE_TIMEOUT', 'TLS handshake timeout'));
+    const timer = setTimeout(late, handshakeTimeout).unref();
+    const failed = (error: Error) => server.emit('tlsClientError', error, socket);
+    socket.on('error', failed).once('close', () => clearTimeout(timer));
+    socket.once('secure', () => {
+      clearTimeout(timer);
+      server.emit('secureConnection', Object.assign(socket.off('error', failed), { server }));
+    });
+  });
+}
+
+/** A function, as Node's: it also works without `new`. */
+function Server(this: unknown, first?: SecureOptions | Listener, second?: Listener): NetServer {
+  const server = (
+    this instanceof Server ? this : Object.create(Server.prototype as object)
+  ) as NetServer;
+  const [options = {}, listener] = typeof first === 'function' ? [{}, first] : [first, second];
+  Reflect.apply(EventEmitter, server, []);
+  setUpServer(server, options as object);
+  secure(server, options);
+  return listener === undefined ? server : server.on('secureConnection', listener);
+}
+Object.setPrototypeOf(Server.prototype, NetServer.prototype);
+
+export const tls = {
+  TLSSocket,
+  Server,
+  SecureContext,
+  connect,
+  createServer: (options?: SecureOptions, listener?: Listener): NetServer =>
+    Server(options, listener),
+  createSecureContext: (options?: SecureOptions): SecureContext => new SecureContext(options),
+  checkServerIdentity: real.checkServerIdentity,
+  getCiphers: (): string[] => ['tls_aes_256_gcm_sha384'],
+  rootCertificates: real.rootCertificates,
+  CLIENT_RENEG_LIMIT: 3,
+  CLIENT_RENEG_WINDOW: 600,
+  DEFAULT_CIPHERS: 'TLS_AES_256_GCM_SHA384',
+  DEFAULT_ECDH_CURVE: 'auto',
+  DEFAULT_MIN_VERSION: 'TLSv1.2',
+  DEFAULT_MAX_VERSION: 'TLSv1.3',
+  ...refusing('tls', 'createSecurePair', 'use tls.TLSSocket'),
+};

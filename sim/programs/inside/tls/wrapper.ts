@@ -1,0 +1,135 @@
+/** A socket on top of another stream: a handshake in lines of JSON, then bytes as they are. */
+import { Duplex } from 'node:stream';
+import { Socket } from '../net/socket.ts';
+import { setImmediate } from '../timers.ts';
+
+/** Begins each line of a handshake; `words/stream.ts` leaves them out of stories. */
+const MARK = '\x16TLS';
+type Done = (error?: Error | null) => void;
+
+export const sslError = (reason: string): Error =>
+  Object.assign(new Error(`SSL routines: ${reason}`), {
+    code: `ERR_SSL_${reason.toUpperCase().replaceAll(' ', '_')}`,
+    reason,
+  });
+
+export abstract class Wrapper<Message> extends Duplex {
+  readonly transport: Duplex;
+  readonly encrypted = true;
+  protected isSecure = false;
+  /** What has arrived of the handshake and is not handled yet. */
+  private unread = '';
+  private isWaiting = false;
+
+  constructor(transport: Duplex) {
+    super({ allowHalfOpen: transport.allowHalfOpen, emitClose: false });
+    this.transport = transport;
+    transport.allowHalfOpen = true;
+    // The end of a process frees the HTTP parsers of its sockets.
+    const parser = { get: () => Reflect.get(this, 'parser') as unknown, set() {} };
+    Object.defineProperty(transport, 'parser', { ...parser, configurable: true });
+    for (const name of ['connect', 'lookup', 'timeout']) {
+      transport.on(name, (...given: unknown[]) => this.emit(name, ...given));
+    }
+    // The listeners of the protocol before STARTTLS hear no more.
+    for (const name of ['data', 'readable', 'end']) transport.removeAllListeners(name);
+    transport.on('data', (bytes: Buffer | string) => this.arrive(Buffer.from(bytes))).resume();
+    transport.on('error', (error) => this.destroy(error));
+    transport.on('end', () => {
+      if (!this.isSecure) return this.hangUp();
+      this.push(null);
+      this.read(0);
+    });
+    transport.on('close', () => transport.readableEnded || this.destroy());
+  }
+  /** Handles a message of the handshake; `next` goes on to the following one. */
+  protected abstract hear(message: Message, next: () => void): void;
+  protected abstract hangUp(): void;
+
+  protected say(message: Message): void {
+    this.transport.write(`${MARK}${JSON.stringify(message)}\n`);
+  }
+  private arrive(bytes: Buffer): void {
+    if (this.destroyed) return;
+    if (this.isSecure && this.unread === '') {
+      if (!this.push(bytes)) this.transport.pause();
+      return;
+    }
+    this.unread += bytes.toString('latin1');
+    this.readHandshake();
+  }
+  private readHandshake(): void {
+    const { unread } = this;
+    if (this.isWaiting || this.destroyed || unread === '') return;
+    if (this.isSecure) {
+      this.unread = '';
+      return this.arrive(Buffer.from(unread, 'latin1'));
+    }
+    if (!MARK.startsWith(unread.slice(0, MARK.length))) {
+      const isHttp = /^(?:GET|POST|HEAD|PUT) /.test(unread);
+      return void this.destroy(sslError(isHttp ? 'http request' : 'wrong version number'));
+    }
+    const end = unread.indexOf('\n');
+    if (end < 0) return;
+    this.unread = unread.slice(end + 1);
+    this.isWaiting = true;
+    this.hear(JSON.parse(unread.slice(MARK.length, end)) as Message, () => {
+      this.isWaiting = false;
+      this.readHandshake();
+    });
+  }
+  private whenSecure(work: () => void, done: Done): void {
+    if (this.isSecure) return work();
+    const fail = () => done(this.errored ?? sslError('closed before the handshake'));
+    this.once('close', fail).once('secure', () => {
+      this.off('close', fail);
+      work();
+    });
+  }
+
+  override _read(): void {
+    this.transport.resume();
+  }
+  override _write(chunk: Buffer, _encoding: BufferEncoding, done: Done): void {
+    this.whenSecure(() => void this.transport.write(chunk, done), done);
+  }
+  override _writev(chunks: readonly { readonly chunk: Buffer }[], done: Done): void {
+    this._write(Buffer.concat(chunks.map(({ chunk }) => chunk)), 'latin1', done);
+  }
+  override _final(done: Done): void {
+    this.whenSecure(() => void this.transport.end(() => done()), done);
+  }
+  override _destroy(error: Error | null, done: Done): void {
+    const close = () => this.emit('close', error !== null);
+    this.transport.destroy();
+    done(error);
+    setImmediate(close);
+  }
+  setTimeout(ms: number, callback?: () => void): this {
+    (this.transport as Partial<Socket>).setTimeout?.(ms);
+    if (callback === undefined) return this;
+    return ms === 0 ? this.off('timeout', callback) : this.once('timeout', callback);
+  }
+}
+
+// It is a net.Socket, whose connection is that of the stream below it.
+Object.setPrototypeOf(Wrapper.prototype, Socket.prototype);
+type Below = { readonly transport: Record<string, unknown> };
+const fields = 'connecting pending timeout bytesRead bytesWritten link remoteAddress remotePort';
+for (const name of `${fields} remoteFamily localAddress localPort localFamily`.split(' ')) {
+  Object.defineProperty(Wrapper.prototype, name, {
+    configurable: true,
+    get(this: Below) {
+      return this.transport[name];
+    },
+    set(this: Below, value: unknown) {
+      this.transport[name] = value;
+    },
+  });
+}
+for (const name of ['connect', 'setKeepAlive', 'ref', 'unref', 'resetAndDestroy']) {
+  Reflect.set(Wrapper.prototype, name, function (this: Below, ...given: unknown[]) {
+    (this.transport[name] as ((...all: unknown[]) => void) | undefined)?.(...given);
+    return this;
+  });
+}

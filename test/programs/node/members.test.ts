@@ -1,0 +1,80 @@
+/** Every public member of Node's real modules exists in a simulation: it works, or refuses. */
+import { execFileSync } from 'node:child_process';
+import { expect, test } from 'vitest';
+import { theRealm } from '../../../sim/programs/host.ts';
+import { runPrograms } from '../run-programs.ts';
+
+/** Objects whose methods are compared, beside the exports of the modules. */
+const SAMPLES = [
+  'performance',
+  'crypto.subtle',
+  'setTimeout(() => {}, 1)',
+  'setImmediate(() => {})',
+  `new (require('net').Socket)()`,
+  `require('net').createServer()`,
+  `new (require('tls').TLSSocket)()`,
+  `require('tls').createServer()`,
+  `require('https').createServer()`,
+  `require('http2').createServer()`,
+  `require('dgram').createSocket('udp4')`,
+  `require('readline').createInterface(new (require('stream').PassThrough)())`,
+];
+
+/** Members that Node has and does not document. */
+const UNDOCUMENTED = new Set(
+  'constructor context convertALPNProtocols createTask domain moduleLoadList noProcessWarnings'
+    .split(' ')
+    .concat('openStdin', 'Performance', 'runMain', 'sendto'),
+);
+
+const walk = (subjects: readonly string[]) => `
+  const all = [${subjects.map((one) => `[${JSON.stringify(one)}, () => ${one}]`).join()}];
+  for (const [subject, get] of all) {
+    const names = [];
+    let one = get();
+    const isModule = /^require\\('[^']+'\\)$/.test(subject);
+    for (; one && Object.getPrototypeOf(one); one = !isModule && Object.getPrototypeOf(one)) {
+      for (const name of Object.getOwnPropertyNames(one)) {
+        const { value, enumerable } = Object.getOwnPropertyDescriptor(one, name);
+        const isPublic = typeof value === 'function' || (isModule && enumerable);
+        if (/^[a-z]/i.test(name) && (IS_SIMULATED || isPublic)) names.push(name);
+      }
+    }
+    console.log(JSON.stringify([subject, names]));
+  }
+  process.exit(0);`;
+
+test('no member of a module is absent', async ({ skip }) => {
+  if (!process.versions.node.startsWith('20.')) skip('programs see the API of Node 20');
+  const { doors } = await theRealm();
+  const text = walk([...doors.simulatedNames.map((name) => `require('${name}')`), ...SAMPLES]);
+  const flags = ['--no-warnings', '-e', `const IS_SIMULATED = false; ${text}`];
+  const real = execFileSync(process.execPath, flags, { encoding: 'utf8' }).trim().split('\n');
+  const { said, violation } = await runPrograms({ one: `const IS_SIMULATED = true; ${text}` });
+  expect(violation).toBe(null);
+  const parse = (line: string) => JSON.parse(line.replace(/^one: /, '')) as [string, string[]];
+  const ours = new Map(said.map(parse));
+  expect(real).toHaveLength(doors.simulatedNames.length + SAMPLES.length);
+  const absent = real
+    .map(parse)
+    .flatMap(([subject, names]) =>
+      names
+        .filter((name) => ours.get(subject)?.includes(name) !== true && !UNDOCUMENTED.has(name))
+        .map((name) => `${subject}.${name}`),
+    );
+  expect(absent).toEqual([]);
+});
+
+test.each([
+  [`require('tls').createSecureContext({ pfx: 'x' })`, 'the option pfx of TLS'],
+  [`new (require('tls').TLSSocket)().getFinished()`, 'TLSSocket.getFinished'],
+  [`require('v8').writeHeapSnapshot()`, 'v8.writeHeapSnapshot'],
+  [
+    `require('readline').createInterface({ input: process.stdin, terminal: true })`,
+    'the option terminal of readline',
+  ],
+])('%s is refused by name', async (code, name) => {
+  const skip = ['programs/nothing-refused'];
+  const { said } = await runPrograms({ one: `try { ${code}; } catch {}` }, { skip });
+  expect(said.join()).toContain(`${name} is not simulated: `);
+});
