@@ -18,7 +18,8 @@ function search(options: SimulateOptions, without: readonly FaultName[] = ['upgr
   return simulate({ faults, duration: '40s', time: '30m', runs: +RUNS, seed: +SEED, ...options });
 }
 
-const durable = { append_only: 'always' } as const;
+/** With the default `repl_timeout`, a blackhole would stop replication for most of a run. */
+const durable = { append_only: 'always', repl_timeout: 5, repl_ping_replica_period: 1 } as const;
 const client = { run: './clients/ioredis.ts' };
 
 const always: NonNullable<SimulateOptions['always']> = {
@@ -56,7 +57,7 @@ test.each([{ save: '1 1' }, { append_only: 'everysec' } as const])(
 test('a failover keeps every write that WAIT has confirmed, and writes resume', async () => {
   const programs = withSentinels(1);
   // Sentinel knows servers by IP address, so it may never find those that have moved.
-  await search({ programs, always, eventually, duration: '90s' }, ['upgrade', 'new-address']);
+  await search({ programs, always, eventually, duration: '70s' }, ['upgrade', 'new-address']);
   await search({ programs, always, duration: '20s' });
 });
 

@@ -24,6 +24,7 @@ export class DumpFile {
   private readonly server: Server;
   private timer: ReturnType<typeof setTimeout> | undefined;
   private dueAt = Infinity;
+  private plannedChanges = 0;
   private parsed = { text: '', points: [] as (readonly [ms: number, changes: number])[] };
 
   constructor(server: Server) {
@@ -64,6 +65,11 @@ export class DumpFile {
 
   /** Sets one timer for the first save point that has its number of changes. */
   plan(): void {
+    const { changes, settings } = this.server;
+    // This follows every command, and most of them change nothing.
+    const isPlanned = this.dueAt < Infinity && settings.save === this.parsed.text;
+    if (isPlanned && changes === this.plannedChanges) return;
+    this.plannedChanges = changes;
     const due = this.nextSave();
     if (due >= this.dueAt) return;
     this.stop();
