@@ -32,7 +32,7 @@ function compilesC(): boolean {
 }
 
 /** The stack comes first, so that its overflow traps. */
-export function clang(args: readonly string[], out: string): void {
+function clang(args: readonly string[], out: string): void {
   const common = ['-O2', '-Wl,--stack-first', `-I${join(root, 'sim/compiled/c')}`];
   execFileSync('clang', [...common, ...args, '-o', out], { cwd: root, stdio: 'pipe' });
 }
