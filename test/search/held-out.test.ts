@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { patched, readSets } from '../bench/held-out/set.ts';
 
-test('each of the 172 held-out mutants applies to the sources', () => {
-  const mutants = readSets().flatMap((set) => set.mutants);
-  expect(mutants).toHaveLength(172);
+test('each of the 172 + 30 held-out mutants applies to the sources', () => {
+  const mutants = [...readSets(), ...readSets('second')].flatMap((set) => set.mutants);
+  expect(mutants).toHaveLength(202);
   expect(mutants.filter((mutant) => patched(mutant) === null).map(({ id }) => id)).toEqual([]);
 });

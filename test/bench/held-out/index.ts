@@ -5,6 +5,7 @@ import { trialsOf, type Trial } from './trials.ts';
 export async function heldOutBench(): Promise<object> {
   const {
     HELD_OUT_ONLY: only = '',
+    HELD_OUT_SET: name,
     HELD_OUT_SEED: seed = '1',
     HELD_OUT_MS: ms = '3000',
     HELD_OUT_CONTROL_MS: controlMs = ms,
@@ -12,7 +13,7 @@ export async function heldOutBench(): Promise<object> {
   const budget = { seed, cpuMs: Number(ms), controlMs: Number(controlMs) };
   const protocols: Record<string, string> = {};
   const all: Trial[] = [];
-  for (const set of readSets()) {
+  for (const set of readSets(name)) {
     const mutants = set.mutants.filter(({ id }) => new RegExp(only).test(`${set.protocol}/${id}`));
     if (mutants.length === 0) continue;
     const first = all.length;

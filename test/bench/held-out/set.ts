@@ -24,8 +24,9 @@ export interface Source {
   readonly contents: string;
 }
 
-export function readSets(): MutantSet[] {
-  const folder = join(import.meta.dirname, 'mutants');
+/** `second` has bugs that were written after the search was changed for some of `mutants`. */
+export function readSets(name = 'mutants'): MutantSet[] {
+  const folder = join(import.meta.dirname, name);
   return readdirSync(folder).map((file) => ({
     protocol: basename(file, '.yaml'),
     ...(parse(readFileSync(join(folder, file), 'utf8')) as Omit<MutantSet, 'protocol'>),
