@@ -84,7 +84,7 @@ class OpenOperations implements Monitor {
   overtimeUntil(world: World): number {
     const since = this.stalledSince(world);
     const patienceUs = Math.max(OVERTIME_US * world.network.lossFactor, since);
-    return world.now - since >= SLOW_US ? since + patienceUs : 0;
+    return world.now - since >= SLOW_US && patienceUs < Infinity ? since + patienceUs : 0;
   }
 
   tallied(world: World): string[] {

@@ -15,6 +15,7 @@ import type { HostPlan } from './inside/harsh.ts';
 import type { Instance } from './inside/instance.ts';
 import type { Birth } from './inside/running.ts';
 import { isolated } from './patches/isolation.ts';
+import { turnBegins, turnEnds } from './limits/allocation.ts';
 import { nobody as silent, type Realm } from './realm.ts';
 import { turn } from './turn.ts';
 
@@ -249,10 +250,12 @@ function play({ realm, memory }: Origin, it: Instance, input: Input, moment: Mom
   it.world = deeds;
   it.diskError = moment.diskError;
   it.dns = moment.dns;
+  turnBegins();
   if (input.kind === 'wake') it.woke();
   else realm.run(it, EPOCH + moment.wall, moment.steady, () => give(realm, it, input));
   // Node may read once before a timer that is overdue, but no more, in whatever order events come.
   if (input.kind === 'wake' || it.timers.next < moment.steady - 1) fire(realm, it, moment);
+  turnEnds();
   it.plan();
   deeds.diskDigest = it.disk.digest;
   it.world = silent;

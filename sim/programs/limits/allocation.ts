@@ -1,12 +1,12 @@
 /**
  * Stops a loop that allocates without end within one turn, before Node aborts. No code of this
  * thread runs during such a loop, so a second thread watches the memory of the process. When it
- * grows fast, that thread interrupts the loop through the inspector and calls `inspect`.
- * An interrupt cannot throw into the loop, so all it can do is say why and end the process.
+ * grows within one turn, that thread interrupts the loop through the inspector and calls
+ * `inspect`. An interrupt cannot throw into the loop, so it can only say why and end the process.
  */
 import { writeSync } from 'node:fs';
 import { isMainThread, Worker } from 'node:worker_threads';
-import { heap, used, usedAfterCollecting } from './heap.ts';
+import { heap, used, usedAfterCollecting, usedAfterLastTurn } from './heap.ts';
 import { asNobody, turn } from '../turn.ts';
 
 const MB = 1024 * 1024;
@@ -18,11 +18,14 @@ const INCONCLUSIVE = 3;
 
 const WATCHER = `
   const { Session } = require('node:inspector');
-  let known = process.memoryUsage.rss();
+  const { workerData: turns } = require('node:worker_threads');
+  let [known, last] = [0, 0];
   let isAsking = false;
   setInterval(() => {
     const now = process.memoryUsage.rss();
-    known = Math.min(known, now);
+    const turn = Atomics.load(turns, 0);
+    known = turn === last && turn > 0 ? Math.min(known, now) : now;
+    last = turn;
     if (isAsking || now < known + ${STEP}) return;
     known = now;
     isAsking = true;
@@ -35,27 +38,36 @@ const WATCHER = `
     });
   }, 25);`;
 
+/** The number of the turn that is running; 0 or negative between turns. */
+const turns = new Int32Array(new SharedArrayBuffer(4));
+
+export const turnBegins = (): void => void (turns[0] = (Math.abs(turns[0] as number) % 1e9) + 1);
+export const turnEnds = (): void => void (turns[0] = -Math.abs(turns[0] as number));
+
 let isWatched = false;
-/** The turn that the last interrupt met, and the memory in use then. */
-let first: { readonly turn: unknown; readonly bytes: number } | null = null;
+/** The host may have allocated much since the last turn. */
+let usedBeforeSteps = 0;
 
 /** A worker thread needs none: when its heap is full, the main thread repeats its runs. */
 export function watchAllocation(): void {
+  usedBeforeSteps = used();
   if (isWatched || !isMainThread || !process.features.inspector) return;
   isWatched = true;
   Object.defineProperty(globalThis, Symbol.for('schism.allocation'), { value: inspect });
-  new Worker(WATCHER, { eval: true, execArgv: [] }).on('error', () => {}).unref();
+  new Worker(WATCHER, { eval: true, execArgv: [], workerData: turns })
+    .on('error', () => {})
+    .unref();
 }
 
 function inspect(): void {
   const { current } = turn;
   if (current === null || current.birth.isStandIn === true) return;
-  if (first?.turn !== current.world) first = { turn: current.world, bytes: used() };
+  const before = Math.max(usedBeforeSteps, usedAfterLastTurn());
   // A heap that fills over many turns is left to `HeapWatch`, which keeps the trace.
-  const most = first.bytes + Math.min(MOST_IN_A_TURN, Math.max(heap.most - first.bytes, STEP));
+  const most = before + Math.min(MOST_IN_A_TURN, Math.max(heap.most - before, STEP));
   if (asNobody(() => used() <= most || usedAfterCollecting() <= most)) return;
   turn.current = null;
-  const limit = Math.round((most - first.bytes) / MB);
+  const limit = Math.round((most - before) / MB);
   writeSync(
     2,
     `inconclusive: at ${Math.round(current.steady)} ms ${current.id} needs more than ${limit} MB ` +

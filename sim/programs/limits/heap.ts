@@ -25,6 +25,8 @@ export function used(): number {
   return objects + buffers;
 }
 
+export const usedAfterLastTurn = (): number => usedThen;
+
 export function usedAfterCollecting(): number {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
