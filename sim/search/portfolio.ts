@@ -187,7 +187,13 @@ const forRaftPrograms = [
 ];
 
 /** These inject faults of their own choice, so no fault model can limit them. */
-export const unlimitedArms: readonly Arm[] = [swarm, crashes, liveness, phasesLiveness];
+export const unlimitedArms: readonly Arm[] = [
+  swarm,
+  crashes,
+  liveness,
+  phasesLiveness,
+  byzantineProgress,
+];
 
 /**
  * Under a fault model the timed strategies do most of the work. An untimed one can hold events
