@@ -85,7 +85,7 @@ export const v8Module = {
 
 /** Code takes no simulated time, so the event loop is never late. */
 const noDelay = { count: 0, min: 0, max: 0, mean: 0, stddev: 0, exceeds: 0 };
-export const perfHooksModule = {
+export const perfHooksModule: object = {
   ...performanceClasses,
   constants: perfHooks.constants,
   performance,
