@@ -99,18 +99,18 @@ export function selectLines(lines: readonly Line[], question: Question): Set<Lin
     }
   }
 
-  if (faults.length === 0 && !isHang) {
-    for (const line of beforeRace(lines)) {
-      if (scores.get(line) !== SCORE.finalState) scores.delete(line);
-    }
-  }
+  const earlier = faults.length === 0 && !isHang ? beforeRace(lines) : new Set<Line>();
+  for (const line of earlier) if (scores.get(line) !== SCORE.finalState) scores.delete(line);
 
   const mentions = groupBy(lines, ({ text }) => valuesIn(text));
   const clues = [...recent.slice(0, 3), ...varied(finished.filter(isLost), 3)];
   [message, ...clues.map(({ text }) => text)].forEach((text, i) => {
     for (const same of valuesIn(text).map((value) => mentions.get(value) ?? [])) {
       if (same.length > MOST_MENTIONS) continue;
-      for (const line of same) rate(line, i === 0 ? SCORE.recent : SCORE.sameValue);
+      for (const line of same) {
+        if (i === 0) rate(line, SCORE.recent);
+        else if (!earlier.has(line)) rate(line, SCORE.sameValue);
+      }
     }
   });
 
