@@ -6,7 +6,7 @@ import { running } from '../../turn.ts';
 import { fsModule } from '../fs/index.ts';
 import { refuseOptions } from '../refusal.ts';
 
-export const VERSIONS = ['TLSv1', 'TLSv1.1', 'TLSv1.2', 'TLSv1.3'];
+const VERSIONS = ['TLSv1', 'TLSv1.1', 'TLSv1.2', 'TLSv1.3'];
 
 const PEM = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 const certificatesIn = (given: unknown): string[] =>
