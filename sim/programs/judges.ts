@@ -3,7 +3,7 @@ import { finish, hashPlain } from '../engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, NodeView, WorldView } from '../engine/index.ts';
 import { nearest } from '../scenario/index.ts';
 import type { ProgramState } from './protocol.ts';
-import { programsMissed, valuesMissed } from './values-read.ts';
+import { nonVacuous, programsMissed, valuesMissed } from './values-read.ts';
 
 /** What one running node shows by `observe`, and its host name as `id`. */
 export type Shown = { readonly id: string } & Readonly<Record<string, unknown>>;
@@ -196,7 +196,8 @@ class Sometimes extends RuleMonitor implements Monitor {
   }
   afterEvent(world: WorldView): null {
     if (!this.memory.look(world)) return null;
-    const isTrue = ask(this.rule, world, this.names, this.memory.time(world)) === true;
+    const rule = nonVacuous(this.rule, () => true);
+    const isTrue = ask(rule, world, this.names, this.memory.time(world)) === true;
     if (isTrue && !this.isTrue) this.reached++;
     this.isTrue = isTrue;
     return null;
@@ -242,7 +243,11 @@ class Eventually extends RuleMonitor implements Monitor {
   afterEvent(world: WorldView): null {
     if (!this.memory.look(world)) return null;
     if (this.said === true) this.heldUntil = world.now;
-    this.said = ask(this.rule, world, this.names, this.memory.time(world));
+    // A program that a fault keeps down owes nothing; one that has failed by itself does.
+    const rule = nonVacuous(this.rule, (program) =>
+      world.nodes.some((node) => stateOf(node)?.program === program),
+    );
+    this.said = ask(rule, world, this.names, this.memory.time(world));
     return null;
   }
   atEnd(world: WorldView): Finding | null {
@@ -254,7 +259,7 @@ class Eventually extends RuleMonitor implements Monitor {
     const ms = (us: number) => `${Math.round(us / 1000)} ms`;
     const calm = lastFaultAt > 0 ? `the ${ms(now - lastFaultAt)} after the last fault` : ms(now);
     const what =
-      this.heldUntil >= lastFaultAt
+      this.heldUntil > lastFaultAt
         ? `has not been true since ${ms(this.heldUntil)}`
         : `never came true in ${calm}`;
     const why = typeof this.said === 'string' ? `: ${this.said}` : '';

@@ -1,6 +1,6 @@
 /**
- * Finds out which values a rule reads, to tell a rule that holds from one that sees nothing. The
- * rule is called once more for this, at the end of a run: proxies at every event would be slow.
+ * Finds out which values a rule reads, to tell a rule that holds from one that sees nothing. For
+ * missed names it is called once more, at the end of a run: proxies at every event would be slow.
  */
 
 type Lists = Readonly<Record<string, readonly object[]>>;
@@ -25,6 +25,25 @@ export function programsMissed(rule: Rule, programs: Lists): string[] {
     watched(programs, (name) => missed.add(name)),
   );
   return [...missed];
+}
+
+/**
+ * `every` is true of an empty list, so a rule would come true just because a program is down. The
+ * returned rule says so instead, for the programs that `isNeeded` selects.
+ */
+export function nonVacuous<Programs extends Lists, Time>(
+  rule: (programs: Programs, time: Time) => boolean | string,
+  isNeeded: (program: string) => boolean,
+): typeof rule {
+  return (programs, time) => {
+    const absent: string[] = [];
+    for (const [program, list] of Object.entries(programs)) {
+      if (list.length > 0 || !isNeeded(program)) continue;
+      Object.defineProperty(list, 'every', { value: () => absent.push(program) > 0 });
+    }
+    const said = rule(programs, time);
+    return said === true && absent.length > 0 ? `${absent[0]} is not running` : said;
+  };
 }
 
 function watched(object: object, onMissing: (name: string) => void): object {

@@ -97,6 +97,29 @@ test('a sometimes rule has to be true in some run', async () => {
   await expect(reaches(-1)).rejects.toThrow('inconclusive: sometimes/far was true in no run');
 });
 
+test('a rule does not come true because its program is down', async () => {
+  const run = file(
+    'never-ready.mjs',
+    `import { observe } from 'schism/observe';
+    observe({ ready: false });
+    setTimeout(() => process.exit(1), 6000);`,
+  );
+  const rules = { ready: ({ one }: Programs) => one?.every(({ ready }) => ready) ?? false };
+  const test = { ...options(), programs: { one: { run, restart: '1s' } }, duration: '10s' };
+  await expect(simulate({ ...test, faults: ['kill'], sometimes: rules })).rejects.toThrow(
+    'sometimes/ready was true in no run',
+  );
+  await expect(simulate({ ...test, faults: [], eventually: rules })).rejects.toThrow(
+    '"ready" never came true in 10000 ms',
+  );
+  await expect(
+    simulate({ ...test, faults: [], eventually: rules, duration: '6500ms' }),
+  ).rejects.toThrow('one is not running');
+  await expect(simulate({ ...test, faults: ['kill'], eventually: rules })).rejects.toThrow(
+    '"ready" never came true',
+  );
+});
+
 test('a rule that reads what nobody shows is inconclusive', async () => {
   await expect(
     simulate({ ...options(), always: { same: ({ one }) => one.every(({ m }) => m !== 0) } }),
