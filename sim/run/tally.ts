@@ -81,7 +81,8 @@ function inOrder(key: string, value: object): unknown {
 function outcomesOf({ programs, consistency_requirement: level }: Scenario, world: World) {
   const outcomes = recorderOf(world)?.outcomes() ?? { ok: 0, fail: 0, info: 0 };
   if (programs === undefined) return outcomes;
-  if (world.watchers.some(({ id }) => id === `programs/${level}`)) return outcomes;
+  if (world.watchers.some(({ id }) => id === `programs/${level ?? 'linearizable'}`))
+    return outcomes;
   for (const { state } of world.nodes) {
     for (const { input, outcome } of (state as ProgramState | null)?.operations.since(0) ?? []) {
       outcomes.info += input === null ? -1 : 1;

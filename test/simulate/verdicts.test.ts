@@ -90,6 +90,18 @@ test('a workload beside programs, and a rule in place of a module, are refused',
   expect(err).not.toContain('there is no protocol');
 });
 
+test('a scenario counts each operation of a program once', async () => {
+  file(
+    'writer.mjs',
+    `import { operation } from 'schism/observe';
+    for (const n of [1, 2, 3]) await operation('write', 'x', n, async () => {});`,
+  );
+  for (const level of ['', 'consistency_requirement: sequential']) {
+    const { out } = await run(file('writer.yaml', `program: ./writer.mjs\nseed: 1\n${level}\n`));
+    expect(out).toContain('Requests 3 ok');
+  }
+});
+
 test('a sometimes rule has to be true in some run', async () => {
   const reaches = (n: number) =>
     simulate({ ...options(), sometimes: { far: ({ one }) => one[0]?.['n'] === n } });
