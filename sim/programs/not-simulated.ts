@@ -1,5 +1,5 @@
 /** Ends a run that has reached a limit of Schism, before any invariant can blame a program. */
-import { NotSimulatedError, type Invariant } from '../engine/index.ts';
+import { ModuleError, NotSimulatedError, type Invariant } from '../engine/index.ts';
 import type { End } from './inside/part.ts';
 import type { Life } from './life.ts';
 
@@ -16,7 +16,9 @@ export function checkSimulated({ life, shown }: Process, end: End | null, node: 
     throw new NotSimulatedError(`${node} needs what Schism does not simulate: ${end.refused}`);
   }
   if (life.isUserCode) return;
-  const { notSimulated, inconclusive } = shown;
+  const { notSimulated, inconclusive, schemaError } = shown;
+  // PGlite applies its schema only in a run, but an error in it is a mistake in the scenario.
+  if (typeof schemaError === 'string') throw new ModuleError(node, 'the schema', schemaError);
   if (typeof inconclusive === 'string') throw new NotSimulatedError(`${node}: ${inconclusive}`);
   if (typeof notSimulated === 'string') {
     throw new NotSimulatedError(`${node}: ${notSimulated}; this test cannot use it`);

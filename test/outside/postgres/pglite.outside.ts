@@ -65,7 +65,9 @@ test('two single statements that could race on the real server are inconclusive'
   await expect(runClient(text, options)).rejects.toThrow('two transactions overlap');
 });
 
-test('a schema that fails is told in the words of Postgres', async () => {
-  const { violation } = await runClient('', { ...options, schema: 'CREATE TABEL t ()' });
-  expect(violation).toBe('db was misused: the schema fails: syntax error at or near "TABEL"');
+test('an error in the schema is a mistake in the scenario, not a violation', async () => {
+  await expect(runClient('', { ...options, schema: 'CREATE TABEL t ()' })).rejects.toMatchObject({
+    name: 'ModuleError',
+    message: 'db: the schema failed: syntax error at or near "TABEL"',
+  });
 });

@@ -1,7 +1,7 @@
 /** PGlite behind the protocol of Postgres: greetings are answered here, everything else there. */
 import { createServer, type Server, type Socket } from 'node:net';
 import { observe } from '../../observe.ts';
-import { inconclusive, misused } from '../misuse.ts';
+import { inconclusive } from '../misuse.ts';
 import { openBackend } from './backend.ts';
 import { Database } from './database.ts';
 import { greet, isCancelRequest, parametersOf, refuseClient } from './greeting.ts';
@@ -34,7 +34,7 @@ export async function start(settings: EmbeddedSettings): Promise<Server> {
     const [code, message] = ['C', 'M'].map((field) => error && errorField(error, field));
     const doubt = doubtAbout(code ?? '', message ?? '');
     if (doubt !== undefined) inconclusive(`${doubt}. ${USE_THE_SERVER}`);
-    else if (message !== undefined) misused(`the schema fails: ${message}`);
+    else if (message !== undefined) observe({ schemaError: message });
   } else session.recover();
   const version = session.run('SHOW server_version').find(({ type }) => type === 'D');
   const greeting = greetingOf(version === undefined ? '' : firstValue(version));
