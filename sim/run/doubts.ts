@@ -35,7 +35,12 @@ export function doubtsOf(scenario: Scenario, tally: Readonly<Tally>): string[] {
 }
 
 const operations: Check = (scenario, tally) => {
-  const { workload, programs, duration, consistency_requirement: level } = scenario;
+  const {
+    workload,
+    programs,
+    duration,
+    consistency_requirement: level = 'linearizable',
+  } = scenario;
   if (scenario.expect === 'standstill') return [];
   if (scenario.maelstrom !== undefined) {
     return 'conclusive' in tally ? [] : Object.keys(countsOf(tally, 'inconclusive')).slice(0, 1);

@@ -9,7 +9,10 @@ const reasons: Readonly<Record<string, string>> = {
   commit: 'no commitIndex rose above 0; add a client that sends commands, or fix the commit rule',
 };
 
-export function raftDoubts({ invariants = [] }: Scenario, tally: Readonly<Tally>): string[] {
+export function raftDoubts(
+  { invariants = [], protocol }: Scenario,
+  tally: Readonly<Tally>,
+): string[] {
   const marks = Object.entries(countsOf(tally, 'lacks'));
   const doubts = Object.entries(reasons).flatMap(([what, why]) => {
     const ids = marks.flatMap(([mark, runs]) => {
@@ -18,7 +21,9 @@ export function raftDoubts({ invariants = [] }: Scenario, tally: Readonly<Tally>
     });
     return ids.length === 0 ? [] : [`no run tested ${ids.join(', ')}: ${why}`];
   });
-  if (invariants.includes('raft/liveness') && tally['open raft/liveness'] === tally['runs']) {
+  // The shipped Raft has a liveness check of its own, which knows its timeouts.
+  const isNamed = protocol !== 'raft' && invariants.includes('raft/liveness');
+  if (isNamed && tally['open raft/liveness'] === tally['runs']) {
     doubts.push(
       'no run tested raft/liveness: it needs 10 election timeouts after the last fault, with a ' +
         'majority running; raise the duration, or observe `electionTimeoutMs`',
