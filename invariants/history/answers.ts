@@ -1,13 +1,13 @@
 /** Whether answers have the shape that the words of a workload give them (vocabulary.ts). */
 import type { Command, Plain } from '../../sim/engine/index.ts';
-import { inModelWords } from '../../sim/history/index.ts';
+import { toModelOperations } from '../../sim/history/index.ts';
 import type { BankInput, ClientHistory, TransactionInput } from '../../sim/history/index.ts';
-import { tell } from './explain.ts';
+import { label } from './explain.ts';
 import { show } from './model.ts';
 import { modelOf, type OperationsKind } from './requirements.ts';
 
 /** An answer that no checker can read: a protocol that gives one breaks every promise. */
-export interface Misshapen {
+export interface MalformedAnswer {
   /** Of the operation in the history. */
   readonly position: number;
   readonly because: string;
@@ -25,35 +25,41 @@ const shapes: Readonly<Record<OperationsKind, Shape>> = {
     type !== 'get' || answer === null || typeof answer === 'number' ? null : 'a number',
   'list-append': (input, answer) => {
     const { ops } = input as unknown as TransactionInput;
-    const isLike = ([f, key]: readonly unknown[], told: Plain | undefined) =>
-      isList(told) && told[0] === f && told[1] === key && (f !== 'r' || isListOrNull(told[2]));
+    const isLike = ([f, key]: readonly unknown[], reported: Plain | undefined) =>
+      isList(reported) &&
+      reported[0] === f &&
+      reported[1] === key &&
+      (f !== 'r' || isListOrNull(reported[2]));
     const fits = isList(answer) && answer.length === ops.length;
     if (fits && ops.every((op, i) => isLike(op, answer[i]))) return null;
     return 'its steps, each read with the list that it saw';
   },
   bank: (input, answer) => {
     const asked = input as unknown as BankInput;
-    const told = typeof answer === 'object' && answer !== null && !isList(answer) ? answer : {};
+    const reported = typeof answer === 'object' && answer !== null && !isList(answer) ? answer : {};
     if (asked.type === 'transfer') {
-      return typeof told['transferred'] === 'boolean' ? null : '{ transferred: true or false }';
+      return typeof reported['transferred'] === 'boolean' ? null : '{ transferred: true or false }';
     }
-    const isWhole = asked.accounts.every((account) => typeof told[account] === 'number');
+    const isWhole = asked.accounts.every((account) => typeof reported[account] === 'number');
     return isWhole ? null : 'a balance for each account';
   },
 };
 
 /** The first answer of another shape; null when there is none. */
-export function misshapenIn(history: ClientHistory, kind: OperationsKind): Misshapen | null {
+export function findMalformedAnswer(
+  history: ClientHistory,
+  kind: OperationsKind,
+): MalformedAnswer | null {
   for (const [position, { input, output, outcome }] of history.entries()) {
     if (outcome !== 'ok' || output === undefined) continue;
     const expected = shapes[kind](input, output);
     if (expected === null) continue;
-    const unanswered = inModelWords(history, kind)[position];
+    const unanswered = toModelOperations(history, kind)[position];
     // As if it were open: its answer is in no words that could be told.
     const asked =
       unanswered === undefined
         ? 'an operation'
-        : tell(open(unanswered), modelOf(kind) ?? undefined);
+        : label(open(unanswered), modelOf(kind) ?? undefined);
     return { position, because: `${asked} was answered with ${show(output)}, not ${expected}` };
   }
   return null;

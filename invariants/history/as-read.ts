@@ -8,9 +8,9 @@ import type { History, Operation } from '../../sim/history/index.ts';
 type Judge = (history: History) => CheckResult;
 
 /** `isNullKnown`: the user has said what null means, by an initial value. */
-export function judgeAsRead(read: ReadHistory, isNullKnown: boolean, judge: Judge): CheckResult {
+export function checkAsRead(read: ReadHistory, isNullKnown: boolean, judge: Judge): CheckResult {
   const whole = read.isNullUnknown && !isNullKnown ? withUnsureReads(judge) : judge;
-  return read.isKeyed ? judgeKeys(read.history, whole) : whole(read.history);
+  return read.isKeyed ? checkKeys(read.history, whole) : whole(read.history);
 }
 
 /**
@@ -22,7 +22,7 @@ function withUnsureReads(judge: Judge): Judge {
     const result = judge(history);
     const sure = [...history.keys()].filter((index) => !isUnsure(history[index]));
     if (result.verdict !== 'invalid' || sure.length === history.length) return result;
-    const surely = judgePart(history, sure, judge);
+    const surely = checkPart(history, sure, judge);
     if (surely.verdict === 'invalid') return surely;
     const { counterexample: _, ...rest } = result;
     const exhausted =
@@ -38,7 +38,7 @@ function isUnsure(operation: Operation | undefined): boolean {
 }
 
 /** The worst result of all keys, with the operations of all. */
-function judgeKeys(history: History, judge: Judge): CheckResult {
+function checkKeys(history: History, judge: Judge): CheckResult {
   const byKey = new Map<string, number[]>();
   for (const [index, { input }] of history.entries()) {
     const { key = '' } = input as { readonly key?: string };
@@ -49,7 +49,7 @@ function judgeKeys(history: History, judge: Judge): CheckResult {
   let worst: CheckResult | null = null;
   let configurations = 0;
   for (const [key, indices] of byKey) {
-    const result = judgePart(history, indices, judge);
+    const result = checkPart(history, indices, judge);
     configurations += result.configurations;
     if (worst === null || badness(result) > badness(worst)) worst = named(result, key);
     if (worst.verdict === 'invalid') break;
@@ -74,7 +74,7 @@ function badness(result: CheckResult): number {
 }
 
 /** Judges some operations; what the result says of them is said of the whole history. */
-function judgePart(history: History, indices: readonly number[], judge: Judge): CheckResult {
+function checkPart(history: History, indices: readonly number[], judge: Judge): CheckResult {
   const part = indices.flatMap((index) => history[index] ?? []);
   const result = judge(part);
   const { counterexample } = result;

@@ -2,7 +2,7 @@
 import { merged } from '../../sim/engine/index.ts';
 import type { History, Value } from '../../sim/history/index.ts';
 import { evidenceOf } from './evidence.ts';
-import { tell } from './explain.ts';
+import { label } from './explain.ts';
 import { shrink } from './minimize.ts';
 import { type Model, canonical, valueKey } from './model.ts';
 import { type CheckOptions, type CheckResult, type Verdict, budgetOf } from './result.ts';
@@ -78,7 +78,7 @@ export function checkConvergence(
     mayContinue: budgetOf(options).mayContinue,
   });
   const reads = found.core.filter(({ outcome }) => outcome === 'ok');
-  const said = reads.map((read) => tell(read, model)).join(' and ');
+  const said = reads.map((read) => label(read, model)).join(' and ');
   const because =
     reads.length === 1
       ? [`${said} returned what nobody wrote.`]

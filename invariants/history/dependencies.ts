@@ -93,8 +93,8 @@ export function dependenciesOf(
 
 function stepsOf(input: unknown, output: unknown, model: Model | null): Step[] | null {
   if (model === null) {
-    const told = output as readonly MicroOperation[] | undefined;
-    const ops = told ?? (input as TransactionInput).ops;
+    const reported = output as readonly MicroOperation[] | undefined;
+    const ops = reported ?? (input as TransactionInput).ops;
     return ops.map(([f, key, value]) => {
       if (f === 'r')
         return { key, kind: 'r', value: output === undefined ? undefined : valueKey(value) };
@@ -135,7 +135,7 @@ function resolve(known: Known, isRepeatable: boolean): Dependencies {
       if (kind === 'w' || value === undefined || (before === value && isRepeatable)) continue;
       if (before !== undefined && isRepeatable) {
         const did = own.has(key) ? 'written' : 'read';
-        const what = `${tellValue(key, value)} after it had ${did} ${tellKey(before)}`;
+        const what = `${valueText(key, value)} after it had ${did} ${keyText(before)}`;
         return anomaly('internal inconsistency', [index], what);
       }
       const from = sourceOf(known, index, place);
@@ -155,7 +155,7 @@ function sourceOf(
   const list = item(steps, index);
   const { key, value } = item(list, place);
   const writer = writers.get(key)?.get(value);
-  const what = tellValue(key, value);
+  const what = valueText(key, value);
   if (writer === undefined) {
     if (value === initial) return initialSource;
     return anomaly('thin-air read', [index], `${what}, which nobody wrote`);
@@ -232,10 +232,10 @@ function anomaly(
   return { anomaly: { name, operations, because: `${name}: read ${because}.` } };
 }
 
-function tellValue(key: string, value: unknown): string {
-  return `${tellKey(value)}${key === '' ? '' : ` of ${show(key)}`}`;
+function valueText(key: string, value: unknown): string {
+  return `${keyText(value)}${key === '' ? '' : ` of ${show(key)}`}`;
 }
 
-function tellKey(value: unknown): string {
+function keyText(value: unknown): string {
   return typeof value === 'string' ? value.replace(/^"/, '') : String(value);
 }

@@ -21,14 +21,14 @@ export function evidenceOf(model: Model | null): EvidenceOf {
 }
 
 function ofOperation({ input, output, outcome }: Operation, model: Model): Evidence {
-  const told = outcome === 'ok' ? output : undefined;
+  const reported = outcome === 'ok' ? output : undefined;
   const at = `${model.partitionBy?.(input) ?? ''} `;
   const name = (values: readonly Value[]): string[] => values.map((value) => at + canonical(value));
   if (model.evidence !== undefined) {
-    const { left = [], saw = [] } = model.evidence(input, told);
+    const { left = [], saw = [] } = model.evidence(input, reported);
     return { left: left.map(canonical), saw: saw.map(canonical) };
   }
-  const access = model.access?.(input, told);
+  const access = model.access?.(input, reported);
   return {
     left: name(access?.produces === undefined ? [] : [access.produces]),
     saw: name(access?.observes === undefined ? [] : [access.observes]),
@@ -36,13 +36,13 @@ function ofOperation({ input, output, outcome }: Operation, model: Model): Evide
 }
 
 function ofTransaction({ input, output, outcome }: Operation): Evidence {
-  const told = outcome === 'ok' ? (output as readonly MicroOperation[]) : [];
+  const reported = outcome === 'ok' ? (output as readonly MicroOperation[]) : [];
   const name = (key: string, value: Value): string => `${key} ${canonical(value)}`;
   return {
     left: (input as TransactionInput).ops.flatMap(([f, key, value]) =>
       f === 'r' ? [] : [name(key, value)],
     ),
-    saw: told.flatMap(([f, key, value]) => {
+    saw: reported.flatMap(([f, key, value]) => {
       if (f !== 'r') return [];
       const seen = Array.isArray(value) ? (value as readonly Value[]) : [];
       return [name(key, value), ...seen.map((element) => name(key, element))];

@@ -3,7 +3,7 @@ import type { MicroOperation, Operation, TransactionInput } from '../../sim/hist
 import { type Model, show } from './model.ts';
 
 /** An operation with its client: `c1's write 3`. */
-export function tell(operation: Operation, model?: Pick<Model, 'describe'>): string {
+export function label(operation: Operation, model?: Pick<Model, 'describe'>): string {
   return `${operation.client}'s ${describeOperation(operation, model)}`;
 }
 
@@ -29,7 +29,7 @@ export function explainOrder(
     const lastCall = earlier.reduce((last, { invokedAt }) => Math.max(last, invokedAt), -Infinity);
     for (const other of earlier) {
       if ((other.completedAt ?? Infinity) < lastCall) continue;
-      sentences.push(`${tell(other, model)} completed before ${tell(later, model)} was invoked.`);
+      sentences.push(`${label(other, model)} completed before ${label(later, model)} was invoked.`);
     }
   }
   return sentences;

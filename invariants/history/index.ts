@@ -6,7 +6,7 @@
  * if (result.verdict === 'invalid') console.log(result.counterexample?.because.join('\n'));
  * ```
  */
-export { judgeAsRead } from './as-read.ts';
+export { checkAsRead } from './as-read.ts';
 export { checkCausal } from './causal/check.ts';
 export type { CausalLevel } from './causal/patterns.ts';
 export { check, consistencies, ConsistencyError } from './check.ts';

@@ -80,8 +80,8 @@ export interface Contradiction {
   readonly conflict: readonly number[];
   /** Operations that the conflict speaks of, though it would be one without them as well. */
   readonly context?: readonly number[];
-  /** The reason, in facts; `tell` gives an operation its name. Without it one is looked for. */
-  readonly because?: (tell: (operation: number) => string) => readonly string[];
+  /** The reason, in facts; `label` gives an operation its name. Without it one is looked for. */
+  readonly because?: (label: (operation: number) => string) => readonly string[];
 }
 
 /** Follows a search through one partition and says when it can go no further. */

@@ -2,8 +2,8 @@
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
 import { recorderOf, type Recorder, type ClientHistory } from '../../sim/history/index.ts';
 import { checkExactlyOnce } from './exactly-once.ts';
-import { misshapenIn } from './answers.ts';
-import { tell } from './explain.ts';
+import { findMalformedAnswer } from './answers.ts';
+import { label } from './explain.ts';
 import {
   causal,
   eventual,
@@ -166,9 +166,9 @@ class HistoryMonitor implements Monitor {
     const kind = world.clientsConfig?.workload.kind as OperationsKind | undefined;
     if (kind === undefined) return null;
     const history = recorder.history();
-    const misshapen = misshapenIn(history, kind);
-    if (misshapen !== null) {
-      const { because, position } = misshapen;
+    const malformed = findMalformedAnswer(history, kind);
+    if (malformed !== null) {
+      const { because, position } = malformed;
       const event = history[position]?.completeEvent;
       this.isJudged = true;
       return {
@@ -200,7 +200,7 @@ function findingOf(
     const shown = counterexample?.history[index];
     const { invokeEvent, completeEvent } = history[position] ?? {};
     const event = completeEvent ?? invokeEvent;
-    const text = shown === undefined ? 'an operation' : tell(shown, model);
+    const text = shown === undefined ? 'an operation' : label(shown, model);
     return event === undefined ? { text } : { text, event };
   });
   const message = counterexample?.because.join(' ') ?? 'no order explains what the clients saw';

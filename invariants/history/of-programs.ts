@@ -3,8 +3,8 @@ import { ModuleError } from '../../sim/engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
 import { readJsonLines, writeJsonLines } from '../../sim/history/formats/index.ts';
 import type { History, Operation } from '../../sim/history/index.ts';
-import { judgeAsRead } from './as-read.ts';
-import { tell } from './explain.ts';
+import { checkAsRead } from './as-read.ts';
+import { label } from './explain.ts';
 import type { CheckResult } from './result.ts';
 import { check, ConsistencyError } from './check.ts';
 import { models } from './models/index.ts';
@@ -51,7 +51,7 @@ class Recorded implements Monitor {
   private lastAt = 0;
   /** By node: its life, how many notes it had, and what it has open. */
   private seen: readonly {
-    readonly life: number;
+    readonly incarnation: number;
     readonly count: number;
     readonly open: ReadonlyMap<number, Open>;
   }[] = [];
@@ -65,7 +65,7 @@ class Recorded implements Monitor {
     const notes = (one?.state as State | null)?.operations;
     if (one === undefined || notes === undefined) return null;
     const known = this.seen[node];
-    const isSame = known?.life === one.incarnation;
+    const isSame = known?.incarnation === one.incarnation;
     const count = isSame ? known.count : 0;
     if (notes.version === count) return null;
     const open = new Map(isSame ? known.open : []);
@@ -74,7 +74,7 @@ class Recorded implements Monitor {
     const name = one.incarnation === 0 ? one.id : `${one.id} (life ${one.incarnation + 1})`;
     for (const note of notes.since(count)) this.take(world, name, note, open);
     const seen = [...this.seen];
-    seen[node] = { life: one.incarnation, count: notes.version, open };
+    seen[node] = { incarnation: one.incarnation, count: notes.version, open };
     this.seen = seen;
     return null;
   }
@@ -118,7 +118,7 @@ class Recorded implements Monitor {
   }
 
   atStop(): Finding | null {
-    const history = inOurWords(asWritten(this.operations));
+    const history = normalized(asWritten(this.operations));
     if (isTooEarly(history)) return null;
     const read = readJsonLines(writeJsonLines(history));
     const [problem] = read.problems;
@@ -134,7 +134,7 @@ class Recorded implements Monitor {
     const { consistency } = this;
     let result: CheckResult;
     try {
-      result = judgeAsRead(read, true, (part) => check(part, model, { consistency }));
+      result = checkAsRead(read, true, (part) => check(part, model, { consistency }));
     } catch (error) {
       throw error instanceof ConsistencyError
         ? new ModuleError('programs', 'consistency', error)
@@ -149,7 +149,7 @@ class Recorded implements Monitor {
       const text =
         one === undefined
           ? 'an operation'
-          : tell(one, isTransactions ? undefined : (model as Model));
+          : label(one, isTransactions ? undefined : (model as Model));
       return event === undefined ? { text } : { text, event };
     });
     const message = counterexample?.because.join(' ') ?? 'no order explains what the clients saw';
@@ -197,7 +197,7 @@ function asWritten(history: History): History {
 }
 
 /** What programs say in their own words: get and put, add 1, a swap that is true. */
-function inOurWords(history: History): History {
+function normalized(history: History): History {
   const isText = history.some((one) => typeOf(one) === 'append');
   const isCounter = history.some((one) => typeOf(one) === 'read' && typeof one.output === 'number');
   return history.map((one) => {

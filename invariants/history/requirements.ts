@@ -1,6 +1,6 @@
 /** The consistency levels of the specification, each as a check of what clients saw in a run. */
 import { merged } from '../../sim/engine/index.ts';
-import { inModelWords } from '../../sim/history/index.ts';
+import { toModelOperations } from '../../sim/history/index.ts';
 import type { ClientHistory, History, OperationsConfig } from '../../sim/history/index.ts';
 import { checkCausal } from './causal/check.ts';
 import { checkConvergence } from './convergence.ts';
@@ -56,7 +56,7 @@ export function modelOf(kind: OperationsKind): Model | null {
 
 /** Every operation seems to happen at one instant between its call and its answer. */
 export const linearizable: Requirement = (history, kind, options = {}) => {
-  const words = inModelWords(history, kind);
+  const words = toModelOperations(history, kind);
   const model = modelOf(kind);
   if (model !== null) return checkLinearizable(words, model, options);
   return checkListAppend(words, merged(options, { level: 'strict-serializable' }));
@@ -64,7 +64,7 @@ export const linearizable: Requirement = (history, kind, options = {}) => {
 
 /** All clients' operations fit one order that keeps each client's own. */
 export const sequential: Requirement = (history, kind, options = {}) => {
-  const words = inModelWords(history, kind);
+  const words = toModelOperations(history, kind);
   const model = modelOf(kind);
   if (model !== null) return checkSequential(words, model, options);
   return checkListAppend(words, merged(options, { level: 'strong-session-serializable' }));
@@ -77,7 +77,7 @@ export const sequential: Requirement = (history, kind, options = {}) => {
 export function isolation(level: string): Requirement {
   return (history, kind, options = {}) => {
     const model = modelOf(kind);
-    const words = inModelWords(history, kind);
+    const words = toModelOperations(history, kind);
     if (model !== null) return checkLinearizable(words, model, options);
     return checkListAppend(words, merged(options, { level }));
   };
@@ -85,11 +85,11 @@ export function isolation(level: string): Requirement {
 
 /** Whatever may have caused an operation is seen before it. */
 export const causal: Requirement = (history, kind, options = {}) =>
-  checkCausal(inModelWords(history, kind), modelOf(kind), 'CM', options);
+  checkCausal(toModelOperations(history, kind), modelOf(kind), 'CM', options);
 
 /** Once nothing is written any more, and replicas have had their time, all reads of a key agree. */
 export const eventual: Requirement = (history, kind, { settling, ...options } = {}) => {
-  const words = inModelWords(history, kind);
+  const words = toModelOperations(history, kind);
   const model = modelOf(kind);
   const base = { algorithm: 'final reads', operations: history.length, configurations: 0 };
   if (model === null) {
@@ -105,7 +105,7 @@ export const eventual: Requirement = (history, kind, { settling, ...options } = 
 /** One of the guarantees of a session, or several. */
 export function session(...guarantees: readonly SessionGuarantee[]): Requirement {
   return (history, kind, options = {}) =>
-    checkSession(inModelWords(history, kind), modelOf(kind), guarantees, options);
+    checkSession(toModelOperations(history, kind), modelOf(kind), guarantees, options);
 }
 
 /** When the last operation ended that was not a mere read; null while one may be under way. */

@@ -6,7 +6,7 @@ import { isSameData } from './server.ts';
 import type { Change, Checker, Entry, Implementation, Property } from './server.ts';
 
 /** A leader's log as it was last seen. Immutable: forks share it. */
-interface Kept {
+interface LastSeen {
   readonly log: Log<Entry>;
   readonly event: number;
 }
@@ -26,47 +26,47 @@ export const leaderAppendOnly: Property = {
 class LeaderAppendOnly implements Checker {
   private readonly raft: Implementation;
   /** By server; out of date for those that do not lead. */
-  private readonly kept: (Kept | null)[];
+  private readonly lastSeen: (LastSeen | null)[];
 
-  constructor(raft: Implementation, kept: (Kept | null)[]) {
+  constructor(raft: Implementation, lastSeen: (LastSeen | null)[]) {
     this.raft = raft;
-    this.kept = kept;
+    this.lastSeen = lastSeen;
   }
 
   onElected(change: Change): null {
-    this.keep(change);
+    this.remember(change);
     return null;
   }
 
   onLeaderLog(change: Change): Finding | null {
     const { node, state, before } = change;
-    const kept = this.kept[node] as Kept; // Since it was elected.
-    this.keep(change);
+    const lastSeen = this.lastSeen[node] as LastSeen; // Since it was elected.
+    this.remember(change);
     let index = state.log.firstChange(before);
     // An entry may be replaced by its equal.
-    while (index <= before.lastIndex && isSameData(kept.log.at(index), state.log.at(index))) {
+    while (index <= before.lastIndex && isSameData(lastSeen.log.at(index), state.log.at(index))) {
       index++;
     }
-    return index > before.lastIndex ? null : removed(this.raft, change, kept, index);
+    return index > before.lastIndex ? null : removed(this.raft, change, lastSeen, index);
   }
 
   fork(): Checker {
-    return new LeaderAppendOnly(this.raft, this.kept.slice());
+    return new LeaderAppendOnly(this.raft, this.lastSeen.slice());
   }
 
-  private keep({ world, node, state }: Change): void {
-    this.kept[node] = { log: state.log.fork(), event: world.eventIndex };
+  private remember({ world, node, state }: Change): void {
+    this.lastSeen[node] = { log: state.log.fork(), event: world.eventIndex };
   }
 }
 
 function removed(
   raft: Implementation,
   { world, node, state }: Change,
-  kept: Kept,
+  lastSeen: LastSeen,
   index: number,
 ): Finding {
   const name = nodeIdOf(world, node);
-  const old = kept.log.at(index);
+  const old = lastSeen.log.at(index);
   const entry = state.log.at(index);
   const verb = entry === undefined ? 'deleted' : 'overwrote';
   const { currentTerm } = state;
@@ -76,7 +76,7 @@ function removed(
       {
         text: `${name} led with ${has(raft, old)} at index ${index}`,
         node: name,
-        event: kept.event,
+        event: lastSeen.event,
       },
       {
         text: `${name} leads with ${has(raft, entry)} at index ${index}`,

@@ -32,7 +32,7 @@ function ownFailures(
     case 'quorum':
       return withoutLeader(situation, quorum, timeout);
     case 'liars':
-      return amongLiars(situation, quorum, timeout);
+      return withByzantineStrategies(situation, quorum, timeout);
     case 'primary':
       return replicationFailures(protocol, situation, configuration);
     default:
@@ -108,7 +108,11 @@ function withoutLeader(situation: Situation, quorum: number, timeout: number): F
 }
 
 /** PBFT: the primary, f that lie, more than f that are down. */
-function amongLiars(situation: Situation, quorum: number, timeout: number): FailureScenario[] {
+function withByzantineStrategies(
+  situation: Situation,
+  quorum: number,
+  timeout: number,
+): FailureScenario[] {
   const { failures } = situation;
   const group = 3 * failures + 1;
   const scenarios: FailureScenario[] = [];

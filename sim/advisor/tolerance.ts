@@ -24,7 +24,7 @@ const source = {
 };
 
 export function toleranceOf(context: Context): Tolerance {
-  if (context.network_assumptions.byzantine) return amongLiars(context);
+  if (context.network_assumptions.byzantine) return withByzantineStrategies(context);
   return isSpread(context) ? ofKeys(context) : ofAll(context);
 }
 
@@ -34,7 +34,7 @@ function isSpread({ problem_type: problem }: Context): boolean {
 }
 
 /** Who says that nodes may lie wants to survive at least one that does. */
-function amongLiars({ cluster_config: cluster }: Context): Tolerance {
+function withByzantineStrategies({ cluster_config: cluster }: Context): Tolerance {
   const { nodes = 4, failure_tolerance: asked } = cluster ?? {};
   const most = Math.floor((nodes - 1) / 3);
   if (cluster === undefined) {

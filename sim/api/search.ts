@@ -1,12 +1,10 @@
 /** The public names of `schism/search`. */
 export {
   abstractState,
-  armOf,
   arms,
   BLOCK,
   branch,
   byzantineRounds,
-  Chance,
   coverageGuided,
   crashes,
   crashPoints,
@@ -29,7 +27,7 @@ export {
   SearchContext,
   SearchContext as Ground,
   HEAL_AT_US,
-  livenessArm,
+  livenessStrategy,
   merge,
   only,
   ordinaryWeights,
@@ -43,6 +41,7 @@ export {
   Quorums,
   randomWalk,
   RandomWalk,
+  Rng,
   rounds,
   Rounds,
   ScopedBounds,
@@ -50,11 +49,12 @@ export {
   staleLeader,
   StaleLeader,
   StepNotes,
+  strategyOf,
   swarm,
   swarmPlan,
   swarmWalks,
   TapeStrategy,
-  untimedArm,
+  untimedStrategy,
   weighted,
   weightsOf,
   worldOf,
@@ -62,7 +62,6 @@ export {
 export type {
   AboutWorld,
   Account,
-  Arm,
   Budget,
   Exploration,
   Found,
@@ -75,5 +74,18 @@ export type {
   Runs,
   Scope,
   Search,
+  SearchStrategy,
   Weights,
+} from '../search/index.ts';
+export {
+  /** @deprecated Use `strategyOf`. */
+  strategyOf as armOf,
+  /** @deprecated Use `Rng`. */
+  Rng as Chance,
+  /** @deprecated Use `livenessStrategy`. */
+  livenessStrategy as livenessArm,
+  /** @deprecated Use `untimedStrategy`. */
+  untimedStrategy as untimedArm,
+  /** @deprecated Use `SearchStrategy`. */
+  type SearchStrategy as Arm,
 } from '../search/index.ts';

@@ -98,7 +98,7 @@ export { run, runPrefix } from './run.ts';
 export type { EndReason, Limits, PrefixFailure, PrefixStep, RunResult } from './run.ts';
 export { LEAST_HANG_US, OPERATIONS_END } from './bounds.ts';
 export { EndlessError, NotSimulatedError, takeSteps } from './steps.ts';
-export { endingIn, judgeStop } from './verdict.ts';
+export { endingIn, checkAtStop } from './check-invariants.ts';
 export type { NodeStatus, NodeView, Observer, SendRecord, WorldView } from './view.ts';
 export type { Adversary, Counters, Director, WorldConfig } from './world-interface.ts';
 export { World } from './world.ts';

@@ -31,7 +31,13 @@ import { NotSimulatedError, takeSteps } from './steps.ts';
 import type { HeldPart } from './event.ts';
 import type { Strategy } from './choices/strategy.ts';
 import { Transport } from './network/transport.ts';
-import { judgeAll, judgeEnd, judgeEvent, livesOf, struckSince } from './verdict.ts';
+import {
+  checkAllNodes,
+  checkAtEnd,
+  checkAfterEvent,
+  statusCodesOf,
+  changedNodeSince,
+} from './check-invariants.ts';
 import type { NodeView, Observer } from './view.ts';
 import { isWithholding, LOOK_US } from './choices/withheld.ts';
 
@@ -199,14 +205,14 @@ class Cluster implements World {
     (this.counters.byKind[event.kind] as number)++;
     this.observer?.beforeEvent?.(event);
     if (event.kind === EventKind.fault) this.strike(event);
-    else judgeEvent(this, event, event.actor, this.handle(event));
+    else checkAfterEvent(this, event, event.actor, this.handle(event));
     if (this.violation === null) this.director?.afterEvent(this, event.actor);
     this.observer?.afterEvent(this, { index: this.eventIndex, at: this.now, event });
     return this.violation;
   }
 
   finish(isTimeUp = false): Violation | null {
-    return judgeEnd(this, isTimeUp);
+    return checkAtEnd(this, isTimeUp);
   }
 
   get unjudged(): readonly string[] {
@@ -249,7 +255,7 @@ class Cluster implements World {
     });
     startClients(this, this.clientActions);
     this.watchers = createWatchers(this.config.invariants, this);
-    judgeAll(this, -1);
+    checkAllNodes(this, -1);
   }
 
   /** Removes an event from the schedule, with its timer's present deadline and cause. */
@@ -279,10 +285,10 @@ class Cluster implements World {
   }
 
   private strike(fault: PendingEvent): void {
-    const lives = livesOf(this.nodes);
+    const incarnations = statusCodesOf(this.nodes);
     const threw = this.handle(fault);
     if (this.heldParts.length > 0) this.transport.retry();
-    judgeEvent(this, fault, struckSince(lives, this.nodes), threw);
+    checkAfterEvent(this, fault, changedNodeSince(incarnations, this.nodes), threw);
   }
 
   /** Calls the handler; returns what it threw, if it threw. */

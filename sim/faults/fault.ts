@@ -216,7 +216,7 @@ export type LieFault = Alteration & {
 };
 
 /** A byzantine node's faults beside lies: these count as byzantine from then on. */
-export type LiarFault =
+export type ByzantineNodeFault =
   /** Starts anew at once, with an empty disk. */
   | { readonly kind: 'amnesia'; readonly nodes: readonly NodeRef[] }
   /** Another instance with the same identity takes over; it knows what both knew at first. */
@@ -262,7 +262,7 @@ export type Fault =
   | OneMessageFault
   | ByzantineFault
   | LieFault
-  | LiarFault;
+  | ByzantineNodeFault;
 
 export type FaultKind = Fault['kind'];
 

@@ -1,10 +1,10 @@
 /** What goes wrong: the kinds of faults, and the timelines and plans that make them happen. */
-export { liarsOf, makeLiars } from './byzantine/adversary.ts';
+export { adversaryOf, createAdversary } from './byzantine/adversary.ts';
 export { behaviours, lieAbout, liesAbout } from './byzantine/behaviours.ts';
 export { withForgedFields } from './byzantine/forged.ts';
-export type { OwnLieContext, OwnLies } from './byzantine/liars.ts';
+export type { OwnLieContext, OwnLies } from './byzantine/state.ts';
 export { leavesOf, valueAt } from './byzantine/structure.ts';
-export { honestAgain } from './byzantine/words.ts';
+export { byzantineFaultsEnd } from './byzantine/format.ts';
 export { combine } from './combine.ts';
 export { awaitCondition, holds, type Wait } from './condition.ts';
 export {
@@ -19,8 +19,8 @@ export {
   replicasOf,
   type Draw,
 } from './draw.ts';
-export { isLying } from './effects/liars.ts';
-export { cutsInForce } from './effects/partitions.ts';
+export { isLying } from './effects/byzantine.ts';
+export { activePartitions } from './effects/partitions.ts';
 export { decidersOf } from './electorate.ts';
 export { behaviourNames } from './fault.ts';
 export type {
@@ -35,7 +35,7 @@ export type {
   RequestFault,
   TimelineEntry,
 } from './fault.ts';
-export { besideFields } from './kinds/liars.ts';
+export { besideFields } from './kinds/byzantine.ts';
 export { needs, type Family, type TimedFault, type WrittenStep } from './kinds/row.ts';
 export {
   familyOf,
@@ -67,4 +67,4 @@ export { coreMakesProgress, highestDecided, noProgress } from './progress.ts';
 export { probe, PROBE_US, PROBES, PROGRESS } from './progress.ts';
 export { groups } from './reach.ts';
 export { scheduleTimed, Timeline, withTimeline } from './timeline.ts';
-export { list, ms, verb } from './words.ts';
+export { list, ms, verb } from './format.ts';

@@ -6,7 +6,7 @@ import { drawFault, namesOf, nodesOfRegion, resolve, shuffled } from './nodes.ts
 type Kind<K extends PartitionFault['kind']> = Extract<PartitionFault, { kind: K }>;
 
 /** A cut with nothing left to draw or to resolve. */
-export type Concrete = Exclude<
+export type ResolvedPartition = Exclude<
   PartitionFault,
   Kind<'random-halves'> | Kind<'random-partition'> | Kind<'region-partition'>
 >;
@@ -15,7 +15,7 @@ export type Concrete = Exclude<
 export type Severs = (from: number, to: number) => boolean;
 
 /** Draws and resolves what a partition leaves open; null when it would cut nothing. */
-export function concrete(world: World, fault: PartitionFault): Concrete | null {
+export function resolvePartition(world: World, fault: PartitionFault): ResolvedPartition | null {
   switch (fault.kind) {
     case 'partition':
       return twoSides({ ...fault, sides: sidesOf(world, fault.sides, []) });
@@ -38,7 +38,7 @@ export function concrete(world: World, fault: PartitionFault): Concrete | null {
     case 'majorities-ring':
       return world.nodes.length < 3 ? null : fault;
     case 'random-halves':
-      return cutAt(world, Math.floor(world.nodes.length / 2));
+      return splitAt(world, Math.floor(world.nodes.length / 2));
     case 'region-partition':
       return regionPartition(world, fault.regions);
     case 'random-partition':
@@ -47,21 +47,21 @@ export function concrete(world: World, fault: PartitionFault): Concrete | null {
 }
 
 /** The question that a cut asks of each message. */
-export function seversOf(world: World, cut: Concrete): Severs {
-  switch (cut.kind) {
+export function seversOf(world: World, partition: ResolvedPartition): Severs {
+  switch (partition.kind) {
     case 'partition':
     case 'flapping':
     case 'bridge':
-      return differentSides(world, cut.sides, false);
+      return differentSides(world, partition.sides, false);
     case 'isolate':
       return differentSides(
         world,
-        cut.nodes.map((node) => [node]),
+        partition.nodes.map((node) => [node]),
         true,
       );
     case 'one-way': {
-      const from = new Set(resolve(world, cut.from));
-      const to = new Set(resolve(world, cut.to));
+      const from = new Set(resolve(world, partition.from));
+      const to = new Set(resolve(world, partition.to));
       return (a, b) => a !== b && from.has(a) && to.has(b);
     }
     case 'majorities-ring':
@@ -84,8 +84,8 @@ function sidesOf(
   return resolved.filter((side) => side.length > 0);
 }
 
-function twoSides<C extends { readonly sides: readonly unknown[] }>(cut: C): C | null {
-  return cut.sides.length < 2 ? null : cut;
+function twoSides<C extends { readonly sides: readonly unknown[] }>(partition: C): C | null {
+  return partition.sides.length < 2 ? null : partition;
 }
 
 /** With `rest`, the nodes that are named nowhere form a side of their own. */
@@ -125,7 +125,7 @@ function outsideMajority(nodes: number): Severs {
 }
 
 /** A drawn side of the given size against the rest. */
-function cutAt(world: World, size: number): Concrete | null {
+function splitAt(world: World, size: number): ResolvedPartition | null {
   const order = shuffled(world.nodes.length, (bound) => drawFault(world, bound));
   const ascending = (a: number, b: number) => a - b;
   const sides = [order.slice(0, size), order.slice(size)];
@@ -133,27 +133,27 @@ function cutAt(world: World, size: number): Concrete | null {
   return twoSides({ kind: 'partition' as const, sides: named.filter((side) => side.length > 0) });
 }
 
-function regionPartition(world: World, regions: readonly string[]): Concrete | null {
-  const cut = regions.map((region) => nodesOfRegion(world, region));
-  const inside = new Set(cut.flat());
+function regionPartition(world: World, regions: readonly string[]): ResolvedPartition | null {
+  const partition = regions.map((region) => nodesOfRegion(world, region));
+  const inside = new Set(partition.flat());
   const rest = world.nodes.filter(({ index }) => !inside.has(index)).map(({ index }) => index);
-  const sides = [...cut, rest].map((side) => namesOf(world, side));
+  const sides = [...partition, rest].map((side) => namesOf(world, side));
   return twoSides({ kind: 'partition' as const, sides: sidesOf(world, sides, []) });
 }
 
-function randomPartition(world: World): Concrete | null {
+function randomPartition(world: World): ResolvedPartition | null {
   const count = world.nodes.length;
   if (count < 2) return null;
   const draw = (bound: number) => drawFault(world, bound);
   const shape = draw(count < 3 ? 3 : 5);
-  if (shape === 0) return cutAt(world, 1 + draw(count - 1));
-  if (shape === 4) return concrete(world, { kind: 'majorities-ring' });
+  if (shape === 0) return splitAt(world, 1 + draw(count - 1));
+  if (shape === 4) return resolvePartition(world, { kind: 'majorities-ring' });
   const order = namesOf(world, shuffled(count, draw));
   const first = order.slice(0, 1);
   if (shape === 1) return { kind: 'isolate', nodes: first };
   if (shape === 2) {
-    const cut = { kind: 'one-way', from: first, to: order.slice(1) } as const;
-    return draw(2) === 0 ? cut : { ...cut, from: cut.to, to: cut.from };
+    const partition = { kind: 'one-way', from: first, to: order.slice(1) } as const;
+    return draw(2) === 0 ? partition : { ...partition, from: partition.to, to: partition.from };
   }
   const middle = 1 + Math.ceil((count - 1) / 2);
   return { kind: 'bridge', bridge: first, sides: [order.slice(1, middle), order.slice(middle)] };

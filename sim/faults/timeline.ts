@@ -4,7 +4,7 @@ import type { Director, FaultAction, PendingEvent, World } from '../engine/index
 import { combine } from './combine.ts';
 import { awaitCondition, holds, type Wait } from './condition.ts';
 import type { Fault, TimelineEntry } from './fault.ts';
-import { isHarmed, isToleratedLie } from './harm.ts';
+import { faultsBlockProgress, isToleratedLie } from './blocks-progress.ts';
 import type { TimedFault } from './kinds/row.ts';
 
 /** Where an entry stands. */
@@ -17,20 +17,19 @@ type Stage =
 
 /**
  * Schedules the faults of a timeline. An entry with a time is scheduled when the run begins. An
- * entry with a condition begins to wait when the entry before it has happened (the first one when
- * the run begins), sees its condition hold after some event, and is scheduled `afterUs` later.
+ * entry with a condition starts to wait once the previous entry has happened, and is scheduled
+ * `afterUs` after the event that makes its condition true.
  *
- * `pending` is the number of entries that are blocked or waiting, plus the number of fault events
- * in the world's schedule (ends included, whoever made them), plus one while `isHarmed`. It is zero
- * exactly when no fault is to come and those that stay leave a majority unharmed: from then on, or
- * from `lastFaultAt`, a bounded-liveness monitor may count.
+ * `pending` counts blocked and waiting entries and all fault events in the world's schedule, plus
+ * one while `faultsBlockProgress`. It is zero exactly when no fault is to come and a quorum is
+ * healthy. Only then may a bounded-liveness monitor start counting, from `lastFaultAt`.
  */
 export class Timeline implements Director {
   private readonly entries: readonly TimelineEntry[];
   private stages: Stage[];
   /** How many entries wait for a condition: while none does, an ordinary event costs one look. */
   private waiting = 0;
-  private harmed = false;
+  private isBlocked = false;
   private scheduledFaults = 0;
 
   constructor(entries: readonly TimelineEntry[]) {
@@ -41,7 +40,7 @@ export class Timeline implements Director {
   get pending(): number {
     let still = 0;
     for (const { type } of this.stages) if (type === 'blocked' || type === 'waiting') still++;
-    return still + this.scheduledFaults + (this.harmed ? 1 : 0);
+    return still + this.scheduledFaults + (this.isBlocked ? 1 : 0);
   }
 
   begin(world: World): void {
@@ -71,7 +70,7 @@ export class Timeline implements Director {
     // Stages are replaced, never changed.
     copy.stages = this.stages.slice();
     copy.waiting = this.waiting;
-    copy.harmed = this.harmed;
+    copy.isBlocked = this.isBlocked;
     copy.scheduledFaults = this.scheduledFaults;
     return copy;
   }
@@ -84,7 +83,7 @@ export class Timeline implements Director {
       this.stages[i] = { type: 'happened' };
       if (this.entries[i + 1]?.trigger.type === 'when') this.wait(world, i + 1);
     }
-    this.harmed = isHarmed(world);
+    this.isBlocked = faultsBlockProgress(world);
     this.scheduledFaults = countFaults(world);
   }
 

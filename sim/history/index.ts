@@ -3,7 +3,7 @@ export type { ArrivalsConfig } from './arrivals.ts';
 export type { History, Operation } from './operation.ts';
 export { historyOf, Recorder, recorderOf, type Confirmed, type ClientHistory } from './recorder.ts';
 export { toJson } from './to-json.ts';
-export { inModelWords } from './translate.ts';
+export { toModelOperations } from './translate.ts';
 export type {
   AccountsInput,
   AccountsOutput,

@@ -43,7 +43,7 @@ const words: Readonly<Record<OperationsConfig['kind'], Words>> = {
  * The history of a run in the words of the model that fits its kind of operations: RegisterInput
  * (register, map), AppendInput, CounterInput, TransactionInput (list-append), BankInput.
  */
-export function inModelWords(
+export function toModelOperations(
   history: ClientHistory,
   kind: OperationsConfig['kind'],
 ): History<object, Value> {

@@ -23,7 +23,7 @@ export interface Failure {
   /** What follows the steps of a liveness failure; see `asStandstill`. */
   readonly faultFree?: FaultFreePhase;
   /** The index of the step at which the search began to end all faults, if it did. */
-  readonly peaceFrom?: number;
+  readonly faultFreeFrom?: number;
   /** Set when the subject, the seed and this timeline alone give the run. */
   readonly timeline?: RunTimeline;
   /** What is simpler about its world than the subject says; left out: nothing. */
@@ -43,11 +43,12 @@ export interface FaultFreePhase {
 
 /** What a search has found, with the events of the schedule in front. */
 export function failureOf(searched: Subject, found: Found): Failure {
-  const { worldSeed: seed, violation, atEnd, peaceFrom, timeline } = found;
+  const { worldSeed: seed, violation, atEnd, faultFreeFrom, timeline } = found;
   const subject = tuned(searched, seed);
   const { steps } = begin(subject, seed, timed, timeline);
   const all = [...steps, ...found.steps];
-  const faultFree = peaceFrom === undefined ? {} : { peaceFrom: steps.length + peaceFrom };
+  const faultFree =
+    faultFreeFrom === undefined ? {} : { faultFreeFrom: steps.length + faultFreeFrom };
   return {
     subject,
     seed,

@@ -10,7 +10,7 @@ import type { Subject } from '../run/index.ts';
 /** What there is to say of a run. */
 export interface RecordedRun {
   /** See `Failure`. */
-  readonly peaceFrom?: number;
+  readonly faultFreeFrom?: number;
   readonly timeline?: RunTimeline;
   readonly steps: readonly Step[];
   /** For people: `n2<-n1 AppendEntries term=3 prev=4 +2`. */

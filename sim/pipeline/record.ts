@@ -21,7 +21,7 @@ import {
   type Fault,
   type WrittenStep,
 } from '../faults/index.ts';
-import { recordSteps, requestsUnderWay, scheduleOf, type Shrunk } from '../shrink/index.ts';
+import { recordSteps, requestsInFlight, scheduleOf, type Shrunk } from '../shrink/index.ts';
 import {
   followPrepared,
   followSteps,
@@ -103,7 +103,7 @@ export interface Run extends Pick<Shrunk, 'variant' | 'violation'> {
  */
 export function keep(searched: Subject, run: Run, seed: string): Kept | null {
   if (run.faultFree !== undefined) return keepGoing(searched, run, run.faultFree, seed);
-  const subject = withoutIdleKnobs(searched, run, seed);
+  const subject = withoutIdleTuning(searched, run, seed);
   // Time passes in a schedule as it likes: what is judged by the clock may speak up first.
   const only = [{ path: ['invariants'], value: [run.violation.invariant] }];
   const text = editScenario(subject.text, only);
@@ -114,8 +114,8 @@ export function keep(searched: Subject, run: Run, seed: string): Kept | null {
 }
 
 /** The subject without what a search has turned and the run does not need. */
-function withoutIdleKnobs(searched: Subject, run: Run, seed: string): Subject {
-  return (searched.knobs ?? []).reduce((subject, path) => {
+function withoutIdleTuning(searched: Subject, run: Run, seed: string): Subject {
+  return (searched.tunedOptions ?? []).reduce((subject, path) => {
     const text = editScenario(subject.text, [{ path, value: undefined }]);
     const plainer = trySubject(text, subject.file, subject.catalogue);
     if (typeof plainer === 'string') return subject;
@@ -148,7 +148,7 @@ function keepGoing(subject: Subject, run: Run, phase: FaultFreePhase, seed: stri
   if (typeof bare === 'string' || world === null) return null;
   const steps = withPauses(bare.prepare(seed).world, run.steps);
   const written = scheduleOf(world, oldestFirst(steps));
-  const requests = requestsUnderWay(world);
+  const requests = requestsInFlight(world);
   const closing = phase.faults.filter((fault) => changes(world, fault));
   // The invariant's time starts at a fault, so one stays even if it changes nothing.
   if (closing.length === 0 && steps.length > 0) closing.push({ kind: 'heal', what: 'messages' });

@@ -2,10 +2,10 @@
 import { catalogue } from '../registry/index.ts';
 import { openScenario, type Subject } from '../run/index.ts';
 
-export type SubjectSource = Pick<Subject, 'text' | 'file' | 'knobs'>;
+export type SubjectSource = Pick<Subject, 'text' | 'file' | 'tunedOptions'>;
 
-export function sourceOf({ text, file, knobs }: Subject): SubjectSource {
-  return { text, file, ...(knobs && { knobs }) };
+export function sourceOf({ text, file, tunedOptions }: Subject): SubjectSource {
+  return { text, file, ...(tunedOptions && { tunedOptions }) };
 }
 
 export async function reopen(source: SubjectSource): Promise<Subject> {

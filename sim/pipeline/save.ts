@@ -19,7 +19,7 @@ import type { Minimized } from './minimize.ts';
 import { keepFailure, withTimeline, type Kept } from './record.ts';
 import { machineNeeds } from './machine/shrink.ts';
 import { hasPrograms, type Target } from './target.ts';
-import { knobsIn } from './tuning.ts';
+import { tunedOptionsIn } from './tuning.ts';
 
 interface KeptRun extends Pick<Kept, 'text' | 'hasSchedule' | 'bytes'> {
   /** For the page; null: no story. Left out, it comes of a replay, with `catalogue`. */
@@ -113,7 +113,7 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
     },
     endsFaultFree: failure.faultFree !== undefined,
     lengths,
-    knobs: kept === null ? [] : knobsIn(subject, kept.text),
+    tunedOptions: kept === null ? [] : tunedOptionsIn(subject, kept.text),
     machine: kept === null ? [] : machineNeeds(failure, kept.trace),
     kept,
     tale: kept && retold(kept.bytes, subject.catalogue),

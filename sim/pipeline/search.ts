@@ -1,6 +1,6 @@
 /** Runs the blocks of a search, on several threads if asked, until a run fails. */
 import { RunError, UsageError } from '../io/index.ts';
-import { BLOCK, playBatch } from '../search/index.ts';
+import { BLOCK, runBatch } from '../search/index.ts';
 import type { Exploration, IsWanted, Probe, Search } from '../search/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../threads/index.ts';
 import { Ledger } from './ledger.ts';
@@ -93,7 +93,7 @@ function blockRunner(
     let next = from;
     // After an interruption this thread is asked for the blocks that workers have left undone.
     const end = index > 0 && isOver(true) ? from : to;
-    const playing = playBatch(search, from, end, (run, violation) => {
+    const playing = runBatch(search, from, end, (run, violation) => {
       next = run + 1;
       return isWanted(run, violation);
     });

@@ -38,7 +38,7 @@ export function asStandstill(found: Failure): Failure | null {
   const prefix = makeWorld(variant);
   if (prefix === null) return null;
   let done = 0;
-  for (const cut of cutPoints(steps, found.peaceFrom ?? lastFault + 1)) {
+  for (const cut of cutPoints(steps, found.faultFreeFrom ?? lastFault + 1)) {
     followSteps(prefix, steps.slice(done, cut));
     done = cut;
     if (prefix.violation !== null) break;

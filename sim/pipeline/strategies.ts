@@ -1,7 +1,13 @@
 /** The strategies that a search may be told to use, by their names. */
 import type { Subject } from '../run/index.ts';
 import { nearest } from '../scenario/index.ts';
-import { arms, defaultPortfolio, only, unlimitedArms, type Portfolio } from '../search/index.ts';
+import {
+  arms,
+  defaultPortfolio,
+  only,
+  strategiesIgnoringModel,
+  type Portfolio,
+} from '../search/index.ts';
 import { UsageError } from '../io/index.ts';
 
 /** Not by chance: a command of its own behind `schism search`. */
@@ -12,7 +18,7 @@ const byChance: readonly string[] = [defaultPortfolio.name, ...arms.map((arm) =>
 
 /** Those that keep to a fault model. */
 export const strategiesWithinModel = byChance.filter((name) =>
-  unlimitedArms.every((arm) => arm.name !== name),
+  strategiesIgnoringModel.every((arm) => arm.name !== name),
 );
 
 /** `others`: what the command that asks knows besides, which is no portfolio. */
@@ -33,7 +39,7 @@ export function portfolioNamed(name: string, others: readonly string[] = []): Po
 
 /** Throws when the strategy would inject faults that the subject's fault model does not allow. */
 export function checkStrategy({ scenario }: Subject, name: string): void {
-  const isUnlimited = unlimitedArms.some((arm) => arm.name === name);
+  const isUnlimited = strategiesIgnoringModel.some((arm) => arm.name === name);
   if (scenario.allowed_faults === undefined || !isUnlimited) return;
   throw new UsageError(
     `--strategy: ${name} chooses its own faults and cannot keep to a fault model; ` +

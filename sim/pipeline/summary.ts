@@ -1,6 +1,6 @@
 /** The result of a search as data: what `schism search --json` prints and `search()` returns. */
 import { countsOf, coveredBy, doubtsOf, type Covered } from '../run/index.ts';
-import { blockArmOf } from '../search/index.ts';
+import { blockStrategyOf } from '../search/index.ts';
 import type { Ledger } from './ledger.ts';
 import { fastCheckPlace, integerSeed, type FastCheckPlace } from './run-seeds.ts';
 import type { Saved } from './save.ts';
@@ -61,7 +61,7 @@ export function coveredIn({ subject }: Target, { runs, tally, lastNewAt }: Ledge
 
 /** A run of a strategy that has a whole block depends on its number, which no arbitrary knows. */
 function placeInFastCheck(target: Target, { found }: Ledger): FastCheckPlace {
-  if (found !== null && blockArmOf(searchFor(target).portfolio, found.run) === undefined) {
+  if (found !== null && blockStrategyOf(searchFor(target).portfolio, found.run) === undefined) {
     return fastCheckPlace(target.seed, found.run);
   }
   return { seed: integerSeed(target.seed), path: null };

@@ -34,10 +34,10 @@ export function tuned(written: Subject, worldSeed: string): Subject {
 
 function turned(subject: Subject, needs: readonly string[]): Subject {
   const { text, file, catalogue, scenario } = subject;
-  const knobs = catalogue.protocols.get(scenario.protocol)?.searchOptions?.(needs) ?? {};
+  const options = catalogue.protocols.get(scenario.protocol)?.searchOptions?.(needs) ?? {};
   const wanted = [
     { path: ['disk'], value: { sync_ms: 0 } },
-    ...Object.entries(knobs).map(([name, value]) => ({ path: ['options', name], value })),
+    ...Object.entries(options).map(([name, value]) => ({ path: ['options', name], value })),
   ];
   const open = wanted.filter(({ path }) => !isWritten(text, path));
   if (open.length === 0) return subject;
@@ -45,11 +45,12 @@ function turned(subject: Subject, needs: readonly string[]): Subject {
   // Some options go together only with what the scenario says.
   if (typeof other === 'string') return subject;
   const paths = open.map(({ path }) => path);
-  return { ...other, knobs: isWritten(text, ['options']) ? paths : [...paths, ['options']] };
+  const tunedOptions = isWritten(text, ['options']) ? paths : [...paths, ['options']];
+  return { ...other, tunedOptions, knobs: tunedOptions };
 }
 
 /** The options that a search has turned and that are still in this text: `max_entries: 1`. */
-export function knobsIn({ knobs = [], scenario }: Subject, text: string): string[] {
-  const turnedOptions = knobs.filter((path) => path.length > 1 && isWritten(text, path));
+export function tunedOptionsIn({ tunedOptions = [], scenario }: Subject, text: string): string[] {
+  const turnedOptions = tunedOptions.filter((path) => path.length > 1 && isWritten(text, path));
   return turnedOptions.map(([, name = '']) => `${name}: ${JSON.stringify(scenario.options[name])}`);
 }

@@ -8,7 +8,7 @@ import { begin, drawRunSeed, minimizeNow, Notes, searchOf, tuned } from '../pipe
 import { withFaultModel, type RecordedRun } from '../pipeline/index.ts';
 import type { Subject } from '../run/index.ts';
 import type { StatedFaults } from '../scenario/index.ts';
-import { drawnArm, SearchContext, SHARED_SEED } from '../search/index.ts';
+import { randomStrategyOf, SearchContext, SHARED_SEED } from '../search/index.ts';
 import type { Portfolio, Scope } from '../search/index.ts';
 import { Schedule, scheduleOf } from './schedule.ts';
 
@@ -75,8 +75,9 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
 
   private play(runSeed: number): Schedule {
     const { context, portfolio } = this;
-    const arm = drawnArm(portfolio, SHARED_SEED, runSeed);
-    const { violation, world, worldSeed, peaceFrom, timeline } = arm.begin(context).run(runSeed);
+    const arm = randomStrategyOf(portfolio, SHARED_SEED, runSeed);
+    const outcome = arm.begin(context).run(runSeed);
+    const { violation, world, worldSeed, faultFreeFrom = outcome.peaceFrom, timeline } = outcome;
     const subject = tuned(this.subject, worldSeed);
     const tell = (): RecordedRun => {
       const before = begin(subject, worldSeed, timed, timeline);
@@ -86,7 +87,7 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
         steps: [...before.steps, ...notes.steps],
         labels: [...before.labels, ...notes.labels],
         atEnd: notes.isOver,
-        ...(peaceFrom !== undefined && { peaceFrom: before.steps.length + peaceFrom }),
+        ...(faultFreeFrom !== undefined && { faultFreeFrom: before.steps.length + faultFreeFrom }),
         ...(timeline && { timeline }),
       };
     };

@@ -28,7 +28,7 @@ export interface Reported {
   /** The lengths of all failures that were shrunk. */
   readonly lengths: readonly number[];
   /** What it needs that the scenario leaves open: `max_entries: 1`. */
-  readonly knobs: readonly string[];
+  readonly tunedOptions: readonly string[];
   /** The harsh behaviours of the machine that it needs, one line for each occasion. */
   readonly machine: readonly string[];
   /** Null when no scenario leads to the violation. */
@@ -58,13 +58,13 @@ export function causeText(reported: Reported, style: Style): string {
 
 /** How it was found and shrunk. */
 export function shrinkText(reported: Reported): string {
-  const { found, kept, lengths, knobs, violation } = reported;
+  const { found, kept, lengths, tunedOptions, violation } = reported;
   const lines = [
     shrunkLine(reported),
     found && `Found in run ${number(found.run + 1)} (${found.arm})`,
     lengths.length > 1 && `Lengths of ${lengths.length} violations: ${lengths.join(' ')}`,
     kept?.hasSchedule === false && 'No scenario: a schedule cannot name all steps of the trace',
-    knobs.length > 0 && `Needs ${list(knobs)}, which the scenario leaves open`,
+    tunedOptions.length > 0 && `Needs ${list(tunedOptions)}, which the scenario leaves open`,
     ...reported.machine.map((need) => `Needs ${need}`),
     reported.endsFaultFree && 'After these steps, time passes without faults',
     violation.invariant.startsWith('eventually/') &&

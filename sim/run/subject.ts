@@ -18,6 +18,8 @@ export interface Subject {
   readonly scenario: Scenario;
   readonly catalogue: Catalogue;
   /** Paths at which a search has written something that the scenario left open. */
+  readonly tunedOptions?: readonly (readonly string[])[];
+  /** @deprecated The same as `tunedOptions`. */
   readonly knobs?: readonly (readonly string[])[];
   /** What was found when it was opened, for those who want to know more. */
   readonly remarks?: readonly string[];

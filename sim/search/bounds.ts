@@ -1,15 +1,15 @@
 /** The faults that an untimed strategy can choose from at each step. */
 import { ChoiceClass, choiceClasses, eventIdentity } from '../engine/index.ts';
 import type { Bounds, Choices, FaultAction, PendingEvent, World } from '../engine/index.ts';
-import { cutsInForce, liarsOf, lieAbout, liesAbout, permits } from '../faults/index.ts';
+import { activePartitions, adversaryOf, lieAbout, liesAbout, permits } from '../faults/index.ts';
 import type { Fault, RequestFault } from '../faults/index.ts';
-import { cutAt, cuts } from './cuts.ts';
+import { partitionAt, partitionCount } from './partitions.ts';
 import { ProcessFaults } from './process-faults.ts';
 import type { Scope } from './scope.ts';
 
 /** What a byzantine node may do beside lying in a message. */
-const LIAR_FAULTS = ['amnesia', 'twin'] as const;
-type LiarFaultKind = (typeof LIAR_FAULTS)[number];
+const NODE_FAULTS = ['amnesia', 'twin'] as const;
+type NodeFaultKind = (typeof NODE_FAULTS)[number];
 
 /** Offers the faults that a scope still allows, and withholds what it does not. */
 export class ScopedBounds implements Bounds {
@@ -21,18 +21,18 @@ export class ScopedBounds implements Bounds {
   private hasPut = true;
   /** Nobody ever leads: requests go to anyone, and only what the protocol names. */
   private isLeaderless = false;
-  private isCut = false;
+  private isPartitioned = false;
   /** The nodes that are up and may crash. */
   private up: number[] = [];
   private down: number[] = [];
   private readonly processes: ProcessFaults;
   /** The cuts that the fault model allows, by number; null: all. */
-  private allowedCuts: readonly number[] | null = null;
+  private allowedPartitions: readonly number[] | null = null;
   private mayLose = true;
   /** The messages that may be lost; behind them come connections that may break. */
   private messages = 0;
   /** Byzantine nodes that are up. */
-  private liars: number[] = [];
+  private byzantine: number[] = [];
   private epochs: number[] = [];
   /** The epochs that each has entered, in their order, and with which events. */
   private entered: { readonly epoch: number; readonly since: number }[][] = [];
@@ -56,7 +56,7 @@ export class ScopedBounds implements Bounds {
     budgets[ChoiceClass.duplicate] = scope.duplicates;
     budgets[ChoiceClass.partition] = scope.partitions;
     budgets[ChoiceClass.lie] = scope.lies;
-    this.keepToModel(world);
+    this.applyFaultModel(world);
     // In the middle of a run somebody may lead who did not at its start.
     if (inherited === null) this.isLeaderless = isLeaderless(world);
     else budgets.set(inherited);
@@ -113,7 +113,7 @@ export class ScopedBounds implements Bounds {
       case ChoiceClass.restart:
         return this.down.length;
       case ChoiceClass.heal:
-        return this.isCut ? 1 : 0;
+        return this.isPartitioned ? 1 : 0;
       case ChoiceClass.crash:
         return (budgets[choiceClass] as number) === 0 ? 0 : up.length + processes.ends.length;
       case ChoiceClass.drop:
@@ -122,11 +122,11 @@ export class ScopedBounds implements Bounds {
       case ChoiceClass.duplicate:
         return (budgets[choiceClass] as number) === 0 ? 0 : messages;
       case ChoiceClass.partition:
-        if (this.isCut || (budgets[choiceClass] as number) === 0) return 0;
-        return this.allowedCuts?.length ?? cuts(this.leads.length);
+        if (this.isPartitioned || (budgets[choiceClass] as number) === 0) return 0;
+        return this.allowedPartitions?.length ?? partitionCount(this.leads.length);
       case ChoiceClass.lie:
         if ((budgets[choiceClass] as number) === 0) return 0;
-        return messages * liesAbout + this.liars.length * LIAR_FAULTS.length;
+        return messages * liesAbout + this.byzantine.length * NODE_FAULTS.length;
       default:
         return 0;
     }
@@ -147,7 +147,7 @@ export class ScopedBounds implements Bounds {
       case ChoiceClass.duplicate:
         return choices.repeatable(index).actor;
       case ChoiceClass.lie:
-        return this.lieAt(index, choices)?.actor ?? this.liarFaultAt(index, choices)[1];
+        return this.lieAt(index, choices)?.actor ?? this.nodeFaultAt(index, choices)[1];
       case ChoiceClass.client:
         return this.leaderAt(this.placeOf(index));
       default:
@@ -164,15 +164,16 @@ export class ScopedBounds implements Bounds {
     return faults === undefined || permits(faults, fault);
   }
 
-  private keepToModel({ nodeIds }: World): void {
+  private applyFaultModel({ nodeIds }: World): void {
     const { faults } = this.scope;
     if (faults === undefined) return;
     // Any message can be chosen, so the model must allow the fault on all links.
     this.mayLose = faults.loss?.length === nodeIds.length;
     if (faults.duplicate?.length !== nodeIds.length) this.budgets[ChoiceClass.duplicate] = 0;
-    this.allowedCuts ??= Array.from({ length: cuts(nodeIds.length) }, (_, i) => i).filter((i) =>
-      permits(faults, cutAt(nodeIds, i)),
-    );
+    this.allowedPartitions ??= Array.from(
+      { length: partitionCount(nodeIds.length) },
+      (_, i) => i,
+    ).filter((i) => permits(faults, partitionAt(nodeIds, i)));
   }
 
   private faultOf(world: World, choiceClass: ChoiceClass, index: number, choices: Choices): Fault {
@@ -191,11 +192,12 @@ export class ScopedBounds implements Bounds {
       case ChoiceClass.duplicate:
         return { kind: 'repeat', message: eventIdentity(world, choices.repeatable(index)) };
       case ChoiceClass.partition:
-        return cutAt(world.nodeIds, this.allowedCuts?.[index] ?? index);
+        return partitionAt(world.nodeIds, this.allowedPartitions?.[index] ?? index);
       case ChoiceClass.lie: {
         const message = this.lieAt(index, choices);
-        if (message !== null) return lieAbout(world, liarsOf(world), message, index % liesAbout);
-        const [kind, node] = this.liarFaultAt(index, choices);
+        if (message !== null)
+          return lieAbout(world, adversaryOf(world), message, index % liesAbout);
+        const [kind, node] = this.nodeFaultAt(index, choices);
         return { kind, nodes: [world.nodeIds[node] as string] };
       }
       case ChoiceClass.client: {
@@ -212,10 +214,10 @@ export class ScopedBounds implements Bounds {
     return choices.fromLiars()[Math.floor(index / liesAbout)] ?? null;
   }
 
-  private liarFaultAt(index: number, choices: Choices): readonly [LiarFaultKind, number] {
+  private nodeFaultAt(index: number, choices: Choices): readonly [NodeFaultKind, number] {
     const place = index - choices.fromLiars().length * liesAbout;
-    const node = this.liars[Math.floor(place / LIAR_FAULTS.length)] as number;
-    return [LIAR_FAULTS[place % LIAR_FAULTS.length] as LiarFaultKind, node];
+    const node = this.byzantine[Math.floor(place / NODE_FAULTS.length)] as number;
+    return [NODE_FAULTS[place % NODE_FAULTS.length] as NodeFaultKind, node];
   }
 
   /** A `put`, where it is one of them, and what else there is to ask. */
@@ -237,12 +239,12 @@ export class ScopedBounds implements Bounds {
   }
 
   private lookAtAll(world: World): void {
-    this.isCut = cutsInForce(world).length > 0;
+    this.isPartitioned = activePartitions(world).length > 0;
     this.up = [];
     this.down = [];
-    this.liars = [];
+    this.byzantine = [];
     for (const { id, index, status } of world.nodes) {
-      if (status === 'up' && world.isByzantine(index)) this.liars.push(index);
+      if (status === 'up' && world.isByzantine(index)) this.byzantine.push(index);
       if (status === 'up' && this.permits({ kind: 'crash', nodes: [id] })) this.up.push(index);
       else if (status === 'down') this.down.push(index);
       this.lookAt(world, index);

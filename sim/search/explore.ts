@@ -6,9 +6,9 @@
 import { assert, type Violation, type World } from '../engine/index.ts';
 import type { Step } from '../trace/index.ts';
 import { abstractState } from './abstract.ts';
-import { SearchContext, SHARED_SEED } from './arm.ts';
-import type { Arm, MakeWorld, Played, Runs, RunTimeline } from './arm.ts';
-import { BLOCK, blockArmOf, drawnArm, type Portfolio } from './portfolio.ts';
+import { faultFreeAfter, SearchContext, SHARED_SEED } from './search-strategy.ts';
+import type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';
+import { BLOCK, blockStrategyOf, randomStrategyOf, type Portfolio } from './portfolio.ts';
 import { defaultProbes, type Probe } from './probes.ts';
 import type { Scope } from './scope.ts';
 import { StepNotes, TapeStrategy } from './record.ts';
@@ -50,6 +50,8 @@ export interface Found {
   /** A monitor saw it only when it was asked at the end of the run. */
   readonly atEnd: boolean;
   /** The step from which on faults end, and then time alone goes on; absent: no such step. */
+  readonly faultFreeFrom?: number;
+  /** @deprecated The same as `faultFreeFrom`. */
   readonly peaceFrom?: number;
   /** Set when the world seed and this timeline alone give the same run. */
   readonly timeline?: RunTimeline;
@@ -99,10 +101,10 @@ export function exploreBatch(
 }
 
 /** Pauses between two runs, and is told whether to go on. */
-type Playing = Generator<void, Exploration, boolean>;
+type Running = Generator<void, Exploration, boolean>;
 
 /** `exploreBatch` for a caller that has to hear signals, or may have no time for all runs. */
-export function playBatch(search: Search, from: number, to: number, isWanted?: IsWanted): Playing {
+export function runBatch(search: Search, from: number, to: number, isWanted?: IsWanted): Running {
   return new Batches(search).play(from, to, isWanted);
 }
 
@@ -196,65 +198,68 @@ class Batches {
     }
   }
 
-  *play(from: number, to: number, isWanted: IsWanted = () => true): Playing {
+  *play(from: number, to: number, isWanted: IsWanted = () => true): Running {
     assert(from % BLOCK === 0, 'a batch begins where a block begins');
     const arms = new Map<string, Account>();
     const firstRuns = new Map<number, number>();
     const probes = new Map(this.probes.map(({ id }) => [id, 0]));
     const tally: Record<string, number> = {};
-    let playing = new Map<Arm, Runs>();
+    let running = new Map<SearchStrategy, Runs>();
     let events = 0;
     let number = from;
     let found: Found | null = null;
     for (; number < to && found === null; number++) {
       if (number > from && !(yield)) break;
-      if (number % BLOCK === 0) playing = new Map();
-      const arm = this.armOf(number);
-      const played = yield* playRun(this.runsOf(playing, arm), this.runSeedOf(number));
-      if (played === null) break;
+      if (number % BLOCK === 0) running = new Map();
+      const arm = this.strategyOf(number);
+      const outcome = yield* performRun(this.runsOf(running, arm), this.runSeedOf(number));
+      if (outcome === null) break;
       const account = accountOf(arms, arm.name);
       account.runs++;
-      account.events += played.events;
-      events += played.events;
-      const isLast = isWanted(number, played.violation);
-      if (played.violation !== null) {
+      account.events += outcome.events;
+      events += outcome.events;
+      const isLast = isWanted(number, outcome.violation);
+      if (outcome.violation !== null) {
         account.hits++;
-        if (isLast) found = this.record(number, arm, played, played.violation);
+        if (isLast) found = this.record(number, arm, outcome, outcome.violation);
       }
-      const state = (this.search.stateOf ?? abstractState)(played.world);
+      const state = (this.search.stateOf ?? abstractState)(outcome.world);
       if (!firstRuns.has(state)) firstRuns.set(state, number);
-      this.search.count?.(played.world, tally);
+      this.search.count?.(outcome.world, tally);
       for (const probe of this.probes) {
         const { id } = probe;
-        if (probe.holds(played.world)) probes.set(id, (probes.get(id) ?? 0) + 1);
+        if (probe.holds(outcome.world)) probes.set(id, (probes.get(id) ?? 0) + 1);
       }
     }
     const states = new Set(firstRuns.keys());
     return { runs: number - from, events, arms, states, firstRuns, probes, tally, found };
   }
 
-  private armOf(number: number): Arm {
+  private strategyOf(number: number): SearchStrategy {
     const { portfolio } = this.search;
-    return blockArmOf(portfolio, number) ?? drawnArm(portfolio, this.seed, this.runSeedOf(number));
+    return (
+      blockStrategyOf(portfolio, number) ??
+      randomStrategyOf(portfolio, this.seed, this.runSeedOf(number))
+    );
   }
 
   private runSeedOf(number: number): number {
     return this.search.runSeedOf?.(number) ?? number;
   }
 
-  private runsOf(playing: Map<Arm, Runs>, arm: Arm): Runs {
-    let runs = playing.get(arm);
+  private runsOf(running: Map<SearchStrategy, Runs>, arm: SearchStrategy): Runs {
+    let runs = running.get(arm);
     if (runs === undefined) {
       runs = arm.begin(this.context);
-      playing.set(arm, runs);
+      running.set(arm, runs);
     }
     return runs;
   }
 
   /** Executes the failing run once more and takes down the names of its events. */
-  private record(run: number, arm: Arm, played: Played, violation: Violation): Found {
+  private record(run: number, arm: SearchStrategy, outcome: Played, violation: Violation): Found {
     const { context } = this;
-    const { worldSeed, tape } = played;
+    const { worldSeed, tape } = outcome;
     const notes = new StepNotes();
     let again: Violation | null;
     if (tape === undefined) {
@@ -267,15 +272,15 @@ class Batches {
       again = world.violation ?? world.finish();
     }
     assert(again?.message === violation.message, 'a run fails the same when it is recorded');
-    const { peaceFrom, timeline } = played;
+    const { peaceFrom, faultFreeFrom = peaceFrom, timeline } = outcome;
     const found = { run, arm: arm.name, worldSeed, violation, steps: notes.steps };
-    const faultFree = peaceFrom === undefined ? {} : { peaceFrom };
+    const faultFree = faultFreeFrom === undefined ? {} : faultFreeAfter(faultFreeFrom);
     return { ...found, atEnd: notes.isOver, ...faultFree, ...(timeline && { timeline }) };
   }
 }
 
 /** Null when the caller ends a long run early. */
-function* playRun(runs: Runs, number: number): Generator<void, Played | null, boolean> {
+function* performRun(runs: Runs, number: number): Generator<void, Played | null, boolean> {
   if (runs.inSlices === undefined) return runs.run(number);
   const slices = runs.inSlices(number);
   for (;;) {

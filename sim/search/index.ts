@@ -1,14 +1,20 @@
 /** Searching: many runs, each another schedule, until one breaks the protocol. */
 export { abstractState } from './abstract.ts';
-export { forever, SearchContext, SHARED_SEED, UnderSearch, untimedArm } from './arm.ts';
-export type { Arm, MakeWorld, Played, Runs, RunTimeline } from './arm.ts';
+export {
+  forever,
+  SearchContext,
+  SHARED_SEED,
+  UnderSearch,
+  untimedStrategy,
+} from './search-strategy.ts';
+export type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';
 export { ScopedBounds } from './bounds.ts';
-export { Chance, entryAt } from './chance.ts';
+export { Rng, entryAt } from './rng.ts';
 export { driftBoundOf } from './clocks.ts';
-export { explore, exploreBatch, merge, playBatch, worldOf } from './explore.ts';
+export { explore, exploreBatch, merge, runBatch, worldOf } from './explore.ts';
 export type { Account, Budget, Exploration, Found, IsWanted, Progress, Search } from './explore.ts';
 export {
-  armOf,
+  strategyOf,
   arms,
   BLOCK,
   byzantineRounds,
@@ -24,9 +30,9 @@ export {
   rounds,
   staleLeader,
   swarmWalks,
-  unlimitedArms,
-  blockArmOf,
-  drawnArm,
+  strategiesIgnoringModel,
+  blockStrategyOf,
+  randomStrategyOf,
 } from './portfolio.ts';
 export type { AboutWorld, Portfolio } from './portfolio.ts';
 export { defaultProbes, type Probe } from './probes.ts';
@@ -41,7 +47,7 @@ export {
   defaultLiveness,
   demandProgress,
   drawCore,
-  livenessArm,
+  livenessStrategy,
   PROGRESS,
 } from './strategies/liveness.ts';
 export type { LivenessOptions } from './strategies/liveness.ts';
@@ -53,4 +59,4 @@ export { Rounds } from './strategies/rounds.ts';
 export { StaleLeader } from './strategies/stale-leader.ts';
 export { HEAL_AT_US, swarm, SWARM_US, swarmPlan } from './strategies/swarm.ts';
 export { faultWeights, ordinaryWeights, weighted, weightsOf, type Weights } from './weights.ts';
-export { runsOfErrors } from './arm.ts';
+export { runsOfErrors } from './search-strategy.ts';

@@ -5,18 +5,18 @@
  */
 import { finish, mix, mixString } from '../engine/index.ts';
 import type { FaultModel } from '../faults/index.ts';
-import { untimedArm, type Arm } from './arm.ts';
+import { untimedStrategy, type SearchStrategy } from './search-strategy.ts';
 import { aimed } from './strategies/aimed.ts';
 import { branch } from './strategies/branch.ts';
 import { byzantineProgress } from './strategies/byzantine-progress.ts';
 import { ByzantineRounds } from './strategies/byzantine-rounds.ts';
 import { coverageGuided } from './strategies/coverage-guided.ts';
-import { entryAt } from './chance.ts';
+import { entryAt } from './rng.ts';
 import { crashes } from './strategies/crashes.ts';
 import { CrashPoints } from './strategies/crash-points.ts';
 import { Follow } from './strategies/follow.ts';
 import { leaderChanges } from './strategies/leader-changes.ts';
-import { livenessArm } from './strategies/liveness.ts';
+import { livenessStrategy } from './strategies/liveness.ts';
 import { Pct } from './strategies/pct.ts';
 import { phases, phasesLiveness } from './phases/index.ts';
 import { Pos } from './strategies/pos.ts';
@@ -34,56 +34,64 @@ export const BLOCK = 1024;
 export interface Portfolio {
   readonly name: string;
   /** Drawn for each run of an ordinary block. */
-  readonly arms: readonly { readonly arm: Arm; readonly weight: number }[];
+  readonly arms: readonly { readonly arm: SearchStrategy; readonly weight: number }[];
   /** Arms that get whole blocks: every `every`th, from block `first` on; the first that fits. */
-  readonly blocks: readonly { readonly arm: Arm; readonly first: number; readonly every: number }[];
+  readonly blocks: readonly {
+    readonly arm: SearchStrategy;
+    readonly first: number;
+    readonly every: number;
+  }[];
 }
 
-export const randomWalk = untimedArm(
+export const randomWalk = untimedStrategy(
   'random-walk',
   'Thomson, Donaldson and Betts, Concurrency testing using controlled schedulers, TOPC 2016',
   (seed) => new RandomWalk(seed),
 );
 
-export const swarmWalks = untimedArm(
+export const swarmWalks = untimedStrategy(
   'swarm-walk',
   'Groce et al., Swarm testing, ISSTA 2012',
   (seed) => swarmWalk(seed),
 );
 
-export const follow = untimedArm('follow', 'causal follow (Schism)', (seed) => new Follow(seed));
+export const follow = untimedStrategy(
+  'follow',
+  'causal follow (Schism)',
+  (seed) => new Follow(seed),
+);
 
-export const rounds = untimedArm(
+export const rounds = untimedStrategy(
   'rounds',
   'after Bano et al., Twins, OPODIS 2021, and Winter et al., ByzzFuzz, OOPSLA 2023',
   (seed) => new Rounds(seed),
 );
 
-export const quorums = untimedArm(
+export const quorums = untimedStrategy(
   'quorums',
   'quorums in turn (Schism), after Drăgoi et al., Communication closure, OOPSLA 2020',
   (seed, context) => new Quorums(seed, context.quorum),
 );
 
-export const pct = untimedArm(
+export const pct = untimedStrategy(
   'pct',
   'Burckhardt et al., PCT, ASPLOS 2010; Ozkan et al., PCTCP, OOPSLA 2018',
   (seed, { scope }) => new Pct(seed, scope.horizon),
 );
 
-export const pos = untimedArm(
+export const pos = untimedStrategy(
   'pos',
   'Yuan, Yang and Gu, Partial order aware concurrency sampling, CAV 2018',
   (seed, { scope }) => new Pos(seed, scope.horizon),
 );
 
-export const staleLeader = untimedArm(
+export const staleLeader = untimedStrategy(
   'stale-leader',
   'after Alquraan et al., Network-partitioning failures in cloud systems, OSDI 2018',
   (seed, { bounds }) => new StaleLeader(seed, bounds),
 );
 
-export const crashPoints = untimedArm(
+export const crashPoints = untimedStrategy(
   'crash-points',
   'after Alagappan et al., Correlated crash vulnerabilities, OSDI 2016',
   (seed) => new CrashPoints(seed),
@@ -108,13 +116,13 @@ export const defaultPortfolio: Portfolio = {
   ],
 };
 
-export const byzantineRounds = untimedArm(
+export const byzantineRounds = untimedStrategy(
   'byzantine-rounds',
   'Winter et al., ByzzFuzz, OOPSLA 2023',
   (seed) => new ByzantineRounds(seed),
 );
 
-const liveness = livenessArm();
+const liveness = livenessStrategy();
 
 /** What a portfolio may have to know of a world. */
 export interface AboutWorld {
@@ -162,12 +170,12 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
     ...(about.runsRaft === true ? forRaftPrograms : []),
     ...(isLong && !runsPrograms ? [{ arm: timelines, weight: 1 }] : []),
   ];
-  const always = promisesProgress && !mayLie ? demandingProgress(usual, hasClients) : usual;
+  const always = promisesProgress && !mayLie ? withProgressChecks(usual, hasClients) : usual;
   const ordinary = leansOnClocks ? [...always, { arm: staleLeader, weight: 1500 }] : always;
   return {
     name: portfolio.name,
     arms: mayLie
-      ? amongLiars(ordinary, promisesProgress && about.toleratesLies === true)
+      ? withByzantineStrategies(ordinary, promisesProgress && about.toleratesLies === true)
       : ordinary,
     blocks: writesTakeTime
       ? [...portfolio.blocks, { arm: crashPoints, first: 5, every: 2 }]
@@ -187,7 +195,7 @@ const forRaftPrograms = [
 ];
 
 /** These inject faults of their own choice, so no fault model can limit them. */
-export const unlimitedArms: readonly Arm[] = [
+export const strategiesIgnoringModel: readonly SearchStrategy[] = [
   swarm,
   crashes,
   liveness,
@@ -213,7 +221,7 @@ function withinModel(faults: FaultModel, about: AboutWorld): Portfolio {
   if (about.runsPrograms === true || !mayReorder) return { name, arms: timed, blocks: [] };
   const { faults: _, ...asynchronous } = about;
   const { arms, blocks } = portfolioFor(defaultPortfolio, { ...asynchronous, isLong: false });
-  const untimed = arms.filter(({ arm }) => !unlimitedArms.includes(arm));
+  const untimed = arms.filter(({ arm }) => !strategiesIgnoringModel.includes(arm));
   return { name, arms: [...untimed, ...timed], blocks };
 }
 
@@ -221,21 +229,22 @@ function withinModel(faults: FaultModel, about: AboutWorld): Portfolio {
  * Some random walks and phases go on with the demand, and all other runs are as they were. It takes
  * as many events as one or two walks, which counts for less beside the long runs of clients.
  */
-function demandingProgress(ordinary: Portfolio['arms'], hasClients: boolean): Portfolio['arms'] {
-  const demands = new Map([
+function withProgressChecks(ordinary: Portfolio['arms'], hasClients: boolean): Portfolio['arms'] {
+  const checks = new Map([
     [randomWalk, { arm: liveness, weight: 20 }],
     [phases, { arm: phasesLiveness, weight: hasClients ? 130 : 50 }],
   ]);
   return ordinary.flatMap(({ arm, weight }) => {
-    const demand = demands.get(arm);
-    return demand === undefined
-      ? { arm, weight }
-      : [{ arm, weight: weight - demand.weight }, demand];
+    const check = checks.get(arm);
+    return check === undefined ? { arm, weight } : [{ arm, weight: weight - check.weight }, check];
   });
 }
 
 /** A liar has to keep up one story over many messages: that takes a plan, or time. */
-function amongLiars(ordinary: Portfolio['arms'], owesProgress: boolean): Portfolio['arms'] {
+function withByzantineStrategies(
+  ordinary: Portfolio['arms'],
+  owesProgress: boolean,
+): Portfolio['arms'] {
   const more = [
     { arm: phases, weight: 600 },
     { arm: byzantineRounds, weight: 350 },
@@ -245,7 +254,7 @@ function amongLiars(ordinary: Portfolio['arms'], owesProgress: boolean): Portfol
   return [...ordinary, ...more];
 }
 
-export const arms: readonly Arm[] = [
+export const arms: readonly SearchStrategy[] = [
   ...defaultPortfolio.arms.map(({ arm }) => arm),
   byzantineRounds,
   byzantineProgress,
@@ -262,24 +271,28 @@ export const arms: readonly Arm[] = [
 ];
 
 /** All runs of one arm. */
-export function only(arm: Arm): Portfolio {
+export function only(arm: SearchStrategy): Portfolio {
   return { name: arm.name, arms: [{ arm, weight: 1 }], blocks: [] };
 }
 
 /** The arm of the run with this number. */
-export function armOf(portfolio: Portfolio, seed: string, number: number): Arm {
-  return blockArmOf(portfolio, number) ?? drawnArm(portfolio, seed, number);
+export function strategyOf(portfolio: Portfolio, seed: string, number: number): SearchStrategy {
+  return blockStrategyOf(portfolio, number) ?? randomStrategyOf(portfolio, seed, number);
 }
 
 /** The arm that has the whole block of this run, if any. */
-export function blockArmOf({ blocks }: Portfolio, number: number): Arm | undefined {
+export function blockStrategyOf({ blocks }: Portfolio, number: number): SearchStrategy | undefined {
   const block = Math.floor(number / BLOCK);
   return blocks.find(({ first, every }) => block >= first && (block - first) % every === 0)?.arm;
 }
 
-export function drawnArm({ arms }: Portfolio, seed: string, number: number): Arm {
+export function randomStrategyOf(
+  { arms }: Portfolio,
+  seed: string,
+  number: number,
+): SearchStrategy {
   const weights = arms.map(({ weight }) => weight);
   const sum = weights.reduce((total, weight) => total + weight, 0);
   const ticket = (finish(mix(mixString(0x61726d, seed), number)) >>> 0) % sum;
-  return (arms[entryAt(weights, ticket)] as { readonly arm: Arm }).arm;
+  return (arms[entryAt(weights, ticket)] as { readonly arm: SearchStrategy }).arm;
 }

@@ -1,6 +1,6 @@
 /** Weights of the classes of choices: in a random walk they are the algorithm. */
 import { ChoiceClass, choiceClasses, type Enabled } from '../engine/index.ts';
-import type { Chance } from './chance.ts';
+import type { Rng } from './rng.ts';
 
 /** By class; integers. A class of weight 0 is chosen only when there is no other. */
 export type Weights = Int32Array;
@@ -49,7 +49,7 @@ export function weightsOf(
  * A choice: first a class by weight, of those that have a choice, then a member evenly; -1 when no
  * class that weighs anything has one.
  */
-export function weighted({ ends }: Enabled, weights: Weights, chance: Chance): number {
+export function weighted({ ends }: Enabled, weights: Weights, rng: Rng): number {
   let total = 0;
   let start = 0;
   for (let i = 0; i < choiceClasses; i++) {
@@ -58,13 +58,13 @@ export function weighted({ ends }: Enabled, weights: Weights, chance: Chance): n
     start = end;
   }
   if (total === 0) return -1;
-  let ticket = chance.below(total);
+  let ticket = rng.below(total);
   start = 0;
   for (let i = 0; i < choiceClasses; i++) {
     const end = ends[i] as number;
     if (end > start) {
       ticket -= weights[i] as number;
-      if (ticket < 0) return start + chance.below(end - start);
+      if (ticket < 0) return start + rng.below(end - start);
     }
     start = end;
   }

@@ -4,7 +4,7 @@ import type { WrittenStep } from '../faults/index.ts';
 import type { Shrunk } from './shrink.ts';
 
 /** As much of a shrunk run as its scenario depends on. */
-interface Told extends Pick<Shrunk, 'variant' | 'foundIn'> {
+interface ShrunkSummary extends Pick<Shrunk, 'variant' | 'foundIn'> {
   readonly violation: { readonly invariant: string };
 }
 
@@ -14,7 +14,7 @@ interface Told extends Pick<Shrunk, 'variant' | 'foundIn'> {
  */
 export function shrunkScenario(
   text: string,
-  { variant, foundIn, violation }: Told,
+  { variant, foundIn, violation }: ShrunkSummary,
   schedule: readonly WrittenStep[],
   seed: string,
 ): string {

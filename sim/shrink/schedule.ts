@@ -43,7 +43,7 @@ export function scheduleOf(world: World, steps: readonly Step[]): readonly Writt
 }
 
 /** What `scheduleOf` has not told, for it has not arrived. In a run that goes on it will. */
-export function requestsUnderWay(world: World): WrittenStep[] {
+export function requestsInFlight(world: World): WrittenStep[] {
   const requests: PendingEvent[] = [];
   world.schedule.each((event) => {
     if (isHandedOver(event) && world.nodes[event.actor]?.status === 'up') requests.push(event);

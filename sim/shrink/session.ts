@@ -111,7 +111,7 @@ export class Session {
     const world = root.fork();
     const performed = this.perform(world, moves, true);
     const isLonger = this.root !== null && performed.length > this.moves.length;
-    if (isLonger || this.judge(world) === null) return false;
+    if (isLonger || this.check(world) === null) return false;
     this.variant = variant;
     this.root = root;
     this.adopt(performed, 0);
@@ -171,7 +171,7 @@ export class Session {
       const { world, at } = this.resume(shared);
       const performed = this.perform(world, moves.slice(at));
       const length = at + performed.length - (asLong ? 1 : 0);
-      if (length >= this.moves.length || this.judge(world) === null) return null;
+      if (length >= this.moves.length || this.check(world) === null) return null;
       return { moves: [...this.moves.slice(0, at), ...performed], shared };
     });
   }
@@ -191,7 +191,7 @@ export class Session {
   }
 
   /** The violation of a run that has come to its end, if it is of the kind that is looked for. */
-  judge(world: World): Violation | null {
+  check(world: World): Violation | null {
     if (world.violation !== null && this.options.mustSettle === true) return null;
     const { counters } = world;
     const before = counters.events;
@@ -235,7 +235,7 @@ export class Session {
     }
     this.events += moves.length - at;
     this.moves = noted;
-    this.violation = this.judge(world) ?? this.violation;
+    this.violation = this.check(world) ?? this.violation;
     this.options.accepted(this);
   }
 }

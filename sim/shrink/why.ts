@@ -59,7 +59,7 @@ function without(session: Session, left: number): Need | null {
   }
   session.replays++;
   session.events += moves.length - at;
-  if (session.judge(world) !== null) return null;
+  if (session.check(world) !== null) return null;
   const { violation } = world;
   const instead =
     violation === null ? null : { invariant: violation.invariant, message: violation.message };

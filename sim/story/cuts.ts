@@ -1,6 +1,6 @@
 /** Cuts of the network: who reaches whom at the moment, and what each side got done. */
 import type { FaultAction, Observation, World } from '../engine/index.ts';
-import { cutsInForce, decidersOf, groups, list, type Fault } from '../faults/index.ts';
+import { activePartitions, decidersOf, groups, list, type Fault } from '../faults/index.ts';
 import type { Decided, Entries } from './entries.ts';
 import { count, ranges } from './words.ts';
 
@@ -34,7 +34,7 @@ export class Cuts {
   }
 
   get any(): boolean {
-    return cutsInForce(this.world).length > 0;
+    return activePartitions(this.world).length > 0;
   }
 
   /** A node was the first to know that something is decided. */
@@ -46,7 +46,7 @@ export class Cuts {
   /** How the network is after a fault that began or ended a cut; `text` is about that one alone. */
   changed(fault: FaultAction, text: string, seen: readonly Seen[]): Told {
     const { sides: before } = this;
-    const left = cutsInForce(this.world).length;
+    const left = activePartitions(this.world).length;
     const isEnd = fault.kind === 'end' || fault.kind === 'heal';
     const others = isEnd ? left : left - 1;
     const sides = this.sidesNow();
@@ -133,7 +133,7 @@ export class Cuts {
    * link is cut one way, in turns, or within a group: then nobody is simply on a side.
    */
   private sidesNow(): number[][] {
-    const cuts = cutsInForce(this.world);
+    const cuts = activePartitions(this.world);
     const cut = (from: number, to: number) => cuts.some(({ severs }) => severs(from, to));
     const all = this.world.nodeIds.map((_, node) => node);
     const found = groups(all, (a, b) => !cut(a, b) && !cut(b, a));

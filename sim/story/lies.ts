@@ -1,6 +1,6 @@
 /** Lies of a run: the first of each sort is told, the rest are counted. */
 import type { FaultAction, LogEvent, World } from '../engine/index.ts';
-import { faultText, honestAgain, isLying, list, withForgedFields } from '../faults/index.ts';
+import { faultText, byzantineFaultsEnd, isLying, list, withForgedFields } from '../faults/index.ts';
 import { count } from './words.ts';
 
 export class Lies {
@@ -23,7 +23,7 @@ export class Lies {
   /** Like `faultText`, with a lie's changed fields and the end of the last Byzantine fault. */
   describe(world: World, done: FaultAction): string | null {
     if (done.kind === 'end' && done['what'] === 'byzantine' && !isLying(world)) {
-      return this.wasLying ? honestAgain : null;
+      return this.wasLying ? byzantineFaultsEnd : null;
     }
     return faultText(withForgedFields(done, this.logs), world.nodes.length);
   }

@@ -4,7 +4,7 @@ import { labelOf, type Trace, type TraceEvent, type TraceHeader } from './format
 import { eventLine } from './text/line.ts';
 import { same } from './own.ts';
 import { stateAt } from './state.ts';
-import { milliseconds, pathText, sendText, valueText } from './text/words.ts';
+import { milliseconds, pathText, sendText, valueText } from './text/format.ts';
 
 export interface TraceDiff {
   /** Differences of the headers: versions, seeds, scenarios, mutants. */

@@ -1,5 +1,5 @@
 /** Where two plain values differ, path by path. */
-import { pathText, valueText } from './text/words.ts';
+import { pathText, valueText } from './text/format.ts';
 
 export interface Difference {
   readonly path: readonly (string | number)[];

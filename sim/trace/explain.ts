@@ -1,7 +1,7 @@
 /** Why a violation happened: the facts in conflict, and the events they go back to. */
 import type { Trace, TracedViolation, TraceEvent } from './format.ts';
 import { eventLine } from './text/line.ts';
-import { milliseconds } from './text/words.ts';
+import { milliseconds } from './text/format.ts';
 
 export interface Explanation {
   readonly violation: TracedViolation;

@@ -6,7 +6,7 @@
 import { contentHash, contentWords, eventStem, isForkable } from '../engine/index.ts';
 import type { AnyMessage, Payload, PendingEvent, SendRecord, World } from '../engine/index.ts';
 import type { RecordedSend } from './file/pack-event.ts';
-import { Kept } from './file/packer.ts';
+import { Cached } from './file/packer.ts';
 
 /** So many messages of a type are remembered, so many stems, and so many types. */
 const LATEST = 4;
@@ -16,30 +16,30 @@ const MOST_TYPES = 256;
 /** What equal messages have in common. */
 interface Known {
   readonly type: MessageType;
-  /** See `spell`. */
+  /** See `tokenize`. */
   readonly tokens: readonly unknown[];
   readonly hash: number;
   /** Null until one arrives; `words` also when there are none. */
-  payload: Kept<AnyMessage> | null;
-  words: Kept<string> | null;
+  payload: Cached<AnyMessage> | null;
+  words: Cached<string> | null;
 }
 
 class MessageType {
-  readonly name: Kept<string>;
+  readonly name: Cached<string>;
   /** The newest first. */
   readonly latest: Known[] = [];
-  private readonly stems = new Map<number, Kept<string>>();
+  private readonly stems = new Map<number, Cached<string>>();
 
   constructor(name: string) {
-    this.name = new Kept(name);
+    this.name = new Cached(name);
   }
 
-  stemOf(world: World, event: PendingEvent): Kept<string> {
+  stemOf(world: World, event: PendingEvent): Cached<string> {
     const link = (event.from + 1) * world.actors + event.actor;
     let stem = this.stems.get(link);
     if (stem === undefined) {
       if (this.stems.size === MOST_STEMS) this.stems.clear();
-      this.stems.set(link, (stem = new Kept(eventStem(world, event))));
+      this.stems.set(link, (stem = new Cached(eventStem(world, event))));
     }
     return stem;
   }
@@ -63,7 +63,7 @@ export class Messages {
     const { tokens } = this;
     const type = this.typeOf(message.type);
     const { latest } = type;
-    const count = spell(message, tokens, 0);
+    const count = tokenize(message, tokens, 0);
     for (const known of latest) if (areEqual(known.tokens, tokens, count)) return known;
     const hash = contentHash(message) >>> 0;
     const known = { type, tokens: tokens.slice(0, count), hash, payload: null, words: null };
@@ -78,8 +78,8 @@ export class Messages {
     const known = this.of(event.payload as AnyMessage);
     if (known.payload === null) {
       const words = contentWords(world.protocol, event);
-      known.words = words === '' ? null : new Kept(words);
-      known.payload = new Kept(event.payload as AnyMessage);
+      known.words = words === '' ? null : new Cached(words);
+      known.payload = new Cached(event.payload as AnyMessage);
     }
     // The equal one that came first may have been changed by whoever kept it.
     known.payload.value = event.payload as AnyMessage;
@@ -102,13 +102,13 @@ const [LIST, OBJECT, END] = [{}, {}, {}];
  * Writes all names and values into `tokens` from `from` on, and returns where they end. Unlike the
  * message itself they stay as they are, whatever a handler does to it.
  */
-function spell(value: object, tokens: unknown[], from: number): number {
+function tokenize(value: object, tokens: unknown[], from: number): number {
   let at = from;
   if (Array.isArray(value)) {
     tokens[at++] = LIST;
     for (let i = 0; i < value.length; i++) {
       const item: unknown = value[i];
-      if (typeof item === 'object' && item !== null) at = spell(item, tokens, at);
+      if (typeof item === 'object' && item !== null) at = tokenize(item, tokens, at);
       else tokens[at++] = item;
     }
   } else {
@@ -118,7 +118,7 @@ function spell(value: object, tokens: unknown[], from: number): number {
     for (const field in value) {
       const item = (value as Readonly<Record<string, unknown>>)[field];
       tokens[at++] = field;
-      if (typeof item === 'object' && item !== null) at = spell(item, tokens, at);
+      if (typeof item === 'object' && item !== null) at = tokenize(item, tokens, at);
       else tokens[at++] = item;
     }
   }

@@ -3,10 +3,10 @@
  * have changed: a frozen object, a forkable value of the same version, or what that has handed out.
  */
 import { isForkable, type Forkable, type NodeView } from '../engine/index.ts';
-import { appendedNumbers } from './numbered.ts';
+import { appendedNumbers } from './numeric-keys.ts';
 import { own, same } from './own.ts';
 import { editOf, inOrder, isObject, newPart, partsOf, type Edit, type Part } from './part.ts';
-import { comparerOf, STEADY } from './steady.ts';
+import { comparerOf, STEADY } from './compiled-comparer.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,11 +1,11 @@
 /** A node's state as a mirror remembers it: a tree of parts, as deep as it had to look. */
 import type { Forkable } from '../engine/index.ts';
-import { Kept } from './file/packer.ts';
+import { Cached } from './file/packer.ts';
 import type { Patch } from './format.ts';
 
 /** A patch as the recorder has it: its path may be kept. */
 export interface Edit extends Omit<Patch, 'path'> {
-  readonly path: Patch['path'] | Kept<Patch['path']>;
+  readonly path: Patch['path'] | Cached<Patch['path']>;
 }
 
 /** A field or an item as it was at the last update. */
@@ -26,7 +26,7 @@ export interface Part {
   steady: number;
   comparer: Comparer | null;
   /** Null until the part is replaced: many are only added and removed. */
-  path: Kept<Patch['path']> | null;
+  path: Cached<Patch['path']> | null;
   /** Where it began in the last snapshot, counted from its parent's beginning; -1: nowhere. */
   offset: number;
   /** How many bytes it took there; 0 when it has changed since. */
@@ -92,7 +92,7 @@ export function editOf(op: Patch['op'], part: Part, value: unknown, old: unknown
   let depth = -1;
   for (let outer: Part | null = part; outer !== null; outer = outer.parent, depth++) outer.size = 0;
   const path =
-    op === 'replace' ? (part.path ??= new Kept(pathOf(part, depth))) : pathOf(part, depth);
+    op === 'replace' ? (part.path ??= new Cached(pathOf(part, depth))) : pathOf(part, depth);
   return { op, path, value, before: isObject(old) ? undefined : (old as Patch['before']) };
 }
 

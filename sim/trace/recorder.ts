@@ -55,7 +55,7 @@ export class Recorder implements Observer {
   /** What comes along with the event under way. */
   private along = '';
   /** The kind of the event under way; -1: none is. */
-  private underWay = -1;
+  private currentKind = -1;
 
   constructor(about: About, strategy: Strategy, sink: Sink) {
     this.about = about;
@@ -97,7 +97,7 @@ export class Recorder implements Observer {
   beforeEvent(event: PendingEvent): void {
     const { world } = this;
     this.listening = true;
-    this.underWay = event.kind;
+    this.currentKind = event.kind;
     this.isLost = event.actor >= 0 && world.nodes[event.actor]?.status === 'down';
     this.olderTwins = countOlderTwins(world, event);
     this.along = alongWords(world, event);
@@ -127,7 +127,7 @@ export class Recorder implements Observer {
     const { world, writer, parts, rolling } = this;
     assert(view === world && writer !== null, 'a recording was begun with its world');
     this.listening = false;
-    this.underWay = -1;
+    this.currentKind = -1;
     const { index, at, event } = record;
     const { kind, actor, from, cause, payload } = event;
     const message = kind === EventKind.message ? this.messages.arrived(world, event) : null;
@@ -169,14 +169,14 @@ export class Recorder implements Observer {
     assert(writer !== null, 'a recording ends after it began');
     const { events, sent, dropped, byKind } = world.counters;
     // An event that was cut off at a limit is not in the trace.
-    const { underWay } = this;
-    const count = (kind: number) => (byKind[kind] as number) - (kind === underWay ? 1 : 0);
+    const { currentKind } = this;
+    const count = (kind: number) => (byKind[kind] as number) - (kind === currentKind ? 1 : 0);
     const footer: TraceFooter = {
       reason,
       violation: own(world.violation) as never,
       verdicts: [...verdicts],
       counters: {
-        events: underWay < 0 ? events : events - 1,
+        events: currentKind < 0 ? events : events - 1,
         virtualUs: world.now,
         sent,
         dropped,

@@ -12,7 +12,7 @@ import { own, same } from './own.ts';
 import { rollEvent, Rolling, rollSends } from './rolling.ts';
 import { sendOf } from './send.ts';
 import { stateAt } from './state.ts';
-import { milliseconds, sendText } from './text/words.ts';
+import { milliseconds, sendText } from './text/format.ts';
 
 /**
  * Makes the world of a trace's scenario, with its seed and mutants, before its first event. The

@@ -3,7 +3,12 @@ import * as fc from 'fast-check';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { schedules } from '../../sim/property/index.ts';
 import { subject } from '../../sim/run/subject.ts';
-import { armOf, defaultPortfolio, SearchContext, type Portfolio } from '../../sim/search/index.ts';
+import {
+  strategyOf,
+  defaultPortfolio,
+  SearchContext,
+  type Portfolio,
+} from '../../sim/search/index.ts';
 
 const RUNS = 2048;
 const ROUNDS = 7;
@@ -24,7 +29,7 @@ function bare(round: number): void {
   const context = new SearchContext(search.makeWorld, search.scope, search.seed);
   for (let i = 0; i < RUNS; i++) {
     const number = round * RUNS + i;
-    const { violation } = armOf(independent, search.seed, number).begin(context).run(number);
+    const { violation } = strategyOf(independent, search.seed, number).begin(context).run(number);
     if (violation !== null) throw new Error(violation.message);
   }
 }

@@ -2,7 +2,7 @@
 import { createCampaign, freshIdentity, Sitting } from '../../sim/campaign/index.ts';
 import type { Campaign, Job, Manifest, OpenBackend, JobResult } from '../../sim/campaign/index.ts';
 import { digest, idOf, type Played } from '../../sim/campaign/records.ts';
-import { Chance } from '../../sim/search/index.ts';
+import { Rng } from '../../sim/search/index.ts';
 
 export function pretended(store: string, changes: Partial<Manifest> = {}): Campaign {
   const arms = ['dull', 'lucky'].map((name) => ({ name, weight: 1, runEvents: 100 }));
@@ -44,7 +44,7 @@ interface Pretence {
 /** One sitting. Each outcome arrives twice, as it may over a queue. */
 export async function sit(campaign: Campaign, pretence: Pretence = {}) {
   const { order = 1, answer = outcomeOf, interruptAfter, timeMs = null } = pretence;
-  const chance = new Chance(order);
+  const rng = new Rng(order);
   const waiting = new Map<string, Job>();
   const done: Job[] = [];
   const backend: OpenBackend = (listener) => ({
@@ -52,7 +52,7 @@ export async function sit(campaign: Campaign, pretence: Pretence = {}) {
     submit(submitted) {
       waiting.set(idOf(submitted), submitted);
       setImmediate(() => {
-        const job = [...waiting.values()][chance.below(Math.max(1, waiting.size))];
+        const job = [...waiting.values()][rng.below(Math.max(1, waiting.size))];
         if (job === undefined) return;
         waiting.delete(idOf(job));
         done.push(job);

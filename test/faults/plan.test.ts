@@ -1,7 +1,7 @@
 /** Random fault plans are drawn from their rates, and end when they say. */
 import { expect, test } from 'vitest';
 import { fingerprintText } from '../../sim/engine/index.ts';
-import { isHarmed } from '../../sim/faults/harm.ts';
+import { faultsBlockProgress } from '../../sim/faults/blocks-progress.ts';
 import {
   drawPlan,
   ordinaryFaults,
@@ -51,7 +51,7 @@ test.each(['a', 'b', 'c', 'd', 'e'])('under plan %s all is whole when it ends', 
   expect(notes.faults.length).toBeGreaterThan(30);
   expect(stopped).toBeGreaterThan(0);
   expect(stopped).toBeLessThanOrEqual(2);
-  expect(isHarmed(world)).toBe(false);
+  expect(faultsBlockProgress(world)).toBe(false);
   expect(world.network.inForce).toEqual([]);
   for (const { clock } of world.nodes) expect(clock.read(world.now)).toBe(world.now);
   runUntil(world, 40_000);

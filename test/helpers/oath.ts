@@ -9,7 +9,12 @@ import {
 } from '../../sim/engine/index.ts';
 import type { Effects, FaultAction, Plain, Protocol } from '../../sim/engine/index.ts';
 import type { NodeId, Signature } from '../../sim/engine/index.ts';
-import { makeLiars, Timeline, type BehaviourName, type OwnLies } from '../../sim/faults/index.ts';
+import {
+  createAdversary,
+  Timeline,
+  type BehaviourName,
+  type OwnLies,
+} from '../../sim/faults/index.ts';
 import { performFault } from '../../sim/faults/kinds/table.ts';
 
 interface Statement {
@@ -118,7 +123,7 @@ export function oathWorld({ seed, behaviours, liars = ['n2'], ppm, own }: OathSe
       invariants: [],
       performFault,
       director: new Timeline([{ trigger: { type: 'at', us: 200_000 }, fault }]),
-      adversary: makeLiars({ named: liars, drawn: 0, own: own ?? null }),
+      adversary: createAdversary({ named: liars, drawn: 0, own: own ?? null }),
       initialDurable: null,
       careful: true,
     },

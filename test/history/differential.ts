@@ -2,7 +2,7 @@
 import { checkCausal } from '../../invariants/history/causal/check.ts';
 import { checkConvergence } from '../../invariants/history/convergence.ts';
 import { checkLinearizable } from '../../invariants/history/linearizable/check.ts';
-import { tell } from '../../invariants/history/explain.ts';
+import { label } from '../../invariants/history/explain.ts';
 import type { Weaken } from '../../invariants/history/minimize.ts';
 import type { Model } from '../../invariants/history/model.ts';
 import { map } from '../../invariants/history/models/register.ts';
@@ -42,7 +42,7 @@ function differential({
   check,
   oracle,
   weaken,
-  nameOf = (operation) => tell(operation, registers),
+  nameOf = (operation) => label(operation, registers),
 }: Duel): Differential {
   return (seed) => {
     const history = make(seed);
@@ -96,7 +96,7 @@ function ofModels(
       check: (history) => check(history, model),
       oracle: (history) => oracle(history, whole),
       weaken: weakenFor(model),
-      nameOf: (operation) => tell(operation, model),
+      nameOf: (operation) => label(operation, model),
     }),
   ]);
 }

@@ -1,5 +1,5 @@
 /** Random histories, written in each form of file and read again, against brute force. */
-import { judgeAsRead } from '../../invariants/history/as-read.ts';
+import { checkAsRead } from '../../invariants/history/as-read.ts';
 import { models } from '../../invariants/history/index.ts';
 import { check, type TransactionModel } from '../../invariants/history/check.ts';
 import type { Io } from '../../sim/cli/terminal/io.ts';
@@ -41,7 +41,7 @@ function verdictOf(file: string | Uint8Array, name: string): string {
   if (problems.length > 0) throw new Error(problems.join('\n'));
   const verdicts = histories.map(({ read }) => {
     const model = models[read.object ?? '']?.() ?? (name as TransactionModel);
-    return judgeAsRead(read, true, (part) => check(part, model, { counterexample: false })).verdict;
+    return checkAsRead(read, true, (part) => check(part, model, { counterexample: false })).verdict;
   });
   return verdicts.join();
 }

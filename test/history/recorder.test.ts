@@ -1,7 +1,7 @@
 /** The recorder: from what clients did to a history. */
 import { expect, test } from 'vitest';
 import { Recorder } from '../../sim/history/recorder.ts';
-import { inModelWords } from '../../sim/history/translate.ts';
+import { toModelOperations } from '../../sim/history/translate.ts';
 import { defaultMap } from '../../sim/history/workloads/registers.ts';
 import { runClients } from '../common/single.ts';
 
@@ -102,7 +102,7 @@ test('commands of the store become operations of registers', () => {
   const operations = { ...defaultMap, casPercent: 30, deletePercent: 30 };
   const workload = { clients: 2, limit: 100, operations };
   const { history } = runClients({ seed: 'words', workload });
-  const inputs = inModelWords(history, 'map').map(({ input }) => input as { type: string });
+  const inputs = toModelOperations(history, 'map').map(({ input }) => input as { type: string });
   expect(new Set(inputs.map(({ type }) => type))).toEqual(new Set(['read', 'write', 'cas']));
   const deletion = history.findIndex(({ input }) => input.type === 'delete');
   expect(inputs[deletion]).toEqual({
@@ -117,10 +117,10 @@ test('an absent string reads empty, an absent counter zero', () => {
   recorder.invoked(0, 1, get, 1, 0);
   recorder.completed(0, 1, ok(null), 2, 1);
   const history = recorder.history();
-  expect(inModelWords(history, 'append')[0]?.output).toBe('');
-  expect(inModelWords(history, 'counter')[0]).toMatchObject({
+  expect(toModelOperations(history, 'append')[0]?.output).toBe('');
+  expect(toModelOperations(history, 'counter')[0]).toMatchObject({
     input: { type: 'read', key: 'k1' },
     output: 0,
   });
-  expect(inModelWords(history, 'register')[0]?.output).toBe(null);
+  expect(toModelOperations(history, 'register')[0]?.output).toBe(null);
 });

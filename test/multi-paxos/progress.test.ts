@@ -1,6 +1,6 @@
 /** When progress is owed, and that it is then made in time. */
 import { expect, test } from 'vitest';
-import { Chance, drawCore } from '../../sim/search/index.ts';
+import { Rng, drawCore } from '../../sim/search/index.ts';
 import { runText } from '../helpers/scenario-run.ts';
 
 const separateRoles = `
@@ -20,7 +20,7 @@ test('no progress is owed while all proposers are down', () => {
 
 test('the nodes of which a search demands progress include a proposer', () => {
   const world = runText(`${separateRoles}duration: 1ms`, '1');
-  const cores = Array.from({ length: 50 }, (_, seed) => drawCore(world, new Chance(seed)));
+  const cores = Array.from({ length: 50 }, (_, seed) => drawCore(world, new Rng(seed)));
   expect(cores.filter((core) => !core.includes(0) && !core.includes(1))).toEqual([]);
   expect(cores.some((core) => core.length === 3)).toBe(true);
 });

@@ -2,20 +2,20 @@
 import { describe, expect, test } from 'vitest';
 import { eventIdentity } from '../../sim/engine/index.ts';
 import {
-  armOf,
+  strategyOf,
   arms,
   BLOCK,
   branch,
   defaultPortfolio,
   explore,
   exploreBatch,
-  livenessArm,
+  livenessStrategy,
   merge,
   only,
   portfolioFor,
   swarm,
   worldOf,
-  type Arm,
+  type SearchStrategy,
   type Found,
   type Search,
 } from '../../sim/search/index.ts';
@@ -122,7 +122,10 @@ describe('the portfolio', () => {
   });
 });
 
-const learning: readonly Arm[] = [branch, ...arms.filter(({ name }) => name === 'coverage-guided')];
+const learning: readonly SearchStrategy[] = [
+  branch,
+  ...arms.filter(({ name }) => name === 'coverage-guided'),
+];
 
 describe.each([...learning, swarm].map((arm) => [arm.name, arm] as const))('%s', (_name, arm) => {
   test('tells its runs from the beginning of the world', () => {
@@ -153,19 +156,26 @@ describe('names of a told run', () => {
 
 describe('liveness', () => {
   test('is demanded after faults have ended: a cluster that can be blocked is found out', () => {
-    const [, found] = find({ mutant: 'vote-componentwise', portfolio: only(livenessArm()) }, 4000);
+    const [, found] = find(
+      { mutant: 'vote-componentwise', portfolio: only(livenessStrategy()) },
+      4000,
+    );
     expect(found.violation.message).toContain('no leader committed a new entry within 3000 ms');
   });
 
   test('is seen through observe() where no invariant speaks of it', () => {
-    const wanted = { mutant: 'vote-componentwise', invariants: [], portfolio: only(livenessArm()) };
+    const wanted = {
+      mutant: 'vote-componentwise',
+      invariants: [],
+      portfolio: only(livenessStrategy()),
+    };
     const [, found] = find(wanted, 4000);
     expect(found.violation.invariant).toBe('liveness/core-makes-progress');
   });
 
   test('entries that nobody decided count for nothing: they may be dropped when faults end', () => {
     // Run 4832 ends with four entries on one server only, which its new leader does not have.
-    const search = raftSearch({ seed: '1', portfolio: only(livenessArm()) });
+    const search = raftSearch({ seed: '1', portfolio: only(livenessStrategy()) });
     expect(exploreBatch(search, 4096, 4864).found).toBeNull();
   });
 
@@ -180,24 +190,24 @@ describe('liveness', () => {
     const silent = portfolioFor(defaultPortfolio, { ...about, promisesProgress: false });
     let demands = 0;
     for (let number = 0; number < 2 * BLOCK; number++) {
-      const { name } = armOf(promising, 'seed', number);
+      const { name } = strategyOf(promising, 'seed', number);
       if (name.endsWith('liveness')) demands++;
       const before = { liveness: 'random-walk', 'phases-liveness': 'phases' }[name] ?? name;
-      expect(armOf(silent, 'seed', number).name).toBe(before);
+      expect(strategyOf(silent, 'seed', number).name).toBe(before);
     }
     expect(demands).toBeGreaterThan(155);
     expect(demands).toBeLessThan(255);
   });
 
   test('takes no more time than it needs to be seen, however much clients ask', () => {
-    const wanted = { nodes: 3, clients: 6, seed: 'busy', portfolio: only(livenessArm()) };
+    const wanted = { nodes: 3, clients: 6, seed: 'busy', portfolio: only(livenessStrategy()) };
     const { found, events, runs } = explore(raftSearch(wanted), { runs: 40 });
     expect(found).toBeNull();
     expect(events / runs).toBeLessThan(400);
   });
 
   test('clean Raft makes progress after every one of 500 runs', () => {
-    const search = raftSearch({ seed: 'alive', portfolio: only(livenessArm()) });
+    const search = raftSearch({ seed: 'alive', portfolio: only(livenessStrategy()) });
     expect(explore(search, { runs: 500 }).found).toBeNull();
   });
 });

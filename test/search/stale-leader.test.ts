@@ -7,7 +7,7 @@ import { catalogue, mutants } from '../../sim/registry/catalogue.ts';
 import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import {
   BLOCK,
-  Chance,
+  Rng,
   explore,
   exploreBatch,
   SearchContext,
@@ -52,7 +52,7 @@ test('clocks run apart only where safety leans on them, and as far as it allows'
   const driftsIn = ({ makeWorld, scope, seed }: Search) => {
     const context = new SearchContext(makeWorld, scope, seed);
     const world = context.copy(1, new StaleLeader(1, context.bounds));
-    driftClocks(world, new Chance(1));
+    driftClocks(world, new Rng(1));
     return world.nodes.map(({ clock }) => Math.abs(clock.driftPpm));
   };
   // The mutant's bound is 75 ms of 150: a half, shared by two clocks.

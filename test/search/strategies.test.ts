@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { ChoiceClass, EventKind, type Enabled, type Strategy } from '../../sim/engine/index.ts';
 import {
   abstractState,
-  Chance,
+  Rng,
   drawCore,
   entryAt,
   Follow,
@@ -75,10 +75,10 @@ describe('random-walk', () => {
   test('draws classes by their weights and members evenly', () => {
     const ends = new Int32Array([4, 4, 6, 6, 6, 6, 6, 6, 6, 6]);
     const enabled = { ends, count: 6 } as unknown as Enabled;
-    const chance = new Chance(3);
+    const rng = new Rng(3);
     const hits = [0, 0, 0, 0, 0, 0];
     const draws = 60_000;
-    for (let i = 0; i < draws; i++) (hits[weighted(enabled, ordinaryWeights, chance)] as number)++;
+    for (let i = 0; i < draws; i++) (hits[weighted(enabled, ordinaryWeights, rng)] as number)++;
     const deliver = ordinaryWeights[ChoiceClass.deliver] as number;
     const timer = ordinaryWeights[ChoiceClass.timer] as number;
     const share = deliver / (deliver + timer) / 4;
@@ -219,9 +219,9 @@ describe('an abstract state', () => {
 
 describe('dice', () => {
   test('fall evenly and by weight', () => {
-    const chance = new Chance(1);
+    const rng = new Rng(1);
     const hits = [0, 0, 0];
-    for (let i = 0; i < 9000; i++) (hits[entryAt([1, 2, 6], chance.below(9))] as number)++;
+    for (let i = 0; i < 9000; i++) (hits[entryAt([1, 2, 6], rng.below(9))] as number)++;
     expect(hits[0]).toBeGreaterThan(850);
     expect(hits[0]).toBeLessThan(1150);
     expect(hits[2]).toBeGreaterThan(5800);
@@ -229,8 +229,8 @@ describe('dice', () => {
 
   test('draw a core of a bare majority', () => {
     for (let seed = 0; seed < 20; seed++) {
-      expect(new Set(drawCore(raftWorld({ nodes: 5 }), new Chance(seed))).size).toBe(3);
-      expect(drawCore(raftWorld({ nodes: 4 }), new Chance(seed))).toHaveLength(3);
+      expect(new Set(drawCore(raftWorld({ nodes: 5 }), new Rng(seed))).size).toBe(3);
+      expect(drawCore(raftWorld({ nodes: 4 }), new Rng(seed))).toHaveLength(3);
     }
   });
 });

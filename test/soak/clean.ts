@@ -4,7 +4,14 @@
  */
 import { searchOf } from '../../sim/pipeline/index.ts';
 import type { Subject } from '../../sim/run/index.ts';
-import { armOf, BLOCK, SearchContext, swarm, type Arm, type Runs } from '../../sim/search/index.ts';
+import {
+  strategyOf,
+  BLOCK,
+  SearchContext,
+  swarm,
+  type SearchStrategy,
+  type Runs,
+} from '../../sim/search/index.ts';
 import { protocols } from '../helpers/clean-protocols.ts';
 import { cleanWorlds } from './clean-worlds.ts';
 import type { Part, Soak } from './soak.ts';
@@ -57,11 +64,11 @@ function play(subject: Subject, index: number, events: number, searched: number)
   const context = new SearchContext(makeWorld, scope, seed);
   // A protocol that takes silence for a crash does not survive random faults.
   const hasSwarm = portfolio.arms.some(({ arm }) => arm === swarm);
-  const playing = new Map<Arm, Runs>();
+  const playing = new Map<SearchStrategy, Runs>();
   let done = 0;
   for (let number = (index % BLOCKS) * BLOCK; done < events; number++) {
     if (number % BLOCK === 0) playing.clear();
-    const arm = done < searched || !hasSwarm ? armOf(portfolio, seed, number) : swarm;
+    const arm = done < searched || !hasSwarm ? strategyOf(portfolio, seed, number) : swarm;
     const runs = playing.get(arm) ?? arm.begin(context);
     playing.set(arm, runs);
     const { violation, events: played } = runs.run(number);

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { traceDecoder, traceEncoder } from '../../sim/trace/file/codec.ts';
 import { crc32 } from '../../sim/trace/file/crc.ts';
 import { packEvent, type RecordedEvent } from '../../sim/trace/file/pack-event.ts';
-import { Kept, Packer } from '../../sim/trace/file/packer.ts';
+import { Cached, Packer } from '../../sim/trace/file/packer.ts';
 import { unpack } from '../../sim/trace/file/unpack.ts';
 import { eventSchema } from '../../sim/trace/format.ts';
 import { own } from '../../sim/trace/own.ts';
@@ -68,9 +68,9 @@ test('any value is written, repeated and read as the library does it (seed 3)', 
   const sizes = [15, 16, 31, 32, 255, 256, 65_535, 65_536];
   const packer = new Packer();
   const check = (value: unknown) => {
-    const kept = new Kept([value]);
+    const kept = new Cached([value]);
     for (let round = 0; round < 2; round++) {
-      packer.kept(kept, 1);
+      packer.cached(kept, 1);
       const bytes = packer.take();
       expectLibraryBytes(bytes, [value]);
       expect(unpack(bytes)).toEqual(traceDecoder().decode(bytes));
@@ -116,7 +116,7 @@ test('an event is written with every field of the format, whatever its texts (se
       changes: [{ node: 0, patches: [{ op: 'add', path: keep([value]), value, before: 1 }] }],
     });
     const packer = new Packer();
-    packEvent(packer, eventWith(0, (part) => new Kept(part)) as unknown as RecordedEvent);
+    packEvent(packer, eventWith(0, (part) => new Cached(part)) as unknown as RecordedEvent);
     expect(traceDecoder().decode(packer.take())).toEqual(eventWith('message', (part) => part));
   };
   fc.assert(fc.property(anyText, anyText, check), { seed: 5 });

@@ -8,7 +8,7 @@ import { SnapshotPacker } from '../../sim/trace/file/pack-snapshot.ts';
 import { Packer } from '../../sim/trace/file/packer.ts';
 import { Mirror } from '../../sim/trace/mirror.ts';
 import { contentOf } from '../../sim/trace/part.ts';
-import { STEADY } from '../../sim/trace/steady.ts';
+import { STEADY } from '../../sim/trace/compiled-comparer.ts';
 
 const nodeOf = (state: object) => ({ status: 'up', incarnation: 0, state }) as NodeView;
 const asWritten = <T>(value: T) => JSON.parse(JSON.stringify(value)) as T;

@@ -49,7 +49,7 @@ export function checkDependencies(
   if ('outside' in dependencies) {
     return { ...base, verdict: 'unknown', exhausted: `unique values: ${dependencies.outside}` };
   }
-  const found = judgeAll(dependencies, judge);
+  const found = checkAll(dependencies, judge);
   if (found === null) return { ...base, verdict: 'valid' };
   if (options.counterexample === false) return { ...base, verdict: 'invalid' };
   const weaken: Weaken = weakenReads(model);
@@ -60,19 +60,19 @@ export function checkDependencies(
     evidenceOf: evidenceOf(model),
     decide: (candidate) => {
       const again = dependenciesOf(candidate, model, rules);
-      const isValid = 'outside' in again || judgeAll(again, judge) === null;
+      const isValid = 'outside' in again || checkAll(again, judge) === null;
       return { verdict: isValid ? 'valid' : 'invalid', configurations: 0 };
     },
     starts: () => [() => weakenAllBut(history, keep, weaken)],
     mayContinue: budgetOf(options).mayContinue,
   });
   const final = dependenciesOf(smaller.core, model, rules);
-  const reason = 'outside' in final ? null : judgeAll(final, judge);
+  const reason = 'outside' in final ? null : checkAll(final, judge);
   const because = [reason?.because ?? found.because, ...sessionsOf(smaller.history, model)];
   return { ...base, verdict: 'invalid', counterexample: { ...smaller, because } };
 }
 
-function judgeAll(
+function checkAll(
   dependencies: Exclude<Dependencies, { outside: string }>,
   judge: Judge,
 ): { readonly because: string; readonly operations: readonly number[] } | null {
@@ -99,7 +99,7 @@ function sessionsOf(history: History, model: Model | null): string[] {
     clients.set(operation.client, [...list, operation]);
   }
   return [...clients].map(([client, operations]) => {
-    const told = operations.map((operation) => describeOperation(operation, model ?? undefined));
-    return `${client} did: ${told.join('; ')}.`;
+    const shown = operations.map((operation) => describeOperation(operation, model ?? undefined));
+    return `${client} did: ${shown.join('; ')}.`;
   });
 }

@@ -1,7 +1,7 @@
 /** Elements of sets and queues: none is lost, and none comes from nowhere. */
 import type { History, Operation, Value } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
-import { tell } from '../explain.ts';
+import { label } from '../explain.ts';
 import { type Model, show, valueKey } from '../model.ts';
 import type { Finding } from './finding.ts';
 
@@ -41,7 +41,7 @@ export function findUndelivered(history: History, model: Model): Finding {
   return {
     positions: [...lost.flatMap(({ by }) => (by < 0 ? [] : by)), history.indexOf(empty)],
     because: [
-      `${names.join(', ')}${more} had gone in before ${tell(empty, model)} ` +
+      `${names.join(', ')}${more} had gone in before ${label(empty, model)} ` +
         'found the queue empty, and no dequeue answers with that.',
     ],
   };
@@ -79,7 +79,7 @@ function findUnexpected(history: History, model: Model): Finding {
     );
     const found = `${read.client} got ${show(value)}`;
     if (failed < 0) return { positions: [index], because: [`${found}, which nobody put in.`] };
-    const because = [`${found}, though ${tell(item(history, failed), model)} failed.`];
+    const because = [`${found}, though ${label(item(history, failed), model)} failed.`];
     return { positions: [failed, index], because };
   }
   return null;

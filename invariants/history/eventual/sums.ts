@@ -1,7 +1,7 @@
 /** Sums of counters and banks: however late a read is, nothing is made or lost. */
 import type { CounterInput, History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
-import { tell } from '../explain.ts';
+import { label } from '../explain.ts';
 import type { Model } from '../model.ts';
 import { type Whole, plus } from '../models/whole.ts';
 import { type Total, findLostMoney } from '../rules/total.ts';
@@ -32,7 +32,7 @@ export function findWrongSum(history: History, model: Model, quiescentAt?: numbe
   const wrong = reads.find((index) => !sums.has(item(history, index).output));
   if (wrong === undefined) return null;
   const because = [
-    `${tell(item(history, wrong), model)}, and all that was confirmed comes to ${confirmed}.`,
+    `${label(item(history, wrong), model)}, and all that was confirmed comes to ${confirmed}.`,
     ...(open.size > 1 ? ['No choice of the adds that were open makes up the difference.'] : []),
   ];
   return { positions: [...adds, wrong], because };
@@ -64,6 +64,6 @@ export function findWrongTotal(history: History, model: Model): Finding {
     totals.unshift({ operation: -1, sum: sumOf(initial) });
   }
   const lost = findLostMoney(totals);
-  const because = lost?.because?.((index) => tell(item(history, index), model)) ?? [];
+  const because = lost?.because?.((index) => label(item(history, index), model)) ?? [];
   return lost === null ? null : { positions: lost.conflict, because };
 }

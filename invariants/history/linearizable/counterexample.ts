@@ -2,7 +2,7 @@
 import type { History, Operation } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { evidenceOf } from '../evidence.ts';
-import { explainOrder, tell } from '../explain.ts';
+import { explainOrder, label } from '../explain.ts';
 import { type Selection, type Weaken, asInfo, shrink, weakenAllBut } from '../minimize.ts';
 import type { Model } from '../model.ts';
 import type { Budget, Counterexample } from '../result.ts';
@@ -76,12 +76,12 @@ function fromRule(
   const shown = positions.flatMap((index) => history[index] ?? []);
   const name = (member: number): string => {
     const operation = history[partition[member] ?? -1];
-    return operation === undefined ? 'an operation' : tell(operation, model);
+    return operation === undefined ? 'an operation' : label(operation, model);
   };
   return {
     because: [
       ...(reason?.(name) ?? []),
-      ...failed.map((index) => `${tell(item(history, index), model)} failed.`),
+      ...failed.map((index) => `${label(item(history, index), model)} failed.`),
     ],
     history: shown,
     positions,
@@ -171,7 +171,7 @@ function because({ core, history }: Omit<Counterexample, 'because'>, model: Mode
       'However, no order that respects this gives every operation the answer it got.',
     ];
   }
-  const name = tell(only, model);
+  const name = label(only, model);
   const { saw } = evidenceOf(model)(only);
   const end = only.completedAt ?? Infinity;
   const writers = history.filter((other) =>
@@ -181,8 +181,8 @@ function because({ core, history }: Omit<Counterexample, 'because'>, model: Mode
     `${name} cannot have answered so: nothing invoked before it returned ` +
       'leads to a state in which that is the answer.',
     ...writers.flatMap((writer) => {
-      if (writer.outcome === 'fail') return [`${tell(writer, model)} failed.`];
-      return writer.invokedAt > end ? [`${tell(writer, model)} was invoked only after that.`] : [];
+      if (writer.outcome === 'fail') return [`${label(writer, model)} failed.`];
+      return writer.invokedAt > end ? [`${label(writer, model)} was invoked only after that.`] : [];
     }),
   ];
 }

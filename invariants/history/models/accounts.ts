@@ -38,7 +38,7 @@ export function accounts(
         ? null
         : { ...state, [from]: left, [to]: changed(state[to], amount) ?? 0 };
     },
-    judge: (operations) => judgeTotals(operations) ?? judgeBalances(operations, initial),
+    judge: (operations) => checkTotals(operations) ?? checkBalances(operations, initial),
     distanceTo: ({ type }, output) => (type === 'read' ? distanceToBalances(output ?? {}) : null),
     // A read that was answered may be the first, which fixes the balances.
     isPure: ({ type }, output) => type === 'read' && output === undefined,
@@ -61,10 +61,10 @@ function changed(account: Whole | Unread | undefined, by: Whole): Whole | Unread
   return { change: after, least: after < least ? after : least };
 }
 
-function read(state: Accounts, told: NonNullable<AccountsOutput>): Accounts | null {
+function read(state: Accounts, reported: NonNullable<AccountsOutput>): Accounts | null {
   let learned: Record<string, Whole | Unread> | null = null;
-  for (const account of Object.keys(told)) {
-    const balance = told[account] ?? null;
+  for (const account of Object.keys(reported)) {
+    const balance = reported[account] ?? null;
     const held = state[account] ?? { change: 0, least: 0 };
     if (balance === null || balance < 0) return null;
     if (typeof held !== 'object') {
@@ -73,12 +73,12 @@ function read(state: Accounts, told: NonNullable<AccountsOutput>): Accounts | nu
     else (learned ??= { ...state })[account] = balance;
   }
   const isMissing = ([account, held]: [string, Whole | Unread]): boolean =>
-    !(account in told) && typeof held !== 'object' && held !== 0;
+    !(account in reported) && typeof held !== 'object' && held !== 0;
   return Object.entries(state).some(isMissing) ? null : (learned ?? state);
 }
 
 /** Reads that name every account ever named come to the same sum; null when they do. */
-function judgeTotals(
+function checkTotals(
   operations: readonly Foreseen<AccountsInput, AccountsOutput>[],
 ): Judgement | null {
   const accounts = new Set(
@@ -99,26 +99,25 @@ function judgeTotals(
 }
 
 /** Null as well when a number is no whole one, or too large to be added. */
-function judgeBalances(
+function checkBalances(
   operations: readonly Foreseen<AccountsInput, AccountsOutput>[],
   initial: Readonly<Record<string, Whole>>,
 ): Judgement | null {
   const transfers: Transfer[] = [];
-  const seen: { readonly told: AccountsOutput; readonly times: Omit<Statement, 'balances'> }[] = [
-    { told: initial, times: { operation: -1, call: -1, end: -1 } },
-  ];
+  const seen: { readonly reported: AccountsOutput; readonly times: Omit<Statement, 'balances'> }[] =
+    [{ reported: initial, times: { operation: -1, call: -1, end: -1 } }];
   for (const [operation, { input, output, call, return: end }] of operations.entries()) {
     const times = { operation, call, end };
     if (input.type === 'read') {
-      if (output !== undefined) seen.push({ told: output, times });
+      if (output !== undefined) seen.push({ reported: output, times });
       continue;
     }
     const { from, to, amount } = input;
     if (!isSmall(amount)) return null;
     transfers.push({ ...times, from, to, amount });
   }
-  const statements = seen.map(({ told, times }) => {
-    const balances = Object.entries(told ?? {}).flatMap(([account, balance]) =>
+  const statements = seen.map(({ reported, times }) => {
+    const balances = Object.entries(reported ?? {}).flatMap(([account, balance]) =>
       isSmall(balance) ? [[account, balance] as const] : [],
     );
     return { ...times, balances: Object.fromEntries(balances) };

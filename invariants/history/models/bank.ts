@@ -14,18 +14,18 @@ export function bank(): Model<Balances, BankInput, BankOutput> {
     step(state, input, output) {
       const balance = (account: string): number => state[account] ?? input.opening;
       if (input.type === 'balances') {
-        const told = output as Balances | undefined;
-        const agrees = input.accounts.every((account) => told?.[account] === balance(account));
-        return told === undefined || agrees ? state : null;
+        const reported = output as Balances | undefined;
+        const agrees = input.accounts.every((account) => reported?.[account] === balance(account));
+        return reported === undefined || agrees ? state : null;
       }
       const { from, to, amount } = input;
       const suffices = balance(from) >= amount;
-      const told = output as { readonly transferred?: boolean } | undefined;
-      if (told?.transferred !== undefined && told.transferred !== suffices) return null;
+      const reported = output as { readonly transferred?: boolean } | undefined;
+      if (reported?.transferred !== undefined && reported.transferred !== suffices) return null;
       if (!suffices || from === to) return state;
       return { ...state, [from]: balance(from) - amount, [to]: balance(to) + amount };
     },
-    judge: judgeBank,
+    judge: checkBank,
     distanceTo: ({ type, opening }, output) =>
       type === 'balances' ? distanceToBalances(output, opening) : null,
     isPure: (input, output) =>
@@ -40,7 +40,7 @@ export function bank(): Model<Balances, BankInput, BankOutput> {
 }
 
 /** What needs no search: the sum of all accounts, and each of them alone. */
-function judgeBank(operations: readonly Foreseen<BankInput, BankOutput>[]): Judgement | null {
+function checkBank(operations: readonly Foreseen<BankInput, BankOutput>[]): Judgement | null {
   const accounts = new Set(
     operations.flatMap(({ input }) =>
       input.type === 'balances' ? input.accounts : [input.from, input.to],
@@ -51,18 +51,18 @@ function judgeBank(operations: readonly Foreseen<BankInput, BankOutput>[]): Judg
   const totals = operations.flatMap(({ input, output }, operation) => {
     if (input.type !== 'balances' || output === undefined) return [];
     if (new Set(input.accounts).size < accounts.size) return [];
-    const told = output as Balances;
-    const sum = [...accounts].reduce((total, account) => total + (told[account] ?? NaN), 0);
+    const reported = output as Balances;
+    const sum = [...accounts].reduce((total, account) => total + (reported[account] ?? NaN), 0);
     return Number.isSafeInteger(sum) ? [{ operation, sum }] : [];
   });
   const wrong = findLostMoney([{ operation: -1, sum: opening * accounts.size }, ...totals]);
   if (wrong !== null || !Number.isInteger(opening)) return wrong;
   const first = Object.fromEntries([...accounts].map((account) => [account, opening]));
-  return judgeBalances(operations, first);
+  return checkBalances(operations, first);
 }
 
 /** Null as well when an amount is no whole number. */
-function judgeBalances(
+function checkBalances(
   operations: readonly Foreseen<BankInput, BankOutput>[],
   first: Balances,
 ): Judgement | null {
@@ -70,8 +70,8 @@ function judgeBalances(
   const statements = [{ operation: -1, balances: first, call: -1, end: -1 }];
   for (const [operation, { input, output, call, return: end }] of operations.entries()) {
     if (input.type === 'balances') {
-      const told = Object.entries((output ?? {}) as Balances);
-      const balances = Object.fromEntries(told.filter(([, held]) => Number.isInteger(held)));
+      const reported = Object.entries((output ?? {}) as Balances);
+      const balances = Object.fromEntries(reported.filter(([, held]) => Number.isInteger(held)));
       statements.push({ operation, balances, call, end });
       continue;
     }

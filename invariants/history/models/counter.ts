@@ -1,7 +1,7 @@
 /** A counter that is added to and read. */
 import type { CounterInput, CounterOutput } from '../../../sim/history/index.ts';
 import type { Model } from '../model.ts';
-import { judgeCounter } from '../rules/counter.ts';
+import { checkCounter } from '../rules/counter.ts';
 import { foreseeCounter } from '../rules/foresee-counter.ts';
 import { type Whole, plus } from './whole.ts';
 
@@ -20,7 +20,7 @@ export function counter(initial: Whole = 0): Model<Whole, CounterInput, CounterO
     },
     isPure: (input) => input.type === 'read' || input.by === 0,
     foresee: foreseeCounter,
-    judge: (operations) => judgeCounter(operations, initial),
+    judge: (operations) => checkCounter(operations, initial),
     distanceTo: ({ type }, output) =>
       type === 'read' && output !== null ? (sum) => (sum === output ? 0 : 1) : null,
     keyOf: String,

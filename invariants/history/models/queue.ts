@@ -1,7 +1,7 @@
 /** A first-in-first-out queue. */
 import type { QueueInput, QueueOutput, Value } from '../../../sim/history/index.ts';
 import { type Model, canonical, show } from '../model.ts';
-import { judgeQueue } from '../rules/queue.ts';
+import { checkQueue } from '../rules/queue.ts';
 
 /** A queue; `dequeue` answers null exactly when it is empty, so null cannot be enqueued. */
 export function queue(
@@ -18,7 +18,7 @@ export function queue(
       return rest;
     },
     isPure: (input, output) => input.type === 'dequeue' && output === null,
-    judge: (operations) => judgeQueue(operations, initial),
+    judge: (operations) => checkQueue(operations, initial),
     ...queueWords,
   };
 }

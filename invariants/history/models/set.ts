@@ -2,7 +2,7 @@
 import type { SetInput, SetOutput, Value } from '../../../sim/history/index.ts';
 import { showList } from '../explain.ts';
 import { type Model, canonical, show, valueKey } from '../model.ts';
-import { judgeGrowingSet } from '../rules/set.ts';
+import { checkGrowingSet } from '../rules/set.ts';
 
 /** The elements as sorted canonical texts. */
 type Elements = readonly string[];
@@ -35,7 +35,7 @@ export function set(initial: readonly Value[] = []): Model<Elements, SetInput, S
     },
     isPure: (input, output) =>
       input.type === 'read' || input.type === 'contains' || output === false,
-    judge: (operations) => judgeGrowingSet(operations, initial),
+    judge: (operations) => checkGrowingSet(operations, initial),
     evidence(input, output) {
       if (input.type === 'add') return output === false ? {} : { left: [input.value] };
       return { saw: Array.isArray(output) ? (output as readonly Value[]) : [] };
@@ -51,16 +51,16 @@ export function set(initial: readonly Value[] = []): Model<Elements, SetInput, S
 }
 
 function step(state: Elements, input: SetInput, output: SetOutput | undefined): Elements | null {
-  const isTold = output !== undefined && output !== null;
+  const isReported = output !== undefined && output !== null;
   if (input.type === 'read') {
-    const agrees = !isTold || (Array.isArray(output) && sorted(output).join() === state.join());
+    const agrees = !isReported || (Array.isArray(output) && sorted(output).join() === state.join());
     return agrees ? state : null;
   }
   const element = canonical(input.value);
   const isPresent = state.includes(element);
-  if (input.type === 'contains') return !isTold || output === isPresent ? state : null;
+  if (input.type === 'contains') return !isReported || output === isPresent ? state : null;
   const changes = isPresent === (input.type === 'remove');
-  if (isTold && output !== changes) return null;
+  if (isReported && output !== changes) return null;
   if (!changes) return state;
   return isPresent ? state.filter((other) => other !== element) : insert(state, element);
 }

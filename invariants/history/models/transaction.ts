@@ -26,8 +26,8 @@ export function transactions(
   };
 }
 
-function readsSame(held: Value, told: Value): boolean {
+function readsSame(held: Value, reported: Value): boolean {
   const isEmpty = (value: Value): boolean =>
     value === null || (Array.isArray(value) && value.length === 0);
-  return (isEmpty(held) && isEmpty(told)) || canonical(held) === canonical(told);
+  return (isEmpty(held) && isEmpty(reported)) || canonical(held) === canonical(reported);
 }

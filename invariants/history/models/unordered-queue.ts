@@ -1,7 +1,7 @@
 /** A queue that gives back what was put in, in any order. */
 import type { QueueInput, QueueOutput, Value } from '../../../sim/history/index.ts';
 import { type Foreseen, type Foresight, type Model, canonical } from '../model.ts';
-import { judgeUnorderedQueue } from '../rules/queue.ts';
+import { checkUnorderedQueue } from '../rules/queue.ts';
 import { queueWords } from './queue.ts';
 
 interface Waiting {
@@ -33,7 +33,7 @@ export function unorderedQueue(initial: readonly Value[] = []): UnorderedQueue {
       return elements[place] === element ? { elements: elements.toSpliced(place, 1), taken } : null;
     },
     keyOf: ({ elements, taken }) => `${taken}:${elements.join(',')}`,
-    judge: (operations) => judgeUnorderedQueue(operations, initial),
+    judge: (operations) => checkUnorderedQueue(operations, initial),
     foresee,
     initialValue: initial,
     ...queueWords,

@@ -22,7 +22,7 @@ export interface Statement {
 }
 
 /** A balance, and what the account can have held at first if it is right. */
-interface Sight {
+interface Sighting {
   readonly statement: Statement;
   readonly balance: number;
   readonly least: number;
@@ -42,7 +42,7 @@ export function findWrongBalance(
   for (const account of accounts) {
     const changes = changesOf(account, transfers);
     const boundsBetween = boundsOf(changes);
-    const sights = statements.flatMap((statement): Sight[] => {
+    const sights = statements.flatMap((statement): Sighting[] => {
       const balance = statement.balances[account];
       if (balance === undefined) return [];
       const { least, most } = boundsBetween(statement.call, statement.end);
@@ -66,8 +66,8 @@ export function findWrongBalance(
   return null;
 }
 
-function nearest(to: Sight, sights: readonly Sight[]): Sight {
-  const far = ({ statement }: Sight): number => Math.abs(statement.call - to.statement.call);
+function nearest(to: Sighting, sights: readonly Sighting[]): Sighting {
+  const far = ({ statement }: Sighting): number => Math.abs(statement.call - to.statement.call);
   return sights.reduce((one, other) => (far(other) < far(one) ? other : one));
 }
 
@@ -82,8 +82,8 @@ function changesOf(account: string, transfers: readonly Transfer[]): Change[] {
 function contradiction(
   account: string,
   changes: readonly Change[],
-  high: Sight,
-  low: Sight,
+  high: Sighting,
+  low: Sighting,
 ): Contradiction {
   const gap = high.least - low.most;
   const [more, less] = [high.statement, low.statement];
@@ -104,11 +104,11 @@ function contradiction(
       (operation) => operation >= 0,
     ),
     context: possible.map(({ operation }) => operation),
-    because(tell) {
-      const seen = ({ statement, balance }: Sight): string =>
+    because(label) {
+      const seen = ({ statement, balance }: Sighting): string =>
         statement.operation < 0
           ? `Account ${account} held ${balance} at first.`
-          : `${tell(statement.operation)} shows ${balance} in account ${account}.`;
+          : `${label(statement.operation)} shows ${balance} in account ${account}.`;
       return [
         seen(low),
         seen(high),
@@ -121,10 +121,10 @@ function contradiction(
 
 /** Grows with the accounts that are off, and by how much. One whose balance is unknown fits. */
 export function distanceToBalances(
-  told: Readonly<Record<string, unknown>>,
+  reported: Readonly<Record<string, unknown>>,
   opening?: number,
 ): (state: Readonly<Record<string, unknown>>) => number {
-  const [accounts, balances] = [Object.keys(told), Object.values(told)];
+  const [accounts, balances] = [Object.keys(reported), Object.values(reported)];
   return (state) => {
     let [wrong, off] = [0, 0];
     for (let index = 0; index < accounts.length; index += 1) {

@@ -8,7 +8,7 @@ import { type Change, boundsOf } from './sums.ts';
 interface Count {
   readonly by: number;
   /** The sum it answered. */
-  readonly told: number | undefined;
+  readonly reported: number | undefined;
   readonly call: number;
   readonly return: number;
 }
@@ -25,7 +25,7 @@ export function countsOf(
     const by = input.type === 'add' ? input.by : 0;
     if (typeof by === 'bigint' || typeof output === 'bigint') return null;
     most += Math.abs(by);
-    counts.push({ by, told: output ?? undefined, call, return: end });
+    counts.push({ by, reported: output ?? undefined, call, return: end });
   }
   return most < Number.MAX_SAFE_INTEGER / 4 ? counts : null;
 }
@@ -43,22 +43,24 @@ interface Reading {
  * First each sum alone: it lies between what had certainly been added and what may have been. When
  * all add the same, that and the order of events decide (O(n log n)); other steps are searched.
  */
-export function judgeCounter(
+export function checkCounter(
   history: readonly Foreseen<CounterInput, CounterOutput>[],
   initial: number | bigint,
 ): Judgement | null {
   const operations = countsOf(history);
   if (operations === null || typeof initial === 'bigint') return null;
-  const readings = operations.flatMap(({ by: own, told, call, return: end }, operation) =>
-    told === undefined || end === Infinity ? [] : [{ operation, call, end, sum: told - own, own }],
+  const readings = operations.flatMap(({ by: own, reported, call, return: end }, operation) =>
+    reported === undefined || end === Infinity
+      ? []
+      : [{ operation, call, end, sum: reported - own, own }],
   );
   const wrong = outOfBounds(operations, readings, initial);
   if (wrong !== null) return wrong;
   const steps = new Set(operations.map(({ by }) => by));
   steps.delete(0);
-  const isTold = readings.some(({ own }) => own !== 0);
+  const isReported = readings.some(({ own }) => own !== 0);
   const [step = 1] = steps;
-  if (steps.size > 1 || isTold) return null;
+  if (steps.size > 1 || isReported) return null;
   const late = inEqualSteps(operations, readings, initial, step);
   return late === null ? 'valid' : { conflict: [late] };
 }
@@ -107,10 +109,10 @@ function tooFar(
   return {
     conflict: [operation, ...needed],
     context: possible.map((add) => add.operation),
-    because(tell) {
+    because(label) {
       const [done, undone] = isLow ? ['added', 'taken off'] : ['taken off', 'added'];
       return [
-        `${tell(operation)} cannot be ${isLow ? 'less' : 'more'} than ${bound + own}.`,
+        `${label(operation)} cannot be ${isLow ? 'less' : 'more'} than ${bound + own}.`,
         `It began with ${initial}; before it was invoked, ${Math.abs(before)} had been ${done} ` +
           `in all, and by the time it returned at most ${Math.abs(after)} ${undone}.`,
       ];

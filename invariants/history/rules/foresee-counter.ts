@@ -13,7 +13,7 @@ export function foreseeCounter(
 ): Foresight<number | bigint> | null {
   const counts = countsOf(operations);
   if (counts === null || counts.some(({ by }) => by < 0)) return null;
-  const sums = counts.map(({ told }) => told ?? Infinity);
+  const sums = counts.map(({ reported }) => reported ?? Infinity);
   const order = [...sums.keys()].filter((operation) => (sums[operation] ?? Infinity) < Infinity);
   order.sort((a, b) => (sums[a] ?? 0) - (sums[b] ?? 0));
   // Cell 0 is the head, cell n + 1 operation n.

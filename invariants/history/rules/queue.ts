@@ -36,14 +36,14 @@ interface Queue {
  * any time after its call: the earliest of them go to the elements that had to be gone first.
  * Null: an element is enqueued twice.
  */
-export function judgeQueue(operations: Operations, initial: readonly Value[]): Judgement | null {
+export function checkQueue(operations: Operations, initial: readonly Value[]): Judgement | null {
   const queue = followElements(operations, initial);
   if (queue === null || 'conflict' in queue) return queue;
   return findOvertaking(queue) ?? findFalseEmpty(queue, true);
 }
 
 /** The same of a queue without an order: nothing overtakes, and none has to wait for another. */
-export function judgeUnorderedQueue(
+export function checkUnorderedQueue(
   operations: Operations,
   initial: readonly Value[],
 ): Judgement | null {
@@ -57,16 +57,16 @@ function followElements(
   initial: readonly Value[],
 ): Queue | Contradiction | null {
   const elements = new Map<unknown, Element>();
-  const nobody = { dequeue: -1, leaves: Infinity, left: Infinity };
+  const notDequeued = { dequeue: -1, leaves: Infinity, left: Infinity };
   for (const [index, value] of initial.entries()) {
     const called = index - initial.length;
-    elements.set(valueKey(value), { value, enqueue: -1, called, entered: called, ...nobody });
+    elements.set(valueKey(value), { value, enqueue: -1, called, entered: called, ...notDequeued });
   }
   let enqueued = initial.length;
   for (const [enqueue, { input, call, return: entered }] of operations.entries()) {
     if (input.type !== 'enqueue') continue;
     const { value } = input;
-    elements.set(valueKey(value), { value, enqueue, called: call, entered, ...nobody });
+    elements.set(valueKey(value), { value, enqueue, called: call, entered, ...notDequeued });
     enqueued += 1;
   }
   if (elements.size < enqueued || elements.has(null)) return null;
@@ -95,7 +95,7 @@ function misfit(dequeue: number, left: number, element?: Element): Contradiction
   if (element === undefined) {
     return {
       conflict: [dequeue],
-      because: (tell) => [`${tell(dequeue)} took what nobody enqueued.`],
+      because: (label) => [`${label(dequeue)} took what nobody enqueued.`],
     };
   }
   const { enqueue, called, dequeue: other } = element;
@@ -104,14 +104,14 @@ function misfit(dequeue: number, left: number, element?: Element): Contradiction
     return {
       conflict: [other, dequeue],
       context,
-      because: (tell) => [`${tell(other)} and ${tell(dequeue)} took what was enqueued once.`],
+      because: (label) => [`${label(other)} and ${label(dequeue)} took what was enqueued once.`],
     };
   }
   if (left > called) return null;
   return {
     conflict: [dequeue],
     context,
-    because: (tell) => [`${tell(dequeue)} had returned before ${tell(enqueue)} was invoked.`],
+    because: (label) => [`${label(dequeue)} had returned before ${label(enqueue)} was invoked.`],
   };
 }
 
@@ -137,20 +137,20 @@ function overtaking(earlier: Element, later: Element): Contradiction {
   return {
     conflict: known([earlier.enqueue, later.dequeue]),
     context: known([later.enqueue, earlier.dequeue]),
-    because(tell) {
+    because(label) {
       const [first, second] = [show(earlier.value), show(later.value)];
       const before =
         earlier.enqueue < 0
           ? `${first} was in the queue from the beginning`
-          : `${tell(earlier.enqueue)} completed`;
+          : `${label(earlier.enqueue)} completed`;
       const entered =
         later.enqueue < 0
           ? `${first} was in the queue before ${second} from the beginning.`
-          : `${before} before ${tell(later.enqueue)} was invoked.`;
+          : `${before} before ${label(later.enqueue)} was invoked.`;
       const left =
         earlier.dequeue < 0
-          ? `${tell(later.dequeue)} completed, and nobody ever took ${first}.`
-          : `${tell(later.dequeue)} completed before ${tell(earlier.dequeue)} was invoked.`;
+          ? `${label(later.dequeue)} completed, and nobody ever took ${first}.`
+          : `${label(later.dequeue)} completed before ${label(earlier.dequeue)} was invoked.`;
       return [entered, left, `So ${second} overtook ${first}.`];
     },
   };
@@ -277,11 +277,11 @@ function falseEmpty({ operations, elements }: Queue, empty: number): Contradicti
   return {
     conflict: [empty, ...chain.map(({ enqueue }) => enqueue).filter((one) => one >= 0)],
     context: chain.map(({ dequeue }) => dequeue).filter((one) => one >= 0),
-    because: (tell) => [
-      `${tell(empty)} found nothing, though there was something at every moment of it:`,
+    because: (label) => [
+      `${label(empty)} found nothing, though there was something at every moment of it:`,
       ...chain.map(({ value, enqueue, dequeue }) => {
-        const from = enqueue < 0 ? 'the beginning' : `the end of ${tell(enqueue)}`;
-        const to = dequeue < 0 ? 'on' : `to the call of ${tell(dequeue)}`;
+        const from = enqueue < 0 ? 'the beginning' : `the end of ${label(enqueue)}`;
+        const to = dequeue < 0 ? 'on' : `to the call of ${label(dequeue)}`;
         return `${show(value)} from ${from} ${to}.`;
       }),
     ],

@@ -35,7 +35,7 @@ interface Read extends Span {
  * find a moment for each in turn. Null when something is removed, or an add says whether it did
  * anything.
  */
-export function judgeGrowingSet(
+export function checkGrowingSet(
   operations: Operations,
   initial: readonly Value[],
 ): Judgement | null {
@@ -46,10 +46,10 @@ export function judgeGrowingSet(
   }
   const reads: Read[] = [];
   for (const [index, { input, output, call, return: end }] of operations.entries()) {
-    const isTold = end < Infinity && output !== undefined && output !== null;
-    if (input.type === 'remove' || (input.type === 'add' && isTold)) return null;
+    const isReported = end < Infinity && output !== undefined && output !== null;
+    if (input.type === 'remove' || (input.type === 'add' && isReported)) return null;
     if (input.type === 'add') enter(elements, input.value, index, call, end);
-    if (input.type !== 'read' || !isTold) continue;
+    if (input.type !== 'read' || !isReported) continue;
     if (!Array.isArray(output)) return null;
     const found = new Set((output as readonly Value[]).map(valueKey));
     reads.push({ elements: found, from: call, fromOf: index, to: end, toOf: index });
@@ -91,7 +91,7 @@ function lookInside(
     const element = elements.get(valueKey(input.value));
     if (element === undefined) {
       if (!output) continue;
-      return { conflict: [index], because: (tell) => [`${tell(index)}, which nobody added.`] };
+      return { conflict: [index], because: (label) => [`${label(index)}, which nobody added.`] };
     }
     if (output) {
       element.isThere = true;
@@ -116,7 +116,7 @@ function groupReads(
         const what = typeof key === 'string' ? key.replace(/^"/, '') : String(key);
         return {
           conflict: [reader],
-          because: (tell) => [`${tell(reader)} holds ${what}, which nobody added.`],
+          because: (label) => [`${label(reader)} holds ${what}, which nobody added.`],
         };
       }
       if (finders.has(key)) continue;
@@ -144,9 +144,9 @@ function incomparable(
   return {
     conflict: [one.toOf, other.toOf],
     context: addsOf([...one.elements, ...other.elements], elements),
-    because: (tell) => [
-      `${tell(one.toOf)} holds ${show(first?.value)} and not ${show(second?.value)}.`,
-      `${tell(other.toOf)} holds ${show(second?.value)} and not ${show(first?.value)}.`,
+    because: (label) => [
+      `${label(one.toOf)} holds ${show(first?.value)} and not ${show(second?.value)}.`,
+      `${label(other.toOf)} holds ${show(second?.value)} and not ${show(first?.value)}.`,
       'Nothing was removed, so neither can have come first.',
     ],
   };
@@ -221,13 +221,13 @@ function tooLate(
   return {
     conflict: certain.filter((operation) => operation >= 0),
     context: addsOf([...seen, ...about.map(({ value }) => valueKey(value))], elements),
-    because(tell) {
-      const order = `${tell(later.toOf)} completed before ${tell(earlier.fromOf)} was invoked.`;
+    because(label) {
+      const order = `${label(later.toOf)} completed before ${label(earlier.fromOf)} was invoked.`;
       const isOrdered = later.toOf >= 0 && earlier.fromOf !== later.toOf;
       const found = shown.flatMap((read) =>
         about.map(({ value }) => {
           const holds = read.elements.has(valueKey(value)) ? 'holds' : 'lacks';
-          return `${tell(read.toOf)} ${holds} ${show(value)}.`;
+          return `${label(read.toOf)} ${holds} ${show(value)}.`;
         }),
       );
       return [...(isOrdered ? [order] : []), ...found, 'Nothing was ever removed.'];

@@ -15,14 +15,14 @@ export function findLostMoney(totals: readonly Total[]): Contradiction | null {
   if (first === undefined || other === undefined) return null;
   return {
     conflict: [first.operation, other.operation].filter((operation) => operation >= 0),
-    because(tell) {
+    because(label) {
       const before =
         first.operation < 0
           ? `All accounts together held ${first.sum} at first.`
-          : `${tell(first.operation)} comes to ${first.sum}.`;
+          : `${label(first.operation)} comes to ${first.sum}.`;
       return [
         before,
-        `${tell(other.operation)} comes to ${other.sum}.`,
+        `${label(other.operation)} comes to ${other.sum}.`,
         'Transfers between the accounts change nothing about that.',
       ];
     },

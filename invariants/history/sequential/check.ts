@@ -2,7 +2,7 @@
 import type { History } from '../../../sim/history/index.ts';
 import { layOut } from '../linearizable/partition.ts';
 import { evidenceOf } from '../evidence.ts';
-import { tell } from '../explain.ts';
+import { label } from '../explain.ts';
 import { shrink } from '../minimize.ts';
 import { type Model, canonical } from '../model.ts';
 import {
@@ -42,9 +42,9 @@ export function checkSequential(
     decide,
     mayContinue: budget.mayContinue,
   });
-  const told = found.core.filter(({ outcome }) => outcome === 'ok');
+  const shown = found.core.filter(({ outcome }) => outcome === 'ok');
   const because = [
-    ...programOrder(told, model),
+    ...programOrder(shown, model),
     'No one order of these, each client in turn, gives every operation the answer it got.',
   ];
   return { ...result, counterexample: { ...found, because } };
@@ -105,6 +105,6 @@ function programOrder(history: History, model: Model): string[] {
     const next = history.slice(index + 1).find(({ client }) => client === operation.client);
     return next === undefined
       ? []
-      : [`${tell(operation, model)} came before ${tell(next, model)}.`];
+      : [`${label(operation, model)} came before ${label(next, model)}.`];
   });
 }

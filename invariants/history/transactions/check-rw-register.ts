@@ -2,7 +2,7 @@
 import type { History, Value } from '../../../sim/history/index.ts';
 import { type Dependencies, dependenciesOf } from '../dependencies.ts';
 import { evidenceOf } from '../evidence.ts';
-import { tell } from '../explain.ts';
+import { label } from '../explain.ts';
 import { decide as decideLinearizable } from '../linearizable/decide.ts';
 import { shrink } from '../minimize.ts';
 import type { Model } from '../model.ts';
@@ -104,7 +104,7 @@ function because(found: Omit<Counterexample, 'because'>, question: Question): st
   const { level } = question;
   const dependencies = dependenciesAt(core, question);
   const facts = history.map(
-    (operation) => `${tell(operation)}${operation.outcome === 'fail' ? ' failed' : ''}.`,
+    (operation) => `${label(operation)}${operation.outcome === 'fail' ? ' failed' : ''}.`,
   );
   if ('anomaly' in dependencies) return [dependencies.anomaly.because, ...facts];
   const reasons =

@@ -1,7 +1,7 @@
 /** The reason why transactions over lists break a level, in facts of their history. */
 import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
-import { tell } from '../explain.ts';
+import { label } from '../explain.ts';
 import { show } from '../model.ts';
 import { type Cycle, findCycle } from './cycles.ts';
 import { explainOrders } from './explain-orders.ts';
@@ -11,14 +11,14 @@ import type { Edge } from './polygraph.ts';
 import { ordersOfUnread } from './unread.ts';
 
 /** What the reason is told of: `shown` are the operations that the inference was made from. */
-export interface Told {
+export interface Evidence {
   readonly inference: Inference;
   readonly shown: History;
   readonly level: Level;
 }
 
 /** An anomaly of one read, else a cycle that the level forbids, else appends that fit no order. */
-export function explainLists({ inference, shown, level }: Told): string[] {
+export function explainLists({ inference, shown, level }: Evidence): string[] {
   const { nodes, edges, anomalies } = inference;
   const anomaly = anomalies.find(({ name }) => level.forbids.includes(name));
   if (anomaly !== undefined) return [anomaly.because, ...facts(shown, anomaly.operations)];
@@ -38,24 +38,24 @@ function facts(shown: History, operations: Iterable<number>): string[] {
   return [...new Set(operations)].map((index) => {
     const operation = item(shown, index);
     const end = operation.outcome === 'fail' ? ' failed' : '';
-    return `${tell(operation)}${end}.`;
+    return `${label(operation)}${end}.`;
   });
 }
 
-function explainCycle(told: Told, { name, nodes, edges }: Cycle): string[] {
+function explainCycle(evidence: Evidence, { name, nodes, edges }: Cycle): string[] {
   const steps = edges.map((edge, place) => {
     const next = nodes[(place + 1) % nodes.length] ?? -1;
-    return `${stepOf(told, nodes[place] ?? -1, next, edge)}.`;
+    return `${stepOf(evidence, nodes[place] ?? -1, next, edge)}.`;
   });
-  return [`${name}, which ${told.level.name} forbids: they go round in a circle.`, ...steps];
+  return [`${name}, which ${evidence.level.name} forbids: they go round in a circle.`, ...steps];
 }
 
 /** `a comes before b: …` */
-function stepOf({ inference, shown }: Told, from: number, to: number, edge: number): string {
-  const at = (node: number): string => tell(item(shown, item(inference.nodes, node)));
+function stepOf({ inference, shown }: Evidence, from: number, to: number, edge: number): string {
+  const at = (node: number): string => label(item(shown, item(inference.nodes, node)));
   const key = inference.keys[edge] ?? '';
   const reader = inference.longestReader.get(key);
-  const seen = reader === undefined ? '' : `, as ${tell(item(shown, reader))} shows`;
+  const seen = reader === undefined ? '' : `, as ${label(item(shown, reader))} shows`;
   const why = reason(inference.edges.kind[edge] ?? 0, show(key), seen);
   return `${at(from)} comes before ${at(to)}: ${why}`;
 }
@@ -71,8 +71,8 @@ function reason(kind: number, key: string, seen: string): string {
     : 'it completed before the other was invoked';
 }
 
-function explainUnread(told: Told): string[] | null {
-  const { inference, shown, level } = told;
+function explainUnread(evidence: Evidence): string[] | null {
+  const { inference, shown, level } = evidence;
   const open = ordersOfUnread(inference.nodes.length, inference.edges, inference.unread, level);
   if (open === null) return null;
   const { polygraph, nodes, sources, keys } = open;
@@ -82,7 +82,7 @@ function explainUnread(told: Told): string[] | null {
     const key =
       keys[polygraph.choices.findIndex(({ either, or }) => either === side || or === side)];
     const [first, second] = [from, to].map((end) =>
-      tell(item(shown, item(inference.nodes, nodeAt(end)))),
+      label(item(shown, item(inference.nodes, nodeAt(end)))),
     );
     return `${first} appended to ${show(key ?? '')} before ${second}`;
   };
@@ -90,7 +90,7 @@ function explainUnread(told: Told): string[] | null {
     side: appendedFirst,
     edge(edge) {
       const known = sources[polygraph.known.indexOf(edge)];
-      if (known !== undefined) return stepOf(told, nodeAt(edge[0]), nodeAt(edge[1]), known);
+      if (known !== undefined) return stepOf(evidence, nodeAt(edge[0]), nodeAt(edge[1]), known);
       const side = polygraph.choices
         .flatMap(({ either, or }) => [either, or])
         .find((edges) => edges.includes(edge));

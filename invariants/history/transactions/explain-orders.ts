@@ -17,20 +17,20 @@ export interface Words {
  */
 export function explainOrders(polygraph: Polygraph, words: Words): string[] | null {
   const edges = [...polygraph.known];
-  const told: string[] = [];
+  const sentences: string[] = [];
   let open = polygraph.choices;
-  const tell = (cycle: readonly Edge[]): string[] => cycle.map((edge) => words.edge(edge));
+  const label = (cycle: readonly Edge[]): string[] => cycle.map((edge) => words.edge(edge));
   const suppose = (side: readonly Edge[], cycle: readonly Edge[]): string =>
-    `If ${words.side(side)}, then they go round in a circle: ${tell(cycle).join('; ')}.`;
+    `If ${words.side(side)}, then they go round in a circle: ${label(cycle).join('; ')}.`;
   const known = cycleOf(polygraph.nodeCount, edges);
-  if (known !== null) return [...tell(known).map((step) => `${step}.`), circle];
+  if (known !== null) return [...label(known).map((step) => `${step}.`), circle];
   for (;;) {
     let forced: { choice: Choice; wrong: Edge[]; isEither: boolean } | null = null;
     for (const choice of open) {
       const either = cycleOf(polygraph.nodeCount, [...edges, ...choice.either]);
       const or = cycleOf(polygraph.nodeCount, [...edges, ...choice.or]);
       if (either !== null && or !== null) {
-        return [...told, suppose(choice.either, either), suppose(choice.or, or)];
+        return [...sentences, suppose(choice.either, either), suppose(choice.or, or)];
       }
       const wrong = either ?? or;
       if (wrong !== null) forced ??= { choice, wrong, isEither: either !== null };
@@ -38,7 +38,7 @@ export function explainOrders(polygraph: Polygraph, words: Words): string[] | nu
     if (forced === null) return null;
     const { choice, wrong, isEither } = forced;
     const [refuted, left] = isEither ? [choice.either, choice.or] : [choice.or, choice.either];
-    told.push(`${suppose(refuted, wrong)} So ${words.side(left)}.`);
+    sentences.push(`${suppose(refuted, wrong)} So ${words.side(left)}.`);
     edges.push(...left);
     open = open.filter((other) => other !== choice);
   }

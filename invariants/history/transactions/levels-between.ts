@@ -6,7 +6,7 @@ import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { type Graph, componentsOf, shortestPath, someCycle } from '../cycle.ts';
 import { evidenceOf } from '../evidence.ts';
-import { tell } from '../explain.ts';
+import { label } from '../explain.ts';
 import { shrink } from '../minimize.ts';
 import { type CheckOptions, budgetOf } from '../result.ts';
 import { weakenReads } from '../weaken.ts';
@@ -29,7 +29,7 @@ export function checkLevelBetween(
     throw new TypeError(`${name}: expected one of ${levelsBetween.join(', ')}`);
   }
   const committed = checkListAppend(history, { ...options, level: 'read-committed' });
-  if (committed.verdict !== 'valid' || findCircle(history, shape) === null) return committed;
+  if (committed.verdict !== 'valid' || findStepCycle(history, shape) === null) return committed;
   const result = {
     ...committed,
     verdict: 'invalid',
@@ -42,10 +42,10 @@ export function checkLevelBetween(
       level: 'read-committed',
       counterexample: false,
     });
-    const isBroken = weaker.verdict === 'valid' && findCircle(candidate, shape) !== null;
+    const isBroken = weaker.verdict === 'valid' && findStepCycle(candidate, shape) !== null;
     return { verdict: isBroken ? 'invalid' : 'valid', configurations: 0 };
   };
-  const circle = new Set(findCircle(history, shape)?.map(({ from }) => transactionOf(from)));
+  const circle = new Set(findStepCycle(history, shape)?.map(({ from }) => transactionOf(from)));
   const found = shrink({
     history,
     weaken: weakenReads(null),
@@ -54,8 +54,8 @@ export function checkLevelBetween(
     starts: () => [() => history.map((operation, index) => (circle.has(index) ? operation : null))],
     mayContinue: budgetOf(options).mayContinue,
   });
-  const because = (findCircle(found.core, shape) ?? []).flatMap(({ from, to, why }) => {
-    const [one, other] = [from, to].map((node) => tell(item(found.history, transactionOf(node))));
+  const because = (findStepCycle(found.core, shape) ?? []).flatMap(({ from, to, why }) => {
+    const [one, other] = [from, to].map((node) => label(item(found.history, transactionOf(node))));
     if (one !== other) return [`${one} comes before ${other}: ${why}.`];
     return to.endsWith(' own') ? [`${one} ${why}.`] : [];
   });
@@ -64,7 +64,7 @@ export function checkLevelBetween(
 }
 
 /** Steps that lead back to where they began, with at most one single; null when there are none. */
-function findCircle(history: History, shape: Shape): Step[] | null {
+function findStepCycle(history: History, shape: Shape): Step[] | null {
   const steps = shape(history, versionsOf(history)).filter(({ from, to }) => from !== to);
   const numbers = new Map<string, number>();
   for (const node of steps.flatMap(({ from, to }) => [from, to])) {

@@ -160,22 +160,22 @@ function externalReads(
     if (f === 'append') state.own.push(value);
     if (f !== 'r') continue;
     const list = Array.isArray(value) ? (value as readonly Value[]) : [];
-    const told = `${show(list)} from ${show(key)}`;
+    const reported = `${show(list)} from ${show(key)}`;
     const early = futureElement(output, place, key, list);
     if (early !== undefined) {
-      report('future-read', `${told}, and appended ${show(early)} only then`);
+      report('future-read', `${reported}, and appended ${show(early)} only then`);
     }
     const endsInOwn = endsWith(list, state.own);
     const others = endsInOwn ? list.slice(0, list.length - state.own.length) : list;
     if (!endsInOwn || (state.base !== null && !isSame(others, state.base))) {
-      report('internal', `${told}, against what it had read or appended itself`);
+      report('internal', `${reported}, against what it had read or appended itself`);
     }
     if (state.base !== null && isSame(others, state.base)) continue;
     state.base = others;
     if (isPrefix(initial, others)) {
       found.push({ index, key, list: others.slice(initial.length) });
     } else {
-      report('incompatible-order', `${told}, which began as ${show(initial)}`);
+      report('incompatible-order', `${reported}, which began as ${show(initial)}`);
     }
   }
   return found;

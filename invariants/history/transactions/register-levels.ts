@@ -2,7 +2,7 @@
 import type { History } from '../../../sim/history/index.ts';
 import { type Node, dependenciesOf, initialSource } from '../dependencies.ts';
 import { evidenceOf } from '../evidence.ts';
-import { tell } from '../explain.ts';
+import { label } from '../explain.ts';
 import { shrink } from '../minimize.ts';
 import {
   type Budget,
@@ -70,7 +70,7 @@ export function checkRegisterLevel(
     mayContinue: budget.mayContinue,
   });
   const dependencies = read(found.core);
-  const facts = found.history.map((operation) => `${tell(operation)}.`);
+  const facts = found.history.map((operation) => `${label(operation)}.`);
   const because =
     'anomaly' in dependencies
       ? [dependencies.anomaly.because, ...facts]

@@ -2,7 +2,7 @@
 import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { type Node, initialSource } from '../dependencies.ts';
-import { tell } from '../explain.ts';
+import { label } from '../explain.ts';
 import { show } from '../model.ts';
 import { explainOrders } from './explain-orders.ts';
 import { type Edges, type Level, edgeKinds } from './levels.ts';
@@ -104,7 +104,7 @@ export function explainRegisters(
   });
   const name = (end: number): string => {
     const node = level.toleratesWriteSkew ? end >> 1 : end;
-    return tell(item(shown, item(nodes, node).index));
+    return label(item(shown, item(nodes, node).index));
   };
   return explainOrders(polygraph, {
     edge(edge) {

@@ -1,6 +1,6 @@
 /** Reads histories, checks them and reports. */
 import { closest } from 'fastest-levenshtein';
-import { check, ConsistencyError, judgeAsRead, models } from '../../../invariants/history/index.ts';
+import { check, ConsistencyError, checkAsRead, models } from '../../../invariants/history/index.ts';
 import type {
   CheckRequest,
   CheckResult,
@@ -75,7 +75,7 @@ function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
     const seconds = flags.seconds ?? secondsForVerdict;
     const before = process.cpuUsage();
     const judge = (options: CheckRequest): CheckResult =>
-      judgeAsRead(read, flags.initial !== undefined, (history) => check(history, model, options));
+      checkAsRead(read, flags.initial !== undefined, (history) => check(history, model, options));
     const quick = judge({ ...request, counterexample: false, mayContinue: within(seconds) });
     const cpuMs = cpuMsSince(before);
     const mayContinue = within(cpuMs / 1000 + secondsForCounterexample);

@@ -7,7 +7,7 @@ import { byAge, EventKind, type PendingEvent } from '../event.ts';
 import { overdueBefore } from './lateness.ts';
 import type { TimerRecord } from '../nodes/node.ts';
 import type { Enabled } from './strategy.ts';
-import { isRefused, isWhole, streamOf } from '../network/streams.ts';
+import { isRefused, isDatagram, streamOf } from '../network/streams.ts';
 import type { NodeStatus } from '../view.ts';
 import type { World } from '../world-interface.ts';
 import type { BoundsOver } from './bounds.ts';
@@ -27,13 +27,13 @@ export class Choices implements Enabled {
   /** How many of them are parts of streams. */
   private parts = 0;
   /** How many of them each node has sent whole; counted only where nodes may lie. */
-  private saidBy: number[] = [];
+  private sent: number[] = [];
   private readonly invocations: PendingEvent[] = [];
   private readonly timeline: PendingEvent[] = [];
   /** The armed timers by actor: nodes, then clients. */
   private timers: TimerRecord[][] = [];
   private statuses: readonly NodeStatus[] = [];
-  private lives: readonly number[] = [];
+  private incarnations: readonly number[] = [];
   /** What was taken last: where it stood, and to whom it happens. */
   private takenAt = 0;
   private takenActor = -1;
@@ -127,18 +127,15 @@ export class Choices implements Enabled {
     return this.at(index)?.cause ?? -1;
   }
 
-  /**
-   * The message on its way with this number, the oldest first, of those that may be lost: neither
-   * writes of disks nor parts of streams.
-   */
+  /** The nth oldest message that can be lost: not a disk write or a stream part. */
   message(number: number): PendingEvent {
     if (this.writes + this.parts === 0) return this.deliveries[number] as PendingEvent;
     return this.without(number, EventKind.disk, EventKind.disk);
   }
 
   /**
-   * The same without what clients ask: whom a server refuses may take it that nothing was done, and
-   * would be wrong about a request that came twice.
+   * Like `message`, without client requests. A client may assume that a refused request had no
+   * effect, which a duplicate would make untrue.
    */
   repeatable(number: number): PendingEvent {
     if (this.requests === 0) return this.message(number);
@@ -147,7 +144,9 @@ export class Choices implements Enabled {
 
   /** The messages on their way that byzantine nodes have sent, the oldest first. */
   fromLiars(): readonly PendingEvent[] {
-    return this.deliveries.filter((event) => this.world.isByzantine(event.from) && isWhole(event));
+    return this.deliveries.filter(
+      (event) => this.world.isByzantine(event.from) && isDatagram(event),
+    );
   }
 
   /** The schedule says so. */
@@ -182,8 +181,8 @@ export class Choices implements Enabled {
 
   private tally(event: PendingEvent, by: 1 | -1): void {
     const { kind, from } = event;
-    if (from >= 0 && from < this.saidBy.length && isWhole(event))
-      (this.saidBy[from] as number) += by;
+    if (from >= 0 && from < this.sent.length && isDatagram(event))
+      (this.sent[from] as number) += by;
     if (kind === EventKind.disk) this.writes += by;
     else if (kind === EventKind.request && this.world.clients.length > 0) this.requests += by;
     else if (streamOf(event) !== null) this.parts += by;
@@ -205,14 +204,14 @@ export class Choices implements Enabled {
     this.writes = 0;
     this.requests = 0;
     this.parts = 0;
-    this.saidBy = world.adversary === null ? [] : world.nodes.map(() => 0);
+    this.sent = world.adversary === null ? [] : world.nodes.map(() => 0);
     invocations.length = 0;
     timeline.length = 0;
     world.schedule.each((event) => this.added(event));
     deliveries.sort(byAge);
     invocations.sort(byAge);
     this.statuses = world.nodes.map(({ status }) => status);
-    this.lives = world.nodes.map(({ incarnation }) => incarnation);
+    this.incarnations = world.nodes.map(({ incarnation }) => incarnation);
     while (this.timers.length < world.actors) this.timers.push([]);
     this.timers.length = world.actors;
     for (let actor = 0; actor < world.actors; actor++) this.lookAtTimers(actor);
@@ -221,13 +220,13 @@ export class Choices implements Enabled {
 
   /** A node that stops or starts has other timers, and messages that wait for it. */
   private anyStatusChanged(): boolean {
-    const { world, statuses, lives } = this;
+    const { world, statuses, incarnations } = this;
     // A byzantine node goes on as another within one event.
     if (world.adversary !== null) return true;
     // A fault of the network starts and stops the retransmission timers of any node.
     if (world.protocol.kernel !== undefined) return true;
     return world.nodes.some(
-      ({ status, incarnation }, i) => status !== statuses[i] || incarnation !== lives[i],
+      ({ status, incarnation }, i) => status !== statuses[i] || incarnation !== incarnations[i],
     );
   }
 
@@ -264,9 +263,9 @@ export class Choices implements Enabled {
     total += this.timeline.length > 0 ? 1 : 0;
     ends[ChoiceClass.timeline] = total;
     if (bounds !== null && this.world.adversary !== null) {
-      let said = 0;
-      this.saidBy.forEach((count, node) => (said += this.world.isByzantine(node) ? count : 0));
-      total += bounds.count(ChoiceClass.lie, said);
+      let count = 0;
+      this.sent.forEach((n, node) => (count += this.world.isByzantine(node) ? n : 0));
+      total += bounds.count(ChoiceClass.lie, count);
     }
     ends[ChoiceClass.lie] = total;
   }

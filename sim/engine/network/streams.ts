@@ -19,7 +19,7 @@ export function directionOf({ key, up }: StreamPart): string {
 }
 
 /** A message or an answer that is no part of a stream. */
-export function isWhole(event: PendingEvent): boolean {
+export function isDatagram(event: PendingEvent): boolean {
   const { kind } = event;
   return kind === EventKind.response || (kind === EventKind.message && streamOf(event) === null);
 }

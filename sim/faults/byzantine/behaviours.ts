@@ -4,7 +4,7 @@ import type { FaultAction, Payload, PendingEvent, Plain, World } from '../../eng
 import type { BehaviourName, LieFault, Alteration } from '../fault.ts';
 import { LieContext } from './context.ts';
 import { invented, inventions } from './invent.ts';
-import type { Liars, OtherStory, Standing } from './liars.ts';
+import type { ByzantineAdversary, Substitutions, ActiveBehaviours } from './state.ts';
 import { echo, impersonate, misdate } from './plausible.ts';
 import { mixEvidence, repeatEvidence, retype } from './recombine.ts';
 import { leavesOf, typeOf, valueAt, withValue } from './structure.ts';
@@ -43,21 +43,21 @@ export const behaviours: Readonly<Record<BehaviourName, Behaviour>> = {
 };
 
 /** Behaviours that show in time or at a node, not in what is said. */
-const UNSPOKEN = ['silent', 'selective-silence', 'delay', 'amnesia', 'twins', 'collude'];
+const WITHOUT_CONTENT = ['silent', 'selective-silence', 'delay', 'amnesia', 'twins', 'collude'];
 
 /** The behaviours that say something else: for orders in which time means nothing. */
-const spoken = (Object.keys(behaviours) as BehaviourName[]).filter(
-  (name) => !UNSPOKEN.includes(name) && name !== 'forge' && name !== 'partial-mac',
+const withContent = (Object.keys(behaviours) as BehaviourName[]).filter(
+  (name) => !WITHOUT_CONTENT.includes(name) && name !== 'forge' && name !== 'partial-mac',
 );
 
 /** What liars propose while behaviours are in force: see `Liars.sent`. Every value is a draw. */
 export function propose(
   world: World,
-  liars: Liars,
-  standing: Standing,
+  adversary: ByzantineAdversary,
+  active: ActiveBehaviours,
   event: PendingEvent,
 ): FaultAction | null {
-  const { fault } = standing;
+  const { fault } = active;
   const stream = mix(world.draws.streams.link(event.from, event.actor), 0x6c696573);
   const draw = (bound: number) => world.draws.draw(stream, world.now, bound);
   const names = fault.behaviours.filter((name) => name !== 'collude');
@@ -66,8 +66,8 @@ export function propose(
   if (draw(1_000_000) >= (fault.ppm ?? behaviours[name].ppm)) return null;
   if (name === 'amnesia') return { kind: 'amnesia', nodes: [idOf(world, event)] };
   if (name === 'twins') return { kind: 'twin', nodes: [idOf(world, event)] };
-  const tell = alterationOf(name, new LieContext(world, liars, event, draw), standing);
-  return tell === null ? null : lie(world, event, name, tell);
+  const alteration = alterationOf(name, new LieContext(world, adversary, event, draw), active);
+  return alteration === null ? null : lie(world, event, name, alteration);
 }
 
 type Lie = readonly [how: BehaviourName, make: (context: LieContext) => Alteration | null];
@@ -77,7 +77,7 @@ const times = (length: number, one: Lie) => Array.from({ length }, () => one);
 
 /** What a search chooses from. Lies that a correct node may believe stand several times. */
 const searched: readonly Lie[] = [
-  ...spoken.map(lieOf),
+  ...withContent.map(lieOf),
   ...times(4, lieOf('own')),
   ...times(4, lieOf('invent')),
   ...times(5, ['double-vote', echo]),
@@ -97,17 +97,17 @@ export const liesAbout = searched.length;
  */
 export function lieAbout(
   world: World,
-  liars: Liars,
+  adversary: ByzantineAdversary,
   event: PendingEvent,
   variant: number,
 ): LieFault {
   let ordinal = 0;
   const salt = mix(mix(contentHash(event.payload as object), event.cause), variant);
   const draw = (bound: number) => valueOf(mix(salt, ordinal++), bound);
-  const context = new LieContext(world, liars, event, draw);
+  const context = new LieContext(world, adversary, event, draw);
   for (const [how, make] of [searched[variant] as Lie, lieOf('corrupt')]) {
-    const tell = make(context);
-    if (tell !== null) return lie(world, event, how, tell);
+    const alteration = make(context);
+    if (alteration !== null) return lie(world, event, how, alteration);
   }
   return lie(world, event, 'silent', { silence: true });
 }
@@ -115,22 +115,22 @@ export function lieAbout(
 function alterationOf(
   name: BehaviourName,
   context: LieContext,
-  standing: Standing,
+  active: ActiveBehaviours,
 ): Alteration | null {
-  const hearsOther = standing.to.includes(context.event.actor);
+  const isTarget = active.to.includes(context.event.actor);
   switch (name) {
     case 'silent':
       return { silence: true };
     case 'selective-silence':
-      return hearsOther ? { silence: true } : null;
+      return isTarget ? { silence: true } : null;
     case 'delay': {
       const byUs = context.timeToTimeout();
       return byUs === null ? null : { byUs };
     }
     case 'partial-mac':
-      return hearsOther ? invented(name, context) : null;
+      return isTarget ? invented(name, context) : null;
     case 'equivocate':
-      return hearsOther ? otherStory(context, standing) : null;
+      return isTarget ? equivocation(context, active) : null;
     default:
       return invented(name, context);
   }
@@ -140,26 +140,35 @@ function alterationOf(
  * All who hear the other story of one broadcast hear the same. A message about something that the
  * story has words for is told in these; else it adds to the story.
  */
-function otherStory(context: LieContext, standing: Standing): Alteration | null {
-  const { world, liars, event } = context;
+function equivocation(context: LieContext, active: ActiveBehaviours): Alteration | null {
+  const { world, adversary, event } = context;
   const { payload, from } = event;
-  const known = liars.broadcast;
-  if (known?.payload === payload) return known.tell(payload);
-  const told = inWordsOf(standing.story, payload);
-  if (told !== payload) return { instead: told as Plain };
+  const known = adversary.broadcast;
+  if (known?.payload === payload) return known.alteration(payload);
+  const forged = substituted(active.substitutions, payload);
+  if (forged !== payload) return { instead: forged as Plain };
   const type = typeOf(payload);
   const isSame =
     known !== null &&
     known.event === world.eventIndex &&
     known.from === from &&
     known.type === type;
-  if (isSame) return known.tell(payload);
-  const tell = inventions.equivocate(context);
-  if (tell === null) return null;
+  if (isSame) return known.alteration(payload);
+  const alteration = inventions.equivocate(context);
+  if (alteration === null) return null;
   const { eventIndex } = world;
-  liars.broadcast = { event: eventIndex, from, type, payload, tell: context.repeat(tell) };
-  liars.addToStory(standing, new Map([...standing.story, ...wordsOf(context, tell)]));
-  return tell;
+  adversary.broadcast = {
+    event: eventIndex,
+    from,
+    type,
+    payload,
+    alteration: context.repeat(alteration),
+  };
+  adversary.setSubstitutions(
+    active,
+    new Map([...active.substitutions, ...wordsOf(context, alteration)]),
+  );
+  return alteration;
 }
 
 /** So long a text is taken for a digest or a value, whose every occurrence means the same. */
@@ -179,17 +188,22 @@ function wordsOf(
 }
 
 /** The payload with every word of the story replaced; itself when it has none. */
-function inWordsOf(story: OtherStory, payload: Payload): Payload {
-  let told = payload;
+function substituted(substitutions: Substitutions, payload: Payload): Payload {
+  let forged = payload;
   for (const { path, value } of leavesOf(payload)) {
-    const word = typeof value === 'string' ? story.get(value) : undefined;
-    if (word !== undefined) told = withValue(told, path, word);
+    const word = typeof value === 'string' ? substitutions.get(value) : undefined;
+    if (word !== undefined) forged = withValue(forged, path, word);
   }
-  return told;
+  return forged;
 }
 
-function lie(world: World, event: PendingEvent, how: BehaviourName, tell: Alteration): LieFault {
-  return { kind: 'lie', how, message: eventIdentity(world, event), ...tell };
+function lie(
+  world: World,
+  event: PendingEvent,
+  how: BehaviourName,
+  alteration: Alteration,
+): LieFault {
+  return { kind: 'lie', how, message: eventIdentity(world, event), ...alteration };
 }
 
 function idOf({ nodeIds }: World, { from }: PendingEvent): string {

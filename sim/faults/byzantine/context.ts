@@ -2,22 +2,27 @@
 import type { AnyMessage, Payload, PendingEvent, Plain, World } from '../../engine/index.ts';
 import { EventKind, signAs } from '../../engine/index.ts';
 import type { Alteration } from '../fault.ts';
-import type { Liars, OwnLieContext } from './liars.ts';
+import type { ByzantineAdversary, OwnLieContext } from './state.ts';
 import type { Seen } from './memory.ts';
 import { isEqual, leavesOf, typeOf, valueAt, withContentOf } from './structure.ts';
 import type { Field, Scalar } from './structure.ts';
 
 export class LieContext {
   readonly world: World;
-  readonly liars: Liars;
+  readonly adversary: ByzantineAdversary;
   readonly event: PendingEvent;
   /** An integer in [0, bound). */
   readonly draw: (bound: number) => number;
   readonly self: string;
 
-  constructor(world: World, liars: Liars, event: PendingEvent, draw: (bound: number) => number) {
+  constructor(
+    world: World,
+    adversary: ByzantineAdversary,
+    event: PendingEvent,
+    draw: (bound: number) => number,
+  ) {
     this.world = world;
-    this.liars = liars;
+    this.adversary = adversary;
     this.event = event;
     this.draw = draw;
     this.self = world.nodeIds[event.from] as string;
@@ -39,7 +44,7 @@ export class LieContext {
   /** Messages of this type that say something else, the oldest first; the liar's own if any. */
   get earlier(): readonly Seen[] {
     const { payload, from } = this.event;
-    const others = this.liars.memory
+    const others = this.adversary.memory
       .ofType(typeOf(payload))
       .filter((seen) => !isEqual(seen.payload, payload));
     const own = others.filter((seen) => seen.from === from);
@@ -49,7 +54,7 @@ export class LieContext {
   /** The values that a field had in other messages of this type. */
   valuesOf({ path, value }: Field<unknown>): unknown[] {
     const found: unknown[] = [];
-    for (const { payload } of this.liars.memory.ofType(typeOf(this.payload))) {
+    for (const { payload } of this.adversary.memory.ofType(typeOf(this.payload))) {
       const other = valueAt(payload, path);
       if (other === undefined || isEqual(other, value)) continue;
       if (!found.some((known) => isEqual(known, other))) found.push(other);
@@ -80,29 +85,29 @@ export class LieContext {
 
   /** The protocol's own lies. */
   own(): readonly AnyMessage[] {
-    const { liars, event, world, self } = this;
-    if (liars.config.own === null || event.kind !== EventKind.message) return [];
-    const owned = liars.secretsOf(event.from).map((node) => world.nodeIds[node]);
+    const { adversary, event, world, self } = this;
+    if (adversary.config.own === null || event.kind !== EventKind.message) return [];
+    const owned = adversary.secretsOf(event.from).map((node) => world.nodeIds[node]);
     const context: OwnLieContext = {
       self,
       nodes: world.nodeIds,
       sign: (signer: string, payload: Plain) => {
         if (!owned.includes(signer)) return null;
         const signature = signAs(world, signer, payload);
-        liars.memory.signed(signature, payload);
+        adversary.memory.signed(signature, payload);
         return signature;
       },
-      seen: (type) => liars.memory.ofType(type).map(({ payload }) => payload as AnyMessage),
+      seen: (type) => adversary.memory.ofType(type).map(({ payload }) => payload as AnyMessage),
     };
-    return liars.config.own(event.payload as AnyMessage, context);
+    return adversary.config.own(event.payload as AnyMessage, context);
   }
 
   /** The same lie about another message of the same broadcast. */
-  repeat(tell: Alteration): (payload: Payload) => Alteration | null {
-    const { instead } = tell;
-    if (instead === undefined) return () => tell;
+  repeat(alteration: Alteration): (payload: Payload) => Alteration | null {
+    const { instead } = alteration;
+    if (instead === undefined) return () => alteration;
     return (payload) => ({
-      ...tell,
+      ...alteration,
       instead: withContentOf(payload as object, instead as object, this.self) as Plain,
     });
   }

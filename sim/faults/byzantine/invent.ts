@@ -2,7 +2,7 @@
 import type { Plain } from '../../engine/index.ts';
 import type { BehaviourName, Alteration } from '../fault.ts';
 import type { LieContext } from './context.ts';
-import { inOwnName } from './in-own-name.ts';
+import { inWrongRole } from './wrong-role.ts';
 import { isPosition, isSignature, listsOf, typeOf, withContentOf } from './structure.ts';
 import type { Field, Scalar } from './structure.ts';
 
@@ -40,8 +40,8 @@ export const inventions = {
   replay(context) {
     const old = context.pick(context.earlier);
     if (old === null) return null;
-    const tell = { instead: old.payload as Plain };
-    return context.draw(2) === 0 ? tell : { ...tell, also: true };
+    const alteration = { instead: old.payload as Plain };
+    return context.draw(2) === 0 ? alteration : { ...alteration, also: true };
   },
 
   'old-value'(context) {
@@ -103,7 +103,7 @@ export const inventions = {
 
   /** Besides the truth, for it takes the place of nothing that the node would say. */
   invent(context) {
-    const message = inOwnName(context);
+    const message = inWrongRole(context);
     return message === null ? null : { instead: message, also: true };
   },
 

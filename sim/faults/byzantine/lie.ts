@@ -5,9 +5,9 @@ import type { AnyMessage, Payload, PendingEvent, World } from '../../engine/inde
 import type { LieFault } from '../fault.ts';
 import { findMessage } from '../effects/one-message.ts';
 import type { Performed } from '../performed.ts';
-import { liarsOf } from './adversary.ts';
+import { adversaryOf } from './adversary.ts';
 import { logForgery } from './forged.ts';
-import { delay, type Liars } from './liars.ts';
+import { delay, type ByzantineAdversary } from './state.ts';
 import { resigned } from './signatures.ts';
 import { isAlterable, isEqual, typeOf, valueAt, withValue } from './structure.ts';
 
@@ -20,25 +20,25 @@ export function performLie(world: World, fault: LieFault): Performed {
   if (event === null) return skipped(fault, 'it is not on its way');
   const { from } = event;
   if (from < 0 || from >= world.nodes.length) return skipped(fault, 'no node has sent it');
-  const liars = liarsOf(world);
+  const adversary = adversaryOf(world);
   const { silence, byUs, also } = fault;
   const truth = wordsOf(world, event, event.payload);
   const message = eventIdentity(world, event);
   const done = { ...fault, message, truth };
   if (silence === true) {
-    liars.mark(from);
+    adversary.mark(from);
     world.schedule.remove(event);
     return { done, undo: null };
   }
   if (byUs !== undefined) {
-    liars.mark(from);
+    adversary.mark(from);
     delay(world, event, byUs);
     return { done, undo: null };
   }
-  const said = saidInstead(world, liars, event, fault);
+  const said = saidInstead(world, adversary, event, fault);
   if (said === null) return skipped(fault, 'it has no such field');
   if (isEqual(said, event.payload)) return skipped(fault, 'it says nothing else');
-  liars.mark(from);
+  adversary.mark(from);
   if (also !== true) world.schedule.remove(event);
   say(world, event, said);
   logForgery(world, from, event.payload, said);
@@ -50,12 +50,12 @@ export function performLie(world: World, fault: LieFault): Performed {
 /** Null when the message has no such field, or it is of another type. */
 function saidInstead(
   world: World,
-  liars: Liars,
+  adversary: ByzantineAdversary,
   { payload, from }: PendingEvent,
   { field = '', add, value, instead }: LieFault,
 ): Payload | null {
-  const owned = liars.secretsOf(from).map((node) => world.nodeIds[node] as string);
-  const signers = { memory: liars.memory, owned };
+  const owned = adversary.secretsOf(from).map((node) => world.nodeIds[node] as string);
+  const signers = { memory: adversary.memory, owned };
   if (instead !== undefined) return resigned(world, signers, payload, instead as Payload);
   const was = valueAt(payload, field);
   if (was === undefined) return null;

@@ -2,21 +2,21 @@
 import { EventKind, type Answer, type Plain } from '../../engine/index.ts';
 import type { Alteration } from '../fault.ts';
 import type { LieContext } from './context.ts';
-import { retold } from './in-own-name.ts';
+import { asOwnMessage } from './wrong-role.ts';
 import { isEqual, isPosition, typeOf, valueAt, withValue } from './structure.ts';
 
 const RESULT = 'response.value';
 
 /** A node hears one of its own latest messages in the liar's name; a client, another's result. */
 export function echo(context: LieContext): Alteration | null {
-  const { event, liars } = context;
+  const { event, adversary } = context;
   if (event.kind === EventKind.response) return otherResult(context);
-  const { memory } = liars;
+  const { memory } = adversary;
   const latest = memory.types.flatMap(
     (type) => memory.ofType(type).findLast(({ from }) => from === event.actor) ?? [],
   );
   const model = context.pick(latest);
-  return model === null ? null : { instead: retold(context, model), also: true };
+  return model === null ? null : { instead: asOwnMessage(context, model), also: true };
 }
 
 /** The same message once more, as if another node had said it. */
@@ -29,10 +29,10 @@ export function impersonate(context: LieContext): Alteration | null {
 
 /** What another node has answered to the same request; else a result that was true before. */
 function otherResult(context: LieContext): Alteration | null {
-  const { payload, liars } = context;
+  const { payload, adversary } = context;
   const truth = valueAt(payload, RESULT);
   if (truth === undefined) return null;
-  const others = liars.memory
+  const others = adversary.memory
     .ofType(typeOf(payload))
     .map((seen) => seen.payload as Answer)
     .filter((answer) => !isEqual(valueAt(answer, RESULT), truth));
@@ -48,9 +48,9 @@ export function misdate(context: LieContext): Alteration | null {
   );
   const names = [...new Set(places.map(({ name }) => name))];
   const steps = new Map(names.map((name) => [name, context.pick([1, 1, 1, 0, -1]) ?? 0]));
-  const told = places.reduce(
+  const forged = places.reduce(
     (said, { path, name, value }) => withValue(said, path, Number(value) + (steps.get(name) ?? 0)),
     context.payload,
   );
-  return isEqual(told, context.payload) ? null : { instead: told as Plain };
+  return isEqual(forged, context.payload) ? null : { instead: forged as Plain };
 }

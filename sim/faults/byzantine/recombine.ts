@@ -44,7 +44,7 @@ export function repeatEvidence(context: LieContext): Alteration | null {
 
 /** One piece of evidence comes from another message: of another view, place, signer or type. */
 export function mixEvidence(context: LieContext): Alteration | null {
-  const { memory } = context.liars;
+  const { memory } = context.adversary;
   const list = context.pick(evidenceIn(context.payload));
   if (list === null) return null;
   const place = context.draw(list.value.length);
@@ -69,11 +69,11 @@ export function mixEvidence(context: LieContext): Alteration | null {
 
 /** A signed part of another message is passed on as a message of this type, beside the truth. */
 export function retype(context: LieContext): Alteration | null {
-  const { payload, event, liars, self } = context;
+  const { payload, event, adversary, self } = context;
   if (event.kind !== EventKind.message || !isSigned(payload)) return null;
   const type = typeOf(payload);
-  const source = context.pick(liars.memory.types.filter((other) => other !== type));
-  const seen = source === null ? null : context.pick(liars.memory.ofType(source).slice(-4));
+  const source = context.pick(adversary.memory.types.filter((other) => other !== type));
+  const seen = source === null ? null : context.pick(adversary.memory.ofType(source).slice(-4));
   const names = fieldsOf(payload);
   const parts = signedParts(seen?.payload).filter(
     (part) => hasFields(part, names) && !Object.values(part).includes(self),

@@ -14,16 +14,16 @@ export interface Signers {
 }
 
 /**
- * `after` with every signature of an owned signer over what the message says now, and with made-up
- * tags where a signature claims what its signer has never signed. `spoilt` is the path of the one
- * field that was altered: a signature that is itself the lie stays as it is.
+ * Returns `after` with the owned signers' signatures renewed over the altered content. A signature
+ * that its signer never made gets an invalid tag. `alteredPath` is the one field that was altered:
+ * if it lies inside a signature, that signature stays as it is.
  */
 export function resigned<T>(
   world: World,
   { memory, owned }: Signers,
   before: unknown,
   after: T,
-  spoilt = '',
+  alteredPath = '',
 ): T {
   const renew = (value: unknown, path: string, enclosing: unknown, was: unknown): unknown => {
     if (typeof value !== 'object' || value === null) return value;
@@ -35,7 +35,7 @@ export function resigned<T>(
       return withParts(inside, part(inside), isSeal);
     }
     const payload = memory.signedBy(value);
-    const isTheLie = spoilt !== '' && spoilt.startsWith(path);
+    const isTheLie = alteredPath !== '' && alteredPath.startsWith(path);
     if (!owned.includes(value.signer)) return payload === undefined ? madeUp(value) : value;
     if (payload === undefined || isTheLie) return value;
     const old = valueAt(before, path.replace(/\.?[^.]*$/, '')) ?? before;

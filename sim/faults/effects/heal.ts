@@ -1,6 +1,6 @@
 /** Ends all faults of a family at once. */
 import { merged, type World } from '../../engine/index.ts';
-import { endByzantine } from './liars.ts';
+import { endByzantine } from './byzantine.ts';
 import { setClocks } from './clocks.ts';
 import { reviveNodes } from './nodes.ts';
 import { endDiskProblems } from './disks.ts';

@@ -5,23 +5,27 @@ import { isolatedNodes } from '../reach.ts';
 import type { PartitionFault } from '../fault.ts';
 import { namesOf } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
-import { concrete, seversOf, type Concrete, type Severs } from '../shapes.ts';
+import { resolvePartition, seversOf, type ResolvedPartition, type Severs } from '../shapes.ts';
 
 const PREFIX = 'cut: ';
 
 /** Loses what crosses a cut, always or, when it flaps, in turns. It has no memory. */
-export class CutRule implements Rule {
+export class PartitionRule implements Rule {
   readonly name: string;
   readonly severs: Severs;
   /** When it flaps: the length of a cut, of a cut and a pause together, and when it began. */
   private readonly turns: { downUs: number; periodUs: number; since: number } | null;
 
-  constructor(world: World, cut: Concrete) {
-    this.name = cutName(cut);
-    this.severs = seversOf(world, cut);
+  constructor(world: World, partition: ResolvedPartition) {
+    this.name = partitionName(partition);
+    this.severs = seversOf(world, partition);
     this.turns =
-      cut.kind === 'flapping'
-        ? { downUs: cut.downUs, periodUs: cut.downUs + cut.upUs, since: world.now }
+      partition.kind === 'flapping'
+        ? {
+            downUs: partition.downUs,
+            periodUs: partition.downUs + partition.upUs,
+            since: world.now,
+          }
         : null;
   }
 
@@ -60,44 +64,47 @@ export class CutRule implements Rule {
 /** Cuts; the same cut twice is one cut. */
 export function performPartition(world: World, fault: PartitionFault): Performed {
   const { network } = world;
-  if (fault.kind === 'random-partition' && cutsInForce(world).length > 0) {
+  if (fault.kind === 'random-partition' && activePartitions(world).length > 0) {
     return { done: { ...fault, skipped: 'another cut is in force' }, undo: null };
   }
-  const cut = concrete(world, fault);
-  if (cut === null) return { done: { ...fault, skipped: 'it would cut nothing' }, undo: null };
-  if (network.has(cutName(cut))) return { done: cut, undo: null };
-  network.add(new CutRule(world, cut));
-  logCuts(world, 'partition_detected');
-  return { done: cut, undo: { kind: 'end', what: cut.kind, fault: cut } };
+  const partition = resolvePartition(world, fault);
+  if (partition === null)
+    return { done: { ...fault, skipped: 'it would cut nothing' }, undo: null };
+  if (network.has(partitionName(partition))) return { done: partition, undo: null };
+  network.add(new PartitionRule(world, partition));
+  logPartitions(world, 'partition_detected');
+  return { done: partition, undo: { kind: 'end', what: partition.kind, fault: partition } };
 }
 
 /** Ends one cut, or all; returns what each was. */
-export function endPartitions(world: World, only: Concrete | null = null): string[] {
-  const wanted = only === null ? null : cutName(only);
+export function endPartitions(world: World, only: ResolvedPartition | null = null): string[] {
+  const wanted = only === null ? null : partitionName(only);
   const gone = world.network.remove((name) =>
     wanted === null ? name.startsWith(PREFIX) : name === wanted,
   );
-  if (gone.length > 0) logCuts(world, 'partition_healed');
+  if (gone.length > 0) logPartitions(world, 'partition_healed');
   return gone.map((name) => name.slice(PREFIX.length));
 }
 
-export function cutsInForce(world: World): CutRule[] {
-  return world.network.inForce.filter((rule) => rule instanceof CutRule);
+export function activePartitions(world: World): PartitionRule[] {
+  return world.network.inForce.filter((rule) => rule instanceof PartitionRule);
 }
 
-/** `cut: n1,n2 | n3,n4,n5`: who dropped a message, and the same for the same cut. */
-function cutName(cut: Concrete): string {
-  switch (cut.kind) {
+/** `cut: n1,n2 | n3,n4,n5`. Equal partitions have equal names. Traces store these names. */
+function partitionName(partition: ResolvedPartition): string {
+  switch (partition.kind) {
     case 'partition':
-      return PREFIX + sidesText(cut.sides);
+      return PREFIX + sidesText(partition.sides);
     case 'bridge':
-      return `${PREFIX}${sidesText(cut.sides)}, bridged by ${cut.bridge.join(',')}`;
-    case 'flapping':
-      return `${PREFIX}${sidesText(cut.sides)}, flapping ${cut.downUs}/${cut.upUs} us`;
+      return `${PREFIX}${sidesText(partition.sides)}, bridged by ${partition.bridge.join(',')}`;
+    case 'flapping': {
+      const { sides, downUs, upUs } = partition;
+      return `${PREFIX}${sidesText(sides)}, flapping ${downUs}/${upUs} us`;
+    }
     case 'isolate':
-      return `${PREFIX}isolated ${cut.nodes.join(',')}`;
+      return `${PREFIX}isolated ${partition.nodes.join(',')}`;
     case 'one-way':
-      return `${PREFIX}${cut.from.join(',')} -> ${cut.to.join(',')}`;
+      return `${PREFIX}${partition.from.join(',')} -> ${partition.to.join(',')}`;
     case 'majorities-ring':
       return `${PREFIX}majorities ring`;
   }
@@ -108,11 +115,11 @@ function sidesText(sides: readonly (readonly string[])[]): string {
 }
 
 /** The network's own view: who is outside the largest group now. */
-function logCuts(world: World, event: 'partition_detected' | 'partition_healed'): void {
+function logPartitions(world: World, event: 'partition_detected' | 'partition_healed'): void {
   // Searches look at no log, and cut and heal often.
   if (world.observer?.onLog === undefined) return;
-  const cuts = cutsInForce(world);
-  const severed: Severs = (from, to) => cuts.some((cut) => cut.severs(from, to));
+  const partitions = activePartitions(world);
+  const severed: Severs = (from, to) => partitions.some((partition) => partition.severs(from, to));
   const isolated = namesOf(world, isolatedNodes(world.nodes.length, severed));
   world.log(-1, {
     level: event === 'partition_detected' ? 'WARN' : 'INFO',

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { formatDuration, nodeRefs, signedDuration } from '../../values/index.ts';
 import { endClockStep, performClockDrift, performClockStep } from '../effects/clocks.ts';
-import { list, ms, percent, verb } from '../words.ts';
+import { list, ms, percent, verb } from '../format.ts';
 import { anyNode, during, form, lasting, type Rows } from './row.ts';
 
 export const clockKinds = {

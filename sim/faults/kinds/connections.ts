@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { nodeRef, nodeRefs } from '../../values/index.ts';
 import { performBlackhole, performBreak } from '../effects/connections.ts';
 import { endDns, performDns, performNewAddress } from '../effects/dns.ts';
-import { list, verb } from '../words.ts';
+import { list, verb } from '../format.ts';
 import { anyNode, asVerb, during, form, lasting, nodesForm, ofNodes, type Rows } from './row.ts';
 
 export const connectionKinds = {

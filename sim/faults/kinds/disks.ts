@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { duration, formatDuration, nodeRefs } from '../../values/index.ts';
 import { endDiskProblems, performDisk } from '../effects/disks.ts';
-import { list, ms } from '../words.ts';
+import { list, ms } from '../format.ts';
 import { anyNode, during, form, lasting, type Aim, type Rows, type TimedFault } from './row.ts';
 
 export const diskKinds = {

@@ -10,7 +10,7 @@ import {
 } from '../../values/index.ts';
 import type { MessageFault } from '../fault.ts';
 import { endLinkFaults, performLinkFault } from '../effects/links.ts';
-import { linksFair, list, ms, percent } from '../words.ts';
+import { linkFaultsEnd, list, ms, percent } from '../format.ts';
 import { during, form, lasting, type Rows, type WrittenStep } from './row.ts';
 
 const between = nodeRefs
@@ -37,7 +37,7 @@ const linkFault = {
   ends: 'the links are as configured again',
   family: 'messages',
   perform: performLinkFault,
-  end: { perform: endLinkFaults, text: () => linksFair },
+  end: { perform: endLinkFaults, text: () => linkFaultsEnd },
 } as const;
 
 export const linkKinds = {

@@ -4,8 +4,8 @@ import type { World } from '../../engine/index.ts';
 import { duration, formatDuration, nodeRef, nodeRefs } from '../../values/index.ts';
 import type { PartitionFault } from '../fault.ts';
 import { endPartitions, performPartition } from '../effects/partitions.ts';
-import type { Concrete } from '../shapes.ts';
-import { list, ms, networkHeals, verb } from '../words.ts';
+import type { ResolvedPartition } from '../shapes.ts';
+import { list, ms, networkHeals, verb } from '../format.ts';
 import { asVerb, during, form, type Rows } from './row.ts';
 
 const sides = z
@@ -14,13 +14,14 @@ const sides = z
   .describe('Two sides or more; nodes that are in none are cut off from nobody.');
 const yes = z.literal(true, { error: 'expected true: this fault has no parameters' });
 
-const cut = {
+const partition = {
   ends: 'the network is whole again',
   family: 'partitions',
   perform: performPartition,
   end: {
     // A cut is ended as it was performed: with its shape drawn and its names resolved.
-    perform: (world: World, fault: PartitionFault) => endPartitions(world, fault as Concrete),
+    perform: (world: World, fault: PartitionFault) =>
+      endPartitions(world, fault as ResolvedPartition),
     text: () => networkHeals,
   },
 } as const;
@@ -30,7 +31,7 @@ const performedAsAnother = () => null;
 
 export const partitionKinds = {
   partition: {
-    ...cut,
+    ...partition,
     title: 'every link between different sides is cut, both ways',
     form: form(
       sides.describe('Cuts every link between different sides: [[n1, n2], [n3, n4, n5]].'),
@@ -50,7 +51,7 @@ export const partitionKinds = {
     },
   },
   isolate: {
-    ...cut,
+    ...partition,
     title: 'each of these nodes is cut off from every other node',
     form: form(
       nodeRefs.describe('Cuts each of these nodes off from every other node.'),
@@ -64,7 +65,7 @@ export const partitionKinds = {
     },
   },
   'one-way': {
-    ...cut,
+    ...partition,
     title: 'messages one way are lost, the other way they pass',
     form: form(
       z
@@ -86,7 +87,7 @@ export const partitionKinds = {
     },
   },
   bridge: {
-    ...cut,
+    ...partition,
     title: 'two sides see each other only through the nodes of the bridge',
     form: form(
       z
@@ -102,7 +103,7 @@ export const partitionKinds = {
     text: (fault) => `${sidesText(fault.sides)} see each other only through ${list(fault.bridge)}`,
   },
   'majorities-ring': {
-    ...cut,
+    ...partition,
     title: 'every node sees a majority, but no two nodes see the same one',
     form: form(yes.describe('Each node sees a majority, no two the same one.'), 'links', () => ({
       kind: 'majorities-ring',
@@ -111,7 +112,7 @@ export const partitionKinds = {
     text: () => 'every node sees a majority, but no two see the same one',
   },
   'random-halves': {
-    ...cut,
+    ...partition,
     title: 'two halves, drawn, are cut off from each other',
     form: form(
       yes.describe('Cuts the cluster into two halves drawn from the seed.'),
@@ -122,7 +123,7 @@ export const partitionKinds = {
     text: performedAsAnother,
   },
   'random-partition': {
-    ...cut,
+    ...partition,
     title: 'a cut of drawn shape, unless another cut is in force',
     form: form(
       yes.describe('A cut of a shape drawn from the seed: halves, isolate, one-way, bridge, ring.'),
@@ -133,7 +134,7 @@ export const partitionKinds = {
     text: performedAsAnother,
   },
   'region-partition': {
-    ...cut,
+    ...partition,
     title: 'each of these regions is cut off from every other region',
     form: form(
       z
@@ -147,7 +148,7 @@ export const partitionKinds = {
     text: performedAsAnother,
   },
   flapping: {
-    ...cut,
+    ...partition,
     title: 'a partition comes and goes in turns',
     form: form(
       z

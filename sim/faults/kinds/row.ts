@@ -4,7 +4,7 @@ import type { World } from '../../engine/index.ts';
 import { nodeRefs } from '../../values/index.ts';
 import type { Fault, FaultKind, HealFault, NodeRef } from '../fault.ts';
 import type { Performed } from '../performed.ts';
-import { list, verb } from '../words.ts';
+import { list, verb } from '../format.ts';
 
 export interface Row<F extends Fault = Fault> {
   /** One sentence, for `schism list`. */

@@ -2,12 +2,12 @@
 import { z } from 'zod';
 import { describeCommand, type FaultAction } from '../../engine/index.ts';
 import { commandValue, nodeRef } from '../../values/index.ts';
-import { honestAgain } from '../byzantine/words.ts';
+import { byzantineFaultsEnd } from '../byzantine/format.ts';
 import type { RequestFault } from '../fault.ts';
 import { performHeal } from '../effects/heal.ts';
 import { performLose, performRepeat } from '../effects/one-message.ts';
 import { performRequest } from '../effects/request.ts';
-import { linksFair, list, networkHeals, verb } from '../words.ts';
+import { linkFaultsEnd, list, networkHeals, verb } from '../format.ts';
 import { form, type Rows, type WrittenStep } from './row.ts';
 
 export const stepKinds = {
@@ -78,8 +78,8 @@ function healText(done: FaultAction): string | null {
   const { partitions, messages, liars, clocks: set, disks, nodes } = classes;
   const parts = [
     partitions === undefined ? null : networkHeals,
-    messages === undefined ? null : linksFair,
-    liars === undefined ? null : honestAgain,
+    messages === undefined ? null : linkFaultsEnd,
+    liars === undefined ? null : byzantineFaultsEnd,
     set === undefined ? null : 'clocks run true again',
     disks === undefined ? null : 'the disks are healthy again',
     nodes === undefined ? null : `${list(nodes)} ${verb(nodes.length, 'runs', 'run')} again`,

@@ -4,7 +4,7 @@ import type { Fault, FaultKind } from '../fault.ts';
 import { clockKinds } from './clocks.ts';
 import { connectionKinds } from './connections.ts';
 import { diskKinds } from './disks.ts';
-import { liarKinds } from './liars.ts';
+import { byzantineKinds } from './byzantine.ts';
 import { linkKinds } from './links.ts';
 import { nodeKinds } from './nodes.ts';
 import { partitionKinds } from './partitions.ts';
@@ -41,7 +41,7 @@ export const faultKinds = {
   ...clockKinds,
   ...diskKinds,
   ...stepKinds,
-  ...liarKinds,
+  ...byzantineKinds,
   end,
 } satisfies Rows;
 

@@ -1,10 +1,10 @@
 /** Reads a Jepsen log of etcd as Porcupine does: `INFO  jepsen.util - 4\t:invoke\t:write\t1`. */
 import { exactNumber } from './numbers.ts';
-import { tellObject } from './objects.ts';
+import { objectInterpreter } from './objects.ts';
 import { type LogEvent, type Interpret, pair } from './pairing.ts';
 import { type Problem, type ReadHistory, isFull, unusable } from './problem.ts';
 import type { Value } from '../index.ts';
-import { objectWords } from './words.ts';
+import { objectOperations } from './object-operations.ts';
 
 const linePattern = /jepsen\.util - (\S+)\s+:(invoke|ok|fail|info)\s+:([\w-]+)\s+(.*?)\s*$/;
 const argument = /^(?:nil|-?\d+|\[\s*(?:nil|-?\d+)\s+(?:nil|-?\d+)\s*\])$/;
@@ -17,10 +17,10 @@ const model = 'cas-register';
 const reading = (interpret: Interpret): Interpret => {
   return (invoked, completed, expect) => {
     if (invoked.f === 'read' && completed !== null && completed.type !== 'ok') return null;
-    const told = interpret(invoked, completed, expect);
+    const reported = interpret(invoked, completed, expect);
     const isAnswer = completed?.type === 'fail' && completed.value !== undefined;
-    if (invoked.f !== 'cas' || told === null || !isAnswer) return told;
-    return { ...told, outcome: 'ok', output: { swapped: false } };
+    if (invoked.f !== 'cas' || reported === null || !isAnswer) return reported;
+    return { ...reported, outcome: 'ok', output: { swapped: false } };
   };
 };
 
@@ -41,7 +41,7 @@ export function readEtcdLog(text: string): ReadHistory {
   }
   // With lines missing, what the others lack would only be noise.
   if (problems.length > 0) return unusable('etcd-log', problems);
-  const { interpret } = tellObject(model, objectWords[model] ?? {});
+  const { interpret } = objectInterpreter(model, objectOperations[model] ?? {});
   const history = pair(events, reading(interpret), problems);
   const known = { model, object: model, isKeyed: false, isNullUnknown: false, quiescentAt: null };
   return { ...known, format: 'etcd-log', history, problems };

@@ -2,11 +2,11 @@
 import { withoutDrains } from './drains.ts';
 import { isKeyed, withKeys } from './keys.ts';
 import { areTransactions, guessModel, otherNames } from './models.ts';
-import { tellObject } from './objects.ts';
+import { objectInterpreter } from './objects.ts';
 import { type LogEvent, pair } from './pairing.ts';
 import { type FormatName, type Problem, type ReadHistory, unusable } from './problem.ts';
-import { tellTransaction } from './transactions.ts';
-import { objectWords } from './words.ts';
+import { transactionInterpreter } from './transactions.ts';
+import { objectOperations } from './object-operations.ts';
 
 /** Where reads of registers may return null because nobody knows what they returned (Knossos). */
 const registers: readonly string[] = ['register', 'cas-register', 'map'];
@@ -49,7 +49,8 @@ export function readEvents(
 /** The object that judges a model in a log; null for a model that no log can speak of. */
 function objectOf(model: string): string | null {
   const object = model === 'bank' ? 'accounts' : (otherNames[model] ?? model);
-  const isKnown = object in objectWords || object === 'list-append' || object === 'rw-register';
+  const isKnown =
+    object in objectOperations || object === 'list-append' || object === 'rw-register';
   return isKnown ? object : null;
 }
 
@@ -64,13 +65,13 @@ function historyOf(
   object: string,
   problems: Problem[],
 ): ReadHistory['history'] {
-  const words = objectWords[object];
+  const words = objectOperations[object];
   if (words === undefined) {
     const isOne = areTransactions(events);
     const transactions = isOne ? events.map((event) => ({ ...event, f: 'txn' })) : events;
-    return pair(transactions, tellTransaction(object, model === 'multi-register'), problems);
+    return pair(transactions, transactionInterpreter(object, model === 'multi-register'), problems);
   }
-  const { interpret, done } = tellObject(object, words);
+  const { interpret, done } = objectInterpreter(object, words);
   const isQueue = 'enqueue' in words;
   const history = pair(isQueue ? withoutDrains(events, problems) : events, interpret, problems);
   done(problems);

@@ -4,7 +4,7 @@ import { readEdn, readJepsenJson } from './jepsen.ts';
 import { operationStart, readJepsenLog } from './jepsen-log.ts';
 import { readJsonLines } from './json-lines.ts';
 import { type FormatName, type ReadHistory, unusable } from './problem.ts';
-import { slipIn } from './slips.ts';
+import { formatHint } from './format-hints.ts';
 
 export { EdnError, firstEdn } from './edn.ts';
 export { readJsonLines, writeJsonLines } from './json-lines.ts';
@@ -55,7 +55,7 @@ export function readHistory(text: string, format?: FormatName, model?: string): 
   const found = isOther ? 'jepsen-log' : guessed;
   if (found !== null) return formats[found](text, model);
   const known = Object.keys(formats).join(', ');
-  const why = slipIn(text) || `: expected a history, or one of --format ${known}`;
+  const why = formatHint(text) || `: expected a history, or one of --format ${known}`;
   const message = `the format cannot be guessed${why}`;
   return unusable('edn', [{ line: 1, message }]);
 }

@@ -1,7 +1,7 @@
 /** Our own format: one operation a line, as JSON. */
 import { toJson, type History, type Operation, type Value } from '../index.ts';
 import { eachJson } from './json.ts';
-import { wrongOperation } from './own-words.ts';
+import { wrongOperation } from './own-schema.ts';
 import { guessModel, otherNames } from './models.ts';
 import type { LogEvent } from './pairing.ts';
 import { type Problem, type ReadHistory, isFull } from './problem.ts';
@@ -135,13 +135,13 @@ function overlapOf(
 
 function asEvent(operation: Operation, index: number): LogEvent {
   const input = operation.input as Record<string, unknown>;
-  const isTold = operation.outcome === 'ok';
-  const value = (input['type'] === 'txn' && !isTold ? input['ops'] : operation.output) as
+  const isReported = operation.outcome === 'ok';
+  const value = (input['type'] === 'txn' && !isReported ? input['ops'] : operation.output) as
     Value | undefined;
   return {
     line: index + 1,
     process: operation.client,
-    type: isTold ? 'ok' : 'info',
+    type: isReported ? 'ok' : 'info',
     f: String(input['type']),
     value,
     key: typeof input['key'] === 'string' ? input['key'] : undefined,

@@ -2,7 +2,7 @@
 import type { Value } from '../index.ts';
 import { exactNumber } from './numbers.ts';
 import { DEEPEST, type Problem, isFull } from './problem.ts';
-import { slipIn } from './slips.ts';
+import { formatHint } from './format-hints.ts';
 
 type Visit = (line: number, value: unknown) => void;
 
@@ -35,7 +35,7 @@ function read(text: string, line: number, problems: Problem[], visit: Visit): vo
   try {
     value = parseLeniently(text);
   } catch {
-    problems.push({ line, message: `expected one JSON object here${slipIn(text)}` });
+    problems.push({ line, message: `expected one JSON object here${formatHint(text)}` });
     return;
   }
   visit(line, value);

@@ -19,8 +19,8 @@ export function exactNumber(text: string): Value {
     const whole = BigInt(`${sign}${digits}${'0'.repeat(exponent)}`);
     return Number.isSafeInteger(Number(whole)) ? Number(whole) : whole;
   }
-  const told = normalForm(String(value));
-  if (told.digits === digits && told.exponent === exponent) return value;
+  const reported = normalForm(String(value));
+  if (reported.digits === digits && reported.exponent === exponent) return value;
   return { '#decimal': `${sign}${digits}e${exponent}` };
 }
 

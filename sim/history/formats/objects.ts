@@ -3,26 +3,26 @@ import { toJson, type Value } from '../index.ts';
 import type { LogEvent, Interpret } from './pairing.ts';
 import type { Problem } from './problem.ts';
 import { isNil, isSame } from './values.ts';
-import type { ObjectWords } from './words.ts';
+import type { ObjectOperations } from './object-operations.ts';
 
 type Expect = Parameters<Interpret>[2];
 
 /** What clients gave only when they were done. */
 interface Later {
-  isTold: boolean;
+  isReported: boolean;
   /** Operations without a value that never ended well. */
-  readonly untold: LogEvent[];
+  readonly unreported: LogEvent[];
 }
 
 /**
  * `done` is for when all operations are told: when some clients learned only at the end what they
  * had done, nobody knows what one did that never ended.
  */
-export function tellObject(
+export function objectInterpreter(
   object: string,
-  words: ObjectWords,
+  words: ObjectOperations,
 ): { readonly interpret: Interpret; readonly done: (problems: Problem[]) => void } {
-  const later: Later = { isTold: false, untold: [] };
+  const later: Later = { isReported: false, unreported: [] };
   const interpret: Interpret = (invoked, completed, expect) => {
     const word = Object.hasOwn(words, invoked.f) ? words[invoked.f] : undefined;
     if (word === undefined) {
@@ -55,7 +55,7 @@ export function tellObject(
     return { input, outcome, output: word.output?.(answer) ?? null };
   };
   const done = (problems: Problem[]): void => {
-    for (const { line, f } of later.isTold ? later.untold : []) {
+    for (const { line, f } of later.isReported ? later.unreported : []) {
       const message = `${f}: nobody knows its value: expected one here, or an :ok that tells it`;
       problems.push({ line, message });
     }
@@ -72,16 +72,17 @@ function givenValue(
 ): Value {
   const given = invoked.value ?? null;
   const isDone = completed?.type === 'ok';
-  const told = isDone ? (completed.value ?? null) : null;
+  const reported = isDone ? (completed.value ?? null) : null;
   if (given === null) {
-    if (told !== null) later.isTold = true;
-    if (!isDone && completed?.type !== 'fail') later.untold.push(invoked);
-    return told;
+    if (reported !== null) later.isReported = true;
+    if (!isDone && completed?.type !== 'fail') later.unreported.push(invoked);
+    return reported;
   }
   // An add may end with whether it changed anything.
-  const isAnswer = typeof told === 'boolean' && typeof given !== 'boolean';
-  if (isDone && !isNil(told) && !isAnswer && !isSame(given, told)) {
-    const expected = `the value that it was invoked with, ${toJson(given)}, not ${toJson(told)}`;
+  const isAnswer = typeof reported === 'boolean' && typeof given !== 'boolean';
+  if (isDone && !isNil(reported) && !isAnswer && !isSame(given, reported)) {
+    const found = toJson(reported);
+    const expected = `the value that it was invoked with, ${toJson(given)}, not ${found}`;
     expect(completed, expected);
   }
   return given;

@@ -18,7 +18,7 @@ export interface LogEvent {
 }
 
 /** What an operation was and what became of it; null: it tells nothing and is dropped. */
-type Told = Pick<Operation, 'input' | 'outcome' | 'output'> | null;
+type Interpreted = Pick<Operation, 'input' | 'outcome' | 'output'> | null;
 
 /**
  * How a format reads an operation; `completed` is null for one that never ended. What is wrong is
@@ -28,7 +28,7 @@ export type Interpret = (
   invoked: LogEvent,
   completed: LogEvent | null,
   expect: (event: LogEvent, expected: string) => void,
-) => Told;
+) => Interpreted;
 
 /**
  * Pairs invocations with completions by process; the order of the lines is the time. A log of
@@ -44,15 +44,15 @@ export function pair(
   };
   const operations: { readonly invokedAt: number; readonly operation: Operation }[] = [];
   const add = (invoked: LogEvent, from: number, completed: LogEvent | null, to: number): void => {
-    const told = interpret(invoked, completed, expect);
-    if (told === null) return;
-    const { output, ...rest } = told;
+    const reported = interpret(invoked, completed, expect);
+    if (reported === null) return;
+    const { output, ...rest } = reported;
     const operation: Operation = {
       client: invoked.process ?? 'nil',
       ...rest,
       invokedAt: from,
-      ...(told.outcome === 'ok' ? { output } : {}),
-      completedAt: told.outcome === 'info' ? null : to,
+      ...(reported.outcome === 'ok' ? { output } : {}),
+      completedAt: reported.outcome === 'info' ? null : to,
       ...(completed?.error === undefined ? {} : { error: completed.error }),
     };
     operations.push({ invokedAt: from, operation });

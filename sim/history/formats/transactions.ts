@@ -10,7 +10,7 @@ const stepsOf: Readonly<Record<string, { readonly may: string; readonly what: st
 };
 
 /** `isNilUnknown`: a read of nil tells nothing and is left out. */
-export function tellTransaction(object: string, isNilUnknown: boolean): Interpret {
+export function transactionInterpreter(object: string, isNilUnknown: boolean): Interpret {
   const { may = '', what = '' } = stepsOf[object] ?? {};
   const opsOf = (event: LogEvent, expect: Parameters<Interpret>[2]): MicroOperation[] | null => {
     const ops = microOperations(event.value);
@@ -26,15 +26,17 @@ export function tellTransaction(object: string, isNilUnknown: boolean): Interpre
       const outcome = type === 'fail' ? 'fail' : 'info';
       return ops === null ? null : { input: inputOf(invoked, ops), outcome };
     }
-    const told = opsOf(completed, expect);
-    if (told === null) return null;
-    const ops = isNil(invoked.value) ? told : opsOf(invoked, expect);
+    const reported = opsOf(completed, expect);
+    if (reported === null) return null;
+    const ops = isNil(invoked.value) ? reported : opsOf(invoked, expect);
     if (ops === null) return null;
-    if (!agree(ops, told)) {
+    if (!agree(ops, reported)) {
       expect(completed, `the steps that it was invoked with, ${toJson(invoked.value)}`);
       return null;
     }
-    const output = isNilUnknown ? told.filter(([f, , value]) => f !== 'r' || value !== null) : told;
+    const output = isNilUnknown
+      ? reported.filter(([f, , value]) => f !== 'r' || value !== null)
+      : reported;
     return { input: inputOf(invoked, output), outcome: 'ok', output };
   };
 }
@@ -46,11 +48,14 @@ function inputOf({ key }: LogEvent, ops: readonly MicroOperation[]): object {
 }
 
 /** Reads learn their value, and so may writes that were invoked without one. */
-export function agree(ops: readonly MicroOperation[], told: readonly MicroOperation[]): boolean {
+export function agree(
+  ops: readonly MicroOperation[],
+  reported: readonly MicroOperation[],
+): boolean {
   return (
-    ops.length === told.length &&
+    ops.length === reported.length &&
     ops.every(([f, key, value], place) => {
-      const [itsF, itsKey, its] = told[place] ?? [];
+      const [itsF, itsKey, its] = reported[place] ?? [];
       return (
         f === itsF && key === itsKey && (f === 'r' || value === null || isSame(value, its ?? null))
       );

@@ -1,6 +1,6 @@
 /** Strings that grow: every read tells the order of all appends before it. */
 import type { Command } from '../../engine/index.ts';
-import { chance, chooseKey, type KeyChoice, type Operations } from './operations.ts';
+import { withProbability, chooseKey, type KeyChoice, type Operations } from './operations.ts';
 
 export type AppendConfig = KeyChoice & {
   readonly kind: 'append';
@@ -23,8 +23,8 @@ export function appendOperations(config: AppendConfig): Operations {
   const operations: Operations = {
     next(client, sequence, choose): Command {
       const key = chooseKey(config, choose);
-      if (chance(config.readPercent, choose)) return { type: 'get', key };
-      const type = chance(config.putPercent, choose) ? 'put' : 'append';
+      if (withProbability(config.readPercent, choose)) return { type: 'get', key };
+      const type = withProbability(config.putPercent, choose) ? 'put' : 'append';
       return { type, key, value: `c${client + 1}.${sequence};` };
     },
     fork: () => operations,

@@ -1,6 +1,6 @@
 /** Transfers between accounts: whatever happens, the sum of all balances stays the same. */
 import type { Command } from '../../engine/index.ts';
-import { chance, type Operations } from './operations.ts';
+import { withProbability, type Operations } from './operations.ts';
 
 export type BankConfig = {
   readonly kind: 'bank';
@@ -27,7 +27,7 @@ export function bankOperations(config: BankConfig): Operations {
   const accounts = Array.from({ length: config.accounts }, (_, i) => `a${i + 1}`);
   const operations: Operations = {
     next(_client, _sequence, choose): Command {
-      if (chance(readPercent, choose)) return { type: 'balances', accounts, opening };
+      if (withProbability(readPercent, choose)) return { type: 'balances', accounts, opening };
       const source = choose(accounts.length);
       const target = (source + 1 + choose(accounts.length - 1)) % accounts.length;
       const [from, to] = [accounts[source], accounts[target]];

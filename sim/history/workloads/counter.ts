@@ -1,6 +1,6 @@
 /** Counters: an addition that is lost, or counted twice, shows in the sum. */
 import type { Command } from '../../engine/index.ts';
-import { chance, chooseKey, type KeyChoice, type Operations } from './operations.ts';
+import { withProbability, chooseKey, type KeyChoice, type Operations } from './operations.ts';
 
 export type CounterConfig = KeyChoice & {
   readonly kind: 'counter';
@@ -22,7 +22,7 @@ export function counterOperations(config: CounterConfig): Operations {
   const operations: Operations = {
     next(_client, _sequence, choose): Command {
       const key = chooseKey(config, choose);
-      if (chance(config.readPercent, choose)) return { type: 'get', key };
+      if (withProbability(config.readPercent, choose)) return { type: 'get', key };
       return { type: 'add', key, by: choose(config.maxStep) + 1 };
     },
     fork: () => operations,

@@ -3,7 +3,7 @@
  * writes of its key, from which every anomaly can be inferred (Kingsbury and Alvaro, "Elle", 2020).
  */
 import type { Command, Plain } from '../../engine/index.ts';
-import { chance, keyName, uniqueNumber, type Operations } from './operations.ts';
+import { withProbability, keyName, uniqueNumber, type Operations } from './operations.ts';
 
 export type ListAppendConfig = {
   readonly kind: 'list-append';
@@ -36,7 +36,9 @@ export function listAppendOperations(config: ListAppendConfig, clients: number):
       for (let step = 0; step < stepCount; step++) {
         const key = keyName(firstKey + choose(keys));
         ops.push(
-          chance(readPercent, choose) ? ['r', key, null] : ['append', key, firstValue + step],
+          withProbability(readPercent, choose)
+            ? ['r', key, null]
+            : ['append', key, firstValue + step],
         );
       }
       return { type: 'txn', ops };

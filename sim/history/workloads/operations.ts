@@ -27,7 +27,7 @@ export const oneKey: KeyChoice = Object.freeze({ keys: 1, hotKeys: 0, hotPercent
 
 export function chooseKey({ keys, hotKeys, hotPercent }: KeyChoice, choose: Choose): string {
   const hot = Math.min(hotKeys, keys);
-  const isHot = hot > 0 && (hot === keys || chance(hotPercent, choose));
+  const isHot = hot > 0 && (hot === keys || withProbability(hotPercent, choose));
   return keyName(isHot ? choose(hot) : hot + choose(keys - hot));
 }
 
@@ -36,7 +36,7 @@ export function keyName(index: number): string {
 }
 
 /** True in `percent` of a hundred cases; certain cases draw nothing. */
-export function chance(percent: number, choose: Choose): boolean {
+export function withProbability(percent: number, choose: Choose): boolean {
   return percent > 0 && (percent >= 100 || choose(100) < percent);
 }
 

@@ -1,7 +1,7 @@
 /** Reads, writes, deletions and compare-and-swaps of one register or of a map of them. */
 import { finish, hashPlain, mixString } from '../../engine/index.ts';
 import type { Command, Completion, Plain } from '../../engine/index.ts';
-import { chance, chooseKey, oneKey, uniqueNumber } from './operations.ts';
+import { withProbability, chooseKey, oneKey, uniqueNumber } from './operations.ts';
 import type { Choose, KeyChoice, Operations } from './operations.ts';
 
 type Mix = {
@@ -65,9 +65,9 @@ export class Registers implements Operations {
   next(client: number, sequence: number, choose: Choose): Command {
     const { readPercent, casPercent, deletePercent, distinctValues } = this.config;
     const key = chooseKey(this.config, choose);
-    if (chance(readPercent, choose)) return { type: 'get', key };
-    const isSwap = chance(casPercent, choose);
-    if (!isSwap && chance(deletePercent, choose)) return { type: 'delete', key };
+    if (withProbability(readPercent, choose)) return { type: 'get', key };
+    const isSwap = withProbability(casPercent, choose);
+    if (!isSwap && withProbability(deletePercent, choose)) return { type: 'delete', key };
     const value =
       distinctValues === null
         ? uniqueNumber(this.clients, client, sequence)

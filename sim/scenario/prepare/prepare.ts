@@ -8,7 +8,7 @@ import {
   type PrefixStep,
   type WorldConfig,
 } from '../../engine/index.ts';
-import { makeLiars, performFault, withTimeline } from '../../faults/index.ts';
+import { createAdversary, performFault, withTimeline } from '../../faults/index.ts';
 import { Recorder } from '../../history/index.ts';
 import type { Catalogue, ClusterFacts, InitialNode, ProtocolEntry } from '../catalogue.ts';
 import { clientsOf, largestLatencyMs } from './clients.ts';
@@ -83,7 +83,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       performFault,
       director,
       adversary: mayLie(scenario.network_assumptions)
-        ? makeLiars({
+        ? createAdversary({
             ...liarsIn(scenario),
             isBeyondTolerance: scenario.beyond_tolerance,
             own: entry.lies ?? null,

@@ -12,9 +12,14 @@ const LONE_BURSTS = 16;
 const LONGEST_BURST = 32;
 
 /** A client begins an operation, or a request is handed to a node: to this one, if one is given. */
-export function operation(chooser: Chooser, world: World, node: number, isVacant: boolean): number {
+export function operation(
+  chooser: Chooser,
+  world: World,
+  node: number,
+  lacksLeader: boolean,
+): number {
   const { choices, settings, salt } = chooser;
-  const toAnyone = chooser.percent(isVacant ? 50 : settings.misdirected);
+  const toAnyone = chooser.percent(lacksLeader ? 50 : settings.misdirected);
   const one = valueOf(salt, world.nodes.length);
   const focus = chooser.percent(settings.focus) && isPeer(observationOf(world, one)) ? one : -1;
   // The requests for one node stand side by side, kind by kind.

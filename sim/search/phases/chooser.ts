@@ -1,12 +1,12 @@
 /** What the parts of one run of phases share: its dice, its settings, and the choices to come. */
 import type { ChoiceClass, Choices } from '../../engine/index.ts';
-import { Chance, entryAt } from '../chance.ts';
+import { Rng, entryAt } from '../rng.ts';
 import { drawSettings, type Settings } from './settings.ts';
 
 /** Finds a choice when its turn has come; -1 when it is not possible then. */
 export type Move = () => number;
 
-export class Chooser extends Chance {
+export class Chooser extends Rng {
   readonly choices: Choices;
   readonly settings: Settings = drawSettings(this);
   /** For what stays the same throughout the run. */

@@ -1,20 +1,25 @@
 /** The arms that play phases: long runs for safety, and short ones that end in a demand. */
 import { Choices, endingIn, EventKind, eventIdentity, run, streamOf } from '../../engine/index.ts';
 import type { World } from '../../engine/index.ts';
-import { forever, type Arm, type SearchContext, type Watch } from '../arm.ts';
-import { Chance } from '../chance.ts';
+import {
+  forever,
+  type SearchStrategy,
+  type SearchContext,
+  type Watch,
+} from '../search-strategy.ts';
+import { Rng } from '../rng.ts';
 import { driftClocks } from '../clocks.ts';
-import { withDemand } from '../strategies/liveness.ts';
+import { withProgressCheck } from '../strategies/liveness.ts';
 import { ScopedBounds } from '../bounds.ts';
 import type { Scope } from '../scope.ts';
 import { Chooser } from './chooser.ts';
 import { Phases } from './phases.ts';
 
-export const phases: Arm = {
+export const phases: SearchStrategy = {
   name: 'phases',
   source: 'filters by type of message, and faults at changes of state (Schism)',
   begin(context) {
-    const play = playerOf(context);
+    const play = runnerOf(context);
     return {
       run(number, watch) {
         const { world, events } = play(number, context.scope.horizon, watch);
@@ -25,18 +30,18 @@ export const phases: Arm = {
   },
 };
 
-export const phasesLiveness: Arm = {
+export const phasesLiveness: SearchStrategy = {
   name: 'phases-liveness',
   source: 'phases, then the demand for progress (Schism)',
   begin(context) {
-    const play = playerOf(context);
+    const play = runnerOf(context);
     const { horizon, drops } = context.scope;
     return {
       run(number, watch) {
-        const length = 1 + new Chance(context.seedOf(number) + 1).below(horizon);
+        const length = 1 + new Rng(context.seedOf(number) + 1).below(horizon);
         const { world, events } = play(number, length, watch);
         const lost = drops > 0 ? loseMessages(world) : 0;
-        return withDemand(context, number, world, events + lost, watch);
+        return withProgressCheck(context, number, world, events + lost, watch);
       },
     };
   },
@@ -53,7 +58,7 @@ function widened(scope: Scope): Scope {
   };
 }
 
-function playerOf(context: SearchContext) {
+function runnerOf(context: SearchContext) {
   const choices = new Choices(new ScopedBounds(widened(context.scope), true));
   return (number: number, horizon: number, watch?: Watch) => {
     const seed = context.seedOf(number);
@@ -61,7 +66,7 @@ function playerOf(context: SearchContext) {
     const { world } = new Phases(chooser, context.quorum, (by) => context.copy(number, by));
     const before = world.counters.events;
     watch?.(world);
-    driftClocks(world, new Chance(~seed), context.scope.faults);
+    driftClocks(world, new Rng(~seed), context.scope.faults);
     // Faults up to the last moment of a scenario would leave no time for what must hold in the end.
     const longest = endingIn(world).length > 0 ? 100 : Infinity;
     const maxEvents = Math.ceil((horizon * Math.min(chooser.settings.length, longest)) / 100);

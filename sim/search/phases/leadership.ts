@@ -6,7 +6,7 @@ export interface Leadership {
   /** Who leads the latest epoch that has a leader; -1: nobody. */
   readonly leader: number;
   /** The nodes that are not isolated need a leader and have none. */
-  readonly isVacant: boolean;
+  readonly lacksLeader: boolean;
   /** Changes with a new leader or a new decision. */
   readonly progress: number;
 }
@@ -22,5 +22,5 @@ export function leadershipOf(world: World, isolated: readonly number[]): Leaders
     isThere ||= seen.leads && !isolated.includes(index);
     if (seen.leads && seen.epoch > epoch) [leader, epoch] = [index, seen.epoch];
   }
-  return { leader, isVacant: isNeeded && !isThere, progress: epoch + decided };
+  return { leader, lacksLeader: isNeeded && !isThere, progress: epoch + decided };
 }

@@ -49,11 +49,11 @@ export class Phases implements Strategy {
   private readonly marks: number[];
   private filter: Filter;
   private last: PendingEvent | null = null;
-  private isVacant = false;
+  private lacksLeader = false;
   private settles = false;
   private progress = 0;
   /** Actions of this phase since the last progress. */
-  private futile = 0;
+  private fruitless = 0;
 
   /** The run has to take its choices from the chooser's. */
   constructor(chooser: Chooser, quorum: number, makeWorld: (strategy: Strategy) => World) {
@@ -104,15 +104,15 @@ export class Phases implements Strategy {
     const { chooser, world } = this;
     const { turn, patience, election } = chooser.settings;
     const { leader, progress } = leadershipOf(world, this.filter.isolated);
-    this.futile = progress === this.progress ? this.futile + 1 : 0;
+    this.fruitless = progress === this.progress ? this.fruitless + 1 : 0;
     this.progress = progress;
-    if (this.futile > patience || (!this.isVacant && chooser.percent(turn))) {
+    if (this.fruitless > patience || (!this.lacksLeader && chooser.percent(turn))) {
       this.filter = this.drawFilter(chooser.percent(30) ? leader : -1);
     }
     const { isolated } = this.filter;
-    this.isVacant = leadershipOf(world, isolated).isVacant;
-    this.filter.isLenient = this.isVacant && this.futile > 1;
-    const elects = this.isVacant && chooser.percent(leader < 0 ? 85 : election);
+    this.lacksLeader = leadershipOf(world, isolated).lacksLeader;
+    this.filter.isLenient = this.lacksLeader && this.fruitless > 1;
+    const elects = this.lacksLeader && chooser.percent(leader < 0 ? 85 : election);
     return elects ? suspicion(chooser, isolated) : novelTimer(chooser);
   }
 
@@ -132,7 +132,7 @@ export class Phases implements Strategy {
   /** One, or several that are in flight together. */
   private operations(node = -1): number {
     const { chooser, world } = this;
-    const choice = operation(chooser, world, node, this.isVacant);
+    const choice = operation(chooser, world, node, this.lacksLeader);
     if (choice < 0) return -1;
     const { choices, settings, planned } = chooser;
     if (chooser.percent(settings.pipeline)) planned.unshift(() => this.operations(node));
@@ -198,7 +198,7 @@ export class Phases implements Strategy {
   private drawFilter(victim = -1): Filter {
     const { chooser, spare } = this;
     const nodes = this.world.nodes.length;
-    this.futile = 0;
+    this.fruitless = 0;
     if (chooser.percent(chooser.settings.twinAtTurn)) chooser.planned.push(() => twin(chooser));
     const isolates = chooser.percent(chooser.settings.isolation);
     const isolated = isolates

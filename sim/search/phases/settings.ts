@@ -1,5 +1,5 @@
 /** What is drawn once for a run of phases. Runs that differ much reach more than average ones. */
-import type { Chance } from '../chance.ts';
+import type { Rng } from '../rng.ts';
 
 /** Chances are in percent; a value that stands twice is drawn twice as often. */
 const VALUES = {
@@ -74,10 +74,10 @@ const VALUES = {
 
 export type Settings = { readonly [Name in keyof typeof VALUES]: (typeof VALUES)[Name][number] };
 
-export function drawSettings(chance: Chance): Settings {
+export function drawSettings(rng: Rng): Settings {
   const drawn = Object.entries(VALUES).map(([name, values]) => [
     name,
-    values[chance.below(values.length)],
+    values[rng.below(values.length)],
   ]);
   return Object.fromEntries(drawn) as Settings;
 }

@@ -21,10 +21,10 @@ import {
   Timeline,
 } from '../../faults/index.ts';
 import type { Draw, FaultName, TimedFault } from '../../faults/index.ts';
-import { UnderSearch } from '../arm.ts';
-import { inOrder, overtime, runUntil, SLICE, timedArm, type Setting } from './timed.ts';
+import { UnderSearch } from '../search-strategy.ts';
+import { inOrder, overtime, runUntil, SLICE, timedStrategy, type Setting } from './timed.ts';
 
-export const aimed = timedArm(
+export const aimed = timedStrategy(
   'aimed',
   'faults just before and after events (Schism), after Alagappan et al., PACE, OSDI 2016',
   function* ({ context, setting, worldSeed, draw, watch, faults }) {

@@ -7,8 +7,8 @@
 import { valueOf, type RunInfo, type Strategy, type World } from '../../engine/index.ts';
 import type { Enabled } from '../../engine/index.ts';
 import { abstractState } from '../abstract.ts';
-import type { Arm, SearchContext, Played, Runs, Watch } from '../arm.ts';
-import { Chance } from '../chance.ts';
+import type { SearchStrategy, SearchContext, Played, Runs, Watch } from '../search-strategy.ts';
+import { Rng } from '../rng.ts';
 import { Rounds } from './rounds.ts';
 
 interface Cell {
@@ -29,7 +29,7 @@ const TOURNAMENT = 6;
 /** One run in so many begins at the very beginning. */
 const FRESH = 8;
 
-export const branch: Arm = {
+export const branch: SearchStrategy = {
   name: 'branch',
   source: 'Ecoffet et al., First return, then explore, Nature 2021',
   begin: (context) => new Branching(context),
@@ -46,18 +46,18 @@ class Branching implements Runs {
 
   run(number: number, watch?: Watch): Played {
     const { context } = this;
-    const chance = new Chance(context.seedOf(number));
-    const cell = this.pick(chance);
-    const strategy = new Taped(chance.bits());
+    const rng = new Rng(context.seedOf(number));
+    const cell = this.pick(rng);
+    const strategy = new Taped(rng.bits());
     const world = cell === null ? context.copy(number, strategy) : cell.world.fork(strategy);
     const worldSeed = cell?.worldSeed ?? context.worldSeedOf(number);
     const before = cell?.tape ?? [];
     watch?.(world);
     let left = cell?.left ?? null;
     let isKept = false;
-    for (let round = 1 + chance.below(ROUNDS); round > 0; round--) {
+    for (let round = 1 + rng.below(ROUNDS); round > 0; round--) {
       if (left !== null) context.bounds.goOnWith(left);
-      strategy.rounds = new Rounds(chance.bits(), 1);
+      strategy.rounds = new Rounds(rng.bits(), 1);
       const { reason } = context.play(world, before.length + strategy.tape.length);
       left = context.bounds.left;
       if (reason !== 'events' || before.length + strategy.tape.length >= context.scope.horizon)
@@ -72,12 +72,12 @@ class Branching implements Runs {
   }
 
   /** The least visited for what it brought, of some drawn; null: the beginning. */
-  private pick(chance: Chance): Cell | null {
+  private pick(rng: Rng): Cell | null {
     const { cells } = this;
-    if (cells.length === 0 || chance.below(FRESH) === 0) return null;
+    if (cells.length === 0 || rng.below(FRESH) === 0) return null;
     let best: Cell | null = null;
     for (let i = 0; i < TOURNAMENT; i++) {
-      const cell = cells[chance.below(cells.length)] as Cell;
+      const cell = cells[rng.below(cells.length)] as Cell;
       if (best === null || worth(cell) < worth(best)) best = cell;
     }
     if (best !== null) best.visits++;

@@ -2,9 +2,9 @@
  * Timed runs in which the Byzantine nodes never stop misbehaving. The correct ones have to make
  * progress all the same, so a run lasts until the invariants about progress have seen some.
  */
-import { isEventual, judgeStop, run } from '../../engine/index.ts';
+import { isEventual, checkAtStop, run } from '../../engine/index.ts';
 import { pick, type BehaviourName, type TimedFault } from '../../faults/index.ts';
-import { timedArm } from './timed.ts';
+import { timedStrategy } from './timed.ts';
 
 /** Those that withhold or confuse; the others need a receiver with a bug to have any effect. */
 const STALLING: readonly BehaviourName[] = [
@@ -23,7 +23,7 @@ const LEAST_DURATION_US = 60_000_000;
 const SETTLE_US = 300_000;
 const STRIDE = 64;
 
-export const byzantineProgress = timedArm(
+export const byzantineProgress = timedStrategy(
   'byzantine-progress',
   'progress under standing Byzantine faults; Clement et al., Aardvark, NSDI 2009',
   function* ({ context, setting, worldSeed, draw, watch, faults }) {
@@ -50,7 +50,7 @@ export const byzantineProgress = timedArm(
       if (decided() > settled && !owed.some((id) => world.unjudged.includes(id))) break;
       yield;
     }
-    judgeStop(world);
+    checkAtStop(world);
     const { counters, violation } = world;
     return { events: counters.events, violation, world, worldSeed, timeline };
   },

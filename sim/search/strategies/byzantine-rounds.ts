@@ -7,13 +7,13 @@
 import { ChoiceClass, valueOf, type Enabled, type RunInfo } from '../../engine/index.ts';
 import type { PendingEvent, Strategy } from '../../engine/index.ts';
 import { liesAbout } from '../../faults/index.ts';
-import { Chance } from '../chance.ts';
+import { Rng } from '../rng.ts';
 import { weighted, weightsOf } from '../weights.ts';
 
 /** What begins a round; the rest of it is deliveries. */
 const actions = weightsOf({ client: 60, timer: 30, restart: 10, timeline: 20 });
 
-const MOST_CUTS = 2;
+const MOST_PARTITIONS = 2;
 const MOST_LIES = 3;
 /** Faults lie in the first so many rounds, at least and at most. */
 const LEAST_ROUNDS = 3;
@@ -29,22 +29,22 @@ export class ByzantineRounds implements Strategy {
   readonly cuts: Int32Array;
   /** By round: the number of its lie, or -1. */
   readonly lies: Int32Array;
-  private readonly chance: Chance;
+  private readonly rng: Rng;
   private nodes = 0;
   /** In the present round: to whom the lie is still to be told, a bit an actor. */
   private receivers = 0;
 
   constructor(seed: number) {
-    const chance = new Chance(seed);
-    this.chance = chance;
-    const rounds = LEAST_ROUNDS + chance.below(MOST_ROUNDS - LEAST_ROUNDS + 1);
+    const rng = new Rng(seed);
+    this.rng = rng;
+    const rounds = LEAST_ROUNDS + rng.below(MOST_ROUNDS - LEAST_ROUNDS + 1);
     this.cuts = new Int32Array(rounds);
     this.lies = new Int32Array(rounds).fill(-1);
-    for (let d = chance.below(MOST_CUTS + 1); d > 0; d--) {
-      this.cuts[chance.below(rounds)] = chance.bits();
+    for (let d = rng.below(MOST_PARTITIONS + 1); d > 0; d--) {
+      this.cuts[rng.below(rounds)] = rng.bits();
     }
-    for (let c = 1 + chance.below(MOST_LIES); c > 0; c--) {
-      this.lies[chance.below(rounds)] = chance.below(liesAbout);
+    for (let c = 1 + rng.below(MOST_LIES); c > 0; c--) {
+      this.lies[rng.below(rounds)] = rng.below(liesAbout);
     }
   }
 
@@ -58,9 +58,9 @@ export class ByzantineRounds implements Strategy {
     const delivery = this.nextDelivery(enabled);
     if (delivery >= 0) return delivery;
     this.begun++;
-    this.receivers = this.chance.bits();
-    const action = weighted(enabled, actions, this.chance);
-    return action < 0 ? this.chance.below(enabled.count) : action;
+    this.receivers = this.rng.bits();
+    const action = weighted(enabled, actions, this.rng);
+    return action < 0 ? this.rng.below(enabled.count) : action;
   }
 
   /** The lie of this round, told to the next who is to hear it; -1: nobody is left. */

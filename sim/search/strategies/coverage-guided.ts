@@ -7,20 +7,20 @@
 import { payloadType, valueOf } from '../../engine/index.ts';
 import type { ChoiceClass, Enabled, PendingEvent, Strategy } from '../../engine/index.ts';
 import { abstractState } from '../abstract.ts';
-import type { Arm, SearchContext, Played, Runs, Watch } from '../arm.ts';
-import { Chance } from '../chance.ts';
+import type { SearchStrategy, SearchContext, Played, Runs, Watch } from '../search-strategy.ts';
+import { Rng } from '../rng.ts';
 import { RandomWalk } from './random-walk.ts';
 
 /** What was chosen, by what it was: enough to find its like in another run. */
-interface Deed {
+interface RecordedChoice {
   readonly choiceClass: ChoiceClass;
   readonly actor: number;
   /** Null for faults. */
   readonly event: PendingEvent | null;
 }
 
-interface Kept {
-  readonly deeds: readonly Deed[];
+interface CorpusEntry {
+  readonly recorded: readonly RecordedChoice[];
   readonly worldSeed: string;
   readonly number: number;
   /** How many states it was the first to reach. */
@@ -34,7 +34,7 @@ const TOURNAMENT = 4;
 const FRESH = 4;
 const MUTATIONS = 3;
 
-export const coverageGuided: Arm = {
+export const coverageGuided: SearchStrategy = {
   name: 'coverage-guided',
   source: 'Model-guided fuzzing of distributed systems, OOPSLA 2025',
   begin: (context) => new Guided(context),
@@ -42,7 +42,7 @@ export const coverageGuided: Arm = {
 
 class Guided implements Runs {
   private readonly context: SearchContext;
-  private readonly kept: Kept[] = [];
+  private readonly kept: CorpusEntry[] = [];
   private readonly states = new Set<number>();
 
   constructor(context: SearchContext) {
@@ -51,11 +51,11 @@ class Guided implements Runs {
 
   run(number: number, watch?: Watch): Played {
     const { context, states } = this;
-    const chance = new Chance(context.seedOf(number));
-    const parent = this.pick(chance);
+    const rng = new Rng(context.seedOf(number));
+    const parent = this.pick(rng);
     const origin = parent?.number ?? number;
-    const deeds = parent === null ? [] : mutate(parent.deeds, chance);
-    const strategy = new Following(deeds, chance.bits());
+    const recorded = parent === null ? [] : mutate(parent.recorded, rng);
+    const strategy = new Following(recorded, rng.bits());
     const world = context.copy(origin, strategy);
     strategy.look = () => {
       const state = abstractState(world);
@@ -68,30 +68,30 @@ class Guided implements Runs {
     if (world.violation === null) world.finish();
     const worldSeed = context.worldSeedOf(origin);
     const { done, found, tape } = strategy;
-    if (found > 0) this.kept.push({ deeds: done, worldSeed, number: origin, energy: found });
+    if (found > 0) this.kept.push({ recorded: done, worldSeed, number: origin, energy: found });
     return { events, violation: world.violation, world, worldSeed, tape };
   }
 
-  private pick(chance: Chance): Kept | null {
+  private pick(rng: Rng): CorpusEntry | null {
     const { kept } = this;
-    if (kept.length === 0 || chance.below(FRESH) === 0) return null;
-    let best = kept[chance.below(kept.length)] as Kept;
+    if (kept.length === 0 || rng.below(FRESH) === 0) return null;
+    let best = kept[rng.below(kept.length)] as CorpusEntry;
     for (let i = 1; i < TOURNAMENT; i++) {
-      const other = kept[chance.below(kept.length)] as Kept;
+      const other = kept[rng.below(kept.length)] as CorpusEntry;
       if (other.energy > best.energy) best = other;
     }
     return best;
   }
 }
 
-function mutate(deeds: readonly Deed[], chance: Chance): readonly Deed[] {
-  let result = deeds.slice();
-  for (let i = 1 + chance.below(MUTATIONS); i > 0 && result.length > 1; i--) {
-    const at = chance.below(result.length);
-    const length = 1 + chance.below(Math.min(8, result.length));
+function mutate(recorded: readonly RecordedChoice[], rng: Rng): readonly RecordedChoice[] {
+  let result = recorded.slice();
+  for (let i = 1 + rng.below(MUTATIONS); i > 0 && result.length > 1; i--) {
+    const at = rng.below(result.length);
+    const length = 1 + rng.below(Math.min(8, result.length));
     const part = result.slice(at, at + length);
-    const to = chance.below(result.length);
-    switch (chance.below(4)) {
+    const to = rng.below(result.length);
+    switch (rng.below(4)) {
       case 0:
         result = result.slice(0, at);
         break;
@@ -114,16 +114,16 @@ class Following implements Strategy {
   readonly name = 'coverage-guided';
   readonly order = 'untimed';
   readonly draw = valueOf;
-  readonly done: Deed[] = [];
+  readonly done: RecordedChoice[] = [];
   readonly tape: number[] = [];
   found = 0;
   look: () => void = () => {};
-  private readonly deeds: readonly Deed[];
+  private readonly recorded: readonly RecordedChoice[];
   private readonly walk: RandomWalk;
   private next = 0;
 
-  constructor(deeds: readonly Deed[], seed: number) {
-    this.deeds = deeds;
+  constructor(recorded: readonly RecordedChoice[], seed: number) {
+    this.recorded = recorded;
     this.walk = new RandomWalk(seed);
   }
 
@@ -132,8 +132,8 @@ class Following implements Strategy {
   choose(enabled: Enabled, step: number): number {
     if (step % STRIDE === 0) this.look();
     let choice = -1;
-    while (choice < 0 && this.next < this.deeds.length) {
-      choice = findLike(enabled, this.deeds[this.next++] as Deed);
+    while (choice < 0 && this.next < this.recorded.length) {
+      choice = findLike(enabled, this.recorded[this.next++] as RecordedChoice);
     }
     if (choice < 0) choice = this.walk.choose(enabled);
     this.tape.push(choice);
@@ -144,7 +144,7 @@ class Following implements Strategy {
 }
 
 /** The oldest choice of the same class, actor, sender and type; -1 when there is none. */
-function findLike(enabled: Enabled, { choiceClass, actor, event }: Deed): number {
+function findLike(enabled: Enabled, { choiceClass, actor, event }: RecordedChoice): number {
   const end = enabled.ends[choiceClass] as number;
   const start = choiceClass === 0 ? 0 : (enabled.ends[choiceClass - 1] as number);
   for (let choice = start; choice < end; choice++) {

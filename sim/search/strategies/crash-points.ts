@@ -11,7 +11,7 @@ import {
   type Enabled,
   type Strategy,
 } from '../../engine/index.ts';
-import { Chance } from '../chance.ts';
+import { Rng } from '../rng.ts';
 import { Follow } from './follow.ts';
 import { weighted, weightsOf } from '../weights.ts';
 
@@ -26,24 +26,24 @@ export class CrashPoints implements Strategy {
   readonly name = 'crash-points';
   readonly order = 'untimed';
   readonly draw = valueOf;
-  private readonly chance: Chance;
+  private readonly rng: Rng;
   private readonly crashPpm: number;
   /** What happens between the crashes. */
   private readonly follow: Follow;
 
   constructor(seed: number) {
-    this.chance = new Chance(~seed);
-    this.crashPpm = CRASH_PPM[this.chance.below(CRASH_PPM.length)] as number;
+    this.rng = new Rng(~seed);
+    this.crashPpm = CRASH_PPM[this.rng.below(CRASH_PPM.length)] as number;
     this.follow = new Follow(seed);
   }
 
   begin(): void {}
 
   choose(enabled: Enabled): number {
-    const { chance, crashPpm, follow } = this;
-    const crash = chance.happens(crashPpm) ? this.crashOfWriter(enabled) : -1;
+    const { rng, crashPpm, follow } = this;
+    const crash = rng.happens(crashPpm) ? this.crashOfWriter(enabled) : -1;
     if (crash >= 0) return crash;
-    const restart = chance.happens(RESTART_PPM) ? weighted(enabled, restartsOnly, chance) : -1;
+    const restart = rng.happens(RESTART_PPM) ? weighted(enabled, restartsOnly, rng) : -1;
     return restart >= 0 ? restart : follow.choose(enabled);
   }
 
@@ -56,7 +56,7 @@ export class CrashPoints implements Strategy {
       if (kind === EventKind.disk) writers.push(actor);
     }
     if (writers.length === 0) return -1;
-    const writer = writers[this.chance.below(writers.length)];
+    const writer = writers[this.rng.below(writers.length)];
     const end = ends[ChoiceClass.crash] as number;
     for (let i = ends[ChoiceClass.crash - 1] as number; i < end; i++) {
       if (enabled.actor(i) === writer) return i;

@@ -3,36 +3,36 @@
  * at a time, at any event. Afterwards nothing more goes wrong, and bounded promises have to hold.
  */
 import { run as runWorld, timed, type FaultAction, type World } from '../../engine/index.ts';
-import { UnderSearch, type Arm } from '../arm.ts';
-import { Chance } from '../chance.ts';
+import { faultFreeAfter, UnderSearch, type SearchStrategy } from '../search-strategy.ts';
+import { Rng } from '../rng.ts';
 
 /** Between two faults. */
 const MOST_EVENTS = 40;
 
-export const crashes: Arm = {
+export const crashes: SearchStrategy = {
   name: 'crashes',
   source: 'Skeen, Nonblocking commit protocols, SIGMOD 1981, §2: the failures that he assumes',
   begin: (context) => ({
     run(number, watch) {
       const { horizon, crashes: count } = context.scope;
-      const chance = new Chance(context.seedOf(number));
+      const rng = new Rng(context.seedOf(number));
       const worldSeed = context.timedSeedOf(number);
       const world = context.make(worldSeed, timed);
       watch?.(world);
       for (let i = 0; i < count && world.violation === null; i++) {
-        const node = world.nodeIds[chance.below(world.nodes.length)] as string;
-        pass(world, chance.below(MOST_EVENTS));
+        const node = world.nodeIds[rng.below(world.nodes.length)] as string;
+        pass(world, rng.below(MOST_EVENTS));
         perform(world, { kind: 'crash', nodes: [node] });
-        pass(world, chance.below(MOST_EVENTS));
-        const isBack = i + 1 < count || chance.below(2) === 0;
+        pass(world, rng.below(MOST_EVENTS));
+        const isBack = i + 1 < count || rng.below(2) === 0;
         if (isBack) perform(world, { kind: 'restart', nodes: [node] });
       }
-      const peaceFrom = world.counters.events;
+      const faultFree = faultFreeAfter(world.counters.events);
       if (world.director instanceof UnderSearch) world.director.isOver = true;
       pass(world, horizon);
       if (world.violation === null) world.finish();
       const { violation, counters } = world;
-      return { events: counters.events, violation, world, worldSeed, peaceFrom };
+      return { events: counters.events, violation, world, worldSeed, ...faultFree };
     },
   }),
 };

@@ -3,7 +3,7 @@
  * conversation goes on to its end while the rest of the network stands still.
  */
 import { ChoiceClass, valueOf, type Enabled, type Strategy } from '../../engine/index.ts';
-import { Chance } from '../chance.ts';
+import { Rng } from '../rng.ts';
 import { ordinaryWeights, weighted } from '../weights.ts';
 
 /** The most that the newest message is preferred, in a million. */
@@ -13,20 +13,20 @@ export class Follow implements Strategy {
   readonly name = 'follow';
   readonly order = 'untimed';
   readonly draw = valueOf;
-  private readonly chance: Chance;
+  private readonly rng: Rng;
   private readonly newestPpm: number;
 
   constructor(seed: number) {
-    this.chance = new Chance(seed);
-    this.newestPpm = this.chance.below(MOST_PPM + 1);
+    this.rng = new Rng(seed);
+    this.newestPpm = this.rng.below(MOST_PPM + 1);
   }
 
   begin(): void {}
 
   choose(enabled: Enabled): number {
     const deliveries = enabled.ends[ChoiceClass.deliver] as number;
-    if (deliveries > 0 && this.chance.happens(this.newestPpm)) return deliveries - 1;
-    const choice = weighted(enabled, ordinaryWeights, this.chance);
-    return choice < 0 ? this.chance.below(enabled.count) : choice;
+    if (deliveries > 0 && this.rng.happens(this.newestPpm)) return deliveries - 1;
+    const choice = weighted(enabled, ordinaryWeights, this.rng);
+    return choice < 0 ? this.rng.below(enabled.count) : choice;
   }
 }

@@ -5,14 +5,14 @@
  */
 import { EventKind, takeSteps, type World } from '../../engine/index.ts';
 import { FAULTY_SHARE, pick, type Draw, type Fault, type TimedFault } from '../../faults/index.ts';
-import { UnderSearch } from '../arm.ts';
+import { UnderSearch } from '../search-strategy.ts';
 import { observationOf } from './liveness.ts';
-import { runUntil, SLICE, timedArm, type Setting } from './timed.ts';
+import { runUntil, SLICE, timedStrategy, type Setting } from './timed.ts';
 
 /** How many messages a server gets in its term before it is deposed. The first is often a vote. */
 const MESSAGES = [0, 0, 0, 0, 0, 1, 1, 2, 2, 2, 3, 4, 8];
 
-export const leaderChanges = timedArm(
+export const leaderChanges = timedStrategy(
   'leader-changes',
   'Raft (extended), Figure 8',
   function* ({ context, setting, worldSeed, draw, watch }) {

@@ -7,8 +7,15 @@ import { isEventual, run as runWorld, timed } from '../../engine/index.ts';
 import type { FaultAction, NodeView, Observation, Violation, World } from '../../engine/index.ts';
 import { decidersOf, highestDecided, noProgress, probe } from '../../faults/index.ts';
 import { PROBE_US, PROBES, PROGRESS } from '../../faults/index.ts';
-import { UnderSearch, type Arm, type Played, type SearchContext, type Watch } from '../arm.ts';
-import { Chance } from '../chance.ts';
+import {
+  faultFreeAfter,
+  UnderSearch,
+  type SearchStrategy,
+  type Played,
+  type SearchContext,
+  type Watch,
+} from '../search-strategy.ts';
+import { Rng } from '../rng.ts';
 import { driftBoundOf } from '../clocks.ts';
 import { RandomWalk } from './random-walk.ts';
 
@@ -35,7 +42,7 @@ const STRIDE = 32;
  * Replicas that only have to settle are judged when the run stops, so their demand takes all of its
  * time. One in so many has the whole bound, and the others this part of it.
  */
-const SHORT_DEMANDS = 5;
+const SHORT_CHECKS = 5;
 
 /** An election must not depend on the luck that the right node times out first. */
 const FAST_PPM = 500_000;
@@ -43,7 +50,7 @@ const FAST_PPM = 500_000;
 export { PROGRESS };
 
 /** Random walks, each followed by the demand. */
-export function livenessArm(options: LivenessOptions = defaultLiveness): Arm {
+export function livenessStrategy(options: LivenessOptions = defaultLiveness): SearchStrategy {
   return {
     name: 'liveness',
     source: 'after the liveness mode of TigerBeetle VOPR',
@@ -53,14 +60,14 @@ export function livenessArm(options: LivenessOptions = defaultLiveness): Arm {
         const prefix = context.copy(number, new RandomWalk(seed));
         watch?.(prefix);
         const { events } = context.play(prefix);
-        return withDemand(context, number, prefix, events, watch, options);
+        return withProgressCheck(context, number, prefix, events, watch, options);
       },
     }),
   };
 }
 
 /** The run with this number, which has had so many events in `prefix`, goes on with the demand. */
-export function withDemand(
+export function withProgressCheck(
   context: SearchContext,
   number: number,
   prefix: World,
@@ -74,14 +81,14 @@ export function withDemand(
   }
   const world = prefix.fork(timed);
   watch?.(world);
-  const chance = new Chance(~context.seedOf(number));
-  const core = drawCore(world, chance);
-  const isShort = !decidesByQuorum(world) && chance.below(SHORT_DEMANDS) > 0;
-  const boundUs = isShort ? options.boundUs / SHORT_DEMANDS : options.boundUs;
-  const isUneven = hasLog(world) && driftBoundOf(world) === null && chance.below(3) === 0;
-  const fastNode = isUneven ? (core[chance.below(core.length)] as number) : -1;
+  const rng = new Rng(~context.seedOf(number));
+  const core = drawCore(world, rng);
+  const isShort = !decidesByQuorum(world) && rng.below(SHORT_CHECKS) > 0;
+  const boundUs = isShort ? options.boundUs / SHORT_CHECKS : options.boundUs;
+  const isUneven = hasLog(world) && driftBoundOf(world) === null && rng.below(3) === 0;
+  const fastNode = isUneven ? (core[rng.below(core.length)] as number) : -1;
   const violation = demandProgress(world, core, { ...options, boundUs, fastNode });
-  return { events: world.counters.events, violation, world, worldSeed, peaceFrom: events };
+  return { events: world.counters.events, violation, world, worldSeed, ...faultFreeAfter(events) };
 }
 
 /**
@@ -102,7 +109,7 @@ export function demandProgress(
     perform(world, { kind: 'clock-drift', nodes: [fast], ppm: FAST_PPM });
   }
   // Without a log only the world's own monitors know what progress is.
-  const isKnown = () => haveJudged(world);
+  const isKnown = () => hasSeenProgress(world);
   pass(world, world.now + boundUs, isKnown);
   if (!hasLog(world) || world.protocol.takesPuts === false) return world.finish();
   const since = world.now;
@@ -128,7 +135,7 @@ function pass(world: World, untilUs: number, isSo: () => boolean): void {
 }
 
 /** Whether all invariants about progress have seen it; where there are none, nobody ever has. */
-function haveJudged({ config, unjudged }: World): boolean {
+function hasSeenProgress({ config, unjudged }: World): boolean {
   const promised = config.invariants.filter((one) => isEventual(one) && one.id !== PROGRESS);
   return promised.length > 0 && !promised.some(({ id }) => unjudged.includes(id));
 }
@@ -137,13 +144,13 @@ function haveJudged({ config, unjudged }: World): boolean {
  * Nodes that can decide by themselves, drawn: whoever is not among them is not needed. Where there
  * is no log and no quorum, what replicas owe each other is owed by all.
  */
-export function drawCore(world: World, chance: Chance): number[] {
+export function drawCore(world: World, rng: Rng): number[] {
   const decides = decidersOf(world);
   const all = world.nodes.map(({ index }) => index);
   if (!decidesByQuorum(world)) return all;
   const core: number[] = [];
   while (!decides(core) && all.length > 0) {
-    core.push(...all.splice(chance.below(all.length), 1));
+    core.push(...all.splice(rng.below(all.length), 1));
   }
   return core.sort((a, b) => a - b);
 }

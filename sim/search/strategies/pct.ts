@@ -23,13 +23,13 @@ export class Pct extends Prioritized {
 
   constructor(seed: number, horizon: number) {
     super(seed, horizon);
-    this.depth = DEPTHS[this.chance.below(DEPTHS.length)] as number;
-    this.changeAt = Array.from({ length: this.depth - 1 }, () => this.chance.below(horizon));
+    this.depth = DEPTHS[this.rng.below(DEPTHS.length)] as number;
+    this.changeAt = Array.from({ length: this.depth - 1 }, () => this.rng.below(horizon));
   }
 
   protected priorityOf(): number {
     // One child continues the chain of the event that has just happened.
-    if (!this.continues || this.current === -1) return this.chance.bits() >>> 0;
+    if (!this.continues || this.current === -1) return this.rng.bits() >>> 0;
     this.continues = false;
     return this.current;
   }

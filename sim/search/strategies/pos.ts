@@ -11,7 +11,7 @@ export class Pos extends Prioritized {
   readonly name = 'pos';
 
   protected priorityOf(): number {
-    return this.chance.bits() >>> 0;
+    return this.rng.bits() >>> 0;
   }
 
   protected beforeChoice(enabled: Enabled): void {

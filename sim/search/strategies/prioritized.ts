@@ -5,7 +5,7 @@
  */
 import { ChoiceClass, valueOf } from '../../engine/index.ts';
 import type { Enabled, PendingEvent, Strategy } from '../../engine/index.ts';
-import { Chance } from '../chance.ts';
+import { Rng } from '../rng.ts';
 import { faultWeights, weighted, weightsOf, type Weights } from '../weights.ts';
 
 /** In one step out of so many a timer or a client acts; one of these is drawn for each run. */
@@ -23,7 +23,7 @@ export abstract class Prioritized implements Strategy {
   abstract readonly name: string;
   readonly order = 'untimed';
   readonly draw = valueOf;
-  protected readonly chance: Chance;
+  protected readonly rng: Rng;
   /** By id of the pending event, from the first of the run on; in [0, 2^32), lower when lowered. */
   private readonly priorities: number[] = [];
   /** The priority and the actor of what was chosen last; -1: nothing, or a fault. */
@@ -37,12 +37,12 @@ export abstract class Prioritized implements Strategy {
   private known = 0;
 
   constructor(seed: number, horizon: number) {
-    this.chance = new Chance(seed);
-    this.stepsPerTimer = STEPS_PER_TIMER[this.chance.below(STEPS_PER_TIMER.length)] as number;
+    this.rng = new Rng(seed);
+    this.stepsPerTimer = STEPS_PER_TIMER[this.rng.below(STEPS_PER_TIMER.length)] as number;
     this.planned = new Uint8Array(horizon);
     const most = Math.ceil(horizon / STEPS_PER_INTERVENTION);
-    for (let i = this.chance.below(most + 1); i > 0; i--) {
-      this.planned[this.chance.below(horizon)] = 1;
+    for (let i = this.rng.below(most + 1); i > 0; i--) {
+      this.planned[this.rng.below(horizon)] = 1;
     }
   }
 
@@ -51,8 +51,8 @@ export abstract class Prioritized implements Strategy {
   choose(enabled: Enabled, step: number): number {
     this.assign(enabled);
     const isPlanned = this.planned[step] === 1;
-    let choice = isPlanned ? weighted(enabled, interventions, this.chance) : -1;
-    if (choice < 0 && this.chance.below(this.stepsPerTimer) === 0) choice = this.timer(enabled);
+    let choice = isPlanned ? weighted(enabled, interventions, this.rng) : -1;
+    if (choice < 0 && this.rng.below(this.stepsPerTimer) === 0) choice = this.timer(enabled);
     if (choice < 0) {
       this.beforeChoice(enabled, step);
       choice = this.highest(enabled);
@@ -65,7 +65,7 @@ export abstract class Prioritized implements Strategy {
       choice = this.timer(enabled);
     }
     // Only faults are left.
-    if (choice < 0) choice = this.chance.below(enabled.count);
+    if (choice < 0) choice = this.rng.below(enabled.count);
     this.current = -1;
     this.lastActor = enabled.actor(choice);
     return choice;
@@ -101,7 +101,7 @@ export abstract class Prioritized implements Strategy {
   }
 
   private timer(enabled: Enabled): number {
-    return weighted(enabled, timers, this.chance);
+    return weighted(enabled, timers, this.rng);
   }
 
   /** Gives the new deliveries, the last of the list, their priorities in the order of creation. */

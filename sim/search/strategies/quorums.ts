@@ -7,7 +7,7 @@
 import { ChoiceClass, valueOf } from '../../engine/index.ts';
 import type { Enabled, PendingEvent, RunInfo, Strategy } from '../../engine/index.ts';
 import { shuffled } from '../../faults/index.ts';
-import { Chance } from '../chance.ts';
+import { Rng } from '../rng.ts';
 import { ordinaryWeights, weighted } from '../weights.ts';
 
 /** So often another quorum takes over, in a million steps; drawn for the run. */
@@ -23,16 +23,16 @@ export class Quorums implements Strategy {
   /** By node: 1 while it is active. */
   active = new Uint8Array(0);
   private readonly quorum: number;
-  private readonly chance: Chance;
+  private readonly rng: Rng;
   private readonly turnPpm: number;
   private readonly newestPpm: number;
 
   /** So many nodes are active at a time, two at least where there are two. */
   constructor(seed: number, quorum: number) {
     this.quorum = quorum;
-    this.chance = new Chance(seed);
-    this.turnPpm = TURNS_PPM[this.chance.below(TURNS_PPM.length)] as number;
-    this.newestPpm = LEAST_PPM + this.chance.below(MOST_PPM - LEAST_PPM + 1);
+    this.rng = new Rng(seed);
+    this.turnPpm = TURNS_PPM[this.rng.below(TURNS_PPM.length)] as number;
+    this.newestPpm = LEAST_PPM + this.rng.below(MOST_PPM - LEAST_PPM + 1);
   }
 
   begin({ nodes }: RunInfo): void {
@@ -41,16 +41,16 @@ export class Quorums implements Strategy {
   }
 
   choose(enabled: Enabled): number {
-    const { chance } = this;
+    const { rng } = this;
     for (;;) {
       // A quorum that has nothing to do is followed by another, sooner or later.
-      if (chance.happens(this.turnPpm)) this.turn();
-      if (chance.happens(this.newestPpm)) {
+      if (rng.happens(this.turnPpm)) this.turn();
+      if (rng.happens(this.newestPpm)) {
         const newest = this.newestDelivery(enabled);
         if (newest >= 0) return newest;
       }
-      const choice = weighted(enabled, ordinaryWeights, chance);
-      if (choice < 0) return chance.below(enabled.count);
+      const choice = weighted(enabled, ordinaryWeights, rng);
+      if (choice < 0) return rng.below(enabled.count);
       const event = enabled.at(choice);
       if (event === null || this.isAmongActive(event)) return choice;
     }
@@ -58,8 +58,8 @@ export class Quorums implements Strategy {
 
   /** Another quorum, drawn. */
   private turn(): void {
-    const { active, chance } = this;
-    const order = shuffled(active.length, (bound) => chance.below(bound));
+    const { active, rng } = this;
+    const order = shuffled(active.length, (bound) => rng.below(bound));
     order.forEach((node, place) => (active[node] = Number(place < this.quorum)));
   }
 

@@ -4,27 +4,27 @@
  * choices it drowns in faults; the weights mend that.
  */
 import { ChoiceClass, valueOf, type Enabled, type Strategy } from '../../engine/index.ts';
-import { Chance } from '../chance.ts';
+import { Rng } from '../rng.ts';
 import { ordinaryWeights, weighted, type Weights } from '../weights.ts';
 
 export class RandomWalk implements Strategy {
   readonly name: string;
   readonly order = 'untimed';
   readonly draw = valueOf;
-  private readonly chance: Chance;
+  private readonly rng: Rng;
   private readonly weights: Weights;
 
   constructor(seed: number, weights: Weights = ordinaryWeights, name = 'random-walk') {
     this.name = name;
-    this.chance = new Chance(seed);
+    this.rng = new Rng(seed);
     this.weights = weights;
   }
 
   begin(): void {}
 
   choose(enabled: Enabled): number {
-    const choice = weighted(enabled, this.weights, this.chance);
-    return choice < 0 ? this.chance.below(enabled.count) : choice;
+    const choice = weighted(enabled, this.weights, this.rng);
+    return choice < 0 ? this.rng.below(enabled.count) : choice;
   }
 }
 
@@ -39,14 +39,14 @@ const OMITTED_PPM = 250_000;
  * never happens leaves room for the rest. Groce et al., "Swarm testing" (ISSTA 2012).
  */
 export function swarmWalk(seed: number): RandomWalk {
-  return new RandomWalk(seed, swarmWeights(ordinaryWeights, new Chance(~seed)), 'swarm-walk');
+  return new RandomWalk(seed, swarmWeights(ordinaryWeights, new Rng(~seed)), 'swarm-walk');
 }
 
 /** Weights for one run, near the given ones; classes of faults may be left out. */
-export function swarmWeights(weights: Weights, chance: Chance): Weights {
+export function swarmWeights(weights: Weights, rng: Rng): Weights {
   return weights.map((weight, choiceClass) => {
-    const isOmitted = chance.happens(OMITTED_PPM) && choiceClass >= ChoiceClass.crash;
-    const scale = SCALES[chance.below(SCALES.length)] as number;
+    const isOmitted = rng.happens(OMITTED_PPM) && choiceClass >= ChoiceClass.crash;
+    const scale = SCALES[rng.below(SCALES.length)] as number;
     return isOmitted || weight === 0 ? 0 : Math.max(1, Math.round((10 * weight * scale) / 1000));
   });
 }

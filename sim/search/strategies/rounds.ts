@@ -6,7 +6,7 @@
  */
 import { ChoiceClass, valueOf } from '../../engine/index.ts';
 import type { Enabled, PendingEvent, RunInfo, Strategy } from '../../engine/index.ts';
-import { Chance } from '../chance.ts';
+import { Rng } from '../rng.ts';
 import { weighted, weightsOf } from '../weights.ts';
 
 /** What begins a round. */
@@ -40,7 +40,7 @@ export class Rounds implements Strategy {
   begun = 0;
   /** The present round has every link open and no quota. */
   isUnhindered = false;
-  private readonly chance: Chance;
+  private readonly rng: Rng;
   private readonly most: number;
   /** Which message is first: the oldest, any, or the newest. */
   private readonly first: 'oldest' | 'any' | 'newest';
@@ -52,9 +52,9 @@ export class Rounds implements Strategy {
 
   /** The run ends after `most` rounds. */
   constructor(seed: number, most = Infinity) {
-    this.chance = new Chance(seed);
+    this.rng = new Rng(seed);
     this.most = most;
-    this.first = FIRST[this.chance.below(FIRST.length)] as Rounds['first'];
+    this.first = FIRST[this.rng.below(FIRST.length)] as Rounds['first'];
   }
 
   begin({ nodes }: RunInfo): void {
@@ -71,17 +71,17 @@ export class Rounds implements Strategy {
     if (this.begun === this.most) return -1;
     this.begun++;
     this.drawMask();
-    this.quota = this.chance.happens(QUOTA_PPM) ? this.chance.below(QUOTA) : Infinity;
+    this.quota = this.rng.happens(QUOTA_PPM) ? this.rng.below(QUOTA) : Infinity;
     this.isUnhindered = this.quota === Infinity && this.open.every((link) => link === 1);
-    const action = weighted(enabled, actions, this.chance);
-    return action < 0 ? this.chance.below(enabled.count) : action;
+    const action = weighted(enabled, actions, this.rng);
+    return action < 0 ? this.rng.below(enabled.count) : action;
   }
 
   /** A delivery over an open link, or -1. */
   private openDelivery(enabled: Enabled): number {
     const count = enabled.ends[ChoiceClass.deliver] as number;
     if (count === 0) return -1;
-    const first = this.first === 'any' ? this.chance.below(count) : 0;
+    const first = this.first === 'any' ? this.rng.below(count) : 0;
     for (let i = 0; i < count; i++) {
       let at = first + i < count ? first + i : first + i - count;
       if (this.first === 'newest') at = count - 1 - at;
@@ -98,18 +98,18 @@ export class Rounds implements Strategy {
   }
 
   private drawMask(): void {
-    const { chance, nodes, open } = this;
-    const ticket = chance.below(1_000_000);
+    const { rng, nodes, open } = this;
+    const ticket = rng.below(1_000_000);
     if (ticket >= SIDES_PPM + LINKS_PPM) {
       open.fill(1);
       return;
     }
-    const sides = chance.bits();
+    const sides = rng.bits();
     for (let from = 0; from < nodes; from++) {
       for (let to = 0; to < nodes; to++) {
         // From 32 nodes on, sides repeat: all the same two sides.
         const together = (((sides >> (from & 31)) ^ (sides >> (to & 31))) & 1) === 0;
-        open[from * nodes + to] = ticket < SIDES_PPM ? Number(together) : chance.below(2);
+        open[from * nodes + to] = ticket < SIDES_PPM ? Number(together) : rng.below(2);
       }
     }
   }

@@ -7,7 +7,7 @@
  */
 import { ChoiceClass, EventKind, mix, valueOf } from '../../engine/index.ts';
 import type { Enabled, PendingEvent, RunInfo, Strategy } from '../../engine/index.ts';
-import { Chance } from '../chance.ts';
+import { Rng } from '../rng.ts';
 import { swarmWeights } from './random-walk.ts';
 import type { ScopedBounds } from '../bounds.ts';
 import { weighted, weightsOf, type Weights } from '../weights.ts';
@@ -56,7 +56,7 @@ export class StaleLeader implements Strategy {
   readonly order = 'untimed';
   readonly draw = valueOf;
   private readonly seed: number;
-  private readonly chance: Chance;
+  private readonly rng: Rng;
   private readonly bounds: ScopedBounds;
   private readonly weights: Weights;
   private readonly actionsPpm: number;
@@ -70,46 +70,46 @@ export class StaleLeader implements Strategy {
   constructor(seed: number, bounds: ScopedBounds) {
     this.seed = seed;
     this.bounds = bounds;
-    const chance = new Chance(seed);
-    this.chance = chance;
-    this.weights = swarmWeights(actions, chance);
-    this.actionsPpm = ACTIONS_PPM[chance.below(ACTIONS_PPM.length)] as number;
-    this.heldPpm = HELD_PPM[chance.below(HELD_PPM.length)] as number;
-    this.latePpm = LATE_PPM[chance.below(LATE_PPM.length)] as number;
+    const rng = new Rng(seed);
+    this.rng = rng;
+    this.weights = swarmWeights(actions, rng);
+    this.actionsPpm = ACTIONS_PPM[rng.below(ACTIONS_PPM.length)] as number;
+    this.heldPpm = HELD_PPM[rng.below(HELD_PPM.length)] as number;
+    this.latePpm = LATE_PPM[rng.below(LATE_PPM.length)] as number;
   }
 
   begin({ nodes }: RunInfo): void {
-    if (!this.chance.happens(DEAF_PPM)) return;
-    this.deaf = this.chance.below(nodes);
-    this.deafFrom = this.chance.below(DEAF_FROM);
+    if (!this.rng.happens(DEAF_PPM)) return;
+    this.deaf = this.rng.below(nodes);
+    this.deafFrom = this.rng.below(DEAF_FROM);
     // It stands for election in time, while who hears the leader still believes in it.
     this.weights[ChoiceClass.timer] = 0;
   }
 
   choose(enabled: Enabled): number {
-    const { chance, weights } = this;
+    const { rng, weights } = this;
     const isSplit = this.bounds.leaders > 1;
-    if (isSplit && chance.happens(ASK_PPM)) {
-      const asked = weighted(enabled, clientsOnly, chance);
+    if (isSplit && rng.happens(ASK_PPM)) {
+      const asked = weighted(enabled, clientsOnly, rng);
       if (asked >= 0 && enabled.at(asked)?.kind !== EventKind.clientTimer) return asked;
     }
-    if (chance.happens(REBOOT_PPM)) {
-      const reboot = weighted(enabled, restartsOnly, chance);
+    if (rng.happens(REBOOT_PPM)) {
+      const reboot = weighted(enabled, restartsOnly, rng);
       if (reboot >= 0) return reboot;
     }
-    if (chance.happens(isSplit ? SPLIT_PPM : this.actionsPpm)) {
-      const action = weighted(enabled, weights, chance);
+    if (rng.happens(isSplit ? SPLIT_PPM : this.actionsPpm)) {
+      const action = weighted(enabled, weights, rng);
       if (action >= 0 && this.isTimely(enabled.at(action))) return action;
     }
     const due = this.firstDue(enabled);
     if (due >= 0) return due;
-    const action = weighted(enabled, weights, chance);
-    return action < 0 ? chance.below(enabled.count) : action;
+    const action = weighted(enabled, weights, rng);
+    return action < 0 ? rng.below(enabled.count) : action;
   }
 
   /** Clients save their few operations, and their patience. */
   private isTimely(event: PendingEvent | null): boolean {
-    if (event?.kind === EventKind.invoke) return this.chance.happens(EARLY_PPM);
+    if (event?.kind === EventKind.invoke) return this.rng.happens(EARLY_PPM);
     return event?.kind !== EventKind.clientTimer;
   }
 
@@ -130,7 +130,7 @@ export class StaleLeader implements Strategy {
 
   /** Always the same for one message, in microseconds; Infinity: until there is nothing else. */
   private delayOf(event: PendingEvent): number {
-    const fate = new Chance(mix(this.seed, event.id));
+    const fate = new Rng(mix(this.seed, event.id));
     if (fate.happens(this.heldPpm) && this.bounds.isNewsToLeader(event)) return Infinity;
     if (this.isUnheard(event)) return Infinity;
     return fate.happens(this.latePpm) ? fate.below(LATEST) : 0;

@@ -14,8 +14,8 @@ import {
   randomPartitions,
 } from '../../faults/index.ts';
 import type { PlanConfig, PlannedFault } from '../../faults/index.ts';
-import type { Arm, UnderSearch } from '../arm.ts';
-import { Chance } from '../chance.ts';
+import type { SearchStrategy, UnderSearch } from '../search-strategy.ts';
+import { Rng } from '../rng.ts';
 import { driftBoundOf } from '../clocks.ts';
 
 /** When all faults of a run are over. */
@@ -26,7 +26,7 @@ const MOST_EVENTS = 20_000;
 /** One fault of each kind in at most so many seconds. */
 const SLOWEST = 4;
 
-export const swarm: Arm = {
+export const swarm: SearchStrategy = {
   name: 'swarm',
   source: 'Groce et al., Swarm testing, ISSTA 2012',
   begin: (context) => ({
@@ -86,15 +86,15 @@ export function swarmPlan(
   isByzantine = false,
   isProcess = false,
 ): PlanConfig {
-  const chance = new Chance(seed);
-  const parts = planParts.filter(() => chance.below(2) === 0);
+  const rng = new Rng(seed);
+  const parts = planParts.filter(() => rng.below(2) === 0);
   // Processes have no majority that would have to be spared: a single server crashes, too.
   const limit = isProcess ? nodes : undefined;
-  const faults = ordinaryFaults(nodes, parts, 1 + chance.below(SLOWEST), limit);
-  const cuts = chance.below(2) === 0 ? [] : [randomPartitions((1 + chance.below(5)) / 10)];
-  const lies = isByzantine ? randomLies(1 + chance.below(SLOWEST)) : [];
-  const more = isProcess ? processParts.filter(() => chance.below(2) === 0) : [];
-  const ends = ordinaryFaults(nodes, more, 1 + chance.below(SLOWEST), limit);
+  const faults = ordinaryFaults(nodes, parts, 1 + rng.below(SLOWEST), limit);
+  const cuts = rng.below(2) === 0 ? [] : [randomPartitions((1 + rng.below(5)) / 10)];
+  const lies = isByzantine ? randomLies(1 + rng.below(SLOWEST)) : [];
+  const more = isProcess ? processParts.filter(() => rng.below(2) === 0) : [];
+  const ends = ordinaryFaults(nodes, more, 1 + rng.below(SLOWEST), limit);
   const tears = isProcess && parts.includes('disks') ? [tornWrites] : [];
   return { faults: [...faults, ...cuts, ...lies, ...ends, ...tears], healAtUs: HEAL_AT_US };
 }

@@ -2,7 +2,7 @@
 import {
   endingIn,
   isEventual,
-  judgeStop,
+  checkAtStop,
   run,
   takeSteps,
   timed,
@@ -11,9 +11,15 @@ import {
 import { LEAST_HANG_US, OPERATIONS_END, type PendingEvent } from '../../engine/index.ts';
 import type { Draw, FaultModel, FaultName, TimedFault } from '../../faults/index.ts';
 import { pick } from '../../faults/index.ts';
-import { runsOfErrors, type Arm, type Played, type SearchContext, type Watch } from '../arm.ts';
+import {
+  runsOfErrors,
+  type SearchStrategy,
+  type Played,
+  type SearchContext,
+  type Watch,
+} from '../search-strategy.ts';
 import { isLeaderless } from '../bounds.ts';
-import { Chance } from '../chance.ts';
+import { Rng } from '../rng.ts';
 
 /** What is known of a timed run before its world is made. */
 export interface Setting {
@@ -44,19 +50,19 @@ export const SLICE = 512;
 const ofProtocols: readonly FaultName[] = ['crash', 'pause'];
 const ofLinks: readonly FaultName[] = ['partition', 'one-way', 'loss', 'delay'];
 
-export function timedArm(
+export function timedStrategy(
   name: string,
   source: string,
   play: (run: TimedRun) => Generator<void, Played, void>,
-): Arm {
+): SearchStrategy {
   return {
     name,
     source,
     begin(context) {
       const setting = settingOf(context);
       const inSlices = function* (number: number, watch?: Watch) {
-        const chance = new Chance(context.seedOf(number));
-        const draw = (bound: number) => chance.below(bound);
+        const rng = new Rng(context.seedOf(number));
+        const draw = (bound: number) => rng.below(bound);
         const [worldSeed, faults] = [context.timedSeedOf(number), [] as TimedFault[]];
         try {
           return yield* play({ context, setting, worldSeed, draw, watch, faults });
@@ -116,7 +122,7 @@ export function* overtime(
   }
   const longerUs = Math.max(durationUs, 1000 * Math.ceil(untilUs / 1000));
   if (isWaiting()) yield* runUntil(world, longerUs, maxEvents);
-  else judgeStop(world);
+  else checkAtStop(world);
   return longerUs;
 }
 

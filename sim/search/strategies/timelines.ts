@@ -1,11 +1,11 @@
 /** Timed runs with one to five faults at random times, drawn before the run begins. */
 import { drawTimeline, FAULTY_SHARE } from '../../faults/index.ts';
-import { inOrder, overtime, runUntil, timedArm } from './timed.ts';
+import { inOrder, overtime, runUntil, timedStrategy } from './timed.ts';
 
 /** Three runs of four have their faults within this share of the usual time, and cost less. */
 const QUICK = 0.3;
 
-export const timelines = timedArm(
+export const timelines = timedStrategy(
   'timelines',
   'random fault timelines; Groce et al., Swarm testing, ISSTA 2012',
   function* ({ context, setting, worldSeed, draw, watch, faults: drawn }) {

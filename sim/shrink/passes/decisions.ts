@@ -9,22 +9,23 @@ import { findMove, moveOf, type Move } from '../move.ts';
 import type { Session } from '../session.ts';
 
 /** Tellings that may fail in a row. Each costs fewer events than the run has. */
-const PATIENCE = 400;
+const MOST_FAILURES = 400;
 /** Longer stories are not drawn from words: too few of them would lead anywhere. */
-const MOST_WORDS = 8;
+const MOST_DECISIONS = 8;
 
 type Draw = (bound: number) => number;
 /** What belongs together: a timer, or a fault with its end. */
-type Word = readonly Move[];
+type Decision = readonly Move[];
 
-export function retell(session: Session): void {
+export function rebuildFromDecisions(session: Session): void {
   if (!session.moves.some((move) => streamOf(move) !== null)) return;
-  for (let failed = 0, number = 0; failed < PATIENCE && !session.isOver; number++) {
+  for (let failed = 0, number = 0; failed < MOST_FAILURES && !session.isOver; number++) {
     const seed = finish(mix(number, session.moves.length));
     let count = 0;
     const draw: Draw = (bound) => valueOf(mix(seed, count++), bound);
-    const decisions = number % 2 === 0 ? fewerOf(session.moves, draw) : fromWords(session, draw);
-    failed = tell(session, decisions, silences(session, draw)) ? 0 : failed + 1;
+    const decisions =
+      number % 2 === 0 ? fewerOf(session.moves, draw) : randomDecisions(session, draw);
+    failed = tryDecisions(session, decisions, silences(session, draw)) ? 0 : failed + 1;
   }
 }
 
@@ -37,14 +38,14 @@ function fewerOf(moves: readonly Move[], draw: Draw): readonly Move[] {
   });
 }
 
-function fromWords(session: Session, draw: Draw): readonly Move[] {
-  const words = wordsOf(session);
-  const length = 2 + draw(MOST_WORDS - 1);
-  return Array.from({ length }, () => words[draw(words.length)] ?? []).flat();
+function randomDecisions(session: Session, draw: Draw): readonly Move[] {
+  const pool = decisionsOf(session);
+  const length = 2 + draw(MOST_DECISIONS - 1);
+  return Array.from({ length }, () => pool[draw(pool.length)] ?? []).flat();
 }
 
 /** Each timer of the run; and of each way in which a node ended there, the same for every node. */
-function wordsOf({ moves, variant }: Session): readonly Word[] {
+function decisionsOf({ moves, variant }: Session): readonly Decision[] {
   const timers = new Map<string, Move>();
   const ends = new Map<string, Move>();
   for (const move of moves) {
@@ -52,15 +53,15 @@ function wordsOf({ moves, variant }: Session): readonly Word[] {
     const kind = move.kind === EventKind.fault ? (move.payload as FaultAction).kind : '';
     if (['crash', 'kill', 'upgrade'].includes(kind)) ends.set(kind, move);
   }
-  const words: Word[] = [...timers.values()].map((move) => [move]);
+  const pool: Decision[] = [...timers.values()].map((move) => [move]);
   for (const [kind, like] of ends) {
     for (let node = 0; node < variant.nodes; node++) {
       const nodes = [nodeName(node)];
       const kinds = kind === 'upgrade' ? [kind] : [kind, 'restart'];
-      words.push(kinds.map((one) => ({ ...like, ...faultOf({ kind: one, nodes }) })));
+      pool.push(kinds.map((one) => ({ ...like, ...faultOf({ kind: one, nodes }) })));
     }
   }
-  return words;
+  return pool;
 }
 
 function faultOf(payload: FaultAction) {
@@ -78,7 +79,11 @@ function silences({ variant }: Session, draw: Draw): ReadonlySet<string> {
 }
 
 /** The telling becomes the best when it leads to the violation in fewer events. */
-function tell(session: Session, decisions: readonly Move[], silent: ReadonlySet<string>): boolean {
+function tryDecisions(
+  session: Session,
+  decisions: readonly Move[],
+  silent: ReadonlySet<string>,
+): boolean {
   const { world } = session.resume(0);
   const performed: Move[] = [];
   const most = session.moves.length - 1;

@@ -39,7 +39,7 @@ function replacePart(session: Session, start: number, end: number): Better | nul
     for (const timer of timersOf(world)) {
       const fork = world.fork();
       session.perform(fork, [timer, ...rest]);
-      if (session.judge(fork) === null) continue;
+      if (session.check(fork) === null) continue;
       const others = [...moves.slice(0, start), ...moves.slice(end, next), timer, ...rest];
       const better = session.probe(others, start);
       if (better !== null) return better;

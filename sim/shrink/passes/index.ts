@@ -1,7 +1,7 @@
 /** The passes, in the order in which they run: from what takes away most to what takes least. */
 import type { Session } from '../session.ts';
 import { fewerNodes } from './cluster.ts';
-import { retell } from './decisions.ts';
+import { rebuildFromDecisions } from './decisions.ts';
 import { replaceDetours } from './detours.ts';
 import { eachEvent, removePairs } from './events.ts';
 import { eachFault, faultPairs } from './faults.ts';
@@ -9,7 +9,7 @@ import { smallerLies } from './lies.ts';
 import { eachNode } from './nodes.ts';
 import { eachClient, eachOperation } from './operations.ts';
 import { eachTerm } from './terms.ts';
-import { removeUnits, type Cut } from './units.ts';
+import { removeUnits, type Splitter } from './units.ts';
 import { simplifyValues } from './values.ts';
 import { simplifyWorld } from './world.ts';
 
@@ -21,7 +21,7 @@ export interface Pass {
 
 export const passes: readonly Pass[] = [
   { name: 'world', run: simplifyWorld },
-  { name: 'decisions', run: retell },
+  { name: 'decisions', run: rebuildFromDecisions },
   units('faults', eachFault),
   units('clients', eachClient),
   units('operations', eachOperation),
@@ -38,6 +38,6 @@ export const passes: readonly Pass[] = [
 /** For runs of which nothing more can be left out: it costs more than all others. */
 export const lastPass: Pass = { name: 'detours', run: replaceDetours };
 
-function units(name: string, cut: Cut): Pass {
-  return { name, run: (session) => removeUnits(session, cut) };
+function units(name: string, split: Splitter): Pass {
+  return { name, run: (session) => removeUnits(session, split) };
 }

@@ -7,7 +7,7 @@ import { simplifyWorld } from './world.ts';
 export type Unit = readonly number[];
 
 /** How a pass cuts a run into units. They may overlap and need not cover the run. */
-export type Cut = (moves: readonly Move[], nodes: number) => readonly Unit[];
+export type Splitter = (moves: readonly Move[], nodes: number) => readonly Unit[];
 
 /**
  * Removes runs of neighbouring units: first half of them at once, then a quarter, at last each
@@ -15,8 +15,8 @@ export type Cut = (moves: readonly Move[], nodes: number) => readonly Unit[];
  * (Other orders end in runs of the same length: measured.) Whenever much is gone it looks whether a
  * simpler world will do by now, for in a simpler world more can go.
  */
-export function removeUnits(session: Session, cut: Cut): void {
-  let units = cutNow(session, cut);
+export function removeUnits(session: Session, split: Splitter): void {
+  let units = splitNow(session, split);
   let length = session.moves.length;
   for (let size = Math.ceil(units.length / 2); size >= 1 && !session.isOver;) {
     for (let end = units.length; end > 0;) {
@@ -25,14 +25,14 @@ export function removeUnits(session: Session, cut: Cut): void {
         session.probeWithout(union(units.slice(endOf(index + 1), endOf(index)))),
       );
       if (gone < 0) break;
-      units = cutNow(session, cut);
+      units = splitNow(session, split);
       end = Math.min(endOf(gone + 1), units.length);
     }
     if (size === 1) return;
     if (session.moves.length < MUCH * length) {
       length = session.moves.length;
       simplifyWorld(session);
-      units = cutNow(session, cut);
+      units = splitNow(session, split);
     }
     size = Math.min(Math.ceil(size / 2), Math.max(1, Math.ceil(units.length / 2)));
   }
@@ -53,8 +53,8 @@ export function unitsBy(moves: readonly Move[], keyOf: (move: Move) => string): 
   return [...units.values()];
 }
 
-function cutNow({ moves, variant }: Session, cut: Cut): readonly Unit[] {
-  return cut(moves, variant.nodes);
+function splitNow({ moves, variant }: Session, split: Splitter): readonly Unit[] {
+  return split(moves, variant.nodes);
 }
 
 function union(units: readonly Unit[]): number[] {

@@ -14,7 +14,7 @@ export function simplifyWorld(session: Session): void {
   const { moves, variant } = session;
   const concrete = moves.map((move) => resolved(atOnce(move)));
   if (concrete.some((move, i) => move !== moves[i])) session.begin(concrete, variant);
-  const certain = session.moves.map(atOnce).flatMap(withoutChance);
+  const certain = session.moves.map(atOnce).flatMap(withoutRandomness);
   const worlds = simplerVariants(variant, session.moves);
   const plain = plainRequests(certain, variant);
   const tries = [
@@ -60,7 +60,7 @@ export function resolvedFault(action: FaultAction, done: FaultAction): FaultActi
  * Link faults that hit every message, or none: else what they hit changes with everything that is
  * left out. Untimed, a message that is late or never comes needs no fault: it is not delivered.
  */
-function withoutChance(move: Move): readonly Move[] {
+function withoutRandomness(move: Move): readonly Move[] {
   if (move.kind !== EventKind.fault) return [move];
   const action = move.payload as FaultAction;
   switch (action.kind) {

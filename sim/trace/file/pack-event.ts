@@ -7,11 +7,11 @@ import type { Patch, TracedSend, TraceEvent } from '../format.ts';
 import type { Edit } from '../part.ts';
 import { Bytes, LIST, MAP, type Packed } from './bytes.ts';
 import { EVENT_DEPTH, packValue } from './frames.ts';
-import { Kept, type Packer } from './packer.ts';
+import { Cached, type Packer } from './packer.ts';
 
-type MaybeKept<Value> = Value | Kept<Value>;
+type MaybeCached<Value> = Value | Cached<Value>;
 
-export type RecordedSend = Omit<TracedSend, 'type'> & { readonly type: MaybeKept<string> };
+export type RecordedSend = Omit<TracedSend, 'type'> & { readonly type: MaybeCached<string> };
 
 /** An event as the recorder has it: what comes again and again may be kept. */
 export interface RecordedEvent extends Omit<
@@ -19,8 +19,8 @@ export interface RecordedEvent extends Omit<
   'kind' | 'stem' | 'words' | 'sends' | 'changes'
 > {
   readonly kind: EventKind;
-  readonly stem: MaybeKept<string>;
-  readonly words: MaybeKept<string> | undefined;
+  readonly stem: MaybeCached<string>;
+  readonly words: MaybeCached<string> | undefined;
   sends: RecordedSend[] | undefined;
   readonly changes: { readonly node: number; readonly patches: readonly Edit[] }[] | undefined;
 }
@@ -132,7 +132,9 @@ function number(packer: Packer, key: Packed, value: number | undefined): number 
 function field(packer: Packer, key: Packed, value: unknown, depth: number): number {
   if (value === undefined) return 0;
   packer.repeat(key);
-  return (value instanceof Kept ? packer.kept(value, depth) : packer.write(value, depth)) ? 1 : ODD;
+  return (value instanceof Cached ? packer.cached(value, depth) : packer.write(value, depth))
+    ? 1
+    : ODD;
 }
 
 /** The event as a trace has it. */
@@ -159,6 +161,6 @@ export function plainPatch(edit: Edit): Patch {
   return { ...edit, path: plain(edit.path) };
 }
 
-function plain<Value>(value: MaybeKept<Value>): Value {
-  return value instanceof Kept ? value.value : value;
+function plain<Value>(value: MaybeCached<Value>): Value {
+  return value instanceof Cached ? value.value : value;
 }

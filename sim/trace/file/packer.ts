@@ -5,11 +5,11 @@
 import { isForkable } from '../../engine/index.ts';
 import { own } from '../own.ts';
 import { Bytes, LIST, MAP, type Packed } from './bytes.ts';
-import { isOdd, traceEncoder } from './codec.ts';
+import { isUnsafeText, traceEncoder } from './codec.ts';
 import { maxDepth } from './scan.ts';
 
 /** A value that is written many times and never changes: its bytes are made once. */
-export class Kept<Value> {
+export class Cached<Value> {
   /** May be replaced by an equal one. */
   value: Value;
   packed: Packed | null = null;
@@ -35,21 +35,21 @@ export class Packer extends Bytes {
   }
 
   /** As `write`. */
-  kept(kept: Kept<unknown>, depth: number): boolean {
-    if (kept.packed !== null) {
-      this.repeat(kept.packed);
+  cached(cached: Cached<unknown>, depth: number): boolean {
+    if (cached.packed !== null) {
+      this.repeat(cached.packed);
       return true;
     }
     const start = this.end;
-    if (!this.write(kept.value, depth)) return false;
-    kept.packed = this.since(start);
+    if (!this.write(cached.value, depth)) return false;
+    cached.packed = this.since(start);
     return true;
   }
 
   /** As `write`. */
   text(text: string): boolean {
     if (this.ascii(text)) return true;
-    if (isOdd(text)) return false;
+    if (isUnsafeText(text)) return false;
     this.delegate(text);
     return true;
   }

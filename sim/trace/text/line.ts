@@ -2,7 +2,7 @@
 import { describeCommand, type Command, type FaultAction } from '../../engine/index.ts';
 import { labelOf, nameOf, type Change, type TraceEvent, type TraceHeader } from '../format.ts';
 import { programWords } from './program-line.ts';
-import { milliseconds, pathText, ruleText, valueText } from './words.ts';
+import { milliseconds, pathText, ruleText, valueText } from './format.ts';
 
 /** `   61  118.000ms  n1<-n3 Vote term=2`, then what it brought about, after two blanks each. */
 export function eventLine(header: TraceHeader, event: TraceEvent): string {

@@ -1,6 +1,6 @@
 /** What an event brought about at an ordinary program: what it printed, what it shows, its end. */
 import type { Change, TraceEvent } from '../format.ts';
-import { valueText } from './words.ts';
+import { valueText } from './format.ts';
 
 /** `says "ready"`, `shows holding: true`, `ends: Error: enough`. */
 export function programWords({ logs = [], changes = [] }: TraceEvent): string[] {

@@ -4,7 +4,7 @@ import { explain } from '../explain.ts';
 import { identityOf, labelOf, nameOf, type Trace, type TraceEvent } from '../format.ts';
 import type { TraceFooter, TraceHeader } from '../format.ts';
 import { eventLine, resolvedLabel } from './line.ts';
-import { milliseconds, ruleText } from './words.ts';
+import { milliseconds, ruleText } from './format.ts';
 
 /** One line for each event. */
 export function traceText({ header, events }: Trace): string {

@@ -38,6 +38,6 @@ function chosen(trace: Trace): readonly TraceEvent[] {
   const { events } = trace;
   if (events.length <= shivizEvents) return events;
   const causes = new Set(explain(trace)?.causes);
-  const told = causes.size === 0 ? events : events.filter(({ index }) => causes.has(index));
-  return told.slice(-shivizEvents);
+  const shown = causes.size === 0 ? events : events.filter(({ index }) => causes.has(index));
+  return shown.slice(-shivizEvents);
 }

@@ -3,7 +3,7 @@
  * the run up to a step and reads them from the simulated world.
  */
 import { EventKind, payloadType, World, type FaultAction } from '../../engine/index.ts';
-import { cutsInForce } from '../../faults/index.ts';
+import { activePartitions } from '../../faults/index.ts';
 import { findExact, identityOf, own, type TracedDraw, type TraceEvent } from '../../trace/index.ts';
 import { knownDraws, prepareText } from './engine.ts';
 import type { ProbeAnswer, ProbedNode, Probed, ProbeRequest } from './request.ts';
@@ -79,7 +79,7 @@ class Probe {
         dueAt: at,
       });
     });
-    const rules = cutsInForce(world);
+    const rules = activePartitions(world);
     const cuts = nodes.flatMap((_, from) =>
       nodes.flatMap((_other, to) => {
         const severing = from === to ? [] : rules.filter((rule) => rule.severs(from, to));

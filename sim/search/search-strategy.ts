@@ -3,7 +3,7 @@ import { Choices, finish, mix, mixString, run as runWorld, timed } from '../engi
 import type { Director, RunResult, Strategy, Violation, World } from '../engine/index.ts';
 import { combine, decidersOf, type TimedFault } from '../faults/index.ts';
 import { ScopedBounds } from './bounds.ts';
-import { Chance } from './chance.ts';
+import { Rng } from './rng.ts';
 import { driftClocks } from './clocks.ts';
 import type { Scope } from './scope.ts';
 
@@ -33,15 +33,22 @@ export interface Played {
   /** The choices from the first event on, for runs that began in a copy of another run's world. */
   readonly tape?: readonly number[];
   /** After so many events all faults ended, and time alone went on; absent: as the plan says. */
+  readonly faultFreeFrom?: number;
+  /** @deprecated The same as `faultFreeFrom`. */
   readonly peaceFrom?: number;
   /** Set when the world seed and this timeline alone give the same run. */
   readonly timeline?: RunTimeline;
 }
 
+/** Sets `faultFreeFrom` and its released alias. */
+export function faultFreeAfter(events: number): Pick<Played, 'faultFreeFrom' | 'peaceFrom'> {
+  return { faultFreeFrom: events, peaceFrom: events };
+}
+
 /** Sees the world of a run before it begins. */
 export type Watch = (world: World) => void;
 
-export interface Arm {
+export interface SearchStrategy {
   readonly name: string;
   /** Paper, or what it is. */
   readonly source: string;
@@ -147,11 +154,11 @@ export class SearchContext {
 }
 
 /** An arm whose runs know nothing of one another, each from the beginning to the horizon. */
-export function untimedArm(
+export function untimedStrategy(
   name: string,
   source: string,
   create: (seed: number, context: SearchContext) => Strategy,
-): Arm {
+): SearchStrategy {
   return {
     name,
     source,
@@ -161,7 +168,7 @@ export function untimedArm(
         const strategy = create(seed, context);
         const world = context.copy(number, strategy);
         watch?.(world);
-        driftClocks(world, new Chance(~seed), context.scope.faults);
+        driftClocks(world, new Rng(~seed), context.scope.faults);
         const { events } = context.play(world);
         if (world.violation === null) world.finish();
         const { violation } = world;

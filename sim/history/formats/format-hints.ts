@@ -1,6 +1,6 @@
 /** Why a text that looks like a history is none: what editors and spreadsheets do to one. */
 
-const slips = [
+const textHints = [
   [/^\s*$/, 'it is empty'],
   [/^\s*```/, 'delete the fence of the Markdown code block'],
   [/^\s*(?:\/[/*]|# )[^]*\n\s*[[{]/, 'delete the comment'],
@@ -8,7 +8,7 @@ const slips = [
 ] as const;
 
 /** What is wrong only outside of strings. */
-const strays = [
+const jsonHints = [
   [/[“”„‘’]/, 'found a smart quote, write a straight one (")'],
   [/[\u00a0\u3000\u200b]/, 'found a non-breaking or invisible space'],
   [/[{,]\s*'/, 'found a single quote, write a double one (")'],
@@ -18,10 +18,12 @@ const strays = [
 const LOOKED_AT = 1000;
 
 /** The cause, to be put behind a message; '' when none is known. */
-export function slipIn(text: string): string {
+export function formatHint(text: string): string {
   const start = text.slice(0, LOOKED_AT);
   const bare = start.replaceAll(/"(?:[^"\\]|\\.)*"/g, '""');
   const isJson = /^\s*[[{]/.test(bare);
-  const found = (isJson ? strays : slips).find(([pattern]) => pattern.test(isJson ? bare : start));
+  const found = (isJson ? jsonHints : textHints).find(([pattern]) =>
+    pattern.test(isJson ? bare : start),
+  );
   return found === undefined ? '' : `: ${found[1]}`;
 }

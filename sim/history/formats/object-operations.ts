@@ -6,7 +6,7 @@ import { elementsOf } from './values.ts';
 type Expected = (value: Value) => string | null;
 
 /** One operation of an object. */
-interface OperationWords {
+interface OperationFormat {
   /** What the client gives with it; a missing value is told when the operation completes. */
   readonly argument?: Expected;
   /** What the client learns from it. */
@@ -16,7 +16,7 @@ interface OperationWords {
   output?(answer: Value): Value;
 }
 
-export type ObjectWords = Readonly<Record<string, OperationWords>>;
+export type ObjectOperations = Readonly<Record<string, OperationFormat>>;
 
 const any: Expected = () => null;
 const isNumber = (value: unknown): boolean =>
@@ -28,17 +28,17 @@ const pair: Expected = (value) =>
 const elements: Expected = (value) => (elementsOf(value) === null ? 'a list of elements' : null);
 const same = (value: Value): Value => value;
 
-const read: OperationWords = {
+const read: OperationFormat = {
   answer: any,
   input: (_value, key) => ({ type: 'read', ...key }),
   output: same,
 };
-const write: OperationWords = {
+const write: OperationFormat = {
   argument: any,
   input: (value, key) => ({ type: 'write', ...key, value }),
 };
-const register: ObjectWords = { read, write };
-const casRegister: ObjectWords = {
+const register: ObjectOperations = { read, write };
+const casRegister: ObjectOperations = {
   ...register,
   cas: {
     argument: pair,
@@ -50,22 +50,22 @@ const casRegister: ObjectWords = {
   },
 };
 
-const textStep = (type: string): OperationWords => ({
+const textStep = (type: string): OperationFormat => ({
   argument: text,
   input: (value, key) => ({ type, key: '', ...key, value }),
 });
 
-const setStep = (type: string): OperationWords => ({
+const setStep = (type: string): OperationFormat => ({
   argument: any,
   input: (value, key) => ({ type, ...key, value }),
   output: (answer) => (typeof answer === 'boolean' ? answer : null),
 });
 
-const enqueue: OperationWords = {
+const enqueue: OperationFormat = {
   argument: any,
   input: (value, key) => ({ type: 'enqueue', ...key, value }),
 };
-const dequeue: OperationWords = {
+const dequeue: OperationFormat = {
   answer: any,
   input: (_value, key) => ({ type: 'dequeue', ...key }),
   output: same,
@@ -73,7 +73,7 @@ const dequeue: OperationWords = {
 
 const token: Expected = (value) =>
   value === false || isNumber(value) ? null : 'a fencing token, which is a number';
-const lockStep = (type: string): OperationWords => ({
+const lockStep = (type: string): OperationFormat => ({
   answer: any,
   input: (_value, key) => ({ type, ...key }),
   output: (answer) => (answer === false ? false : null),
@@ -87,7 +87,7 @@ const fieldsOf = (value: Value): Readonly<Record<string, Value>> =>
     : Object.fromEntries(Object.entries(value).map(([name, of]) => [name.replace(/^:/, ''), of]));
 const asText = (value: Value): string => (typeof value === 'string' ? value : toJson(value, true));
 
-const bank: ObjectWords = {
+const bank: ObjectOperations = {
   transfer: {
     argument(value) {
       const fields = fieldsOf(value);
@@ -110,7 +110,7 @@ const bank: ObjectWords = {
 };
 
 /** The words of each object that is no transaction, by its name among the models. */
-export const objectWords: Readonly<Record<string, ObjectWords>> = {
+export const objectOperations: Readonly<Record<string, ObjectOperations>> = {
   register,
   'cas-register': casRegister,
   map: casRegister,

@@ -5,13 +5,13 @@ import type { Fault } from '../faults/index.ts';
 const LISTED = 8;
 
 /** How many cuts there are: two sides (the last node is on the second), then one way per node. */
-export function cuts(nodes: number): number {
+export function partitionCount(nodes: number): number {
   if (nodes < 2) return 0;
   return (nodes > LISTED ? nodes : (1 << (nodes - 1)) - 1) + 2 * nodes;
 }
 
-export function cutAt(nodes: readonly string[], index: number): Fault {
-  const sided = cuts(nodes.length) - 2 * nodes.length;
+export function partitionAt(nodes: readonly string[], index: number): Fault {
+  const sided = partitionCount(nodes.length) - 2 * nodes.length;
   if (index >= sided) {
     const node = (index - sided) >> 1;
     const one = [nodes[node] as string];

@@ -1,9 +1,19 @@
 /** The kinds of byzantine faults. */
 import { z } from 'zod';
 import { duration, formatDuration, nodeRefs, ppm, probability } from '../../values/index.ts';
-import { endByzantine, performAmnesia, performByzantine, performTwin } from '../effects/liars.ts';
+import {
+  endByzantine,
+  performAmnesia,
+  performByzantine,
+  performTwin,
+} from '../effects/byzantine.ts';
 import { performLie } from '../byzantine/lie.ts';
-import { byzantineEndText, byzantineText, liarFaultText, lieText } from '../byzantine/words.ts';
+import {
+  byzantineEndText,
+  byzantineText,
+  byzantineNodeText,
+  lieText,
+} from '../byzantine/format.ts';
 import { behaviourNames, type Alteration, type BehaviourName, type LieFault } from '../fault.ts';
 import { form, type Rows } from './row.ts';
 
@@ -37,7 +47,7 @@ export const besideFields = {
 /** Everything but what would make all else impossible. */
 const everything = behaviourNames.filter((name) => name !== 'silent' && name !== 'collude');
 
-export const liarKinds = {
+export const byzantineKinds = {
   byzantine: {
     title: 'nodes lie about what they send, in ways that are named',
     ends: 'they send what the protocol says',
@@ -115,7 +125,7 @@ export const liarKinds = {
     ),
     write: (fault) => ({ [fault.kind]: fault.nodes }),
     perform: performAmnesia,
-    text: liarFaultText,
+    text: byzantineNodeText,
     need: 'a lie',
   },
   twin: {
@@ -129,7 +139,7 @@ export const liarKinds = {
     ),
     write: (fault) => ({ [fault.kind]: fault.nodes }),
     perform: performTwin,
-    text: liarFaultText,
+    text: byzantineNodeText,
     need: 'a lie',
   },
 } satisfies Partial<Rows>;

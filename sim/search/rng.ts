@@ -1,7 +1,7 @@
 /** A strategy's own dice: a counter, hashed under a seed. A run is a function of that seed. */
 import { finish, mix, valueOf } from '../engine/index.ts';
 
-export class Chance {
+export class Rng {
   private readonly seed: number;
   private count = 0;
 

@@ -1,10 +1,10 @@
 /** Whether the faults in force still excuse a cluster from making progress. */
 import { isEventual, type FaultAction, type NodeRuntime, type World } from '../engine/index.ts';
-import { isLying } from './effects/liars.ts';
+import { isLying } from './effects/byzantine.ts';
 import { decidersOf } from './electorate.ts';
 import { groups } from './reach.ts';
 import { LinkRule } from './effects/links.ts';
-import { cutsInForce } from './effects/partitions.ts';
+import { activePartitions } from './effects/partitions.ts';
 
 /**
  * True unless some group with a quorum of the voters is free of faults: its nodes are up, with
@@ -14,26 +14,28 @@ import { cutsInForce } from './effects/partitions.ts';
  * on without it. A leader that half of the nodes do not hear is, for it may disturb an election for
  * ever. So is a Byzantine node, unless the protocol promises progress in spite of it.
  */
-export function isHarmed(world: World): boolean {
+export function faultsBlockProgress(world: World): boolean {
   if (isLying(world) && !toleratesLies(world)) return true;
   const counted = isLying(world) ? world.correctNodes : world.nodes;
   const running = counted.filter(({ status }) => status === 'up').map(({ index }) => index);
   const decides = decidersOf(world);
   if (!decides(running)) return true;
-  const cuts = cutsInForce(world);
+  const partitions = activePartitions(world);
   const linkFaults = world.network.inForce.filter((rule) => rule instanceof LinkRule);
-  const isShut = (a: number, b: number) => cuts.some((cut) => !cut.flaps && cut.severs(a, b));
+  const isShut = (a: number, b: number) =>
+    partitions.some((partition) => !partition.flaps && partition.severs(a, b));
   const isTroubled = (a: number, b: number) =>
-    cuts.some((cut) => cut.severs(a, b)) || linkFaults.some((rule) => rule.touches(a, b));
-  const isQuiet = cuts.length === 0 && linkFaults.length === 0;
+    partitions.some((partition) => partition.severs(a, b)) ||
+    linkFaults.some((rule) => rule.touches(a, b));
+  const isQuiet = partitions.length === 0 && linkFaults.length === 0;
   const reach = isQuiet ? [running] : groups(running, (a, b) => !isShut(a, b) || !isShut(b, a));
-  const isUnharmed = reach.some(
+  const hasHealthyQuorum = reach.some(
     (group) =>
       decides(group) &&
       group.every((index) => isHealthy(world.nodes[index] as NodeRuntime)) &&
       (isQuiet || group.every((a) => group.every((b) => a === b || !isTroubled(a, b)))),
   );
-  return !isUnharmed;
+  return !hasHealthyQuorum;
 }
 
 /** Whether correct nodes owe progress while the Byzantine ones, a third at most, misbehave. */

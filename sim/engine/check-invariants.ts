@@ -8,28 +8,28 @@ import type { World } from './world-interface.ts';
  * Asks the monitors about what an event may have changed, which happened to `actor`; -1: to all.
  * What its handler threw is the violation instead.
  */
-export function judgeEvent(
+export function checkAfterEvent(
   world: World,
   { kind }: PendingEvent,
   actor: number,
   threw: Finding | null,
 ): void {
   if (threw !== null) report(world, handlersDoNotThrow.id, actor, threw);
-  else if (kind === EventKind.fault) judgeAll(world, actor);
-  else if (actor < world.nodes.length) judgeNode(world, actor, actor);
-  else judgeClients(world);
+  else if (kind === EventKind.fault) checkAllNodes(world, actor);
+  else if (actor < world.nodes.length) checkNode(world, actor, actor);
+  else checkClients(world);
 }
 
 /** Looks at every node. What is wrong then is laid at the door of `blamed`; -1: of nobody. */
-export function judgeAll(world: World, blamed: number): void {
+export function checkAllNodes(world: World, blamed: number): void {
   for (let i = 0; i < world.nodes.length && world.violation === null; i++) {
-    judgeNode(world, i, blamed);
+    checkNode(world, i, blamed);
   }
 }
 
 /** Asks the monitors that speak when a run stops; those about its end only if that has come. */
-export function judgeEnd(world: World, isTimeUp: boolean): Violation | null {
-  judgeStop(world);
+export function checkAtEnd(world: World, isTimeUp: boolean): Violation | null {
+  checkAtStop(world);
   if (world.violation !== null || !hasEnded(world, isTimeUp)) return world.violation;
   for (const { id, monitor } of world.watchers) {
     report(world, id, -1, monitor.atEnd?.(world) ?? null);
@@ -38,7 +38,7 @@ export function judgeEnd(world: World, isTimeUp: boolean): Violation | null {
 }
 
 /** Asks only the monitors that speak wherever a run stops. */
-export function judgeStop(world: World): void {
+export function checkAtStop(world: World): void {
   for (const { id, monitor } of world.watchers) {
     report(world, id, -1, monitor.atStop?.(world) ?? null);
   }
@@ -65,21 +65,21 @@ function report(world: World, invariant: string, actor: number, finding: Finding
 }
 
 /** By node: what changes when a fault strikes it. */
-export function livesOf(nodes: readonly NodeView[]): readonly number[] {
-  return nodes.map(lifeOf);
+export function statusCodesOf(nodes: readonly NodeView[]): readonly number[] {
+  return nodes.map(statusCodeOf);
 }
 
-function lifeOf({ status, incarnation }: NodeView): number {
+function statusCodeOf({ status, incarnation }: NodeView): number {
   return 3 * incarnation + (status === 'up' ? 0 : status === 'paused' ? 1 : 2);
 }
 
 /** The one node whose life a fault has changed; -1 when there are none or several. */
-export function struckSince(before: readonly number[], nodes: readonly NodeView[]): number {
-  const struck = nodes.filter((node) => lifeOf(node) !== before[node.index]);
+export function changedNodeSince(before: readonly number[], nodes: readonly NodeView[]): number {
+  const struck = nodes.filter((node) => statusCodeOf(node) !== before[node.index]);
   return struck.length === 1 ? (struck[0] as NodeView).index : -1;
 }
 
-function judgeNode(world: World, node: number, blamed: number): void {
+function checkNode(world: World, node: number, blamed: number): void {
   const { watchers } = world;
   for (let i = 0; i < watchers.length; i++) {
     const { id, monitor, correctOnly } = watchers[i] as Watcher;
@@ -91,7 +91,7 @@ function judgeNode(world: World, node: number, blamed: number): void {
   }
 }
 
-function judgeClients(world: World): void {
+function checkClients(world: World): void {
   for (const { id, monitor } of world.watchers) {
     report(world, id, -1, monitor.afterClient?.(world) ?? null);
   }

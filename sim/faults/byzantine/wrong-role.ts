@@ -13,10 +13,10 @@ import { isPosition, isSignature, typeOf } from './structure.ts';
  * present message. It is about what it was about, about the place of the present message, or
  * about the next place, where nobody has said anything yet.
  */
-export function inOwnName(context: LieContext): Plain | null {
-  const { world, liars, event, payload } = context;
+export function inWrongRole(context: LieContext): Plain | null {
+  const { world, adversary, event, payload } = context;
   if (event.kind !== EventKind.message) return null;
-  const { memory } = liars;
+  const { memory } = adversary;
   const foreign = memory.types.filter((type) => type !== typeOf(payload));
   const unsent = foreign.filter((type) =>
     memory.ofType(type).every(({ from }) => from !== event.from),
@@ -25,25 +25,28 @@ export function inOwnName(context: LieContext): Plain | null {
   if (type === null) return null;
   const model = context.pick(memory.ofType(type).filter(({ from }) => from !== event.from));
   if (model === null || model.from >= world.nodes.length) return null;
-  const said = retold(context, model);
+  const said = asOwnMessage(context, model);
   const places = placesIn(payload as object, said as object);
   const next = context.pick(Object.entries(places));
   const moved = [{}, places, next === null ? {} : { ...places, [next[0]]: next[1] + 1 }];
-  const owned = liars.secretsOf(event.from).map((node) => world.nodeIds[node] as string);
-  const told = { ...(said as object), ...context.pick(moved) };
-  return resigned(world, { memory, owned }, said, told) as Plain;
+  const owned = adversary.secretsOf(event.from).map((node) => world.nodeIds[node] as string);
+  const forged = { ...(said as object), ...context.pick(moved) };
+  return resigned(world, { memory, owned }, said, forged) as Plain;
 }
 
 /** What another node has said, as the liar's own word. */
-export function retold({ world, liars, self }: LieContext, { from, payload }: Seen): Plain {
-  const teller = world.nodeIds[from] as string;
-  return renamed(payload as Plain, { world, memory: liars.memory, teller, self });
+export function asOwnMessage(
+  { world, adversary, self }: LieContext,
+  { from, payload }: Seen,
+): Plain {
+  const sender = world.nodeIds[from] as string;
+  return renamed(payload as Plain, { world, memory: adversary.memory, sender, self });
 }
 
 interface Renaming {
   readonly world: World;
   readonly memory: Memory;
-  readonly teller: string;
+  readonly sender: string;
   readonly self: string;
 }
 
@@ -52,12 +55,12 @@ interface Renaming {
  * in place of the teller's. What third parties have signed stays as it is.
  */
 function renamed(value: Plain, renaming: Renaming): Plain {
-  const { world, memory, teller, self } = renaming;
-  if (value === teller) return self;
+  const { world, memory, sender, self } = renaming;
+  if (value === sender) return self;
   if (typeof value !== 'object' || value === null || isForkable(value)) return value;
   if (Array.isArray(value)) return value.map((item: Plain) => renamed(item, renaming));
   if (isSignature(value)) {
-    const content = value.signer === teller ? memory.signedBy(value) : undefined;
+    const content = value.signer === sender ? memory.signedBy(value) : undefined;
     if (content === undefined) return value;
     const own = renamed(content, renaming);
     const signature = signAs(world, self, own);

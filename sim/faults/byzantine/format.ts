@@ -1,7 +1,7 @@
 /** What byzantine nodes do, as sentences. */
 import type { FaultAction } from '../../engine/index.ts';
 import type { Fault } from '../fault.ts';
-import { list, verb } from '../words.ts';
+import { list, verb } from '../format.ts';
 
 type Kind<K extends Fault['kind']> = Extract<Fault, { readonly kind: K }>;
 
@@ -38,11 +38,11 @@ export function lieText(fault: Kind<'lie'>, done: FaultAction): string {
   return `${start}: ${said}, ${relation} ${was}${field}`;
 }
 
-export function liarFaultText({ kind, nodes }: Kind<'amnesia'> | Kind<'twin'>): string {
+export function byzantineNodeText({ kind, nodes }: Kind<'amnesia'> | Kind<'twin'>): string {
   const many = nodes.length;
   if (kind === 'twin') return `the other ${list(nodes)} ${verb(many, 'takes', 'take')} over`;
   const starts = verb(many, 'forgets everything and starts', 'forget everything and start');
   return `${list(nodes)} ${starts} anew`;
 }
 
-export const honestAgain = 'nobody lies any more';
+export const byzantineFaultsEnd = 'nobody lies any more';

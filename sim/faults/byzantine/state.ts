@@ -23,7 +23,7 @@ export interface OwnLieContext {
 /** What a node of this protocol might say in place of a message: whole messages. */
 export type OwnLies = (message: AnyMessage, context: OwnLieContext) => readonly AnyMessage[];
 
-export interface LiarsConfig {
+export interface AdversaryConfig {
   /** Always byzantine; ids of nodes. */
   readonly named: readonly string[];
   /** So many are drawn from the run's seed. */
@@ -34,19 +34,19 @@ export interface LiarsConfig {
 }
 
 /** Behaviours in force at some nodes, since a fault was performed. */
-export interface Standing {
+export interface ActiveBehaviours {
   readonly nodes: readonly number[];
   readonly fault: ByzantineFault;
   /** The actors that hear another story than the rest. */
   readonly to: readonly number[];
-  readonly story: OtherStory;
+  readonly substitutions: Substitutions;
 }
 
 /**
  * The story that half of the others hear instead: words of the truth (a digest, a value), and what
  * stands for them. Whoever lies in one fault tells the same.
  */
-export type OtherStory = ReadonlyMap<string, string>;
+export type Substitutions = ReadonlyMap<string, string>;
 
 /** How the sender of one broadcast has lied to the first who hears the other story. */
 export interface Broadcast {
@@ -54,28 +54,28 @@ export interface Broadcast {
   readonly from: number;
   readonly type: string;
   readonly payload: Payload;
-  readonly tell: (payload: Payload) => Alteration | null;
+  readonly alteration: (payload: Payload) => Alteration | null;
 }
 
 /** Proposes a fault in answer to a liar's message; see behaviours.ts. */
 export type Proposer = (
   world: World,
-  liars: Liars,
-  standing: Standing,
+  adversary: ByzantineAdversary,
+  active: ActiveBehaviours,
   event: PendingEvent,
 ) => FaultAction | null;
 
-export class Liars implements Adversary {
-  readonly config: LiarsConfig;
+export class ByzantineAdversary implements Adversary {
+  readonly config: AdversaryConfig;
   /** Indices, in ascending order. Never changed in place, like the lists below. */
   members: readonly number[] = [];
-  standing: readonly Standing[] = [];
+  active: readonly ActiveBehaviours[] = [];
   broadcast: Broadcast | null = null;
   memory = new Memory();
   private groups: readonly (readonly number[])[] = [];
   private readonly propose: Proposer;
 
-  constructor(config: LiarsConfig, propose: Proposer) {
+  constructor(config: AdversaryConfig, propose: Proposer) {
     this.config = config;
     this.propose = propose;
   }
@@ -112,18 +112,18 @@ export class Liars implements Adversary {
   }
 
   /** The story of a standing fault goes on. */
-  addToStory(standing: Standing, story: OtherStory): void {
-    this.standing = this.standing.map((one) => (one === standing ? { ...one, story } : one));
+  setSubstitutions(active: ActiveBehaviours, substitutions: Substitutions): void {
+    this.active = this.active.map((one) => (one === active ? { ...one, substitutions } : one));
   }
 
   sent(world: World, event: PendingEvent): void {
     this.memory.saw(event.from, event.payload);
     // In other orders a search lies, or steps that were written down do.
-    if (this.standing.length === 0 || world.draws.strategy.order !== 'timed') return;
+    if (this.active.length === 0 || world.draws.strategy.order !== 'timed') return;
     if (!isAlterable(event)) return;
-    for (const standing of this.standing) {
-      if (!standing.nodes.includes(event.from)) continue;
-      const fault = this.propose(world, this, standing, event);
+    for (const active of this.active) {
+      if (!active.nodes.includes(event.from)) continue;
+      const fault = this.propose(world, this, active, event);
       if (fault === null) continue;
       world.scheduleFault(world.now, fault);
       // The lie comes first, even on a link that takes no time.
@@ -140,14 +140,14 @@ export class Liars implements Adversary {
     let h = this.members.length;
     for (const node of this.members) h = mix(h, node);
     for (const group of this.groups) h = hashPlain(h, group);
-    for (const { fault } of this.standing) h = mixString(h, JSON.stringify(fault));
+    for (const { fault } of this.active) h = mixString(h, JSON.stringify(fault));
     return h;
   }
 
-  fork(): Liars {
-    const copy = new Liars(this.config, this.propose);
+  fork(): ByzantineAdversary {
+    const copy = new ByzantineAdversary(this.config, this.propose);
     copy.members = this.members;
-    copy.standing = this.standing;
+    copy.active = this.active;
     copy.broadcast = this.broadcast;
     copy.memory = this.memory.fork();
     copy.groups = this.groups;
