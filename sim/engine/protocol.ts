@@ -124,6 +124,8 @@ export interface Effects<Message, Timer extends string> extends NetworkEffects {
   monotonic?(): number;
   /** The version of the program that this node runs: 0 at first, see `Protocol.versions`. */
   readonly version?: number;
+  /** The number of this start of the node. */
+  readonly incarnation?: number;
   /** Why this node's disk takes no writes at the moment; null: it does. */
   diskRefusal?(): DiskRefusal | null;
   /** The process ends itself when this event is over; its machine does what `onKill` says. */

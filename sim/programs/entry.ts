@@ -9,7 +9,7 @@ import type { ProgramConfig, ProgramsConfig, ProtocolEntry } from '../scenario/i
 import { operationsEnd, stopsInTime } from './hangs.ts';
 import { makeReady, type Ready } from './host.ts';
 import { always, eventually, sometimes, type TimedRules } from './judges.ts';
-import { nothingRefused } from './not-simulated.ts';
+import { collectObstacles, nothingRefused } from './not-simulated.ts';
 import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
 import { hostsOf, programsProtocol, type Seat } from './protocol.ts';
 import { raftInvariants } from './raft/servers.ts';
@@ -112,7 +112,10 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     const arranged = cluster.arrange(seats.splice(0));
     seats.push(...arranged.map((seat) => ({ ...seat, hosts: hostsOf(arranged) })));
   }
-  const protocol = Object.assign(programsProtocol(seats), { engines: [...engines] });
+  const protocol = Object.assign(programsProtocol(seats), {
+    engines: [...engines],
+    obstacles: collectObstacles(seats),
+  });
   const isJudged = seats.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);
   const raft = raftInvariants(
     seats.some(({ versions }) => versions.some(({ mayBeRaft }) => mayBeRaft)),

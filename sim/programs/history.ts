@@ -177,7 +177,7 @@ export class Memory {
 
   /** The beginning of a life: a known one when a program was born just so before. */
   begin(birth: Birth): Root {
-    const key = `${birth.id} ${birth.seed} ${JSON.stringify(birth.harsh)}`;
+    const key = `${birth.id} ${birth.incarnation} ${birth.seed} ${JSON.stringify(birth.harsh)}`;
     const alike = this.roots.get(key) ?? [];
     const found = alike.find(
       (root) => root.birth.program === birth.program && isSameDisk(root.birth.disk, birth.disk),

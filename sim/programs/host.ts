@@ -22,6 +22,8 @@ export interface Ready extends Pick<
   readonly isClient: boolean;
   /** Whether it may observe the state of a Raft server. */
   readonly mayBeRaft: boolean;
+  /** What its own files import although it cannot run, each with its place and remedy. */
+  readonly obstacles: readonly string[];
 }
 
 /** Compiles a file, and evaluates the packages that its lives share: with these `settings`. */
@@ -31,14 +33,14 @@ export async function makeReady(
 ): Promise<Ready> {
   const host = await theRealm();
   const code = await codeOf(path, host);
-  const { main, folders, isClient, mayBeRaft } = code;
+  const { main, folders, isClient, mayBeRaft, obstacles } = code;
   const shared: Shared = { sources: code, keeper: null, packages: new Set(), watch: null };
   const program = () => host.doors.evaluate(main, null);
   const born = { program, shared, file: main.place, folders };
   shared.keeper = host.createKeeper({ ...born, ...settings });
   for (const name of share(host, code, shared)) shared.packages.add(name);
   noteShared(shared.packages);
-  return { ...born, realm: host, isClient, mayBeRaft };
+  return { ...born, realm: host, isClient, mayBeRaft, obstacles };
 }
 
 /** Loads what a program imports, and answers the packages that can be shared, dependents first. */

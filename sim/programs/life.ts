@@ -137,6 +137,9 @@ export class Life implements Forkable {
   get id(): object {
     return this.origin;
   }
+  get shared(): Birth['shared'] {
+    return this.origin.birth.shared;
+  }
   get diskAtStart(): Disk {
     return this.origin.birth.disk;
   }

@@ -1,5 +1,6 @@
 /** Ends a run that has reached a limit of Schism, before any invariant can blame a program. */
 import { ModuleError, NotSimulatedError, type Invariant } from '../engine/index.ts';
+import type { Ready } from './host.ts';
 import type { End } from './inside/part.ts';
 import type { Life } from './life.ts';
 
@@ -11,9 +12,35 @@ interface Process {
   readonly shown: Readonly<Record<string, unknown>>;
 }
 
+/** The obstacles of all programs of a cluster, by the files of each program. */
+const obstacles = new WeakMap<object, readonly string[]>();
+
+/** Returns what the programs import although it cannot run, and keeps that for later errors. */
+export function collectObstacles(
+  seats: readonly { readonly program: string; readonly versions: readonly Ready[] }[],
+): string[] {
+  const lines = seats.flatMap(({ program, versions }) =>
+    versions.flatMap((one) => one.obstacles.map((line) => `${program}, ${line}`)),
+  );
+  const all = [...new Set(lines)];
+  for (const { shared } of seats.flatMap(({ versions }) => versions)) {
+    if (shared !== null) obstacles.set(shared, all);
+  }
+  return all;
+}
+
+/** One error names them all, so that the user does not meet them one at a time. */
+function others({ shared }: Life, refused: string): string {
+  const all = (shared && obstacles.get(shared)) ?? [];
+  if (all.every((line) => line.endsWith(refused))) return '';
+  return ['\nThese imports cannot run in a simulation:', ...all].join('\n  ');
+}
+
 export function checkSimulated({ life, shown }: Process, end: End | null, node: string): void {
   if (end?.refused !== undefined) {
-    throw new NotSimulatedError(`${node} needs what Schism does not simulate: ${end.refused}`);
+    throw new NotSimulatedError(
+      `${node} needs what Schism does not simulate: ${end.refused}${others(life, end.refused)}`,
+    );
   }
   if (life.isUserCode) return;
   const { notSimulated, inconclusive, schemaError } = shown;
@@ -47,7 +74,8 @@ export const nothingRefused: Invariant = {
       if (life?.isUserCode !== true || life.refused === null) return null;
       throw new NotSimulatedError(
         `${node?.id} needs what Schism does not simulate: ${life.refused}. It caught that error; ` +
-          `if it works as well without the call, add '${NOTHING_REFUSED}' to skip`,
+          `if it works as well without the call, add '${NOTHING_REFUSED}' to skip` +
+          others(life, life.refused),
       );
     },
     fork() {

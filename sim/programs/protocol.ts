@@ -189,7 +189,18 @@ function begin(seat: Seat, disk: Disk, plan: HostPlan, effects: Actions, memory:
   ] as Ready;
   const seed = effects.choose(0x1_0000_0000);
   const harsh = ready.isStandIn === true ? withoutDiskBehaviours(plan) : plan;
-  const birth = { ...ready, id, env, args, hosts, seed, harsh, disk: diskAtStart(disk, harsh) };
+  const { incarnation = 0 } = effects;
+  const birth = {
+    ...ready,
+    incarnation,
+    id,
+    env,
+    args,
+    hosts,
+    seed,
+    harsh,
+    disk: diskAtStart(disk, harsh),
+  };
   const life = Life.begin(realm, memory, { ...birth, isPiped: seat.pipe !== undefined });
   pipes.set(life.id, seat.pipe);
   return life;

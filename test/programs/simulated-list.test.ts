@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { theRealm } from '../../sim/programs/host.ts';
-import { refusals } from '../../sim/programs/inside/modules/refused.ts';
+import { refusals } from '../../sim/programs/inside/modules/refusals.ts';
 
 const file = new URL('../../docs/simulated.md', import.meta.url);
 

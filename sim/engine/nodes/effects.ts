@@ -106,6 +106,10 @@ export class NodeActions implements Effects<AnyMessage, string> {
     return this.node.version;
   }
 
+  get incarnation(): number {
+    return this.node.incarnation;
+  }
+
   exit(): void {
     this.exits = true;
   }

@@ -14,8 +14,10 @@ import { BundleError, observePath, type Text } from './build.ts';
 import { bundleWaiting, bundleWhole } from './bundle.ts';
 import { convert } from './convert.ts';
 import { graphOf, importedPath, withDependents, type Listed } from './graph.ts';
+import { callHasher } from './hash-thread.ts';
 import { listInputs } from './inputs.ts';
 import { foldersOf, packageOf, pathOf, placeOf, type Folders } from './located.ts';
+import { listObstacles } from './obstacles.ts';
 
 const standInsPath = fileURLToPath(new URL('../stand-ins/', import.meta.url));
 /** Node takes a file without an extension, such as `bin/www`, for JavaScript. */
@@ -37,6 +39,8 @@ export class Code implements Sources {
   readonly folders: Folders;
   isClient = false;
   mayBeRaft = false;
+  /** What its own files import although it cannot run. */
+  obstacles: readonly string[] = [];
   /** The files of packages that the program's own files name. */
   readonly imported = new Set<Source>();
   /** Which package names which. */
@@ -75,6 +79,7 @@ export class Code implements Sources {
     const built = await cached(`program ${file} ${folders.join()}`, () => this.build(starts));
     this.isClient = built.isClient;
     this.mayBeRaft = built.mayBeRaft;
+    this.obstacles = built.obstacles;
     for (const [path, text] of built.texts) texts.set(path, text);
     for (const [path, isModern, imports] of built.listed) {
       listed.set(path, { isModern, imports: new Map(imports) });
@@ -117,6 +122,7 @@ export class Code implements Sources {
     const value = {
       isClient: this.isClient,
       mayBeRaft: this.mayBeRaft,
+      obstacles: starts.length > 0 ? [] : listObstacles(listed, folders),
       inside: [...inside],
       texts: [...texts],
       listed: [...listed].map(([path, one]) => [path, one.isModern, [...one.imports]] as const),
@@ -201,6 +207,7 @@ export class Code implements Sources {
         return listed.get(path)?.isModern ?? isOurs;
       },
       compiled: () => (program ??= asNobody(compile)),
+      callHasher: (call) => asNobody(() => callHasher(path, call)),
     };
     this.sources.set(path, source);
     this.paths.set(place, path);

@@ -7,6 +7,24 @@ import { withMetadata } from './decorators.ts';
 
 /** Files with `await` at their top cannot be converted: they are missing from the answer. */
 export function convert(paths: readonly string[], root: string): Map<string, Text> {
+  const texts = convertWith({}, paths, root);
+  // Keeping names slows every evaluation down, so only files that need it pay for it.
+  const renamed = [...texts].filter(hasRenamedClass).map(([path]) => path);
+  return new Map([...texts, ...convertWith({ keepNames: true }, renamed, root)]);
+}
+
+const CLASS = /\bclass (_?[A-Z][\w$]*)|\b(_?[A-Z][\w$]*) = class\b|\bfunction ([A-Z][\w$]*)/g;
+
+/** esbuild may call a class `User2` or `_User`, and ORMs name their tables after classes. */
+function hasRenamedClass([path, { code }]: readonly [string, Text]): boolean {
+  const names = [...code.matchAll(CLASS)].map((match) => match.slice(1).join(''));
+  const suspects = names.filter((name) => /^_|\d$/.test(name));
+  if (suspects.length === 0) return false;
+  const written = new Set(readFileSync(path, 'utf8').match(/[\w$]+/g));
+  return suspects.some((name) => !written.has(name));
+}
+
+function convertWith(options: BuildOptions, paths: readonly string[], root: string) {
   const texts = new Map<string, Text>();
   const plain: string[] = [];
   for (const path of paths) {
@@ -16,10 +34,11 @@ export function convert(paths: readonly string[], root: string): Map<string, Tex
     if (contents === null) plain.push(path);
     else {
       const stdin = { contents, sourcefile: basename(path), resolveDir: dirname(path) };
-      fill(texts, [path], root, () => ({ stdin, entryNames: '0' }));
+      fill(texts, [path], root, () => ({ ...options, stdin, entryNames: '0' }));
     }
   }
   fill(texts, plain, root, (some) => ({
+    ...options,
     entryPoints: some.map((path, i) => ({ in: path, out: String(i) })),
   }));
   return texts;

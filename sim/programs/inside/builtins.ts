@@ -41,6 +41,7 @@ export function createBuiltins(it: Running): Builtins {
     main: undefined,
     isLoadingPackage: false,
     refused: null,
+    refusals: 0,
     refusedInUse: null,
     patches: new Map(),
     changes: 0,

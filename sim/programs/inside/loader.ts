@@ -1,6 +1,8 @@
 /** `require` and `import.meta`: each file is evaluated once in a life, or once for all lives. */
 import { posix } from 'node:path';
 import { running, turn } from '../turn.ts';
+import { findSubstitute, guardDriver, packageAt } from './packages/index.ts';
+import { addOnProblem } from './packages/unsupported.ts';
 import { refusal } from './refusal.ts';
 import type { Module, Shared, Source } from './running.ts';
 
@@ -27,7 +29,7 @@ export class Loader {
 
   constructor(place: string) {
     this.place = place;
-    const require = (name: string) => builtin(name) ?? load(this.find(name), place);
+    const require = (name: string) => this.load(name);
     const resolve = (name: string, { paths = [] }: { readonly paths?: string[] } = {}): string => {
       if (builtin(name) !== undefined) return name;
       const { shared } = running().birth;
@@ -44,8 +46,12 @@ export class Loader {
     this.require = require;
   }
   import(given: unknown): unknown {
-    const name = String(given);
-    return builtin(name) ?? load(this.find(name, 'import:'), this.place);
+    return this.load(String(given), 'import:');
+  }
+  private load(name: string, how = ''): unknown {
+    const module = builtin(name);
+    if (module !== undefined) return guardDriver(name, module, this.place);
+    return load(this.find(name, how), this.place);
   }
   at(place: string): Loader {
     return new Loader(place);
@@ -66,10 +72,7 @@ export class Loader {
   private find(name: string, how = ''): Source {
     const source = running().birth.shared?.sources.resolve(how + name, this.place) ?? null;
     if ((source?.place ?? name).endsWith('.node')) {
-      throw refusal(
-        `${name} is a native add-on, which cannot run in a simulation: ` +
-          'use a package in JavaScript, or a stand-in for the service',
-      );
+      throw refusal(addOnProblem(addOnName(source?.place ?? name, this.place)));
     }
     if (source !== null) return source;
     const code = `${how === '' ? '' : 'ERR_'}MODULE_NOT_FOUND`;
@@ -78,13 +81,22 @@ export class Loader {
   }
 }
 
+/** Helpers such as `bindings` load the add-on of another package, whose name is in the path. */
+function addOnName(file: string, parent: string): string {
+  const owner = packageAt(file);
+  const isPlatformBuild = /-(?:linux|darwin|win32)/.test(owner ?? '');
+  return (isPlatformBuild ? null : owner) ?? packageAt(parent) ?? posix.basename(file);
+}
+
 /** The exports of a file, for which the file at `parent` asks. */
 export function load(source: Source, parent: string): unknown {
+  const substitute = findSubstitute(source);
+  if (substitute !== undefined) return substitute;
   const it = running();
   const { keeper, packages, watch } = it.birth.shared as Shared;
   const isShared = source.isOurs || (source.package !== null && packages.has(source.package));
   const owner = isShared && keeper !== null ? keeper : it;
-  const { files, isLoadingPackage } = owner.own;
+  const { files, isLoadingPackage, refusals } = owner.own;
   if (!files.has(source)) {
     const work = () => void evaluate(source, parent);
     // No life may notice that it is the first to ask for a shared file.
@@ -96,7 +108,12 @@ export function load(source: Source, parent: string): unknown {
       else watch(source, work);
     } catch (error) {
       files.delete(source);
-      throw error;
+      if (source.package === null || isLoadingPackage || owner.own.refusals === refusals)
+        throw error;
+      // The package has failed after a refusal, which its own error may not mention.
+      turn.current = it;
+      owner.own.isLoadingPackage = false;
+      throw refusal(owner.own.refused ?? '');
     } finally {
       turn.current = it;
       owner.own.isLoadingPackage = isLoadingPackage;

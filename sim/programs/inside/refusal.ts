@@ -19,6 +19,7 @@ export function refusal(sentence: string): Error {
 export function quietRefusal(sentence: string): Error {
   const { own } = running();
   own.refused = sentence;
+  own.refusals++;
   if (!own.isLoadingPackage) own.refusedInUse ??= sentence;
   return new Error(sentence);
 }

@@ -86,6 +86,8 @@ export interface Birth {
   /** Its files and packages; null: it has none. */
   readonly shared: Shared | null;
   readonly seed: number;
+  /** How often its node has been restarted. */
+  readonly incarnation?: number;
   /** The harsh behaviours of its machine; absent: none. */
   readonly harsh?: HostPlan;
   readonly hosts: Hosts;
@@ -110,6 +112,18 @@ export interface Source {
   /** Whether it was written as an ES module. */
   readonly isModern: boolean;
   compiled(): Program;
+  /** Calls an export of this file outside the simulation, and returns the serialized result. */
+  callHasher(call: HashCall): Uint8Array;
+}
+
+export interface HashCall {
+  /** Null: list the exports. */
+  readonly name: string | null;
+  readonly args: Uint8Array;
+  /** Equal for calls with the same name and arguments. */
+  readonly key: string;
+  /** The seed of the random bytes that the call may draw. */
+  readonly salt: string;
 }
 
 export interface Sources {
@@ -155,6 +169,7 @@ export interface Builtins {
   isLoadingPackage: boolean;
   /** The message of the last call that the simulation refused. */
   refused: string | null;
+  refusals: number;
   /** The first one outside the loading of a package, where refusals only detect features. */
   refusedInUse: string | null;
   /** What it has put on modules of Node, and how often it changed anything that is overlaid. */

@@ -41,7 +41,7 @@ test('every function of Node exists, and only the documented ones are refused', 
       }
     }`;
   const { said } = await runPrograms({ one }, { skip: ['programs/nothing-refused'] });
-  const refused = /^one: fs\.(?:promises\.)?(?:watch|openAsBlob|glob|mkdtempDisposable)\w* is not/;
-  expect(said).toContain('one: fs.watch is not simulated');
+  const refused = /^one: fs\.(?:promises\.)?(?:openAsBlob|glob|mkdtempDisposable)\w* is not/;
+  expect(said).toContain('one: fs.openAsBlob is not simulated');
   expect(said.filter((line) => !refused.test(line))).toEqual([]);
 });

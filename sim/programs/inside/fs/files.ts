@@ -8,6 +8,7 @@ import { SYNC_FLAGS, type Transfer } from './arguments.ts';
 import { fileError } from './errors.ts';
 import { contentOf, countOpen, create, expectSpace, locate, now } from './tree.ts';
 import { ownMap, withUmask } from './tree.ts';
+import { reportChange } from './watchers.ts';
 
 interface OpenFile {
   readonly inode: number;
@@ -52,7 +53,7 @@ export function open(path: string, flags: number, mode: number): number {
   else if (inode.kind === 'link') throw fail('ELOOP');
   else if (inode.kind === 'directory' && (mayWrite(flags) || has(O_CREAT) || has(O_TRUNC))) {
     throw fail('EISDIR');
-  } else if (has(O_TRUNC)) resize(inode, 0);
+  } else if (has(O_TRUNC)) resize(inode, 0, place.path);
   const number = inode?.number ?? create(place, 'file', { mode: withUmask(mode) });
   const files = openFiles();
   let descriptor = 3;
@@ -108,6 +109,7 @@ export function write(descriptor: number, { bytes, position }: Transfer): number
   it.checkLimit('fileSize', at + bytes.length);
   record(it.disk, `write ${file.path} ${at}`, bytes);
   replaceContent(inode, withBytes(content, at, bytes));
+  reportChange('change', file.path);
   if (position === null) file.position = at + bytes.length;
   return bytes.length;
 }
@@ -119,14 +121,15 @@ export function syncsEachWrite(descriptor: number): boolean {
 
 export function truncate(descriptor: number, size: number): void {
   if (!mayWrite(fileOf(descriptor, 'ftruncate').flags)) throw fileError('EINVAL', 'ftruncate');
-  resize(inodeBehind(descriptor, 'ftruncate'), size);
+  resize(inodeBehind(descriptor, 'ftruncate'), size, pathBehind(descriptor));
 }
 
-function resize(inode: Inode, size: number): void {
+function resize(inode: Inode, size: number, path: string): void {
   const it = running();
   it.checkLimit('fileSize', size);
   const content = contentOf(inode);
   record(it.disk, `truncate ${size}`);
+  reportChange('change', path);
   if (size !== content.size) replaceContent(inode, withSize(content, size));
   else updateInode(it.disk, inode.number, { modified: now(), changed: now() });
 }

@@ -18,6 +18,7 @@ import { Dirent, Stats } from './stats.ts';
 import { runLater, synchronous, withCallback, withPromise, type Call } from './steps.ts';
 import { ReadStream, useForStreams, WriteStream } from './streams.ts';
 import { unwatchFile, watchFile } from './watch-file.ts';
+import { watch, watchChanges } from './watch.ts';
 
 type Work = (...given: unknown[]) => unknown;
 
@@ -60,6 +61,7 @@ Object.assign(fsPromises, {
     Promise.reject(
       nodeError('ERR_METHOD_NOT_IMPLEMENTED', 'The lchmod() method is not implemented'),
     ),
+  watch: watchChanges,
   readFile: orHandle('readFile', calls.readFile),
   writeFile: orHandle('writeFile', wholeFileWriter('w', true)),
   appendFile: orHandle('appendFile', wholeFileWriter('a', true)),
@@ -127,6 +129,7 @@ export const fsModule: Record<string, unknown> = Object.assign(common, {
   readv: counting('readv', 'bytesRead'),
   statSync: orUndefined(calls.stat),
   unwatchFile,
+  watch,
   watchFile,
   write: counting('write', 'bytesWritten'),
   writev: counting('writev', 'bytesWritten'),

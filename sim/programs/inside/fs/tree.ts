@@ -6,6 +6,7 @@ import { changeNames } from '../../disk/names.ts';
 import { running } from '../../turn.ts';
 import { fileError } from './errors.ts';
 import { packagedContent, packagedKind, packagedNames } from './packaged.ts';
+import { reportChange } from './watchers.ts';
 
 const [MOST_LINKS, LONGEST_NAME] = [40, 255];
 
@@ -122,6 +123,7 @@ export function rename(text: string, ...changes: (readonly [Place, number])[]): 
   for (const { directory } of edits) {
     updateInode(disk, directory, { modified: time, changed: time });
   }
+  for (const [{ path }] of changes.toReversed()) reportChange('rename', path);
   if (freed !== null && !openCounts().has(freed.number)) dropInode(disk, freed.number);
 }
 

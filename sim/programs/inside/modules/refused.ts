@@ -3,20 +3,8 @@
  */
 import { MessageChannel, MessagePort } from '../web/message-channel.ts';
 import { refusal } from '../refusal.ts';
+import { refusals } from './refusals.ts';
 
-export const refusals: Readonly<Record<string, string>> = {
-  child_process: 'it starts another process; make that a program of the cluster',
-  cluster: 'it forks processes; give the program a count instead',
-  worker_threads:
-    'it starts a thread, whose timing nobody could repeat; do its work in the program',
-  inspector: 'it debugs the real process',
-  'inspector/promises': 'it debugs the real process',
-  repl: 'it reads a terminal',
-  wasi: 'it reaches the files of this machine',
-  trace_events: 'it traces the real process',
-  domain: 'it changes every emitter of the real process; use AsyncLocalStorage',
-  sqlite: 'it writes to the disk of this machine',
-};
 /** What these say of themselves when nothing was started. */
 const calm: Readonly<Record<string, unknown>> = {
   isPrimary: true,

@@ -1,0 +1,79 @@
+/** `fs.watch`. Only the program itself changes its disk, so it sees its own changes. */
+import { EventEmitter, on } from 'node:events';
+import { posix } from 'node:path';
+import { running } from '../../turn.ts';
+import { perProcess } from '../overlay.ts';
+import { setImmediate } from '../timers.ts';
+import { pathOf } from './arguments.ts';
+import { find } from './tree.ts';
+import { WATCHERS, type Change } from './watchers.ts';
+
+interface WatchOptions {
+  readonly encoding?: string;
+  readonly persistent?: boolean;
+  readonly recursive?: boolean;
+  readonly signal?: AbortSignal;
+}
+
+const watchers = () => perProcess(WATCHERS, () => new Set<(change: Change) => void>());
+
+class FSWatcher extends EventEmitter {
+  private readonly work = { holds: true };
+  private readonly notice: (change: Change) => void;
+
+  constructor(given: string, { encoding, persistent = true, recursive, signal }: WatchOptions) {
+    super();
+    const watched = find(given, 'watch').path;
+    let pending = '';
+    this.notice = ({ kind, path }) => {
+      const name = posix.relative(watched, path) || posix.basename(path);
+      if (/^\.\.(?:\/|$)/.test(name) || (name.includes('/') && recursive !== true)) return;
+      // inotify merges an event with an equal one that has not been read yet.
+      if (pending === `${kind} ${name}`) return;
+      pending = `${kind} ${name}`;
+      setImmediate(() => {
+        pending = '';
+        if (!watchers().has(this.notice)) return;
+        this.emit('change', kind, encoding === 'buffer' ? Buffer.from(name) : name);
+      });
+    };
+    this.work.holds = persistent;
+    watchers().add(this.notice);
+    running().holding.add(this.work);
+    if (signal?.aborted === true) process.nextTick(() => this.close());
+    else signal?.addEventListener('abort', () => this.close());
+  }
+  ref(): this {
+    this.work.holds = true;
+    return this;
+  }
+  unref(): this {
+    this.work.holds = false;
+    return this;
+  }
+  close(): void {
+    if (!watchers().delete(this.notice)) return;
+    running().holding.delete(this.work);
+    process.nextTick(() => this.emit('close'));
+  }
+}
+
+export function watch(path: unknown, ...rest: unknown[]): FSWatcher {
+  const [given] = rest.filter((one) => typeof one !== 'function');
+  const options = (typeof given === 'string' ? { encoding: given } : (given ?? {})) as WatchOptions;
+  const watcher = new FSWatcher(pathOf(path), options);
+  const listener = rest.find((one) => typeof one === 'function') as (() => void) | undefined;
+  return listener === undefined ? watcher : watcher.on('change', listener);
+}
+
+/** `fs.promises.watch` */
+export async function* watchChanges(path: unknown, options?: WatchOptions): AsyncGenerator<object> {
+  const watcher = watch(path, options);
+  try {
+    for await (const [eventType, filename] of on(watcher, 'change', { signal: options?.signal })) {
+      yield { eventType: eventType as unknown, filename: filename as unknown };
+    }
+  } finally {
+    watcher.close();
+  }
+}
