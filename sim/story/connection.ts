@@ -217,8 +217,8 @@ export class Connection {
     if (isDone && !isHang && closing?.nodes[0] === this.client.node) closing.text = '';
     // HTTP opens and closes connections all the time. That matters if it cuts off a request, or a
     // response that comes in pieces.
-    if (decoder.isHttp) {
-      const isCut = exchanges.some(({ isAnswered }) => !isAnswered);
+    if (decoder.isShortLived) {
+      const isCut = exchanges.some((one) => !one.isAnswered && (decoder.isHttp || one.isRequest));
       if (closing !== null && !isCut) closing.text = '';
       return;
     }

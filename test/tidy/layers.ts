@@ -48,7 +48,14 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/programs/stand-ins',
     may: ['sim/programs/observe.ts'],
-    packages: ['@electric-sql/pglite', 'aedes', 'zod'],
+    packages: [
+      '@electric-sql/pglite',
+      '@rgrove/parse-xml',
+      'aedes',
+      'postal-mime',
+      'smtp-server',
+      'zod',
+    ],
   },
   {
     folder: 'sim/maelstrom',

@@ -3,7 +3,9 @@ import { httpOptions, type HttpRoutes } from './http/options.ts';
 import { mqttOptions, type MqttOptions } from './mqtt/options.ts';
 import { postgresOptions, type PostgresOptions } from './postgres/options.ts';
 import { redisOptions, type RedisOptions } from './redis/options.ts';
+import { s3Options, type S3Options } from './s3/options.ts';
 import { sentinelOptions, type SentinelOptions } from './sentinel/options.ts';
+import { smtpOptions, type SmtpOptions } from './smtp/options.ts';
 
 export interface StandIn {
   readonly standIn: string;
@@ -17,7 +19,9 @@ export const standIns = {
   mqtt: mqttOptions,
   postgres: postgresOptions,
   redis: redisOptions,
+  s3: s3Options,
   sentinel: sentinelOptions,
+  smtp: smtpOptions,
 } as const;
 
 /** A Redis server. */
@@ -48,4 +52,16 @@ export const mqtt = (options: MqttOptions = {}): StandIn => ({
 export const postgres = (options: PostgresOptions = {}): StandIn => ({
   standIn: 'postgres',
   options: postgresOptions.parse(options),
+});
+
+/** A mail server, in place of MailDev, MailHog, Mailpit or a provider's relay. */
+export const smtp = (options: SmtpOptions = {}): StandIn => ({
+  standIn: 'smtp',
+  options: smtpOptions.parse(options),
+});
+
+/** An object store with the API of S3, in place of AWS, MinIO or LocalStack. */
+export const s3 = (options: S3Options = {}): StandIn => ({
+  standIn: 's3',
+  options: s3Options.parse(options),
 });

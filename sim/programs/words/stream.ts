@@ -3,7 +3,9 @@ import { bodyText, headAndBody, isUpgrade, readHttp } from './http.ts';
 import { opensPostgres, PostgresStream } from './postgres-stream.ts';
 import { readSayings } from './read.ts';
 import { isFromRedisServer, readBetweenServers } from './redis-servers.ts';
+import { opensS3, S3Stream } from './s3-stream.ts';
 import { LONGEST_BODY, shortText, textOf, type Saying } from './saying.ts';
+import { opensSmtp, SmtpStream } from './smtp-stream.ts';
 import { readWebSocket } from './web-socket.ts';
 
 /** A large pipeline is decoded in full, or replies would be matched with the wrong requests. */
@@ -11,20 +13,25 @@ const ALL = 1_000_000;
 
 export class StreamDecoder {
   private protocol: 'http' | 'websocket' | 'redis servers' | 'known' | 'unknown' | null = null;
-  private postgres: PostgresStream | null = null;
+  /** The decoder of a protocol that needs state of its own. */
+  private stream: PostgresStream | S3Stream | SmtpStream | null = null;
   /** The directions in which a line of a handshake is not complete. */
   private readonly inHandshake = new Set<boolean>();
 
   get isHttp(): boolean {
-    return this.protocol === 'http';
+    return this.protocol === 'http' || this.stream instanceof S3Stream;
+  }
+  /** Whether clients routinely open a connection for a single request. */
+  get isShortLived(): boolean {
+    return this.isHttp || this.stream instanceof SmtpStream;
   }
 
   /** The messages in some data; `up`: the client sent it. */
   read(sent: string, up: boolean): readonly Saying[] {
     const data = this.withoutHandshake(sent, up);
     if (data === '') return [];
-    if (this.protocol === null && up && opensPostgres(data)) this.postgres ??= new PostgresStream();
-    if (this.postgres !== null) return this.postgres.read(data, up);
+    if (this.protocol === null) this.stream ??= streamOf(data, up);
+    if (this.stream !== null) return this.stream.read(data, up);
     this.protocol ??= protocolOf(data, up);
     switch (this.protocol) {
       case 'http':
@@ -62,6 +69,12 @@ export class StreamDecoder {
     // `100 Continue` comes before the real response.
     return sayings.filter(({ name }) => !name.startsWith('1'));
   }
+}
+
+function streamOf(data: string, up: boolean): PostgresStream | S3Stream | SmtpStream | null {
+  if (!up) return opensSmtp(data) ? new SmtpStream() : null;
+  if (opensPostgres(data)) return new PostgresStream();
+  return opensS3(data) ? new S3Stream() : null;
 }
 
 function protocolOf(data: string, up: boolean): 'http' | 'redis servers' | 'known' | 'unknown' {

@@ -1,5 +1,6 @@
 /** The HTTP service that answers from a table. */
 import { once } from 'node:events';
+import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test, vi } from 'vitest';
 import { start } from '../../../sim/programs/stand-ins/http/start.ts';
@@ -7,7 +8,8 @@ import { http } from '../../../sim/programs/stand-ins/index.ts';
 import { httpOptions, type HttpRoutes } from '../../../sim/programs/stand-ins/http/options.ts';
 
 async function withService(routes: HttpRoutes, body: (url: string) => Promise<void>) {
-  const service = start({ ...httpOptions.parse({ routes }), port: 0 });
+  const settings = { ...httpOptions.parse({ routes }), port: 0, tls_port: null };
+  const [service] = start(settings) as [Server];
   await once(service, 'listening');
   try {
     await body(`http://127.0.0.1:${(service.address() as AddressInfo).port}`);

@@ -2,4 +2,9 @@
 import type { HttpSettings } from './options.ts';
 import { start } from './start.ts';
 
-start({ port: 80, routes: [], ...(JSON.parse(process.argv[2] ?? '{}') as Partial<HttpSettings>) });
+start({
+  port: 80,
+  tls_port: null,
+  routes: [],
+  ...(JSON.parse(process.argv[2] ?? '{}') as Partial<HttpSettings>),
+});

@@ -1,5 +1,6 @@
 /** A table of answers: which request gets what, and when. */
 import { z } from 'zod';
+import { tlsPort } from '../port-options.ts';
 
 const fields = z.strictObject({
   status: z.int().min(200).max(599).describe('Default 200.'),
@@ -23,6 +24,7 @@ const route = z
       .regex(/^(?:[A-Z]+|\*)$/, 'a method in capitals, or *')
       .default('GET')
       .describe('Default GET; * is any.'),
+    host: z.string().optional().describe('Only requests for this host name; default: any.'),
     path: z
       .string()
       .startsWith('/')
@@ -39,14 +41,16 @@ const route = z
       answers === undefined || !Object.keys(fields.shape).some((name) => name in rest),
     'either one answer or `answers`, not both',
   )
-  .transform(({ method, path, answers, ...one }) => ({
+  .transform(({ method, host, path, answers, ...one }) => ({
     method,
+    ...(host === undefined ? {} : { host }),
     path,
     answers: answers ?? [answer.parse(one)],
   }));
 
 export const httpOptions = z.strictObject({
   port: z.int().min(1).max(65_535).default(80).describe('Where it listens.'),
+  tls_port: tlsPort(443),
   routes: z.array(route).describe('The first that fits a request answers it.'),
 });
 

@@ -1,14 +1,15 @@
 /** Answers requests from a table. What is not in it is a misuse of the service, and said aloud. */
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { misused } from '../misuse.ts';
+import { serveHttp } from '../ports.ts';
 import type { HttpSettings } from './options.ts';
 
 type Route = HttpSettings['routes'][number];
 type Answer = Route['answers'][number];
 
-export function start({ port, routes }: HttpSettings): Server {
+export function start({ routes, ...ports }: HttpSettings): Server[] {
   const tables = routes.map((route) => ({ fits: matcher(route), next: inTurn(route.answers) }));
-  const server = createServer((request, response) => {
+  return serveHttp(ports, (request, response) => {
     // Nobody reads the body, and the connection is free for the next request only without it.
     request.resume();
     const found = tables.find(({ fits }) => fits(request));
@@ -19,12 +20,10 @@ export function start({ port, routes }: HttpSettings): Server {
       else setTimeout(() => send(response, answer), answer.delay_ms);
     }
   });
-  server.listen(port);
-  return server;
 }
 
 /** Whether a request is meant by a route. */
-function matcher({ method, path }: Route): (request: IncomingMessage) => boolean {
+function matcher({ method, host, path }: Route): (request: IncomingMessage) => boolean {
   const isOpen = path.endsWith('*');
   const parts = (isOpen ? path.slice(0, -1) : path)
     .split('/')
@@ -32,6 +31,7 @@ function matcher({ method, path }: Route): (request: IncomingMessage) => boolean
   const expression = new RegExp(`^${parts.join('/')}${isOpen ? '' : '$'}`);
   return (request) =>
     (method === '*' || method === request.method) &&
+    (host === undefined || host.toLowerCase() === request.headers.host?.replace(/:\d+$/, '')) &&
     expression.test((request.url ?? '').replace(/\?.*$/, ''));
 }
 

@@ -1,0 +1,123 @@
+/** nodemailer and the AWS SDK, unchanged, against the stand-ins; S3 also against a real MinIO. */
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { cli, temporaryFolder } from '../../cli/harness.ts';
+import { runFile } from '../../programs/run-programs.ts';
+import { freePort } from '../free-port.ts';
+
+const run = promisify(execFile);
+const folder = temporaryFolder();
+const file = join(folder, 'scenario.yaml');
+const minio = process.env['SCHISM_MINIO'] ?? '';
+if (minio === '') console.log('NOTICE: SCHISM_MINIO names no minio, so S3 is not compared with it');
+
+beforeAll(async () => {
+  cpSync(join(import.meta.dirname, 'project'), folder, { recursive: true });
+  const flags = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline'];
+  await run('npm', ['ci', ...flags], { cwd: folder });
+}, 600_000);
+
+/** The lines `name = JSON` of a program. */
+function results(output: string): Record<string, unknown> {
+  const lines = [...output.matchAll(/^(?:app: )?(.*?) = (.*)$/gm)];
+  return Object.fromEntries(lines.map(([, name = '', json = '']) => [name, JSON.parse(json)]));
+}
+
+async function simulated(programs: object) {
+  const scenario = JSON.stringify({ name: 'clients', programs, duration: '60s' });
+  const { said, violation } = await runFile(scenario, file, '1');
+  expect(violation).toBe(null);
+  return results(said.join('\n'));
+}
+
+async function command(scenario: object, ...args: string[]) {
+  writeFileSync(file, JSON.stringify({ name: 'clients', seed: 1, ...scenario }));
+  const { code, out, err } = await cli([...args, file, '-o', `${folder}/out/`]);
+  return { code, text: out + err };
+}
+
+async function onMinio() {
+  const address = `127.0.0.1:${await freePort()}`;
+  const user = { MINIO_ROOT_USER: 'tester', MINIO_ROOT_PASSWORD: 'test-secret' };
+  const env = { ...user, HOME: folder, MINIO_UPDATE: 'off', MINIO_BROWSER: 'off' };
+  const args = ['server', '--quiet', '--address', address, join(folder, 'data')];
+  const server = spawn(minio, args, { env, stdio: 'ignore' });
+  onTestFinished(async () => void (server.kill() && (await once(server, 'exit'))));
+  const ENDPOINT = `http://${address}`;
+  const health = async () => (await fetch(`${ENDPOINT}/minio/health/cluster`)).status;
+  await vi.waitFor(async () => expect(await health()).toBe(200), 60_000);
+  const { stdout } = await run(process.execPath, ['s3-calls.js'], {
+    cwd: folder,
+    env: { ENDPOINT },
+  });
+  return results(stdout);
+}
+
+test.skipIf(minio === '')('S3 answers as MinIO does, except where AWS differs', async () => {
+  const real = await onMinio();
+  const options = { buckets: [], access_key: 'tester', secret_key: 'test-secret' };
+  const app = { run: './s3-calls.js', env: { ENDPOINT: 'http://s3:9000' } };
+  expect(real['end']).toBe(true);
+  expect(await simulated({ s3: { run: 's3', options }, app })).toEqual({
+    ...real,
+    'swap missing': '404 NoSuchKey',
+    'wrong checksum': '400 BadDigest',
+    'complete again': real['complete'],
+  });
+});
+
+const login = { user: 'shop', password: 'hunter2' };
+const mailing = {
+  mail: { run: 'smtp', options: { ...login, reject: ['@gone.example'], max_bytes: 10_000 } },
+  app: { run: './mails.js' },
+};
+
+test('nodemailer sends over each port and login, and gets the refusals', async () => {
+  const sent = { accepted: ['ada@example.com'], rejected: [] };
+  const ways = ['plain', 'starttls', 'tls', 'login', 'cram-md5', 'pool'];
+  expect(await simulated(mailing)).toEqual({
+    ...Object.fromEntries(ways.map((way) => [way, sent])),
+    'wrong password': 'EAUTH 535',
+    'no login': 'EENVELOPE 530',
+    unknown: 'EENVELOPE 550',
+    'too large': 'EMESSAGE 552',
+    Grüße: { accepted: ['ada@example.com', 'eve@example.com'], rejected: ['bob@gone.example'] },
+  });
+});
+
+test('a story has one line for each mail, and no password', async () => {
+  const { text } = await command({ programs: mailing, duration: '10s' }, 'run');
+  expect(text).toContain('app → mail mail to ada@example.com "starttls": 250');
+  expect(text).toContain('app → mail mail to ada@example.com, eve@example.com "Grüße": 250');
+  expect(text).toContain('app → mail AUTH: 535');
+  expect(text).not.toMatch(/EHLO|closes|reconnects|hunter|AHNob3A/);
+});
+
+test('the search finds a lost update in S3, and conditional writes pass under faults', async () => {
+  writeFileSync(
+    join(folder, 'rules.js'),
+    `const taken = (app) => app.flatMap((one) => one.taken ?? []);
+    export const always = { unique: ({ app }) => new Set(taken(app)).size === taken(app).length };
+    export const sometimes = { done: ({ app }) => taken(app).length === 8 };`,
+  );
+  const search = (FIXED: string) => {
+    const programs = {
+      s3: { run: 's3' },
+      app: { run: './counter.js', count: 2, env: { FIXED } },
+    };
+    const allowed_faults = { crash: ['s3'], kill: ['s3'], break: true, partition: true };
+    const rules = { always: './rules.js', sometimes: './rules.js' };
+    const scenario = { programs, allowed_faults, ...rules, duration: '10s' };
+    return command(scenario, 'search', '-n', '40', '-j', '1');
+  };
+  const wrong = await search('no');
+  expect(wrong.code, wrong.text).toBe(1);
+  expect(wrong.text).toMatch(/app-\d → s3 GetObject shop\/counter: 404 NoSuchKey/);
+  expect(wrong.text).toMatch(/app-\d → s3 PutObject shop\/counter \(1 byte\): 200/);
+  const right = await search('yes');
+  expect(right.code, right.text).toBe(0);
+});
