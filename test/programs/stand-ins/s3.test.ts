@@ -25,7 +25,9 @@ test.each([
 });
 
 test('aws-chunked decodes to its chunks, and a truncated body is an error', () => {
-  const chunks = fc.array(fc.string({ unit: fc.constantFrom(...'0a;\r\n'), minLength: 1 }));
+  const chunks = fc.array(
+    fc.string({ unit: fc.constantFrom('0', 'a', ';', '\r', '\n'), minLength: 1 }),
+  );
   fc.assert(
     fc.property(chunks, fc.nat(), (sent, cut) => {
       const framed = sent.map((one) => `${one.length.toString(16)};s=1\r\n${one}\r\n`).join('');
