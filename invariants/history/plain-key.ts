@@ -29,7 +29,8 @@ function objectKey(value: object): string | null {
     return `[${key}]`;
   }
   const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype !== Object.prototype && prototype !== null) return null;
+  // Objects made in a Jest test inherit from another realm's Object.prototype.
+  if (prototype !== null && Object.getPrototypeOf(prototype) !== null) return null;
   const names = Object.keys(value);
   if (!isSorted(names)) names.sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
   for (const name of names) {

@@ -1,4 +1,5 @@
 /** What is asked of programs: without a line of the user's, and with one. */
+import { types } from 'node:util';
 import { finish, hashPlain } from '../engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, NodeView, WorldView } from '../engine/index.ts';
 import { nearest } from '../scenario/index.ts';
@@ -39,9 +40,9 @@ function ask(
   } catch (error) {
     const down = world.nodes.filter((node) => !isRunning(stateOf(node))).map(({ id }) => id);
     const [unknown] = programsMissed((watched) => rule(watched, time), seen(world, names));
-    if (error instanceof Error && unknown !== undefined) {
+    if (types.isNativeError(error) && unknown !== undefined) {
       error.message += `. No program is called ${unknown}; there are ${names.join(', ')}`;
-    } else if (error instanceof Error && down.length > 0) {
+    } else if (types.isNativeError(error) && down.length > 0) {
       error.message += `. Down at that time, and so absent from the lists: ${down.join(', ')}`;
     }
     throw error;

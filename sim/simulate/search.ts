@@ -1,6 +1,7 @@
 /** `search`: the command of that name as one line of a test. */
 import { dirname, relative, resolve } from 'node:path';
 import { callerOf } from './caller.ts';
+import { inMainRealm } from './main-realm.ts';
 import type { Searched, SearchOptions } from './searched.ts';
 
 /**
@@ -11,6 +12,6 @@ import type { Searched, SearchOptions } from './searched.ts';
 export async function search(scenario: string, options: SearchOptions = {}): Promise<Searched> {
   const file = relative('.', resolve(dirname(callerOf(search) ?? '.'), scenario));
   // Loaded only now: whoever imports the package for something else does not wait for it.
-  const { searched } = await import('./searched.ts');
+  const { searched } = inMainRealm('./searched.js', await import('./searched.ts'));
   return searched(file, options);
 }

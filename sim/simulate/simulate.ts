@@ -4,6 +4,10 @@ import type { SimulateOptions } from './options.ts';
 // Loaded with the test's file, not within the few seconds that a runner gives to the test.
 import { simulated, type Simulated } from './simulated.ts';
 import { SimulationError } from './error.ts';
+import { inMainRealm } from './main-realm.ts';
+
+const work = inMainRealm('./simulated.js', { simulated });
+const errors = inMainRealm('./error.js', { SimulationError });
 
 /**
  * Plays many runs of the programs, each with other faults at other times, until a rule is broken or
@@ -17,9 +21,9 @@ export async function simulate<const Name extends string>(
   const asked: { stack?: string } = {};
   Error.captureStackTrace(asked, simulate);
   try {
-    return await simulated(options, caller);
+    return await work.simulated(options, caller);
   } catch (error) {
-    if (error instanceof SimulationError) {
+    if (error instanceof errors.SimulationError) {
       // It points to the line of the test.
       const calls = (asked.stack ?? '').split('\n').filter((line) => /^ +at /.test(line));
       error.stack = [`Error: ${error.message}`, ...calls].join('\n');

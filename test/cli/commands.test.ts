@@ -186,7 +186,7 @@ test('what init writes and prints takes nothing of our name from a registry', as
     .filter((line) => /\b(npx|npm (i|install|exec)|bunx|dlx)\b.* schism\b/.test(line));
   expect(fetching.map((line) => line.trim())).toEqual([
     'npx --no schism scenarios/lock.yaml',
-    'To test programs of your own: npx --no schism init --programs',
+    'To test your own programs: npx --no schism init --programs',
     '- run: npx --no schism run scenarios/*.yaml',
   ]);
   expect(out).toContain(`npm install --save-dev --install-links ${process.cwd()} vitest`);

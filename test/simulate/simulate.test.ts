@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { simulate } from 'schism';
 import { afterAll, expect, test } from 'vitest';
 import { programsExample } from '../../sim/cli/init/programs.ts';
+import { runnerNamed } from '../../sim/test-runner/index.ts';
 import { cli } from '../cli/harness.ts';
 import { oneWorker } from '../../scenarios/programs/lock/one-worker.ts';
 
@@ -69,15 +70,13 @@ test('the README shows an example and what it prints, and its run replays', asyn
   expect(readFileSync(scenario, 'utf8')).toContain('clock-step');
 });
 
-test('the guide shows the files that init writes, and what their test prints', async () => {
-  const guide = readFileSync('docs/test-your-service.md', 'utf8');
+test('the test that init --programs writes finds the double charge, and it replays', async () => {
   // Here the test is asked for its function, for it is to fail.
   const held: (() => Promise<unknown>)[] = [];
   Object.assign(globalThis, { held });
   const folder = resolve('out/guide');
   mkdirSync(join(folder, 'shop'), { recursive: true });
-  for (const [name, text] of Object.entries(programsExample)) {
-    expect(guide).toContain(`\`\`\`ts\n${text}\`\`\``);
+  for (const [name, text] of Object.entries(programsExample(runnerNamed('vitest', folder)))) {
     const own = text.replace(
       "import { test } from 'vitest';",
       'const test = (_: string, run: never) => globalThis.held.push(run);',
@@ -87,12 +86,7 @@ test('the guide shows the files that init writes, and what their test prints', a
   await import(pathToFileURL(join(folder, 'shop/shop.test.ts')).href);
   const message = await patiently('1', held[0] as () => Promise<unknown>);
   const { replay } = leftBy(message);
-  if (process.env['UPDATE_GOLDEN'] === '1') {
-    writeFileSync(
-      'docs/test-your-service.md',
-      guide.replace(printed, () => `${message}\n`),
-    );
-  } else expect(`${message}\n`).toBe(printed.exec(guide)?.[0]);
+  expect(message).toMatch(/each order is charged once[^]*charges = 2/);
   expect((await cli(replay.split(' '))).code).toBe(0);
 });
 

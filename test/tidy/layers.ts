@@ -23,6 +23,7 @@ const sim = (rooms: string) => rooms.split(' ').map((room) => `sim/${room}`);
 export const layers: readonly Layer[] = [
   { folder: 'sim/package', may: [] },
   { folder: 'sim/io', may: [], packages: ['fastest-levenshtein'] },
+  { folder: 'sim/test-runner', may: sim('io') },
   { folder: 'sim/threads', may: sim('package'), packages: ['tsx'] },
   { folder: 'sim/engine', may: [], packages: ['seedrandom'], browser: true },
   { folder: 'sim/values', may: ['sim/engine'], packages: ['zod'], browser: true },

@@ -16,7 +16,7 @@ jobs:
       - uses: actions/setup-node@v4
         with: { node-version: 22 }
       - run: npm ci
-      # The campaigns of earlier nights say which findings are new.
+      # Earlier campaigns are needed to tell which findings are new.
       - uses: actions/cache/restore@v4
         with:
           path: out/campaigns

@@ -1,24 +1,26 @@
-/** Writes the files of a beginner's project; never over one that is there. */
+/** Writes the starter files of a project. It never overwrites a file. */
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../package/index.ts';
+import { detectRunner, isInstalled, runnerNamed } from '../../test-runner/index.ts';
+import { importPath, testCommand, testPath } from '../../test-runner/index.ts';
 import { quoted, UsageError, writeWhole, type Session } from '../terminal/index.ts';
 import { nightlyWorkflow } from './campaign-workflow.ts';
 import type { InitFlags } from './flags.ts';
-import { programsExample } from './programs.ts';
+import { programsExample, shopTest } from './programs.ts';
 import { courseFiles } from './raft-course.ts';
 import { compilerText, ownScenarioText, scenarioText, testText, workflowText } from './texts.ts';
 import { schemaText } from '../schema/command.ts';
 
-interface Beginning {
+interface Starter {
   readonly files: Readonly<Record<string, string>>;
-  /** What the files import, beside this package. */
+  /** What the files import, besides this package. */
   readonly packages: readonly string[];
-  /** To be typed in the folder. */
+  /** The user runs these in the folder. */
   readonly commands: readonly string[];
-  readonly outlook: string;
+  readonly nextSteps: string;
 }
 
 /** Package managers, each known by its lock file. */
@@ -32,62 +34,70 @@ export function initCommand(folder: string, flags: InitFlags, { io }: Session): 
   const given = (['raft', 'programs', 'protocol', 'campaign'] as const).filter((one) => flags[one]);
   if (given.length > 1 && given[0] !== 'protocol') {
     throw new UsageError(
-      `--${given[0]}: writes nothing else; call init again with the other flags`,
+      `--${given[0]}: cannot be combined with other flags; run init again for those`,
     );
   }
   const manager = others.find(({ lock }) => existsSync(join(folder, lock))) ?? npm;
-  const { files, packages, commands, outlook } = beginningFor(folder, flags, manager.install);
+  const { files, packages, commands, nextSteps } = starterFor(folder, flags, manager.install);
   for (const [name, text] of Object.entries({ ...files, 'out/.gitignore': '*\n' })) {
     const path = join(folder, name);
     const isThere = existsSync(path);
     if (!isThere) writeWhole(path, text);
     io.print(`${isThere ? 'left as it is' : 'made'}  ${path}\n`);
   }
-  const missing = packages.filter((name) => !has(folder, name));
-  if (!has(folder, 'schism')) missing.unshift(ownPlace(manager === npm));
+  const missing = packages.filter((name) => !isInstalled(folder, name));
+  if (!isInstalled(folder, 'schism')) missing.unshift(ownPath(manager === npm));
   const steps = [
     ...(folder === '.' ? [] : [`cd ${quoted(folder)}`]),
     ...(missing.length === 0 ? [] : [`${manager.add} ${missing.join(' ')}`]),
     ...commands,
   ];
-  io.print(`\nNow run\n${steps.map((step) => `  ${step}\n`).join('')}\n${outlook}\n`);
+  io.print(`\nNow run\n${steps.map((step) => `  ${step}\n`).join('')}\n${nextSteps}\n`);
 }
 
-function beginningFor(folder: string, flags: InitFlags, install: string): Beginning {
-  if (flags.programs === true) return withPrograms;
+function starterFor(folder: string, flags: InitFlags, install: string): Starter {
+  if (flags.programs === true) return withPrograms(folder);
   if (flags.raft !== true) return withScenario(folder, flags, install);
   return {
     files: courseFiles(),
     packages: ['@types/node'],
     commands: ['node raft/grade.mjs'],
-    outlook: 'Stage 1 fails until raft/raft.ts elects a leader. Begin with raft/README.md.',
+    nextSteps: 'Stage 1 fails until raft/raft.ts elects a leader. Start with raft/README.md.',
   };
 }
 
-const withPrograms: Beginning = {
-  files: programsExample,
-  packages: ['vitest'],
-  commands: ['npx --no vitest run shop'],
-  outlook: 'The test finds out who pays twice.',
-};
+function withPrograms(folder: string): Starter {
+  const runner = detectRunner(folder) ?? runnerNamed('vitest', folder);
+  return {
+    files: programsExample(runner),
+    packages: runner.name === 'node' ? [] : [runner.name],
+    commands: [testCommand(runner, runner.name === 'node' ? shopTest(runner) : 'shop')],
+    nextSteps: 'The test fails: it finds an order that is charged twice.',
+  };
+}
 
 const scenario = 'scenarios/leader-crash.yaml';
 const ownScenario = 'scenarios/lock.yaml';
-const testFile = 'scenarios/leader-crash.test.mjs';
 const installedSchema = 'node_modules/schism/schema/scenario.schema.json';
 
-function withScenario(folder: string, flags: InitFlags, install: string): Beginning {
+function withScenario(folder: string, flags: InitFlags, install: string): Starter {
   const { protocol = false, campaign = false, ci } = flags;
-  const hasVitest = protocol || has(folder, 'vitest');
-  const tests = protocol ? `${testFile} lock.test.ts` : testFile;
-  const test = `${hasVitest ? 'npx --no vitest run' : 'node --test'} ${tests}`;
-  // The installed schema stays right when the package is updated; a copy does not.
+  // The example protocol's own test uses the matchers for Vitest.
+  const runner = protocol
+    ? runnerNamed('vitest', folder)
+    : (detectRunner(folder) ?? runnerNamed('node', folder));
+  // Unless its configuration limits them, Vitest also finds tests that need no TypeScript.
+  const isPlain = runner.name === 'vitest' && runner.folder === '.' && runner.suffix === '.test.ts';
+  const suffix = isPlain ? '.test.mjs' : runner.suffix;
+  const testFile = testPath({ ...runner, suffix }, 'scenarios/leader-crash');
+  const test = testCommand(runner, testFile, ...(protocol ? ['lock.test.ts'] : []));
+  // The installed schema follows updates of the package; a copy does not.
   const hasSchema = existsSync(join(folder, installedSchema));
   const schema = hasSchema ? `../${installedSchema}` : 'scenario.schema.json';
   return {
     files: {
       [scenario]: scenarioText(schema),
-      [testFile]: testText(hasVitest),
+      [testFile]: testText(runner, importPath(testFile, scenario)),
       ...(!hasSchema && { [`scenarios/${schema}`]: schemaText() }),
       ...(protocol && ownProtocol(schema)),
       ...(ci && { '.github/workflows/scenarios.yml': workflowText(install, test) }),
@@ -97,9 +107,9 @@ function withScenario(folder: string, flags: InitFlags, install: string): Beginn
     },
     packages: protocol ? ['vitest', ownFastCheck()] : [],
     commands: [`npx --no schism ${protocol ? ownScenario : scenario}`, test],
-    outlook:
+    nextSteps:
       `Both pass. To see a failure, uncomment the last line of ${scenario}.\n` +
-      'To test programs of your own: npx --no schism init --programs',
+      'To test your own programs: npx --no schism init --programs',
   };
 }
 
@@ -114,21 +124,14 @@ function ownProtocol(schema: string): Readonly<Record<string, string>> {
   };
 }
 
-/** Whether modules in the folder can import a package. pnpm's NODE_PATH serves only `require`. */
-function has(folder: string, name: string): boolean {
-  if (existsSync(join(folder, 'node_modules', name.replace(/(?!^)@.*/, '')))) return true;
-  const above = resolve(folder, '..');
-  return above !== resolve(folder) && has(above, name);
-}
-
-/** The version that we use: values of two copies do not fit together. */
+/** The version that Schism uses: arbitraries of two versions cannot be mixed. */
 function ownFastCheck(): string {
   const manifest: unknown = createRequire(import.meta.url)('fast-check/package.json');
   return `fast-check@${(manifest as { version: string }).version}`;
 }
 
-/** By its place: the public registry may have something else of this name. */
-function ownPlace(isNpm: boolean): string {
+/** Schism by its path: the public registry may have another package of this name. */
+function ownPath(isNpm: boolean): string {
   const place = resolve(fileURLToPath(packageRoot()));
   return isNpm ? `--install-links ${quoted(place)}` : quoted(`file:${place}`);
 }

@@ -1,10 +1,11 @@
-/** The example with which somebody begins who tests programs: a shop that charges its customers. */
+/** The example of `init --programs`: a shop whose retries charge a customer twice. */
+import { importPath, testFileText, testPath, type TestRunner } from '../../test-runner/index.ts';
 
-const payments = `// The payments of a shop: whoever asks for an order is charged for it.
+const payments = `// A payment service: it charges for every request that it receives.
 import { createServer } from 'node:http';
 import { observe } from 'schism/observe';
 
-const charges: (string | undefined)[] = [];
+const charges = [];
 
 createServer((request, response) => {
   charges.push(request.url);
@@ -13,15 +14,15 @@ createServer((request, response) => {
 }).listen(80);
 `;
 
-const shop = `// A shop: it asks for the payment of each order until it hears that it went through.
-const sleep = (ms: number) => new Promise((done) => setTimeout(done, ms));
+const shop = `// A shop: it retries the payment of each order until the payment succeeds.
+const sleep = (ms) => new Promise((done) => setTimeout(done, ms));
 
 for (let order = 1; ; order++) {
   while (!(await isPaid(order))) await sleep(100);
   await sleep(200);
 }
 
-async function isPaid(order: number): Promise<boolean> {
+async function isPaid(order) {
   try {
     const signal = AbortSignal.timeout(500);
     const answer = await fetch(\`http://payments/order-\${order}\`, { method: 'POST', signal });
@@ -32,26 +33,41 @@ async function isPaid(order: number): Promise<boolean> {
 }
 `;
 
-const test = `import { simulate } from 'schism';
-import { test } from 'vitest';
+const typed = (text: string) =>
+  text
+    .replace('charges =', 'charges: (string | undefined)[] =')
+    .replace('(ms)', '(ms: number)')
+    .replace('isPaid(order) {', 'isPaid(order: number): Promise<boolean> {');
 
-test('nobody pays twice', () =>
-  simulate({
-    programs: {
-      payments: { run: './payments.ts' },
-      shop: { run: './shop.ts' },
-    },
-    faults: ['partition', 'pause'],
-    always: {
-      'each order is charged once': ({ payments }) =>
-        payments.every(({ charges, orders }) => charges === orders),
-    },
-  }));
-`;
+export const shopTest = (runner: TestRunner): string => testPath(runner, 'shop/shop');
 
-/** By their names; the test fails, for the shop has an error that everybody has made. */
-export const programsExample = {
-  'shop/payments.ts': payments,
-  'shop/shop.ts': shop,
-  'shop/shop.test.ts': test,
-} as const;
+/** The files by their paths. The test fails, because the payment service is not idempotent. */
+export function programsExample(runner: TestRunner): Readonly<Record<string, string>> {
+  // A Jest project often compiles all of its TypeScript to CommonJS, which has no top-level await.
+  const isTyped = runner.name === 'vitest';
+  const path = (name: string) => `shop/${name}.${isTyped ? 'ts' : 'mjs'}`;
+  const run = (name: string) => `{ run: '${importPath(shopTest(runner), path(name))}' }`;
+  const test = testFileText(runner, {
+    imports: { schism: ['simulate'] },
+    title: "'no order is charged twice'",
+    body: [
+      'simulate({',
+      '  programs: {',
+      `    payments: ${run('payments')},`,
+      `    shop: ${run('shop')},`,
+      '  },',
+      "  faults: ['partition', 'pause'],",
+      '  always: {',
+      "    'each order is charged once': ({ payments }) =>",
+      '      payments.every(({ charges, orders }) => charges === orders),',
+      '  },',
+      '})',
+    ],
+    timeoutMs: 60_000,
+  });
+  return {
+    [path('payments')]: isTyped ? typed(payments) : payments,
+    [path('shop')]: isTyped ? typed(shop) : shop,
+    [shopTest(runner)]: test,
+  };
+}

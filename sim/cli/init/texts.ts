@@ -1,6 +1,7 @@
 /** What `init` writes: a scenario, its test and a workflow, each explained in its comments. */
+import { testFileText, type TestRunner } from '../../test-runner/index.ts';
 
-/** Tells editors where the schema is, seen from the scenario. */
+/** Points editors to the schema; the path is relative to the scenario. */
 const schemaLine = (schema: string) => `# yaml-language-server: $schema=${schema}`;
 
 export const scenarioText = (schema: string) => `${schemaLine(schema)}
@@ -24,19 +25,20 @@ expect: holds
 #mutants: [no-prev-check]
 `;
 
-export const testText = (hasVitest: boolean) => `\
-// The scenario is one run. This test plays many, each with other crashes, cuts and late messages.
-// To see it fail, uncomment the last line of leader-crash.yaml.
-import { test } from '${hasVitest ? 'vitest' : 'node:test'}';
-import { search } from 'schism';
-
-test('no schedule breaks an invariant', { timeout: 120_000 }, async () => {
-  await search('./leader-crash.yaml', { runs: 500 });
-});
-`;
+export const testText = (runner: TestRunner, scenario: string): string =>
+  testFileText(runner, {
+    comment: [
+      'The scenario is one run. This test searches many, with other crashes, partitions and delays.',
+      'To see it fail, uncomment the last line of leader-crash.yaml.',
+    ],
+    imports: { schism: ['search'] },
+    title: "'no schedule violates an invariant'",
+    body: [`search('${scenario}', { runs: 500 })`],
+    timeoutMs: 120_000,
+  });
 
 export const workflowText = (install: string, test: string) => `\
-# Runs the scenarios and the test at every push; a failure leaves its trace and its page.
+# Runs the scenarios and the test on every push. A failure uploads its trace and HTML report.
 name: scenarios
 on: [push, pull_request]
 permissions: { contents: read }
@@ -66,7 +68,7 @@ duration: 5s
 expect: holds
 `;
 
-/** What an editor needs to know: tests name the module with its ending, as Node does. */
+/** For editors: tests import modules with their extension, as Node requires. */
 export const compilerText = `{
   "compilerOptions": {
     "strict": true,

@@ -81,6 +81,10 @@ export function pinned(...names: string[]): string {
 
 export async function packed(): Promise<string> {
   await checkout.run('npm run tools');
+  return tarball();
+}
+
+export async function tarball(): Promise<string> {
   await checkout.run(`npm pack --pack-destination "${scratch}"`);
   return join(scratch, readdirSync(scratch).find((name) => name.endsWith('.tgz')) ?? '');
 }

@@ -1,0 +1,52 @@
+/** The path, text and command of a test file for a given runner. */
+import { posix } from 'node:path';
+import { quoted } from '../io/index.ts';
+import type { TestRunner } from './detect.ts';
+
+interface Test {
+  readonly comment?: readonly string[];
+  /** The imported names, by module. */
+  readonly imports: Readonly<Record<string, readonly string[]>>;
+  /** As a string literal. */
+  readonly title: string;
+  /** The lines of an expression whose value is a promise. */
+  readonly body: readonly string[];
+  readonly timeoutMs: number;
+}
+
+/** Relative to the project. `stem`: the name without `.test.ts`, with a folder if it needs one. */
+export function testPath({ folder, suffix }: TestRunner, stem: string): string {
+  return posix.join(folder, `${stem}${suffix}`);
+}
+
+export function testCommand({ command }: TestRunner, ...paths: readonly string[]): string {
+  return [command, ...paths.map(quoted)].join(' ');
+}
+
+/** How the test at `from` names `path`; both are relative to the project. */
+export function importPath(from: string, path: string): string {
+  const relative = posix.relative(posix.dirname(from), path) || '.';
+  return /^\.\.?(?:\/|$)/.test(relative) ? relative : `./${relative}`;
+}
+
+export function testFileText(runner: TestRunner, test: Test): string {
+  const { comment = [], imports, title, body, timeoutMs } = test;
+  const modules = { ...imports, ...(runner.module !== null && { [runner.module]: ['test'] }) };
+  const timeout = timeoutMs.toLocaleString('en').replaceAll(',', '_');
+  // Only node:test takes the timeout before the function.
+  const [before, after] =
+    runner.name === 'node' ? [` { timeout: ${timeout} },`, ''] : ['', `, ${timeout}`];
+  return [
+    ...comment.map((line) => `// ${line}`),
+    ...Object.entries(modules).map(([module, names]) =>
+      runner.syntax === 'import'
+        ? `import { ${names.join(', ')} } from '${module}';`
+        : `const { ${names.join(', ')} } = require('${module}');`,
+    ),
+    '',
+    `test(${title},${before} async () => {`,
+    `  await ${body.join('\n  ')};`,
+    `}${after});`,
+    '',
+  ].join('\n');
+}
