@@ -58,11 +58,13 @@ test.each([
   expect(commandFor(files)).toBe(command);
 });
 
-test('every export has an entry for require, and types for the resolution that ts-jest uses', () => {
+test('every export has an entry for require, and types that ts-jest can resolve', () => {
   const types: Record<string, string[]> = { ...manifest.typesVersions['*'], '': [manifest.types] };
   for (const [path, target] of Object.entries(manifest.exports)) {
     if (typeof target === 'string') continue;
     expect(types[path.slice(2)]).toEqual([target.types]);
-    expect(target['node-addons'].require).toBe(target.default.replace(/js$/, 'cjs'));
+    // Jest and Node set this condition, bundlers do not. Jest 29 needs the inner `default`.
+    const required = target.default.replace(/js$/, 'cjs');
+    expect(target['node-addons']).toEqual({ require: required, default: target.default });
   }
 });

@@ -28,7 +28,7 @@ expect: holds
 export const testText = (runner: TestRunner, scenario: string): string =>
   testFileText(runner, {
     comment: [
-      'The scenario is one run. This test searches many, with other crashes, partitions and delays.',
+      'The scenario is one run. This test tries many, with other crashes, partitions and delays.',
       'To see it fail, uncomment the last line of leader-crash.yaml.',
     ],
     imports: { schism: ['search'] },

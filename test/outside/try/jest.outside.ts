@@ -69,7 +69,8 @@ describe.each([
   const project = new Project();
   const configure = (manifest: object) => project.write('package.json', JSON.stringify(manifest));
   beforeAll(async () => {
-    const typed = `ts-jest@29.4.15 typescript@5.9.3 @types/jest@${typesVersion} @types/node@20.19.43`;
+    const types = `@types/jest@${typesVersion} @types/node@20.19.43`;
+    const typed = `ts-jest@29.4.15 typescript@5.9.3 ${types}`;
     await project.run(`npm install --save-dev "${packed}" jest@${version} ${typed}`);
     project.write('src/app.cjs', app);
     project.write('src/raft.yaml', 'protocol: raft\ncluster_config: { nodes: 3 }\nduration: 1s\n');
