@@ -48,7 +48,12 @@ export function checkAtStop(world: World): void {
 function hasEnded(world: World, isTimeUp: boolean): boolean {
   const { lastsUs } = world.config;
   if (lastsUs === undefined) return isTimeUp || world.next() === null;
-  return world.nextTime() > lastsUs;
+  return world.nextTime() > endOf(world, lastsUs);
+}
+
+/** When a run of this duration ends: the start-up and the quiet time do not count. */
+export function endOf({ readyAt, config }: World, durationUs: number): number {
+  return readyAt + durationUs + (config.quietUs ?? 0);
 }
 
 /** The ids of invariants about the end of a run: one that is cut short says nothing of that. */

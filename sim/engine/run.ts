@@ -3,10 +3,11 @@ import { Choices } from './choices/choices.ts';
 import { EventKind } from './event.ts';
 import type { Violation } from './monitor.ts';
 import { takeSteps } from './steps.ts';
+import { endOf } from './check-invariants.ts';
 import type { World } from './world-interface.ts';
 
 export interface Limits {
-  /** The run ends before the first event later than this, in microseconds. */
+  /** The run ends before the first event later than this, in microseconds; see `endOf`. */
   readonly untilUs: number;
   readonly maxEvents: number;
   /** Asked now and then; when true the run ends early (Ctrl-C). */
@@ -55,7 +56,7 @@ export function run(world: World, limits: Limits, choices?: Choices): RunResult 
   const isOver = reason === 'time' || (reason === 'quiet' && strategy.order === 'timed');
   // `max` gives a small integer as such. As a float it would change the shape of all that holds a
   // time, and V8 would compile most of the engine again.
-  if (isOver && limits.untilUs < Infinity) world.now = Math.max(0, limits.untilUs);
+  if (isOver && limits.untilUs < Infinity) world.now = Math.max(0, endOf(world, limits.untilUs));
   if (reason === 'time' || reason === 'quiet') world.finish(isOver);
   const { violation } = world;
   const events = world.counters.events - first;
@@ -78,7 +79,8 @@ export function runPrefix(world: World, steps: readonly PrefixStep[]): PrefixFai
 }
 
 function runTimed(world: World, limits: Limits): EndReason {
-  const { untilUs, maxEvents, interrupted } = limits;
+  const { maxEvents, interrupted } = limits;
+  const untilUs = endOf(world, limits.untilUs);
   if (world.violation !== null) return 'violation';
   let reason: EndReason = 'violation';
   let count = 0;

@@ -20,6 +20,10 @@ export interface World extends WorldView {
   readonly nodeIds: readonly NodeId[];
   readonly actorIndex: ReadonlyMap<string, number>;
   now: number;
+  /** True until `config.startup` says that all nodes are ready. No fault is scheduled before. */
+  isStarting: boolean;
+  /** When the nodes were ready. The times of faults and the length of the run count from here. */
+  readyAt: number;
   eventIndex: number;
   nodes: NodeRuntime[];
   clients: ClientRuntime[];
@@ -113,6 +117,10 @@ export interface WorldConfig {
    * runs it says so.
    */
   readonly lastsUs?: number;
+  /** Called at the start and after each event, until it returns true: all nodes are ready. */
+  readonly startup?: (world: World) => boolean;
+  /** Microseconds that the run goes on after its duration, without load or new faults. */
+  readonly quietUs?: number;
   /**
    * Set under a fault model: by node, whether it may be paused. Only such a node may be late in
    * untimed order; see choices/in-time.ts. Left out: any event may be late.

@@ -2,22 +2,17 @@
  * A cluster at one moment: nodes, clients, network, disks, pending events, monitors. It says what
  * may happen next, lets it happen, copies itself and hashes itself; it decides nothing.
  */
-import type { Adversary } from './world-interface.ts';
+import type { Adversary, WorldConfig } from './world-interface.ts';
 import { assert, AssertionError, ModuleError } from './assert.ts';
 import { ClientActions } from './nodes/client-effects.ts';
 import { forkClients, type ClientsConfig } from './nodes/clients.ts';
-import type {
-  Counters,
-  Director,
-  World as WorldInterface,
-  WorldConfig,
-} from './world-interface.ts';
+import type { Counters, Director, World as WorldInterface } from './world-interface.ts';
 import { dispatch, threwOn } from './nodes/dispatch.ts';
 import { createStreams, Draws } from './choices/draws.ts';
 import { NodeActions } from './nodes/effects.ts';
 import { clientName, EventKind, nodeName } from './event.ts';
 import type { FaultAction, Payload, PendingEvent } from './event.ts';
-import { startClients, startNode } from './nodes/start.ts';
+import { advanceStartup, startClients, startNode } from './nodes/start.ts';
 import { waitsFor } from './choices/may-happen.ts';
 import { createWatchers, forkWatchers } from './monitor.ts';
 import type { Finding, Violation, Watcher } from './monitor.ts';
@@ -51,6 +46,8 @@ class Cluster implements World {
   readonly nodeIds: readonly NodeId[];
   readonly actorIndex: ReadonlyMap<string, number>;
   now = 0;
+  isStarting: boolean;
+  readyAt = 0;
   eventIndex = -1;
   nodes: NodeRuntime[];
   clients: ClientRuntime[] = [];
@@ -87,6 +84,7 @@ class Cluster implements World {
     this.observer = observer;
     this.protocol = config.protocol;
     this.options = config.options;
+    this.isStarting = parent?.isStarting ?? config.startup !== undefined;
     this.keepsOrder = config.network.fifo;
     this.nodeActions = new NodeActions(this);
     this.clientActions = new ClientActions(this);
@@ -109,6 +107,7 @@ class Cluster implements World {
       this.nodeIds = parent.nodeIds;
       this.actorIndex = parent.actorIndex;
       this.now = parent.now;
+      this.readyAt = parent.readyAt;
       this.eventIndex = parent.eventIndex;
       this.nodes = parent.nodes.slice();
       this.clients = parent.clients.slice();
@@ -130,7 +129,7 @@ class Cluster implements World {
   }
 
   get faultsPending(): number {
-    return this.director?.pending ?? 0;
+    return this.isStarting ? 1 : (this.director?.pending ?? 0);
   }
 
   isByzantine(node: number): boolean {
@@ -206,7 +205,8 @@ class Cluster implements World {
     this.observer?.beforeEvent?.(event);
     if (event.kind === EventKind.fault) this.strike(event);
     else checkAfterEvent(this, event, event.actor, this.handle(event));
-    if (this.violation === null) this.director?.afterEvent(this, event.actor);
+    if (this.isStarting) advanceStartup(this);
+    else if (this.violation === null) this.director?.afterEvent(this, event.actor);
     this.observer?.afterEvent(this, { index: this.eventIndex, at: this.now, event });
     return this.violation;
   }
@@ -247,7 +247,7 @@ class Cluster implements World {
   private begin(): void {
     this.adversary = this.config.adversary?.fork() ?? null;
     this.adversary?.begin(this);
-    this.director?.begin(this);
+    if (!this.isStarting) this.director?.begin(this);
     let next = 0;
     takeSteps(this.protocol, () => {
       if (next < this.nodes.length) this.start(next);
@@ -256,6 +256,7 @@ class Cluster implements World {
     startClients(this, this.clientActions);
     this.watchers = createWatchers(this.config.invariants, this);
     checkAllNodes(this, -1);
+    if (this.isStarting) advanceStartup(this);
   }
 
   /** Removes an event from the schedule, with its timer's present deadline and cause. */

@@ -45,7 +45,7 @@ export class Timeline implements Director {
 
   begin(world: World): void {
     this.entries.forEach(({ trigger }, i) => {
-      if (trigger.type === 'at') this.scheduleEntry(world, i, trigger.us);
+      if (trigger.type === 'at') this.scheduleEntry(world, i, world.readyAt + trigger.us);
       else if (i === 0) this.wait(world, i);
     });
     this.scheduledFaults = countFaults(world);
@@ -130,7 +130,7 @@ export function withTimeline(
 
 /** Adds a fault to a run that is in progress. */
 export function scheduleTimed(world: World, { atUs, forUs, fault }: TimedFault): void {
-  world.scheduleFault(atUs, forUs === undefined ? fault : lasting(fault, forUs));
+  world.scheduleFault(world.readyAt + atUs, forUs === undefined ? fault : lasting(fault, forUs));
 }
 
 /** A process that is still there when it is to start again has had its time. */

@@ -1,5 +1,5 @@
 /** Makes a failure as short as possible. Every entry point shrinks through this file. */
-import { faultModelOf } from '../scenario/index.ts';
+import { searchedModelOf } from '../scenario/index.ts';
 import type { Shrunk } from '../shrink/index.ts';
 import type { Jobs } from '../threads/index.ts';
 import { needsTime, shrinkRequestOf, type Failure } from './failure.ts';
@@ -69,7 +69,7 @@ type Work<Result> = Generator<Failure | void, Result, Shrunk | null | void>;
 function* minimizing(given: Failure, options: MinimizeOptions): Work<Minimized> {
   const { subject, timeline } = given;
   const kind = hasPrograms(subject) ? 'programs' : 'protocol';
-  const model = faultModelOf(subject.scenario);
+  const model = searchedModelOf(subject.scenario);
   const limits = { budget: options.budget ?? TIMELINE_BUDGET[kind], isOver: () => isOver(options) };
   const found = yield* shrinkMachine(given, limits, timeline === undefined);
   const timed = yield* shrinkPlanned(found, limits);

@@ -51,7 +51,7 @@ export function* shrinkTimeline(
       events += value.events;
       const { violation } = value;
       if (violation === null || !isSameKind(violation, failure.violation)) return null;
-      const endUs = Math.ceil((violation.at + SLACK_US) / 1000) * 1000;
+      const endUs = Math.ceil((violation.at - value.world.readyAt + SLACK_US) / 1000) * 1000;
       return { timeline: keepsDuration ? timeline : until(timeline, endUs), violation, moments };
     }
   }
@@ -120,9 +120,10 @@ function observerOf(notes: Notes): Observer {
 function momentsInto(moments: Moment[]): Observer {
   return {
     afterEvent(world, { at, event }) {
-      if (event.kind === EventKind.fault) return;
+      const { isStarting, readyAt } = world as World;
+      if (event.kind === EventKind.fault || isStarting) return;
       const what = eventStem(world as World, event).replaceAll(/[\w-]+/g, programOf);
-      moments.push({ atUs: at, what });
+      moments.push({ atUs: at - readyAt, what });
     },
   };
 }

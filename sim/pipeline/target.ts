@@ -2,7 +2,7 @@
 import { isEventual, nodeName, type Invariant } from '../engine/index.ts';
 import { recorderOf } from '../history/index.ts';
 import { shownState, tallyRun, wantsViolation, type Subject } from '../run/index.ts';
-import { drawnTimeline, faultModelOf, mayLie, PROGRAMS } from '../scenario/index.ts';
+import { drawnTimeline, mayLie, PROGRAMS, searchedModelOf } from '../scenario/index.ts';
 import {
   defaultPortfolio,
   defaultProbes,
@@ -48,7 +48,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   const { seed, portfolio = defaultPortfolio, scope = {} } = options;
   const { world } = subject.prepare(seed);
   const { scenario } = subject;
-  const faults = faultModelOf(scenario);
+  const faults = searchedModelOf(scenario);
   const about = {
     ...(faults && { faults }),
     hasTimeline: hasTimeline(subject),

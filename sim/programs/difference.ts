@@ -43,6 +43,9 @@ function occasion(input: Input): string {
       return 'when its disk has written';
     case 'signal':
       return `when it gets ${input.name}`;
+    case 'health':
+    case 'ask':
+      return 'when it is checked';
     case 'hang up':
       return 'when it is killed';
   }

@@ -4,13 +4,16 @@ import { fileURLToPath } from 'node:url';
 import { z, type ZodType } from 'zod';
 import { BundleError } from './code/index.ts';
 import type { Invariant } from '../engine/index.ts';
-import { hostNames, PROGRAMS } from '../scenario/index.ts';
+import { CLIENT, hostNames, PROGRAMS } from '../scenario/index.ts';
 import type { ProgramConfig, ProgramsConfig, ProtocolEntry } from '../scenario/index.ts';
 import { operationsEnd, stopsInTime } from './hangs.ts';
 import { makeReady, type Ready } from './host.ts';
 import { always, eventually, sometimes, type TimedRules } from './judges.ts';
 import { collectObstacles, nothingRefused } from './not-simulated.ts';
 import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
+import { asClient } from './phases/clients.ts';
+import { startupOf } from './phases/startup.ts';
+import { roleOf } from './phases/state.ts';
 import { hostsOf, programsProtocol, type Seat } from './protocol.ts';
 import { raftInvariants } from './raft/servers.ts';
 import { choosePostgres } from './servers/index.ts';
@@ -28,6 +31,10 @@ export interface Cluster {
   readonly histories: Invariant;
   /** The ids of the invariants that the scenario names. */
   readonly named?: readonly string[];
+  /** The module that the clients run. */
+  readonly client?: string | undefined;
+  /** Whether faults wait until the programs are ready. */
+  readonly hasPhases?: boolean;
   /** Makes the nodes out of one seat for each program, in place of `count`. */
   readonly arrange?: (seats: readonly Seat[]) => Seat[];
 }
@@ -40,8 +47,13 @@ interface Runnable {
 }
 
 /** A file of the user's, or a stand-in with its options as its first argument. */
-function runnable(config: ProgramConfig, { folder, programs }: Cluster, host: string): Runnable {
+function runnable(
+  config: ProgramConfig,
+  { folder, programs, client }: Cluster,
+  host: string,
+): Runnable {
   const { run, args, options } = config;
+  if (run === CLIENT && client !== undefined) return { file: resolve(folder, client), args };
   if (isFile(run)) return { file: resolve(folder, run), args };
   const schema = (standIns as Readonly<Record<string, ZodType>>)[run];
   if (schema === undefined) {
@@ -81,7 +93,7 @@ function standInReady(file: string): Promise<Ready> {
 /** Services come with a supervisor: that one ends, on a full disk, is no fault of the user's. */
 function restartOf({ run, restart }: ProgramConfig): number | null {
   if (restart !== undefined) return restart / 1000;
-  return isFile(run) ? null : 1000;
+  return isFile(run) || run === CLIENT ? null : 1000;
 }
 
 /** Bundles every program; what is wrong with one of them is thrown as a `BundleError`. */
@@ -100,12 +112,15 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     for (const version of [file, ...config.next.map((one) => resolve(folder, one))]) {
       const settings = { env: config.env, args };
       versions.push(
-        await (isFile(config.run) ? makeReady(version, settings) : standInReady(version)),
+        config.run === CLIENT
+          ? asClient(await makeReady(version))
+          : await (isFile(config.run) ? makeReady(version, settings) : standInReady(version)),
       );
     }
     const restartMs = restartOf(config);
     for (const id of ids) {
-      seats.push({ id, program, versions, restartMs, env: config.env, args, hosts });
+      const seat = { id, program, versions, restartMs, env: config.env, args, hosts };
+      seats.push(cluster.hasPhases === true ? { ...seat, role: roleOf(config) } : seat);
     }
   }
   if (cluster.arrange !== undefined) {
@@ -129,6 +144,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     options: () => ({}),
     consistency: 'nothing',
     hosts: seats.map(({ id }) => id),
+    ...(cluster.hasPhases === true && startupOf(seats)),
     invariants: [
       nothingRefused,
       ...always(cluster.always, names),

@@ -4,7 +4,7 @@
  * follow, and no program runs.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { LogEvent, NodeId, Plain } from '../engine/index.ts';
+import type { AnyMessage, Effects, LogEvent, NodeId, Plain } from '../engine/index.ts';
 import type { Disk } from './disk/disk.ts';
 import { StoredDisk } from './disk/stored.ts';
 import { HeapWatch } from './limits/heap.ts';
@@ -12,7 +12,7 @@ import { nameOfPart } from './words/parts.ts';
 import type { Instance } from './inside/instance.ts';
 import type { Birth } from './inside/running.ts';
 import type { Datagram, End, HarshReport, Item, Part, World } from './inside/part.ts';
-import type { Note } from './operations.ts';
+import type { Note, Report } from './operations.ts';
 
 /** All that can happen to a program. */
 export type Input =
@@ -20,6 +20,8 @@ export type Input =
   | { readonly kind: 'part'; readonly from: NodeId; readonly part: Part }
   | { readonly kind: 'datagram'; readonly from: NodeId; readonly datagram: Datagram }
   | { readonly kind: 'stdin'; readonly text: string }
+  | { readonly kind: 'health'; readonly url: string }
+  | { readonly kind: 'ask'; readonly question: Plain }
   | { readonly kind: 'signal'; readonly name: string };
 
 /** When it happened, by the two clocks of the node. */
@@ -28,6 +30,15 @@ export interface Moment {
   readonly steady: number;
   readonly diskError: Instance['diskError'];
   readonly dns: Instance['dns'];
+}
+
+const diskErrors = { full: 'ENOSPC', failing: 'EIO' } as const;
+
+export function momentOf(effects: Effects<AnyMessage, string>): Moment {
+  const wall = effects.now();
+  const refusal = effects.diskRefusal?.() ?? null;
+  const diskError = refusal === null ? null : diskErrors[refusal];
+  return { wall, steady: effects.monotonic?.() ?? wall, diskError, dns: effects.dns?.() ?? null };
 }
 
 /** A part of a connection as the engine delivers it. */
@@ -51,6 +62,9 @@ export class Deeds implements World {
   readonly said: string[] = [];
   /** What it did as a client. */
   readonly notes: Note[] = [];
+  readonly reports: Report[] = [];
+  /** Whether it listens as its `Birth.readyPort` asks. */
+  isListening = false;
   readonly harsh: HarshReport[] = [];
   readonly logs: LogEvent[] = [];
   /** When it wants to run again; null: as it said before. */
@@ -94,6 +108,9 @@ export class Deeds implements World {
   }
   note(note: Note): void {
     this.notes.push(note);
+  }
+  report(report: Report): void {
+    this.reports.push(report);
   }
   reportHarsh(report: HarshReport): void {
     this.harsh.push(report);

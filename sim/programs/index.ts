@@ -21,3 +21,5 @@ export { findCallers, type Callers } from './places/callers.ts';
 export type { Statement } from './stand-ins/postgres-server/statements.ts';
 export { findWaits } from './waits.ts';
 export type { Item } from './words/parts.ts';
+export { clientFile } from './phases/client-file.ts';
+export type { ClientTools } from './inside/phases/client.ts';

@@ -13,6 +13,7 @@ import { Deeds, entryOf, known, type Entry, type Input, type Memory } from './hi
 import type { Moment } from './history.ts';
 import type { HostPlan } from './inside/harsh.ts';
 import type { Instance } from './inside/instance.ts';
+import { listens } from './inside/net/ports.ts';
 import type { Birth } from './inside/running.ts';
 import { isolated } from './patches/isolation.ts';
 import { turnBegins, turnEnds } from './limits/allocation.ts';
@@ -261,6 +262,7 @@ function play({ realm, memory }: Origin, it: Instance, input: Input, moment: Mom
   turnEnds();
   it.plan();
   deeds.diskDigest = it.disk.digest;
+  if (it.birth.readyPort !== undefined) deeds.isListening = listens(it.servers, it.birth.readyPort);
   it.world = silent;
   deeds.refused = it.own.refusedInUse;
   const excess =
@@ -277,6 +279,7 @@ function give({ doors }: Realm, it: Instance, input: Input): void {
   else if (input.kind === 'datagram') doors.receiveDatagram(input.from, input.datagram);
   else if (input.kind === 'stdin') (it.own.process['stdin'] as Readable).push(input.text);
   else if (input.kind === 'signal') it.signal(input.name);
+  else if (input.kind === 'health') doors.pollHealth(input.url);
   else if (input.kind === 'synced') it.syncs.complete();
   else if (input.kind === 'start') it.start();
   else it.hangUp({ code: 137 });

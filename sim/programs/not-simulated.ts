@@ -42,6 +42,9 @@ export function checkSimulated({ life, shown }: Process, end: End | null, node: 
       `${node} needs what Schism does not simulate: ${end.refused}${others(life, end.refused)}`,
     );
   }
+  if (typeof shown['clientError'] === 'string') {
+    throw new ModuleError(node, 'the client', shown['clientError']);
+  }
   if (life.isUserCode) return;
   const { notSimulated, inconclusive, schemaError } = shown;
   // PGlite applies its schema only in a run, but an error in it is a mistake in the scenario.

@@ -12,33 +12,41 @@ export interface Note {
   /** Why the answer could not be kept. */
   readonly noData?: string;
 }
-interface Link {
-  readonly note: Note;
-  readonly before: Link | null;
+
+/** What a client or a health check reports: `['status', '201']`, or `['note', name, value]`. */
+export type Report = readonly [
+  kind: 'note' | 'status' | 'unanswered' | 'call' | 'health',
+  text: string,
+  value?: Plain,
+];
+
+interface Link<Item> {
+  readonly note: Item;
+  readonly before: Link<Item> | null;
 }
 
-export class Operations implements Forkable {
-  private last: Link | null;
+export class Operations<Item = Note> implements Forkable {
+  private last: Link<Item> | null;
   version: number;
 
-  constructor(last: Link | null = null, version = 0) {
+  constructor(last: Link<Item> | null = null, version = 0) {
     this.last = last;
     this.version = version;
   }
-  add(note: Note): void {
+  add(note: Item): void {
     this.last = { note, before: this.last };
     this.version++;
   }
   /** The notes behind the first `count`, oldest first. */
-  since(count: number): Note[] {
-    const fresh: Note[] = [];
+  since(count: number): Item[] {
+    const fresh: Item[] = [];
     for (let link = this.last; link !== null && fresh.length < this.version - count;) {
       fresh.push(link.note);
       link = link.before;
     }
     return fresh.reverse();
   }
-  fork(): Operations {
+  fork(): Operations<Item> {
     return new Operations(this.last, this.version);
   }
   /** What was noted follows from the program's inputs, which count already. */

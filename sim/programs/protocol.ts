@@ -1,15 +1,8 @@
 /**
  * Ordinary programs as a protocol of the engine: each node runs one, and is named like its host.
  */
-import type {
-  AnyMessage,
-  AnyProtocol,
-  Effects,
-  NodeId,
-  Observation,
-  Plain,
-  PowerLoss,
-} from '../engine/index.ts';
+import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../engine/index.ts';
+import type { Observation, Plain, PowerLoss } from '../engine/index.ts';
 import type { MachinePlan } from '../scenario/index.ts';
 import type { Disk } from './disk/disk.ts';
 import { diskAtStart, losePower, withoutDiskBehaviours } from './disk/machine.ts';
@@ -21,11 +14,13 @@ import type { Ready } from './host.ts';
 import { planFor, type HostPlan } from './inside/harsh.ts';
 import type { Hosts } from './inside/running.ts';
 import { needsReset, type Datagram, type End, type Part } from './inside/part.ts';
-import { Memory, type Input, type Moment } from './history.ts';
+import { Memory, momentOf, type Input } from './history.ts';
 import { Life } from './life.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';
 import { checkSimulated } from './not-simulated.ts';
 import { Operations, type Note } from './operations.ts';
+import { advancePhase, firstPhase, healthUrlOf, readyPortOf } from './phases/state.ts';
+import type { PhaseState, Role } from './phases/state.ts';
 import { beforeSync, serverObservation, type BeforeSync } from './raft/servers.ts';
 import { shortText } from './words/index.ts';
 
@@ -41,12 +36,14 @@ export interface Seat {
   readonly env: Readonly<Record<string, string>>;
   readonly args: readonly string[];
   readonly hosts: Hosts;
+  /** Absent in a scenario without phases: it starts at once, and no one waits for it. */
+  readonly role?: Role;
   /** Reads its standard output; left out: that is logged. */
   pipe?(this: void, state: ProgramState, text: string, effects: Effects<AnyMessage, string>): void;
 }
 
 /** A node's state; what the program itself holds, nobody can look at. */
-export interface ProgramState {
+export interface ProgramState extends PhaseState {
   life: Life;
   readonly program: string;
   /** A supervisor starts it again so long after its end; null: nobody does. */
@@ -81,10 +78,9 @@ type Message = AnyMessage & {
   readonly got?: number;
   readonly datagram?: Datagram;
 };
-type Actions = Effects<Message, 'wake' | 'restart' | 'retransmit'>;
+type Actions = Effects<Message, 'wake' | 'restart' | 'retransmit' | 'begin' | 'quiet'>;
 
 const LONGEST_MS = 7_200_000;
-const diskErrors = { full: 'ENOSPC', failing: 'EIO' } as const;
 const NOTHING = Object.freeze({});
 
 export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
@@ -112,8 +108,9 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
         operations: new Operations(),
         blocked: [],
         ended: null,
+        ...firstPhase(seat.role, effects.incarnation === 0),
       };
-      take(state, { kind: 'start' }, effects);
+      if (state.phase !== 'waiting') launch(state, seat, effects);
       return state;
     },
     onMessage: handlersOfEveryName(onMessage),
@@ -129,8 +126,14 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
         state.blocked = [];
         state.losses = [];
         state.shown = NOTHING;
-        take(state, { kind: 'start' }, effects);
+        launch(state, seat, effects);
       },
+      begin(state: ProgramState, effects: Actions): void {
+        state.phase = 'starting';
+        launch(state, byId.get(effects.self) as Seat, effects);
+      },
+      quiet: (state: ProgramState, effects: Actions) =>
+        take(state, { kind: 'signal', name: 'SIGTERM' }, effects),
     },
     onRequest() {},
     onPersisted(state: ProgramState, token: number, effects: Actions): void {
@@ -190,20 +193,17 @@ function begin(seat: Seat, disk: Disk, plan: HostPlan, effects: Actions, memory:
   const seed = effects.choose(0x1_0000_0000);
   const harsh = ready.isStandIn === true ? withoutDiskBehaviours(plan) : plan;
   const { incarnation = 0 } = effects;
-  const birth = {
-    ...ready,
-    incarnation,
-    id,
-    env,
-    args,
-    hosts,
-    seed,
-    harsh,
-    disk: diskAtStart(disk, harsh),
-  };
-  const life = Life.begin(realm, memory, { ...birth, isPiped: seat.pipe !== undefined });
+  const birth = { ...ready, id, env, args, hosts, seed, harsh, disk: diskAtStart(disk, harsh) };
+  const more = { incarnation, isPiped: seat.pipe !== undefined, ...readyPortOf(seat.role) };
+  const life = Life.begin(realm, memory, { ...birth, ...more });
   pipes.set(life.id, seat.pipe);
   return life;
+}
+
+function launch(state: ProgramState, { role }: Seat, effects: Actions): void {
+  take(state, { kind: 'start' }, effects);
+  const url = healthUrlOf(role);
+  if (state.phase === 'starting' && url !== null) take(state, { kind: 'health', url }, effects);
 }
 
 /** By the id of a life: a state holds only data. */
@@ -227,7 +227,7 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
   const { stream, items = [], got = 0, datagram } = message;
   if (datagram !== undefined) {
     take(state, { kind: 'datagram', from, datagram }, effects);
-  } else if (stream !== undefined && state.ended === null) {
+  } else if (stream !== undefined && state.ended === null && state.phase !== 'waiting') {
     const { key, up, reset = false } = stream;
     const nextInMs = effects.nextPartInMs ?? Infinity;
     take(state, { kind: 'part', from, part: { key, up, reset, items, got, nextInMs } }, effects);
@@ -239,9 +239,11 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
 
 /** Gives a program an input, and lets the engine do what follows from it. */
 function take(state: ProgramState, input: Input, effects: Actions): void {
-  if (state.ended !== null) return;
+  if (state.ended !== null || state.phase === 'waiting') return;
   const moment = momentOf(effects);
-  const { acts, said, wakeAt, end, shown, notes, harsh, logs } = state.life.take(input, moment);
+  const deeds = state.life.take(input, moment);
+  const { acts, said, wakeAt, end, shown, notes, harsh, logs } = deeds;
+  if (state.reports !== undefined) advancePhase(state, deeds);
   for (const act of acts) {
     if (act.kind === 'part') effects.send(act.to, act.message);
     else if (act.kind === 'stdout') pipes.get(state.life.id)?.(state, act.text, effects);
@@ -282,13 +284,6 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
     const soon = Math.min(Math.max(ms, 0), LONGEST_MS);
     effects.setTimer('wake', soon, soon);
   }
-}
-
-function momentOf(effects: Actions): Moment {
-  const wall = effects.now();
-  const refusal = effects.diskRefusal?.() ?? null;
-  const diskError = refusal === null ? null : diskErrors[refusal];
-  return { wall, steady: effects.monotonic?.() ?? wall, diskError, dns: effects.dns?.() ?? null };
 }
 
 function observe({ shown, program }: ProgramState): Observation {

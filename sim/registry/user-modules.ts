@@ -10,7 +10,7 @@ import type { Cluster, TimedRules } from '../programs/index.ts';
 import { recordedHistory } from '../../invariants/history/index.ts';
 import { loadModule, type Module } from './load-module.ts';
 import { observesRaft, withRaft } from './own-raft.ts';
-import { stateMachineIn } from '../scenario/index.ts';
+import { hasPhases, stateMachineIn } from '../scenario/index.ts';
 import { withStateMachine } from './state-machine/entry.ts';
 import { watchCalls } from './watchdog.ts';
 
@@ -74,7 +74,12 @@ async function withPrograms(
       (module) => module !== undefined,
     );
     return await withCluster(
-      { ...cluster, named: section.invariants },
+      {
+        ...cluster,
+        named: section.invariants,
+        client: section.client,
+        hasPhases: hasPhases(section),
+      },
       catalogue,
       modules.join(' and ') || undefined,
       section.maelstrom,
@@ -140,14 +145,14 @@ function filesIn(text: string): { path: string[]; value: string | string[] }[] {
   if (machine !== null) return [{ path: ['state_machine'], value: machine }];
   const cluster = programsIn(text);
   if (cluster === null) return [];
-  const { programs, always, eventually, sometimes } = cluster;
+  const { programs, always, eventually, sometimes, client } = cluster;
   const isShort = !isWritten(text, ['programs']);
   const named = Object.entries(programs).flatMap(([name, { run, next }]) => [
     { path: isShort ? ['program'] : ['programs', name, 'run'], value: run },
     { path: ['programs', name, 'next'], value: next },
   ]);
-  const rules = Object.entries({ always, eventually, sometimes }).flatMap(([name, value]) =>
-    value === undefined ? [] : [{ path: [name], value }],
+  const rules = Object.entries({ always, eventually, sometimes, client }).flatMap(
+    ([name, value]) => (value === undefined ? [] : [{ path: [name], value }]),
   );
   const isRelative = (value: string | string[]) => /^\.{1,2}\//.test(String(value));
   const bin = cluster.maelstrom && [{ path: ['maelstrom', 'bin'], value: cluster.maelstrom.bin }];

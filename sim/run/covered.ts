@@ -10,6 +10,8 @@ export interface Covered {
   readonly faults: Readonly<Record<string, number>>;
   /** Operations of clients by outcome: `ok`, `failed`, `unknown`. */
   readonly operations: Readonly<Record<string, number>>;
+  /** The `fetch` calls of `client` by HTTP status or `no answer`; absent without any. */
+  readonly requests?: Readonly<Record<string, number>>;
   /** Whether the last tenth of the runs still reached new states; null: not measured. */
   readonly newStates: boolean | null;
   /** What ran behind `postgres()`, with its version; absent without that stand-in. */
@@ -18,11 +20,13 @@ export interface Covered {
 
 export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = null): Covered {
   const engines = Object.keys(countsOf(tally, 'engine'));
+  const requests = countsOf(tally, 'status');
   return {
     runs: tally['runs'] ?? 0,
     virtualMs: Math.round((tally['us'] ?? 0) / 1000),
     faults: faultsIn(tally),
     operations: countsOf(tally, 'operation'),
+    ...(Object.keys(requests).length > 0 && { requests }),
     newStates,
     ...(engines.length > 0 && { engines }),
   };
@@ -34,6 +38,16 @@ const ENDS = /^(?:heal|restart|resume|end|request)\b/;
 export function faultsIn(tally: Readonly<Tally>): Record<string, number> {
   const all = Object.entries(countsOf(tally, 'fault'));
   return Object.fromEntries(all.filter(([kind]) => !ENDS.test(kind)));
+}
+
+/** `9,400 requests: 409 × 62 %, 201 × 31 %, no answer × 7 %` */
+export function requestsText(requests: Readonly<Record<string, number>>): string {
+  const counts = Object.entries(requests).toSorted(([, m], [, n]) => n - m);
+  const all = counts.reduce((sum, [, n]) => sum + n, 0);
+  const shares = counts.map(
+    ([status, n]) => `${status} × ${Math.round((100 * n) / all) || '<1'} %`,
+  );
+  return `${all.toLocaleString('en')} ${all === 1 ? 'request' : 'requests'}: ${shares.join(', ')}`;
 }
 
 /** Two or three rows for a table. */
@@ -50,6 +64,7 @@ export function coveredRows(covered: Covered): (readonly [string, string])[] {
     ['Covered', `${played}, ${time} of virtual time${newStates === null ? '' : states}`],
     ['Faults', listed(faults) || 'none'],
     ['Requests', listed(operations)],
+    ['Clients', covered.requests === undefined ? '' : requestsText(covered.requests)],
     ['Engine', covered.engines?.join(', ') ?? ''],
   ] as const;
   return rows.filter(([, text]) => text !== '');

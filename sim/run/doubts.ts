@@ -5,7 +5,7 @@
 import { entriesOf, type FaultName } from '../faults/index.ts';
 import { faultModelOf, faultOf, liarsIn, mayLie, type Scenario } from '../scenario/index.ts';
 import { formatDuration } from '../values/index.ts';
-import { faultsIn } from './covered.ts';
+import { faultsIn, requestsText } from './covered.ts';
 import { raftDoubts } from './raft-doubts.ts';
 import { countsOf, type Tally } from './tally.ts';
 
@@ -22,6 +22,7 @@ export function doubtsOf(scenario: Scenario, tally: Readonly<Tally>): string[] {
   }
   const checks = [
     operations,
+    clients,
     stateMachine,
     faults,
     faultKinds,
@@ -59,6 +60,27 @@ const operations: Check = (scenario, tally) => {
   return [
     `no operation was confirmed in ${formatDuration(duration)} with latency_ms ${latency}; ` +
       'raise the duration or ease the faults, or write `expect: standstill` if that is meant',
+  ];
+};
+
+const clients: Check = ({ client }, tally) => {
+  if (client === undefined) return [];
+  const statuses = countsOf(tally, 'status');
+  const hasFetched = Object.keys(statuses).length > 0;
+  const hasSuccess = hasFetched
+    ? Object.keys(statuses).some((status) => Number(status) < 400)
+    : tally['call returned'] !== undefined;
+  if (hasSuccess) return [];
+  const [error] = Object.keys(countsOf(tally, 'unanswered'));
+  const silent = Object.keys(countsOf(tally, 'silent')).join(', ');
+  const clues = [
+    hasFetched ? requestsText(statuses) : 'no call of client returned',
+    ...(error === undefined ? [] : [`most failed with ${error}`]),
+    ...(silent === '' ? [] : [`${silent} never listened`]),
+  ];
+  return [
+    `no request of a client succeeded (${clues.join('; ')}); check the host, port and path, ` +
+      'and whether the service needs a setup',
   ];
 };
 

@@ -16,3 +16,4 @@ export { openRepeatable } from './repeatable.ts';
 export { subject, subjectOf, trySubject } from './subject.ts';
 export type { ProtocolModule, Subject, SubjectInput } from './subject.ts';
 export { shownState } from './shown-state.ts';
+export { requestsText } from './covered.ts';

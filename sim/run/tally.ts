@@ -53,6 +53,7 @@ export function tallyRun(scenario: Scenario, world: World, tally: Tally = {}): T
     add(tally, `entry ${i}`);
   });
   for (const engine of enginesOf(world)) add(tally, `engine ${engine}`);
+  if (scenario.client !== undefined) for (const name of clientMarks(world)) add(tally, name);
   const { ok, fail, info } = outcomesOf(scenario, world);
   add(tally, 'operation ok', ok);
   add(tally, 'operation failed', fail);
@@ -62,6 +63,16 @@ export function tallyRun(scenario: Scenario, world: World, tally: Tally = {}): T
     if (monitor.tallied !== undefined) for (const mark of monitor.tallied(world)) add(tally, mark);
   }
   return tally;
+}
+
+/** `status 201`, `unanswered CAUSE` and `call returned` of each client; `silent PROGRAM`. */
+function clientMarks({ nodes }: World): string[] {
+  return nodes.flatMap(({ state }) => {
+    const { reports, phase, program } = (state ?? {}) as Partial<ProgramState>;
+    if (phase === 'starting') return [`silent ${program}`];
+    const counted = reports?.since(0).filter(([kind]) => kind !== 'note' && kind !== 'health');
+    return counted?.map(([kind, text]) => `${kind} ${text}`) ?? [];
+  });
 }
 
 /** The timeline adds `forUs` to a fault, and may shorten its grace. */

@@ -12,6 +12,7 @@ import type {
   Invariant,
   Mutant,
   NodeId,
+  World,
   WorldConfig,
 } from '../engine/index.ts';
 import type { Scenario } from './schema/scenario.ts';
@@ -60,6 +61,10 @@ export interface Exhaustion {
 }
 
 export interface ProtocolEntry {
+  /** Runs a world until all its programs are ready; throws if they never are. */
+  readonly awaitReady?: (world: World) => void;
+  /** Runs the asynchronous checks that ended runs have asked for; null: none is waiting. */
+  readonly settle?: () => Promise<void> | null;
   readonly name: string;
   /** One sentence. */
   readonly description: string;

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { nodeName } from '../engine/index.ts';
 import { faultNames, isOnLinks, type FaultModel, type FaultName } from '../faults/index.ts';
 import type { Located, Path } from './check/issues.ts';
+import { CLIENT } from './phases.ts';
 import { hostNames } from './schema/programs.ts';
 import { hint } from './suggest.ts';
 
@@ -39,11 +40,19 @@ export function isFaultModel(faults: unknown): boolean {
   return typeof faults === 'object' && faults !== null && !('at' in faults || 'when' in faults);
 }
 
+/** What a test of programs gets when it names no faults. */
+export const USUAL_FAULTS: readonly FaultName[] = ['crash', 'partition', 'pause', 'clock'];
+
+interface Target {
+  readonly run?: unknown;
+  readonly ready?: unknown;
+  readonly count?: number;
+  readonly next?: readonly string[];
+}
+
 /** What faults can hit: programs, or `nodes` nodes of a protocol with so many `versions`. */
 export interface Cluster {
-  readonly programs?:
-    | Readonly<Record<string, { readonly count?: number; readonly next?: readonly string[] }>>
-    | undefined;
+  readonly programs?: Readonly<Record<string, Target>> | undefined;
   readonly nodes: number;
   readonly versions?: number | undefined;
 }
@@ -59,6 +68,11 @@ export function resolveFaults(
 ): { readonly model: FaultModel; readonly problems: Located[] } {
   const { programs = {} } = cluster;
   const nodes = nodesOf(cluster);
+  const spared = Object.entries(programs).filter(
+    ([, one]) => one.run === CLIENT || one.ready === 'exit',
+  );
+  const safe = [...spared.map(([name]) => name), ...hostNames(Object.fromEntries(spared))];
+  const exposed = nodes.filter((node) => !safe.includes(node));
   const known = [...new Set([...Object.keys(programs), ...nodes])];
   const model: Record<string, readonly string[]> = {};
   const problems: Located[] = [];
@@ -67,12 +81,16 @@ export function resolveFaults(
     ? stated.map((kind, i) => ({ kind, place: [...path, i], targets: true }))
     : Object.entries(stated).map(([kind, targets]) => ({ kind, place: [...path, kind], targets }));
   for (const { kind, place, targets } of entries) {
-    const names = typeof targets === 'boolean' ? (targets ? nodes : []) : [targets].flat();
+    const names = typeof targets === 'boolean' ? (targets ? exposed : []) : [targets].flat();
     const hosts = names.flatMap((name, i) => {
-      if (Object.hasOwn(programs, name)) return hostNames({ [name]: programs[name] ?? {} });
-      if (nodes.includes(name)) return [name];
+      if (!safe.includes(name)) {
+        if (Object.hasOwn(programs, name)) return hostNames({ [name]: programs[name] ?? {} });
+        if (nodes.includes(name)) return [name];
+      }
       const what = cluster.programs === undefined ? 'node' : 'program';
-      const message = `there is no ${what} "${name}"${hint(name, known, 'there are')}`;
+      const message = safe.includes(name)
+        ? `"${name}" is a client or a job, which faults do not hit: name a service`
+        : `there is no ${what} "${name}"${hint(name, known, 'there are')}`;
       problems.push({ path: Array.isArray(targets) ? [...place, i] : place, at: 'value', message });
       return [];
     });

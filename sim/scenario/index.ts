@@ -57,3 +57,7 @@ export { CLIENT_TIMEOUT_US, RECOVERY_US, serversOf } from './maelstrom.ts';
 export { maelstromConfig, maelstromServices } from './schema/maelstrom.ts';
 export type { MaelstromConfig, MaelstromOperation } from './schema/maelstrom.ts';
 export { REPLICATING } from './check/state-machine.ts';
+export { CLIENT, hasPhases, phaseProblems, withClients } from './phases.ts';
+export { USUAL_FAULTS } from './fault-model.ts';
+export { searchedModelOf } from './prepare/timeline.ts';
+export { clientCount } from './schema/programs.ts';

@@ -91,7 +91,7 @@ function pathAt(text: string, key: string): string | null {
 
 /** Every file of code that a text names: its protocol, rules and programs. */
 export function filesNamedIn(text: string): string[] {
-  const { programs = {}, always, eventually, sometimes } = programsIn(text) ?? {};
+  const { programs = {}, always, eventually, sometimes, client } = programsIn(text) ?? {};
   const runs = Object.values(programs).flatMap(({ run, next }) => [run, ...next]);
   const files = runs.filter((run) => /[\\/]/.test(run));
   return [
@@ -100,6 +100,7 @@ export function filesNamedIn(text: string): string[] {
     always,
     eventually,
     sometimes,
+    client,
     ...files,
   ].flatMap((name) => name ?? []);
 }

@@ -3,7 +3,8 @@ import { z } from 'zod';
 import { takeAsMeant } from './check/as-meant.ts';
 import { withMaelstrom } from './maelstrom.ts';
 import { maelstromConfig } from './schema/maelstrom.ts';
-import { hostNames, programs as schema, rulesModule } from './schema/programs.ts';
+import { withClients } from './phases.ts';
+import { clientModule, hostNames, programs as schema, rulesModule } from './schema/programs.ts';
 import { consistencyRequirement } from './schema/cluster.ts';
 import { readSource } from './check/source.ts';
 
@@ -19,9 +20,9 @@ export function withPrograms(written: unknown): unknown {
   const { program, ...rest } = data;
   const whole: Data =
     typeof program === 'string' ? { programs: { program: { run: program } }, ...rest } : data;
-  const { programs } = whole;
-  if (programs === undefined) return data;
+  if (whole['programs'] === undefined) return data;
   takeAsMeant(section, whole);
+  const programs = withClients(whole['programs'], whole);
   const known = schema.safeParse(programs);
   const nodes = known.success ? hostNames(known.data).length : 1;
   const { cluster_config: cluster = {} } = whole;
@@ -29,6 +30,7 @@ export function withPrograms(written: unknown): unknown {
   return {
     protocol: PROGRAMS,
     ...whole,
+    programs,
     cluster_config: isMapping ? { nodes, ...cluster } : cluster,
   };
 }
@@ -41,6 +43,8 @@ const section = z.object({
   always: rulesModule.optional().catch(undefined),
   eventually: rulesModule.optional().catch(undefined),
   sometimes: rulesModule.optional().catch(undefined),
+  client: clientModule.optional().catch(undefined),
+  quiet: z.unknown().optional(),
   invariants: z.array(z.string()).catch([]),
   consistency_requirement: consistencyRequirement.catch('linearizable'),
 });

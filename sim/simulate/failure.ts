@@ -1,11 +1,12 @@
 /** Saves the failure of a `simulate` test, and makes the error that the test fails with. */
-import { basename, relative } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
 import { plainStyle, table, UsageError, writeWhole } from '../io/index.ts';
 import { lengthOf, save, stemOf, type Place, type Shortest } from '../pipeline/index.ts';
 import { rulesModule } from '../programs/index.ts';
 import { causeText, keptText, shrinkText } from '../report/index.ts';
 import { subjectOf, type Subject } from '../run/index.ts';
-import { editScenario } from '../scenario/index.ts';
+import { editScenario, type Edit } from '../scenario/index.ts';
 import { SimulationError, type FoundCost } from './error.ts';
 import type { CheckedOptions } from './options.ts';
 
@@ -62,8 +63,16 @@ async function namingTest(subject: Subject, test: Test, place: Place): Promise<S
   const text = editScenario(subject.text, [
     { path: ['test'], value: rules.length === 0 ? { file } : { file, rules } },
     ...(isWritten ? copy.exported : []).map((kind) => ({ path: [kind], value: path })),
+    ...copyOfClient(subject, place),
   ]);
   return subjectOf(text, subject.file, subject.catalogue);
+}
+
+/** A client function was written to a cache, which does not travel with the trace. */
+function copyOfClient({ scenario: { client } }: Subject, place: Place): Edit[] {
+  if (client === undefined || !client.includes('node_modules/.cache/')) return [];
+  const path = `./${join(dirname(stemOf(place)), basename(client)).replaceAll('\\', '/')}`;
+  return tryToWrite(path, readFileSync(client, 'utf8')) ? [{ path: ['client'], value: path }] : [];
 }
 
 function tryToWrite(path: string, text: string): boolean {

@@ -4,7 +4,7 @@ import { basename, dirname, relative, resolve } from 'node:path';
 import { z } from 'zod';
 import type { FaultName } from '../faults/index.ts';
 import { strategiesWithinModel } from '../pipeline/index.ts';
-import type { RuleTime, Shown, TimedRule } from '../programs/index.ts';
+import type { ClientTools, RuleTime, Shown, TimedRule } from '../programs/index.ts';
 import { standIns, type StandIn } from '../programs/stand-ins/index.ts';
 import {
   consistencyRequirement,
@@ -16,6 +16,7 @@ import {
   shapeProblems,
   statedFaults,
 } from '../scenario/index.ts';
+import { clientCount, phaseProblems, USUAL_FAULTS, withClients } from '../scenario/index.ts';
 import type { Located, ProgramsConfig, ScenarioInput, StatedFaults } from '../scenario/index.ts';
 import type { MachineBehaviour, MachineConfig } from '../scenario/index.ts';
 import { duration } from '../values/index.ts';
@@ -33,6 +34,10 @@ export interface ProgramOptions {
   readonly restart?: string;
   /** Later versions of it: each `'upgrade'` starts the next one. */
   readonly next?: readonly string[];
+  /** When it is ready; `'exit'` is for a job. Default: when it listens, if it ever does. */
+  readonly ready?: { readonly port: number } | { readonly url: string } | 'exit';
+  /** It starts when these programs are ready. */
+  readonly after?: readonly string[];
 }
 
 /**
@@ -62,6 +67,13 @@ export interface SimulateOptions<Name extends string = string> {
    * `'harsh'`: each run draws some. `'mild'`: none. `{ split_writes: false }` decides for one.
    */
   readonly machine?: 'harsh' | 'mild' | { readonly [Behaviour in MachineBehaviour]?: boolean };
+  /**
+   * The load: a function, or a module that exports one. Each client calls it again and again. The
+   * function is passed as text, so it cannot use variables or imports of the test.
+   */
+  readonly client?: string | ((tools: ClientTools) => unknown);
+  /** How many clients run, each on a machine that faults do not hit; default 2. */
+  readonly clients?: number;
   /** What has to be so at every moment, by the sentence that says it. */
   readonly always?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
   /** What has to come true after the last fault. */
@@ -100,6 +112,8 @@ export interface CheckedOptions {
   readonly machine?: MachineConfig | undefined;
   /** False: the test names no faults, and has the default ones. */
   readonly hasOwnFaults: boolean;
+  readonly client?: SimulateOptions['client'] | undefined;
+  readonly clients?: number | undefined;
   readonly always: Readonly<Record<string, TimedRule>>;
   readonly eventually: Readonly<Record<string, TimedRule>>;
   readonly sometimes: Readonly<Record<string, TimedRule>>;
@@ -114,8 +128,6 @@ export interface CheckedOptions {
   readonly signal: AbortSignal | undefined;
 }
 
-const usual: readonly FaultName[] = ['crash', 'partition', 'pause', 'clock'];
-
 const rule = z.custom<TimedRule>((value) => typeof value === 'function', {
   error: 'expected a function: ({ worker }) => worker.length > 0',
 });
@@ -127,8 +139,14 @@ const schema = z.strictObject({
   programs: z
     .record(programs.keyType, programConfig.extend({ run: z.union([z.string(), service]) }))
     .refine((all) => Object.keys(all).length > 0, { error: 'expected at least one program' }),
-  faults: statedFaults.default([...usual]),
+  faults: statedFaults.default([...USUAL_FAULTS]),
   machine: machineConfig.optional(),
+  client: z
+    .custom<CheckedOptions['client']>((value) => ['string', 'function'].includes(typeof value), {
+      error: "expected a function, or a file that exports one: './client.ts'",
+    })
+    .optional(),
+  clients: clientCount.optional(),
   always: rules,
   eventually: rules,
   sometimes: rules,
@@ -174,10 +192,18 @@ function defaultDurationUs(faults: StatedFaults): number {
 
 /** Checked even when the programs have mistakes, as far as their names can be read. */
 function faultProblems(options: unknown): Located[] {
-  const program = z.object({ count: programConfig.shape.count, next: programConfig.shape.next });
+  const program = programConfig.pick({ count: true, next: true, after: true, ready: true }).strip();
   const named = z.record(z.string(), program.catch({ count: 1, next: [] }));
-  const { data } = z.object({ programs: named, faults: schema.shape.faults }).safeParse(options);
-  return data ? resolveFaults(data.faults, { ...data, nodes: 0 }, ['faults']).problems : [];
+  const { data } = z
+    .looseObject({ programs: named, faults: schema.shape.faults })
+    .safeParse(options);
+  if (data === undefined) return [];
+  const cluster = {
+    programs: withClients(data.programs, { client: data['client'], clients: data['clients'] }),
+    nodes: 0,
+  };
+  const { problems } = resolveFaults(data.faults, cluster, ['faults']);
+  return [...problems, ...phaseProblems(data, data.programs)];
 }
 
 export function mistakes(problems: readonly string[]): SimulationError {

@@ -1,4 +1,6 @@
 /** `simulate`: people's own programs under faults, as one line of a test. */
+import { requestsText } from '../run/index.ts';
+import { count } from '../story/index.ts';
 import { callerOf } from './caller.ts';
 import type { SimulateOptions } from './options.ts';
 // Loaded with the test's file, not within the few seconds that a runner gives to the test.
@@ -21,7 +23,10 @@ export async function simulate<const Name extends string>(
   const asked: { stack?: string } = {};
   Error.captureStackTrace(asked, simulate);
   try {
-    return await work.simulated(options, caller);
+    const passed = await work.simulated(options, caller);
+    const { runs, requests } = passed.covered;
+    if (requests !== undefined) console.log(`${count(runs, 'run')}, ${requestsText(requests)}`);
+    return passed;
   } catch (error) {
     if (error instanceof errors.SimulationError) {
       // It points to the line of the test.

@@ -14,12 +14,13 @@ import {
 } from '../pipeline/index.ts';
 import { catalogue, movedText, withCluster } from '../registry/index.ts';
 import { openRepeatable, trySubject, type Covered, type Subject } from '../run/index.ts';
-import { writeYaml } from '../scenario/index.ts';
+import { hasPhases, withClients, writeYaml } from '../scenario/index.ts';
 import { count } from '../story/index.ts';
 import { formatDuration } from '../values/index.ts';
 import { SimulationError } from './error.ts';
 import { againText, failureError, fileNameOf, MORE_TIME } from './failure.ts';
 import { mistakes, readOptions, type CheckedOptions } from './options.ts';
+import { phasesOf } from './phases.ts';
 
 /** What was done while nothing was found. */
 export interface Simulated {
@@ -114,8 +115,11 @@ async function scenarioOf(
 ): Promise<Subject> {
   const { written, programs, always, eventually, sometimes, consistency, faults, durationUs } =
     options;
+  const phases = await phasesOf(options, folder);
   const cluster = {
-    programs,
+    programs: withClients(programs, phases),
+    client: phases.client,
+    hasPhases: hasPhases({ programs, ...phases }),
     folder,
     always,
     eventually,
@@ -125,6 +129,7 @@ async function scenarioOf(
   const scenario = {
     name: `the programs of ${caller === null ? 'a test' : relative('.', caller)}`,
     programs: written,
+    ...phases,
     consistency_requirement: consistency,
     duration: formatDuration(durationUs),
     allowed_faults: faults,

@@ -43,7 +43,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/programs',
-    may: ['sim/scenario', 'sim/engine', 'invariants'],
+    may: ['sim/scenario', 'sim/values', 'sim/engine', 'invariants'],
     packages: ['esbuild', 'readable-stream', 'undici', 'web-streams-polyfill', 'zod'],
   },
   {

@@ -33,3 +33,11 @@ export function startClients(world: World, actions: ClientActions): void {
     actions.planNext(config.workload.pauseUs(i, 0, actions.choose, world.now));
   }
 }
+
+/** Ends the start-up once all nodes are ready, and lets the director schedule its faults. */
+export function advanceStartup(world: World): void {
+  if (world.violation !== null || world.config.startup?.(world) !== true) return;
+  world.isStarting = false;
+  world.readyAt = world.now;
+  world.director?.begin(world);
+}

@@ -142,9 +142,11 @@ function* runAgain(failure: Failure, interrupted: () => boolean): Work<Omit<Run,
   const { subject, seed, timeline, steps, atEnd } = failure;
   const seen = { failure, occasions: [] as Occasion[], moments: [] as Moment[] };
   const observer: Observer = {
-    afterEvent(world, { at: atUs, event }) {
+    afterEvent(world, { at, event }) {
       if (event.kind !== EventKind.message && event.kind !== EventKind.disk) return;
-      seen.moments.push({ atUs, what: eventStem(world as World, event) });
+      const { isStarting, readyAt } = world as World;
+      if (!isStarting)
+        seen.moments.push({ atUs: at - readyAt, what: eventStem(world as World, event) });
     },
     onLog: (_node, event) => void seen.occasions.push(...occasionsIn(event)),
   };

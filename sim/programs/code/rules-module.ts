@@ -22,9 +22,9 @@ export async function rulesModule(
   for (const [name, rules] of Object.entries(groups)) {
     const entries: string[] = [];
     for (const [title, rule] of Object.entries(rules)) {
-      const source = await selfContained(String(rule));
-      if (source === null) left.push(title);
-      else entries.push(`  ${JSON.stringify(title)}: ${source},`);
+      const source = await asExpression(String(rule));
+      if (source === null || source.free.length > 0) left.push(title);
+      else entries.push(`  ${JSON.stringify(title)}: ${source.expression},`);
     }
     if (entries.length === 0) continue;
     exported.push(name);
@@ -35,18 +35,25 @@ export async function rulesModule(
 
 const FREE = '__schism_free_variable__';
 
-/** The function as an expression; null when it uses a name that is neither its own nor built in. */
-async function selfContained(source: string): Promise<string | null> {
+interface Standalone {
+  readonly expression: string;
+  /** The names that it uses and that are neither its own nor part of the language. */
+  readonly free: readonly string[];
+}
+
+/** The source of a function as an expression; null for native and bound functions. */
+export async function asExpression(source: string): Promise<Standalone | null> {
   const builtIn = runInNewContext('Object.getOwnPropertyNames(globalThis)') as string[];
   const words = source.match(/[\p{ID_Start}$_][\p{ID_Continue}$]*/gu) ?? [];
   const isFree = (word: string) => word === 'globalThis' || !builtIn.includes(word);
-  const names = words.filter((word) => isFree(word) && isName(word));
+  const names = [...new Set(words)].filter((word) => isFree(word) && isName(word));
   // esbuild replaces a name only where no declaration binds it.
-  const define = Object.fromEntries(names.map((name) => [name, FREE]));
+  const define = Object.fromEntries(names.map((name, i) => [name, `${FREE}${i}_`]));
   // A method, `rule(programs) {}`, is no expression by itself.
   for (const expression of [source, `Object.values({ ${source} })[0]`]) {
     const result = await transform(`export default (${expression});`, { define }).catch(() => null);
-    if (result !== null) return result.code.includes(FREE) ? null : expression;
+    if (result === null) continue;
+    return { expression, free: names.filter((_, i) => result.code.includes(`${FREE}${i}_`)) };
   }
   return null;
 }

@@ -5,7 +5,7 @@ import { BRIDGE, type Bridge } from '../stand-ins/bridge.ts';
 import { asNobody, running, turn } from '../turn.ts';
 
 /** Data as a trace can keep it; what is no data is refused where it is shown. */
-function plain(value: unknown, place: string, depth = 0): Plain {
+export function plain(value: unknown, place: string, depth = 0): Plain {
   if (depth > 50) throw new TypeError(`${place} is too deep, or contains itself`);
   switch (typeof value) {
     case 'string':

@@ -24,3 +24,5 @@ export { webPart } from './modules/web.ts';
 export { receive } from './net/index.ts';
 export * as promises from './promises/index.ts';
 export { afterWork } from './modules/thread-pool.ts';
+export { runClient } from './phases/client.ts';
+export { pollHealth } from './phases/health.ts';

@@ -1,7 +1,7 @@
 /** What travels between two programs: parts of connections, as plain data. */
 import type { LogEvent, NodeId, Plain } from '../../engine/index.ts';
 import type { Disk } from '../disk/disk.ts';
-import type { Note } from '../operations.ts';
+import type { Note, Report } from '../operations.ts';
 
 /** The first thing that a connection says: to which port, and from which. */
 export type Opening = {
@@ -79,6 +79,7 @@ export interface World {
   observe(view: Readonly<Record<string, Plain>>): void;
   /** The program did something as a client of others. */
   note(note: Note): void;
+  report?(report: Report): void;
   reportHarsh(report: HarshReport): void;
   /** A stand-in adds a structured event to the trace. */
   log(event: LogEvent): void;

@@ -90,6 +90,8 @@ export interface Birth {
   readonly incarnation?: number;
   /** The harsh behaviours of its machine; absent: none. */
   readonly harsh?: HostPlan;
+  /** It is ready when it listens on this port; 0: on any. Absent: no one waits for that. */
+  readonly readyPort?: number;
   readonly hosts: Hosts;
   readonly env: Readonly<Record<string, string>>;
   readonly args: readonly string[];
@@ -176,6 +178,8 @@ export interface Builtins {
   readonly patches: Map<object, Record<PropertyKey, unknown>>;
   changes: number;
   prepareStackTrace?: unknown;
+  /** Sees each call of `fetch` of a client. */
+  onFetch?: (response: Promise<{ readonly status: number }>) => void;
   /** Takes out of Node's modules what would stay there after its end. */
   readonly releases: (() => void)[];
 }

@@ -6,6 +6,7 @@ import { shapeProblems, type Located, type Path } from './issues.ts';
 import { resolveFaults } from '../fault-model.ts';
 import { checkLiars, mayLie } from '../liars.ts';
 import { maelstromProblems } from '../maelstrom.ts';
+import { phaseProblems } from '../phases.ts';
 import { checkStateMachine } from './state-machine.ts';
 import { checkInitial, checkLesson } from './parts.ts';
 import { regionProblem, type Names } from '../schema/nodes.ts';
@@ -39,6 +40,7 @@ export function checkMeaning(
   const problems = [
     ...checkCluster(raw, sections),
     ...checkPrograms(sections),
+    ...phaseProblems(raw, sections.programs ?? {}),
     ...checkMachine(raw, sections),
     ...maelstromProblems(raw, sections.maelstrom),
     ...checkStateMachine(raw, sections, catalogue),

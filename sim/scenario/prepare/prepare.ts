@@ -79,6 +79,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       disk: { syncUs: Math.round(scenario.disk.sync_ms * 1000) },
       invariants: invariantsOf(scenario, entry, catalogue),
       lastsUs: scenario.duration,
+      ...(scenario.quiet !== undefined && { quietUs: scenario.quiet }),
       ...pausableIn(scenario, entry),
       performFault,
       director,
@@ -92,7 +93,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       initialDurable: initialOf(scenario, entry, protocolOptions),
       careful,
     },
-    prefix: scriptSteps(steps, scenario.duration),
+    prefix: afterStartup(entry, scriptSteps(steps, scenario.duration)),
     steps,
     continues: scenario.after_schedule === 'continue',
     limits: { untilUs: scenario.duration, maxEvents: scenario.max_events },
@@ -101,6 +102,17 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
   };
   const world = entry.configure?.(prepared.world, scenario);
   return world === undefined ? prepared : { ...prepared, world };
+}
+
+/** The first step also waits for the programs, so that steps keep their numbers in messages. */
+function afterStartup({ awaitReady }: ProtocolEntry, steps: PrefixStep[]): PrefixStep[] {
+  if (awaitReady === undefined) return steps;
+  const [first, ...rest] = steps;
+  const waitFirst: PrefixStep = (world) => {
+    awaitReady(world);
+    return world.violation === null ? (first?.(world) ?? null) : null;
+  };
+  return [waitFirst, ...rest];
 }
 
 function pausableIn(scenario: Scenario, { hosts }: ProtocolEntry): Pick<WorldConfig, 'pausable'> {

@@ -23,7 +23,7 @@ export function scriptSteps(steps: readonly ScriptStep[], untilUs: number): Pref
   const prefix = steps.map(
     (step): PrefixStep =>
       (world) =>
-        performStep(world, step, untilUs),
+        performStep(world, step, world.readyAt + untilUs),
   );
   if (steps.some(({ type }) => type === 'hold')) prefix.push(release);
   return prefix;

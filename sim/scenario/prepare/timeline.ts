@@ -15,8 +15,9 @@ import {
 import type { Fault, FaultModel, PlannedFault, TimedFault } from '../../faults/index.ts';
 import type { TimelineEntry, WritableKind } from '../../faults/index.ts';
 import { mix, mixString, valueOf, type Director } from '../../engine/index.ts';
-import { nodesOf, resolveFaults, type Cluster } from '../fault-model.ts';
+import { nodesOf, resolveFaults, USUAL_FAULTS, type Cluster } from '../fault-model.ts';
 import { kindsOf } from '../check/faults.ts';
+import { hasPhases } from '../phases.ts';
 import { parseCondition } from '../schema/condition.ts';
 import { liesByChance } from '../liars.ts';
 import { drawNemesis, withoutServices } from '../maelstrom.ts';
@@ -61,6 +62,12 @@ export function faultModelOf(scenario: Scenario): FaultModel | null {
   if (stated === undefined) return null;
   const { model } = resolveFaults(stated, clusterOf(scenario));
   return scenario.maelstrom === undefined ? model : withoutServices(model);
+}
+
+/** The model of a search. Faults that ignore time would hit clients, and programs that start. */
+export function searchedModelOf(scenario: Scenario): FaultModel | null {
+  if (scenario.allowed_faults !== undefined || !hasPhases(scenario)) return faultModelOf(scenario);
+  return faultModelOf({ ...scenario, allowed_faults: [...USUAL_FAULTS] });
 }
 
 /** That a protocol has versions to upgrade to is checked elsewhere. */

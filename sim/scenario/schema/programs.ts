@@ -7,6 +7,21 @@ const word = z.union([z.string(), z.number(), z.boolean()]).transform(String);
 /** Host names: letters, digits and hyphens; a number is put behind when there are several. */
 const NAME = /^[a-z][a-z\d-]{0,40}$/;
 
+const readiness = z
+  .union(
+    [
+      z.literal('exit').describe('It is a job, such as a migration, and has exited with code 0.'),
+      z.strictObject({ port: z.int().min(1).max(65_535).describe('It listens on this port.') }),
+      z.strictObject({
+        url: z
+          .url({ protocol: /^https?$/, error: 'expected a URL: http://localhost:3000/health' })
+          .describe('A GET of this URL from its own machine has a status below 400.'),
+      }),
+    ],
+    { error: "expected { port: 3000 }, { url: 'http://localhost:3000/health' } or 'exit'" },
+  )
+  .describe('When it is ready. Default: when it listens, if it ever does.');
+
 export const programConfig = z
   .strictObject({
     run: z
@@ -27,6 +42,11 @@ export const programConfig = z
       .array(z.string().regex(/^\.{1,2}\//, { error: 'expected a file: ./worker-2.ts' }))
       .default([])
       .describe('Later versions of the program: each `upgrade` starts the next one.'),
+    ready: readiness.optional(),
+    after: z
+      .array(z.string().describe('The name of a program.'))
+      .optional()
+      .describe('It starts when these programs are ready.'),
     restart: duration
       .optional()
       .describe(
@@ -46,6 +66,13 @@ export const programs = z
     'Ordinary programs, by the names of their hosts: `worker` alone, worker-1 and worker-2 when ' +
       'there are two.',
   );
+
+export const clientModule = z
+  .string({ error: 'expected the name of a module that exports a function: ./client.ts' })
+  .regex(/^\.{1,2}\//, { error: 'expected a module beside the scenario: ./client.ts' })
+  .describe('A module whose default export makes requests. Each client calls it again and again.');
+
+export const clientCount = z.int().min(1).max(100).describe('How many clients run. Default 2.');
 
 export const rulesModule = z
   .string({ error: 'expected the name of a module that exports the rules: ./rules.ts' })

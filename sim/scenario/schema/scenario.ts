@@ -16,7 +16,7 @@ import { machineConfig } from './machine.ts';
 import { maelstromConfig } from './maelstrom.ts';
 import { randomFaults } from './random-faults.ts';
 import { retryConfig } from './retry.ts';
-import { programs, rulesModule } from './programs.ts';
+import { clientCount, clientModule, programs, rulesModule } from './programs.ts';
 import { initial, schedule } from './schedule.ts';
 
 const outcome = z
@@ -80,6 +80,11 @@ export const scenarioSchema = z
     duration: duration
       .default(10_000_000)
       .describe('How much virtual time the run lasts. Default 10s.'),
+    client: clientModule.optional(),
+    clients: clientCount.optional(),
+    quiet: duration
+      .optional()
+      .describe('After `duration` the clients stop, and the run goes on for this long.'),
     max_events: z
       .int()
       .min(1)

@@ -120,8 +120,8 @@ class Aimer {
   private step(world: World): boolean {
     if (this.left === 0 || world.violation !== null) return false;
     const event = world.next();
-    const { now, counters } = world;
-    const nextUs = world.nextTime();
+    const { counters, readyAt } = world;
+    const [now, nextUs] = [world.now - readyAt, world.nextTime() - readyAt];
     // A fault never shares its time with an event, so a timeline repeats the order exactly.
     if (nextUs > now + 1 && now + 1 < this.windowUs) {
       const { last } = this;
@@ -151,7 +151,7 @@ class Aimer {
     this.reached = 0;
     for (const { monitor } of world.watchers) this.reached += monitor.reached ?? 0;
     if (this.reached === before || this.draw(2 + before) > 0) return false;
-    return this.strike(world, event, world.now + 1);
+    return this.strike(world, event, world.now - world.readyAt + 1);
   }
 
   /** Whether a fault was aimed at this moment. */

@@ -4,7 +4,8 @@
  * each is restarted, and so is a voter just before a second candidate asks for its vote.
  */
 import { EventKind, takeSteps, type World } from '../../engine/index.ts';
-import { FAULTY_SHARE, pick, type Draw, type Fault, type TimedFault } from '../../faults/index.ts';
+import { FAULTY_SHARE, pick, scheduleTimed } from '../../faults/index.ts';
+import type { Draw, Fault, TimedFault } from '../../faults/index.ts';
 import { UnderSearch } from '../search-strategy.ts';
 import { observationOf } from './liveness.ts';
 import { runUntil, SLICE, timedStrategy, type Setting } from './timed.ts';
@@ -63,11 +64,11 @@ class Plan {
 
   private step(world: World): boolean {
     const event = world.next();
-    const atUs = world.nextTime();
+    const atUs = world.nextTime() - world.readyAt;
     if (event === null || atUs >= this.untilUs || world.violation !== null) return false;
     const isAim = event.kind === EventKind.message && this.isAim(world, event.actor, event.from);
     // A fault never shares its time with an event, so the timeline repeats the order exactly.
-    if (!isAim || atUs <= world.now + 2) world.perform(event);
+    if (!isAim || world.readyAt + atUs <= world.now + 2) world.perform(event);
     else if (this.restarts) this.restart(world, event.actor, atUs - 2);
     else this.isolate(world, event.actor, atUs - 1);
     return true;
@@ -87,8 +88,8 @@ class Plan {
   private restart(world: World, node: number, atUs: number): void {
     const fault: Fault = { kind: 'crash', nodes: [world.nodeIds[node] as string] };
     this.faults.push({ atUs, forUs: 1, fault });
-    world.scheduleFault(atUs, fault);
-    world.scheduleFault(atUs + 1, { ...fault, kind: 'restart' });
+    scheduleTimed(world, { atUs, fault });
+    scheduleTimed(world, { atUs: atUs + 1, fault: { ...fault, kind: 'restart' } });
     this.left = pick(this.draw, MESSAGES);
   }
 
@@ -96,10 +97,10 @@ class Plan {
     const last = this.faults.pop();
     if (last !== undefined) {
       this.faults.push({ ...last, forUs: atUs - 1 - last.atUs });
-      world.scheduleFault(atUs - 1, { kind: 'heal', what: 'partitions' });
+      scheduleTimed(world, { atUs: atUs - 1, fault: { kind: 'heal', what: 'partitions' } });
     }
     const fault: Fault = { kind: 'isolate', nodes: [world.nodeIds[node] as string] };
-    world.scheduleFault(atUs, fault);
+    scheduleTimed(world, { atUs, fault });
     this.faults.push({ atUs, forUs: this.untilUs - atUs, fault });
     this.epoch = observationOf(world, node)?.epoch ?? this.epoch;
     this.isolated = node;

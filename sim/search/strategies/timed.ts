@@ -104,6 +104,8 @@ export function* overtime(
   durationUs: number,
   maxEvents: number,
 ): Generator<void, number> {
+  // With a longer duration the clients would stop later, and the run would be another one.
+  if (world.config.quietUs !== undefined) return durationUs;
   const waiting = world.watchers.filter(({ monitor }) => monitor.overtimeUntil !== undefined);
   const wanted = () =>
     Math.max(0, ...waiting.map(({ monitor }) => monitor.overtimeUntil?.(world) ?? 0));
@@ -120,7 +122,7 @@ export function* overtime(
     });
     yield;
   }
-  const longerUs = Math.max(durationUs, 1000 * Math.ceil(untilUs / 1000));
+  const longerUs = Math.max(durationUs, 1000 * Math.ceil((untilUs - world.readyAt) / 1000));
   if (isWaiting()) yield* runUntil(world, longerUs, maxEvents);
   else checkAtStop(world);
   return longerUs;

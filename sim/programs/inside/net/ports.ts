@@ -39,3 +39,12 @@ export function isTaken(
   }
   return false;
 }
+
+/** Whether something listens on this port; 0: on any. */
+export function listens(table: ReadonlyMap<string, unknown>, port: number): boolean {
+  for (const key of table.keys()) {
+    const bound = Number(key.split(' ')[1]);
+    if (port === 0 ? bound > 0 : bound === port) return true;
+  }
+  return false;
+}

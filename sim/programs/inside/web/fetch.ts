@@ -25,7 +25,11 @@ function ownAgent(): Agent {
 }
 
 type Fetch = typeof realFetch;
-const fetch: Fetch = (input, init) => realFetch(input, { dispatcher: ownAgent(), ...init });
+const fetch: Fetch = (input, init) => {
+  const response = realFetch(input, { dispatcher: ownAgent(), ...init });
+  running().own.onFetch?.(response);
+  return response;
+};
 
 class OwnWebSocket extends WebSocket {
   constructor(url: string | URL, given?: string | string[] | object) {

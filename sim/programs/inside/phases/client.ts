@@ -1,0 +1,98 @@
+/** Calls the client function of a test again and again, and reports how its requests ended. */
+import { running } from '../../turn.ts';
+import { plain } from '../door.ts';
+import { evaluate } from '../loader.ts';
+import type { Source } from '../running.ts';
+
+export interface ClientTools {
+  /** One of the values, chosen by the seed of the run. */
+  readonly pick: <const Values extends readonly unknown[]>(...values: Values) => Values[number];
+  /** Records a value under a name; `finally` reads it with `noted(name)`. */
+  readonly note: (name: string, value?: unknown) => void;
+  /** The host name of this client: `client-2`. */
+  readonly id: string;
+}
+
+type Client = (tools: ClientTools) => unknown;
+
+/** All clients call at the same ticks, so that their requests overlap. */
+const TICK_MS = 500;
+/** A call begins up to this long after its tick, to meet others at each of their steps. */
+const SPREADS_MS = [0, 0, 10, 50, 250];
+
+const NETWORK_CODE =
+  /^(?:E(?:CONN\w+|PIPE|TIMEDOUT|NOTFOUND|AI_AGAIN|\w+UNREACH)|UND_ERR_\w+|57P0\d)$/;
+const NETWORK_TEXT = /^(?:fetch failed|terminated)$|^connection (?:is closed|terminated)|^socket /i;
+
+export function runClient(main: Source): void {
+  const it = running();
+  evaluate(main, null);
+  const exported = it.own.files.get(main)?.exports as { default?: unknown; client?: unknown };
+  const client = [exported, exported.default, exported.client].find(
+    (one): one is Client => typeof one === 'function',
+  );
+  if (client === undefined) {
+    const why = 'expected a function as its default export, and no await at its top level';
+    return it.observe({ clientError: `${main.place.replace('/app/', '')}: ${why}` });
+  }
+  repeat(client).catch((error: unknown) => it.fail(withoutCacheFile(error)));
+}
+
+async function repeat(client: Client): Promise<void> {
+  const it = running();
+  const load = { isOver: false };
+  let hasFailedRequest = false;
+  it.own.events.on('SIGTERM', () => (load.isOver = true));
+  it.own.onFetch = (response) =>
+    void response.then(
+      ({ status }) => {
+        hasFailedRequest ||= status >= 500;
+        it.world.report?.(['status', String(status)]);
+      },
+      (error: unknown) => {
+        hasFailedRequest = true;
+        it.world.report?.(['status', 'no answer']);
+        it.world.report?.(['unanswered', causeOf(error)]);
+      },
+    );
+  const pick: ClientTools['pick'] = (...values) => values[Math.floor(it.random() * values.length)];
+  const note: ClientTools['note'] = (name, value) =>
+    it.world.report?.(['note', name, plain(value, `the note "${name}"`)]);
+  it.world.report?.(['call', 'first']);
+  while (!load.isOver) {
+    hasFailedRequest = false;
+    try {
+      await client({ pick, note, id: it.id });
+      it.world.report?.(['call', 'returned']);
+    } catch (error) {
+      // Code that reads the body of a 5xx as if it were a result fails in one of these two ways.
+      const isMisread = error instanceof SyntaxError || error instanceof TypeError;
+      if (!isNetworkError(error) && !(hasFailedRequest && isMisread)) throw error;
+      if (!hasFailedRequest) it.world.report?.(['unanswered', causeOf(error)]);
+    }
+    const toTickMs = TICK_MS - (it.uptime() % TICK_MS);
+    const pauseMs = toTickMs + Math.floor(it.random() * pick(...SPREADS_MS));
+    await new Promise((resolve) => it.timers.set(resolve, pauseMs));
+  }
+  it.finish({ code: 0, isDone: true });
+}
+
+function isNetworkError(error: unknown): boolean {
+  const { name, code, message } = Object(error) as Record<string, unknown>;
+  const isAborted = name === 'AbortError' || name === 'TimeoutError';
+  return isAborted || NETWORK_CODE.test(String(code)) || NETWORK_TEXT.test(String(message));
+}
+
+function causeOf(error: unknown): string {
+  const { cause = error } = Object(error) as { cause?: unknown };
+  const { message, code } = Object(cause) as { message?: string; code?: string };
+  return (message || code || 'an error').slice(0, 100);
+}
+
+/** A saved scenario runs a copy of the generated module, and must fail with the same text. */
+function withoutCacheFile(error: unknown): unknown {
+  if (error instanceof Error && error.stack !== undefined) {
+    error.stack = error.stack.replaceAll(/\n +at .*client-[\da-f]{16}\.cjs.*/g, '');
+  }
+  return error;
+}

@@ -1,0 +1,31 @@
+/** The health check of `ready: { url }`. As under Docker, it runs on the program's own machine. */
+import type * as Http from 'node:http';
+import { running } from '../../turn.ts';
+import { find } from '../modules/index.ts';
+
+const FIRST_PAUSE_MS = 20;
+const LONGEST_PAUSE_MS = 1000;
+const TIMEOUT_MS = 30_000;
+
+/** Asks until the check passes. It does not keep the process alive. */
+export function pollHealth(url: string, pauseMs = FIRST_PAUSE_MS): void {
+  const it = running();
+  const { get } = find(url.startsWith('https') ? 'https' : 'http') as typeof Http;
+  let isOver = false;
+  const end = (result: string) => {
+    if (isOver) return;
+    isOver = true;
+    request.destroy();
+    it.world.report?.(['health', result]);
+    const next = () => pollHealth(url, Math.min(pauseMs * 1.25, LONGEST_PAUSE_MS));
+    if (result !== 'passed') it.timers.set(next, pauseMs).unref();
+  };
+  const options = { agent: false, timeout: TIMEOUT_MS, rejectUnauthorized: false };
+  const request = get(url, options, (response) => {
+    const { statusCode = 0 } = response;
+    response.on('error', () => {});
+    end(statusCode < 400 ? 'passed' : `status ${statusCode}`);
+  });
+  request.on('timeout', () => end('no answer'));
+  request.on('error', (error: NodeJS.ErrnoException) => end(error.code ?? error.message));
+}

@@ -1,0 +1,96 @@
+/**
+ * Writes the `client` function of a test to a module. Scenarios and traces name files and never
+ * contain code, so that opening someone else's trace runs only files of the project.
+ */
+import { createHash, randomUUID } from 'node:crypto';
+import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { foldersOf } from '../code/located.ts';
+import { asExpression } from '../code/rules-module.ts';
+
+const NODE_GLOBALS = new Set(
+  `AbortController AbortSignal Blob Buffer CustomEvent DOMException Event EventSource EventTarget
+  File FormData Headers MessageChannel ReadableStream Request Response TextDecoder
+  TextDecoderStream TextEncoder TextEncoderStream TransformStream URL URLSearchParams WebSocket
+  WritableStream arguments atob btoa clearImmediate clearInterval clearTimeout crypto fetch global
+  globalThis performance process queueMicrotask require setImmediate setInterval setTimeout
+  structuredClone`.split(/\s+/),
+);
+
+const AS_ASYNC = `(make) => async function (...given) {
+  const steps = make.apply(this, given);
+  let step = steps.next();
+  while (!step.done) {
+    const [how, value] = await Promise.resolve(step.value).then(
+      (result) => ['next', result],
+      (error) => ['throw', error],
+    );
+    step = steps[how](value);
+  }
+  return step.value;
+}`;
+const AWAITER = `(self, given, _, make) => (${AS_ASYNC})(make).apply(self, given ?? [])`;
+const AS_MODULE = '(all) => (all.__esModule ? all : { ...all, default: all })';
+const COUNTERS = '({ s: {}, f: {}, b: new Proxy({}, { get: () => [] }) })';
+
+/** What TypeScript, Babel, SWC, esbuild and coverage tools put into a function, by its name. */
+const HELPERS: readonly (readonly [RegExp, string])[] = [
+  [/^__name$/, '(value) => value'],
+  [/^cov_\w+$/, `() => ${COUNTERS}`],
+  [/^__awaiter$/, AWAITER],
+  [/^tslib_\d+$/, `{ __awaiter: ${AWAITER}, __importStar: ${AS_MODULE} }`],
+  [/^_async_?to_?generator\d*$/i, AS_ASYNC],
+  [/^__async$/, `(self, given, make) => (${AS_ASYNC})(make).apply(self, given ?? [])`],
+  [/^(?:__importStar|_interop_?require_?wildcard\d*)$/i, AS_MODULE],
+];
+
+const USE_A_FILE = "move the function to a file: client: './client.ts'";
+
+/** The path of the module, or what is wrong with the function. */
+export async function clientFile(source: string, folder: string): Promise<string | string[]> {
+  const text = source.replaceAll(/\b__vite_ssr_dynamic_import__\(/g, 'import(');
+  const parsed = await asExpression(text);
+  if (parsed === null || /^[^{]*\{\s*return _\w+\.apply\(this, arguments\);?\s*\}$/.test(text)) {
+    return [`its source cannot be read, because it is bound or wrapped: ${USE_A_FILE}`];
+  }
+  const problems: string[] = [];
+  const lines = ["'use strict';"];
+  for (const name of parsed.free.filter((one) => !NODE_GLOBALS.has(one))) {
+    const helper = HELPERS.find(([pattern]) => pattern.test(name));
+    if (helper === undefined) problems.push(whyUnknown(name, text));
+    else lines.push(`const ${name} = ${helper[1]};`);
+  }
+  if (/(?:\bimport|\brequire)\(\s*['"`]\./.test(text)) {
+    problems.push(`it imports a file by a relative path: ${USE_A_FILE}`);
+  }
+  if (problems.length > 0) return problems;
+  const code = [...lines, `module.exports = ${parsed.expression};\n`].join('\n');
+  const name = `client-${createHash('sha256').update(code).digest('hex').slice(0, 16)}.cjs`;
+  const path = join(foldersOf(join(folder, name))[0], 'node_modules/.cache/schism', name);
+  try {
+    if (!existsSync(path)) writeAtOnce(path, code);
+    return path;
+  } catch {
+    return [`it cannot be written to ${dirname(path)}: ${USE_A_FILE}`];
+  }
+}
+
+/** Other test files may write the same module at the same time. */
+function writeAtOnce(path: string, code: string): void {
+  const unfinished = `${path}.${randomUUID()}`;
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(unfinished, code);
+  renameSync(unfinished, path);
+}
+
+function whyUnknown(name: string, source: string): string {
+  // Test runners turn an import into a field of a variable that the user never wrote.
+  const isImport = /^(?:__vi(?:te_ssr)?_import_\d+__|import_\w+|_\w+|\w+_\d+)$/.test(name);
+  const field = isImport ? new RegExp(`\\b${name}\\.(\\w+)`).exec(source)?.[1] : undefined;
+  const written = field === 'default' ? 'a default import' : (field ?? name);
+  const remedy =
+    written === 'expect'
+      ? 'throw an error instead, or record values with note() and check them in finally'
+      : `define or import it inside the function, or ${USE_A_FILE}`;
+  return `it uses ${written} of the test, but runs on another machine and cannot see it; ${remedy}`;
+}

@@ -1,0 +1,8 @@
+/** Makes a program of a module that exports a client function. */
+import type { Ready } from '../host.ts';
+import type { Shared } from '../inside/running.ts';
+
+export function asClient(ready: Ready): Ready {
+  const { main } = (ready.shared as Shared).sources;
+  return { ...ready, program: () => ready.realm.doors.runClient(main) };
+}

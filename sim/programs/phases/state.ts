@@ -1,0 +1,52 @@
+/** Where a node is in its start-up: waiting for others, starting, or ready. */
+import { CLIENT, type ProgramConfig } from '../../scenario/index.ts';
+import type { Deeds } from '../history.ts';
+import type { Birth } from '../inside/running.ts';
+import { Operations, type Report } from '../operations.ts';
+
+export interface Role {
+  /** `listens`: the default. A client starts when all others are ready. */
+  readonly ready: NonNullable<ProgramConfig['ready']> | 'listens' | 'client';
+  readonly after: readonly string[];
+}
+
+/** These fields are absent in a scenario without phases, so its traces stay the same. */
+export interface PhaseState {
+  phase?: 'waiting' | 'starting' | 'ready';
+  readonly reports?: Operations<Report>;
+  /** The last line that it printed while it was starting. */
+  lastLine?: string;
+}
+
+export function roleOf({ run, ready, after = [] }: ProgramConfig): Role {
+  return { ready: run === CLIENT ? 'client' : (ready ?? 'listens'), after };
+}
+
+/** A machine that restarts after a fault waits for no other, as under Docker. */
+export function firstPhase(role: Role | undefined, isFirstStart: boolean): PhaseState {
+  if (role === undefined) return {};
+  const waits = role.ready === 'client' || role.after.length > 0;
+  const phase = isFirstStart ? (waits ? 'waiting' : 'starting') : 'ready';
+  return { phase, reports: new Operations<Report>() };
+}
+
+export function readyPortOf(role: Role | undefined): Pick<Birth, 'readyPort'> {
+  if (role?.ready === 'listens') return { readyPort: 0 };
+  return typeof role?.ready === 'object' && 'port' in role.ready
+    ? { readyPort: role.ready.port }
+    : {};
+}
+
+export function healthUrlOf(role: Role | undefined): string | null {
+  return typeof role?.ready === 'object' && 'url' in role.ready ? role.ready.url : null;
+}
+
+export function advancePhase(state: PhaseState, { reports, isListening, said }: Deeds): void {
+  for (const report of reports) state.reports?.add(report);
+  if (state.phase !== 'starting') return;
+  const line = said.at(-1);
+  if (line !== undefined) state.lastLine = line.slice(0, 300);
+  if (isListening || reports.some(([kind, text]) => kind === 'call' || text === 'passed')) {
+    state.phase = 'ready';
+  }
+}

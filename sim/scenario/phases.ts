@@ -1,0 +1,80 @@
+/** The keys that divide a run of programs into phases: `ready`, `after`, `client` and `quiet`. */
+import type { Located } from './check/issues.ts';
+import { clientCount, programConfig, type ProgramConfig } from './schema/programs.ts';
+import { hint } from './suggest.ts';
+
+/** The `run` of the program that `withClients` adds. */
+export const CLIENT = 'client';
+
+type Ordered = Readonly<Record<string, Pick<ProgramConfig, 'ready' | 'after'>>>;
+
+interface Keys {
+  readonly programs?: Ordered | undefined;
+  readonly setup?: unknown;
+  readonly client?: unknown;
+  readonly quiet?: unknown;
+}
+
+/** Without any of these keys, faults count from time 0, as in stored traces. */
+export function hasPhases({ programs = {}, setup, client, quiet }: Keys): boolean {
+  const own = Object.values(programs).flatMap(({ ready, after }) => [ready, after]);
+  return [...own, setup, client, quiet].some((value) => value !== undefined);
+}
+
+/** The programs with one more for the clients, so that their machines are nodes like any other. */
+export function withClients<Programs>(
+  programs: Programs,
+  { client, clients }: { readonly client?: unknown; readonly clients?: unknown },
+): Programs {
+  const isMapping = typeof programs === 'object' && programs !== null && !Array.isArray(programs);
+  if (client === undefined || !isMapping) return programs;
+  let name = 'client';
+  while (Object.hasOwn(programs, name)) name = `test-${name}`;
+  const count = clientCount.catch(2).parse(clients);
+  return { ...programs, [name]: programConfig.parse({ run: CLIENT, count }) };
+}
+
+export function phaseProblems(
+  raw: Readonly<Record<string, unknown>>,
+  programs: Ordered,
+): Located[] {
+  const has = (key: string) => raw[key] !== undefined;
+  const wrong = (key: string, message: string): Located[] =>
+    has(key) ? [{ path: [key], at: 'key', message }] : [];
+  if (!has('programs')) {
+    const keys = ['setup', 'client', 'clients', 'quiet'];
+    return keys.flatMap((key) => wrong(key, `\`${key}\` applies to programs only: leave it out`));
+  }
+  const hitsClients = 'random_faults would hit the clients: list kinds instead, faults: [crash]';
+  return [
+    ...(has('client')
+      ? wrong('random_faults', hitsClients)
+      : wrong('clients', 'the clients have nothing to run: add `client`')),
+    ...orderProblems(programs),
+  ];
+}
+
+function orderProblems(programs: Ordered): Located[] {
+  const names = Object.keys(programs).filter((name) => !isClient(programs[name]));
+  return Object.entries(programs).flatMap(([name, { after = [] }]) =>
+    after.flatMap((other, i): Located[] => {
+      const path = ['programs', name, 'after', i];
+      if (!names.includes(other)) {
+        const message = `there is no program "${other}"${hint(other, names, 'there are')}`;
+        return [{ path, at: 'value', message }];
+      }
+      if (!awaitedBy(programs, other).has(name)) return [];
+      const message = `${name} would wait for itself, and never start: remove ${other}`;
+      return [{ path, at: 'value', message }];
+    }),
+  );
+}
+
+const isClient = (program: object | undefined) => Reflect.get(program ?? {}, 'run') === CLIENT;
+
+/** A program and all that it waits for, directly or not. */
+export function awaitedBy(programs: Ordered, name: string): Set<string> {
+  const found = new Set([name]);
+  for (const one of found) for (const other of programs[one]?.after ?? []) found.add(other);
+  return found;
+}

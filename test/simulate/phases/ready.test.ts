@@ -1,0 +1,86 @@
+/** Faults and the duration count from when all programs are ready. */
+import { expect, test } from 'vitest';
+import { simulate } from '../../../sim/index.ts';
+import { cli } from '../../cli/harness.ts';
+import { failureOf, project, server } from './project.ts';
+
+const file = project();
+const few = { seed: 1, runs: 2, time: '60s', duration: '1s', faults: [] } as const;
+const slow = file('slow.mjs', server(12_000));
+const clock = file(
+  'clock.mjs',
+  `import { observe } from 'schism/observe';
+  observe({ startedAt: Date.now() - Date.UTC(2026, 0, 1) });
+  setInterval(() => {}, 60_000);`,
+);
+
+test.each([
+  ['listens', slow, undefined, 12_000],
+  ['listens on its port', slow, { port: 3000 }, 12_000],
+  ['has exited', file('job.mjs', 'setTimeout(() => {}, 700);'), 'exit', 700],
+  [
+    'passes its health check',
+    file('warm.mjs', server(0, '() => (performance.now() < 3000 ? 503 : 200)')),
+    { url: 'http://localhost:3000/health' },
+    3000,
+  ],
+  ['has started, if it never listens', clock, undefined, 0],
+] as const)('a program starts when the one before it %s', async (_, run, ready, atMs) => {
+  const { covered } = await simulate({
+    ...few,
+    programs: { first: { run, ...(ready && { ready }) }, second: { run: clock, after: ['first'] } },
+    eventually: {
+      started: ({ second }) => {
+        const lateMs = Number(second[0]?.['startedAt']) - atMs;
+        return lateMs >= 0 && lateMs <= (typeof ready === 'object' && 'url' in ready ? 1000 : 0);
+      },
+    },
+  });
+  expect(covered.virtualMs).toBeGreaterThanOrEqual(2 * (atMs + 1000));
+});
+
+test('the times of a scenario file count from readiness', async () => {
+  const path = file(
+    'late.yaml',
+    'programs: { api: { run: ./slow.mjs, ready: { port: 3000 } } }\n' +
+      'duration: 2s\nseed: 1\nfaults: [{ at: 1s, crash: api }]',
+  );
+  const { code, out } = await cli(['run', path, '--no-trace', '--no-html', '--verbose']);
+  expect(out).toMatch(/13[., ]?000.*crash/);
+  expect(code).toBe(0);
+});
+
+test.each([
+  [
+    { run: slow, ready: { port: 80 } },
+    'api never gets ready: it does not listen on port 80, but on 3000',
+  ],
+  [
+    { run: file('sick.mjs', server(0, '() => 500')), ready: { url: 'http://localhost:3000/up' } },
+    'GET http://localhost:3000/up: status 500',
+  ],
+  [
+    {
+      run: file('broken.mjs', "console.log('no DATABASE_URL'); process.exit(4);"),
+      restart: '9s',
+      after: [],
+    },
+    'it exited with code 4. It last printed: no DATABASE_URL',
+  ],
+])('a program that never gets ready is inconclusive, with the cause', async (api, cause) => {
+  const message = await failureOf(simulate({ ...few, programs: { api } }));
+  expect(message).toMatch(/^inconclusive: api /);
+  expect(message).toContain(cause);
+});
+
+test('mistakes in the order are reported together', async () => {
+  const programs = {
+    api: { run: slow, after: ['job', 'postgress'] },
+    job: { run: slow, after: ['api'], ready: 'exit' },
+  } as const;
+  const message = await failureOf(simulate({ programs, clients: 2, faults: { kill: ['job'] } }));
+  expect(message).toContain('programs.api.after.1: there is no program "postgress"');
+  expect(message).toContain('programs.job.after.0: job would wait for itself');
+  expect(message).toContain('clients: the clients have nothing to run');
+  expect(message).toContain('"job" is a client or a job');
+});
