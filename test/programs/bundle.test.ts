@@ -185,6 +185,21 @@ test.each(['', 'await 0;'])('modules keep order, names and live bindings: "%s"',
   expect(await simulated('main.mjs')).toEqual(inNode('main.mjs'));
 });
 
+test('a decorated class keeps its name, and an import() in a string loads', async () => {
+  write({
+    'user.mjs': `let User = class User {}; User = ((same) => same)(User); export { User };`,
+    'plain.cjs': `exports.one = 1;`,
+    'main.cjs': `
+      const url = (name) => require('url').pathToFileURL(__dirname + name).href;
+      const load = Function('return (name) => import(name)')();
+      const imports = [load(url('/user.mjs')), eval('import("./user.mjs")')];
+      imports.push(new Function('name', 'return import(name)')('./plain.cjs'));
+      Promise.all(imports).then(([a, b, c]) =>
+        console.log(a.User.name, a === b, c.one, c.default));`,
+  });
+  expect(await simulated('main.cjs')).toEqual(inNode('main.cjs'));
+});
+
 test('packages of a workspace and of pnpm find their dependencies and their files', async () => {
   const store = 'node_modules/.pnpm/outer@1/node_modules';
   const reading = `module.exports = require('fs').readFileSync(__dirname + '/word', 'utf8');`;

@@ -73,6 +73,12 @@ export const withInterop = (code: string): string =>
         '__fromCommonJS = ',
     );
 
+/** TypeORM and others hide `import()` from compilers, in a string for `Function` or `eval`. */
+export const withHiddenImports = (code: string): string =>
+  code
+    .replaceAll(/(?<![\w$.])Function(?=\(\s*['"`][^;]{0,120}?\bimport\()/g, '__loader.Function')
+    .replaceAll(/(?<![\w$.])(eval\(\s*['"`])import\(/g, '$1__loader.importLater(');
+
 export function errorsOf(error: unknown): readonly Message[] {
   const { errors } = error as Partial<BuildFailure>;
   if (errors === undefined) throw error;

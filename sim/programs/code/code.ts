@@ -10,7 +10,7 @@ import { cached } from './bundle-cache.ts';
 import type { Program, Source, Sources } from '../inside/running.ts';
 import type { Realm } from '../realm.ts';
 import { asNobody } from '../turn.ts';
-import { BundleError, observePath, type Text } from './build.ts';
+import { BundleError, observePath, withHiddenImports, type Text } from './build.ts';
 import { bundleWaiting, bundleWhole } from './bundle.ts';
 import { convert } from './convert.ts';
 import { graphOf, importedPath, withDependents, type Listed } from './graph.ts';
@@ -197,7 +197,7 @@ export class Code implements Sources {
     const compile = () => {
       const text = this.textOf(path, place);
       const code = source.isModern ? `"use strict";${text.code}` : text.code;
-      return this.realm.compile({ ...text, code, file: place, folders });
+      return this.realm.compile({ ...text, code: withHiddenImports(code), file: place, folders });
     };
     const source: Source = {
       place,

@@ -13,7 +13,7 @@ export function convert(paths: readonly string[], root: string): Map<string, Tex
   return new Map([...texts, ...convertWith({ keepNames: true }, renamed, root)]);
 }
 
-const CLASS = /\bclass (_?[A-Z][\w$]*)|\b(_?[A-Z][\w$]*) = class\b|\bfunction ([A-Z][\w$]*)/g;
+const CLASS = /\bclass (_?[A-Z][\w$]*)|\b(_?[A-Z][\w$]*) = (?=class\b)|\bfunction ([A-Z][\w$]*)/g;
 
 /** esbuild may call a class `User2` or `_User`, and ORMs name their tables after classes. */
 function hasRenamedClass([path, { code }]: readonly [string, Text]): boolean {

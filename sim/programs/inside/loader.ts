@@ -48,6 +48,22 @@ export class Loader {
   import(given: unknown): unknown {
     return this.load(String(given), 'import:');
   }
+  /** `import()` in code that was not converted. */
+  async importLater(given: unknown): Promise<unknown> {
+    await Promise.resolve();
+    const exports = this.import(given) as object;
+    return namespaces.has(exports) ? exports : { ...exports, default: exports };
+  }
+  /** The `Function` constructor, with an `import()` that loads as this file does. */
+  get Function(): (...texts: string[]) => unknown {
+    const importLater = (name: unknown) => this.importLater(name);
+    return function (...texts) {
+      const body = texts.pop()?.replaceAll(/\bimport\(/g, '__import(');
+      const source = `return function anonymous(${texts.join()}) {\n${body}\n}`;
+      // oxlint-disable-next-line no-implied-eval -- the program has asked for this
+      return (Function('__import', source) as (load: unknown) => unknown)(importLater);
+    };
+  }
   private load(name: string, how = ''): unknown {
     const module = builtin(name);
     if (module !== undefined) return guardDriver(name, module, this.place);
