@@ -10,7 +10,7 @@ programs:
 always: ./lock/rules.ts
 network_assumptions: { latency_ms: 3 }
 duration: 4s
-seed: 1
+seed: 3
 faults:
   - { at: 300ms, crash: redis-1, for: 20ms }
   - { at: 310ms, crash: redis-2, for: 20ms }

@@ -39,6 +39,7 @@ export {
   eventLabel,
   eventStem,
   findPending,
+  firstTwinDue,
 } from './names.ts';
 export { latencyOf, latencyShapes, type LatencyShape } from './network/latency.ts';
 export { defaultNetwork, drop, Network, pass } from './network/network.ts';

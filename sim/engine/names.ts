@@ -100,7 +100,18 @@ export function findPending(world: World, name: string): PendingEvent | null {
     }
     found = event;
   });
-  return found;
+  return found && firstTwinDue(world, found);
+}
+
+/** Under a fault model a node handles its events in time order, so equal messages have one too. */
+export function firstTwinDue(world: World, event: PendingEvent): PendingEvent {
+  if (world.config.pausable === undefined || event.kind !== EventKind.message) return event;
+  let first = event;
+  world.schedule.each((other) => {
+    if (other.at >= first.at || other.actor !== event.actor || !mayHappen(world, other)) return;
+    if (eventIdentity(world, other) === eventIdentity(world, event)) first = other;
+  });
+  return first;
 }
 
 export function actorName(world: World, actor: number): string {

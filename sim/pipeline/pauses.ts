@@ -1,7 +1,8 @@
 /** Under a fault model a saved run shows every fault: a node that falls behind is paused. */
-import { dueAt, dueBefore, eventIdentity, findPending, timed, World } from '../engine/index.ts';
+import { dueAt, dueBefore, eventIdentity, findPending, firstTwinDue } from '../engine/index.ts';
+import { timed, World } from '../engine/index.ts';
 import type { FaultAction, WorldConfig } from '../engine/index.ts';
-import { findOldest, followSteps, wantedOf, type Step } from '../trace/index.ts';
+import { countOlderTwins, findOldest, followSteps, wantedOf, type Step } from '../trace/index.ts';
 
 /** The steps with the pauses and resumes that make them a run in timed order. */
 export function withPauses(config: WorldConfig, steps: readonly Step[]): readonly Step[] {
@@ -18,14 +19,16 @@ export function withPauses(config: WorldConfig, steps: readonly Step[]): readonl
     perform({ identity: '', fault });
   };
   for (const given of steps) {
+    const actor = given.fault === undefined ? wantedOf(world, given.identity)?.actor : undefined;
+    if (actor !== undefined && paused.delete(actor) && world.nodes[actor]?.status === 'paused') {
+      inject('resume', actor);
+    }
+    // A label finds no event of a paused node, so this comes after the resume.
     const step = byLabel(world, given);
     const wanted = step.fault === undefined ? wantedOf(world, step.identity) : null;
-    if (wanted !== null && paused.delete(wanted.actor)) {
-      if (world.nodes[wanted.actor]?.status === 'paused') inject('resume', wanted.actor);
-    }
-    const event =
-      wanted &&
-      (findOldest(world, wanted, step.nth) ?? findOldest(world, { ...wanted, content: null }));
+    const oldest =
+      wanted && (findOldest(world, wanted) ?? findOldest(world, { ...wanted, content: null }));
+    const event = oldest && firstTwinDue(world, oldest);
     const atUs = event === null ? (step.at ?? 0) : dueAt(world, event);
     const late = atUs > world.now ? dueBefore(world, atUs).map(({ actor }) => actor) : [];
     for (const node of new Set(late)) {
@@ -33,7 +36,7 @@ export function withPauses(config: WorldConfig, steps: readonly Step[]): readonl
       paused.add(node);
       inject('pause', node);
     }
-    perform(step);
+    perform({ ...step, nth: event === null ? 0 : countOlderTwins(world, event) });
   }
   return all;
 }

@@ -147,7 +147,7 @@ function keepGoing(subject: Subject, run: Run, phase: FaultFreePhase, seed: stri
   const world = variantWorld(subject, variant, seed, violation);
   if (typeof bare === 'string' || world === null) return null;
   const steps = withPauses(bare.prepare(seed).world, run.steps);
-  const written = scheduleOf(world, oldestFirst(steps));
+  const written = scheduleOf(world, nameable(world, steps));
   const requests = requestsInFlight(world);
   const closing = phase.faults.filter((fault) => changes(world, fault));
   // The invariant's time starts at a fault, so one stays even if it changes nothing.
@@ -170,9 +170,12 @@ function keepGoing(subject: Subject, run: Run, phase: FaultFreePhase, seed: stri
   return isEarly ? null : keepEveryEvent(subject, run, phase, seed);
 }
 
-/** A schedule can name only the oldest of equal messages. Callers check that it still fails. */
-function oldestFirst(steps: readonly Step[]): readonly Step[] {
-  return steps.map((step) => ({ ...step, nth: 0 }));
+/**
+ * A schedule can name only one of several equal messages: the oldest, or under a fault model the
+ * one that `withPauses` has chosen. Callers check that the run still fails.
+ */
+function nameable({ config }: World, steps: readonly Step[]): readonly Step[] {
+  return config.pausable === undefined ? steps.map((step) => ({ ...step, nth: 0 })) : steps;
 }
 
 /** Performs the fault and says whether it had an effect. */
@@ -219,7 +222,8 @@ function keepAs(subject: Subject, run: Run, seed: string): Kept | null {
   const bare = write([]);
   if (typeof bare === 'string') return null;
   const steps = withPauses(bare.prepare(seed).world, run.steps);
-  const schedule = scheduleOf(new World(bare.prepare(seed).world, timed), oldestFirst(steps));
+  const fresh = new World(bare.prepare(seed).world, timed);
+  const schedule = scheduleOf(fresh, nameable(fresh, steps));
   const told = schedule === null ? null : write(schedule);
   // A step may speak of a node that the variant has lost: then it cannot be said in words.
   const isTold = told !== null && typeof told !== 'string';

@@ -2,7 +2,9 @@
 import { z } from 'zod';
 import { duration } from '../../values/index.ts';
 
-const word = z.union([z.string(), z.number(), z.boolean()]).transform(String);
+const word = z
+  .union([z.string(), z.number(), z.boolean()], { error: 'expected text, a number, true or false' })
+  .transform(String);
 
 /** Host names: letters, digits and hyphens; a number is put behind when there are several. */
 const NAME = /^[a-z][a-z\d-]{0,40}$/;

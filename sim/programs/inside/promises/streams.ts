@@ -4,6 +4,7 @@
  */
 import stream, { Readable, type Duplex } from 'node:stream';
 import aborting from 'readable-stream/lib/internal/streams/add-abort-signal.js';
+import composeStreams from 'readable-stream/lib/internal/streams/compose.js';
 import duplexify from 'readable-stream/lib/internal/streams/duplexify.js';
 import endOfStream from 'readable-stream/lib/internal/streams/end-of-stream.js';
 import fromSource from 'readable-stream/lib/internal/streams/from.js';
@@ -92,7 +93,7 @@ export const addAbortSignal = (signal: AbortSignal, one: never): unknown =>
   isWebStream(one) ? aborting.addAbortSignal(signal, one) : realAddAbortSignal(signal, one);
 
 export const { pipeline } = piping;
-export { default as compose } from 'readable-stream/lib/internal/streams/compose.js';
+export const compose: (...given: unknown[]) => unknown = composeStreams;
 
 /** node:stream/promises */
 export const streamPromises = {

@@ -29,7 +29,12 @@ export const postgresOptions = z.strictObject({
     .optional()
     .describe('Separate databases, each with the schema. Other names share one database.'),
   settings: z
-    .record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
+    .record(
+      z.string(),
+      z.union([z.string(), z.number(), z.boolean()], {
+        error: 'expected text, a number, true or false',
+      }),
+    )
     .superRefine((settings, context) => {
       for (const key of Object.keys(settings).filter((one) => !isSetting(one))) {
         const message =
