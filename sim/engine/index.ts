@@ -103,6 +103,6 @@ export { endingIn, checkAtStop } from './check-invariants.ts';
 export type { NodeStatus, NodeView, Observer, SendRecord, WorldView } from './view.ts';
 export type { Adversary, Counters, Director, WorldConfig } from './world-interface.ts';
 export { World } from './world.ts';
-export { dueAt, dueBefore } from './choices/in-time.ts';
+export { dueAt, dueBefore, firstInTime } from './choices/in-time.ts';
 export type { LogView, RaftObservation } from './logs.ts';
 export { exactJson, exactText } from './plain.ts';

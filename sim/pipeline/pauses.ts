@@ -1,6 +1,6 @@
 /** Under a fault model a saved run shows every fault: a node that falls behind is paused. */
 import { dueAt, dueBefore, eventIdentity, findPending, firstTwinDue } from '../engine/index.ts';
-import { timed, World } from '../engine/index.ts';
+import { eventLabel, firstInTime, timed, World } from '../engine/index.ts';
 import type { FaultAction, WorldConfig } from '../engine/index.ts';
 import { countOlderTwins, findOldest, followSteps, wantedOf, type Step } from '../trace/index.ts';
 
@@ -8,6 +8,7 @@ import { countOlderTwins, findOldest, followSteps, wantedOf, type Step } from '.
 export function withPauses(config: WorldConfig, steps: readonly Step[]): readonly Step[] {
   if (config.pausable === undefined) return steps;
   const world = new World(config, timed);
+  const unpaused = new World(config, timed);
   const all: Step[] = [];
   const paused = new Set<number>();
   const perform = (step: Step) => {
@@ -19,12 +20,15 @@ export function withPauses(config: WorldConfig, steps: readonly Step[]): readonl
     perform({ identity: '', fault });
   };
   for (const given of steps) {
-    const actor = given.fault === undefined ? wantedOf(world, given.identity)?.actor : undefined;
+    const target = targetOf(unpaused, given);
+    followSteps(unpaused, [given]);
+    const actor =
+      given.fault === undefined ? wantedOf(world, given.identity)?.actor : target?.actor;
     if (actor !== undefined && paused.delete(actor) && world.nodes[actor]?.status === 'paused') {
       inject('resume', actor);
     }
     // A label finds no event of a paused node, so this comes after the resume.
-    const step = byLabel(world, given);
+    const step = target === null ? byLabel(world, given) : retarget(world, given, target.label);
     const wanted = step.fault === undefined ? wantedOf(world, step.identity) : null;
     const oldest =
       wanted && (findOldest(world, wanted) ?? findOldest(world, { ...wanted, content: null }));
@@ -41,11 +45,39 @@ export function withPauses(config: WorldConfig, steps: readonly Step[]): readonl
   return all;
 }
 
+/** False when the steps make a node late in a way that the fault model does not allow. */
+export function isWithinModel(config: WorldConfig, steps: readonly Step[]): boolean {
+  if (config.pausable === undefined) return true;
+  const world = new World(config, timed);
+  return withPauses(config, steps).every((step) => {
+    const wanted = step.fault === undefined ? wantedOf(world, step.identity) : null;
+    const event = wanted && findOldest(world, wanted, step.nth);
+    if (event !== null && firstInTime(world, event) !== null) return false;
+    followSteps(world, [step]);
+    return true;
+  });
+}
+
+/** The message that a step loses or duplicates, if it does. */
+function targetOf(world: World, { fault }: Step): { actor: number; label: string } | null {
+  const name = fault?.kind === 'lose' || fault?.kind === 'repeat' ? fault['message'] : null;
+  const event = typeof name === 'string' ? findPending(world, name) : null;
+  return event && { actor: event.actor, label: eventLabel(world, event) };
+}
+
+/** Names that message by the identity that it has once the requests are renumbered. */
+function retarget(world: World, step: Step, label: string): Step {
+  const fault = step.fault as FaultAction & { readonly message: string };
+  const event = findPending(world, fault.message) ?? findPending(world, label);
+  if (event === null) return step;
+  return { ...step, fault: { ...fault, message: eventIdentity(world, event) } };
+}
+
 /** Of several messages that carry renumbered requests, only the label still says which is meant. */
 function byLabel(world: World, step: Step & { readonly label?: string }): Step {
   if (step.fault !== undefined || step.label === undefined) return step;
   const wanted = wantedOf(world, step.identity);
   if (wanted === null || findOldest(world, wanted) !== null) return step;
-  const event = findPending(world, step.label);
+  const event = findPending(world, step.label.replace(/(?<=<-script \S+) seq=\d+/, ''));
   return event === null ? step : { ...step, identity: eventIdentity(world, event) };
 }

@@ -11,7 +11,7 @@ import {
   type FaultFreePhase,
 } from './failure.ts';
 import type { Minimized } from './minimize.ts';
-import { withPauses } from './pauses.ts';
+import { isWithinModel, withPauses } from './pauses.ts';
 import { editScenario, readSource, writeEntry, type Edit } from '../scenario/index.ts';
 import {
   faultText,
@@ -119,6 +119,9 @@ function withoutIdleTuning(searched: Subject, run: Run, seed: string): Subject {
     const text = editScenario(subject.text, [{ path, value: undefined }]);
     const plainer = trySubject(text, subject.file, subject.catalogue);
     if (typeof plainer === 'string') return subject;
+    // Other options change the messages, so the same steps may now overtake events that are due.
+    const config = variantWorld(plainer, run.variant, seed, run.violation)?.config;
+    if (config !== undefined && !isWithinModel(config, run.steps)) return subject;
     return keepAs(plainer, run, seed)?.hasSchedule === true ? plainer : subject;
   }, searched);
 }

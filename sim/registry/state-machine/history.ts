@@ -2,7 +2,7 @@
 import { checkLinearizable, checkSequential } from '../../../invariants/history/index.ts';
 import { canonical, describeOperation, type Model } from '../../../invariants/history/index.ts';
 import type { Command, Finding, Invariant, Monitor, Plain, WorldView } from '../../engine/index.ts';
-import { historyOf, recorderOf } from '../../history/index.ts';
+import { historyOf, recorderOf, type History } from '../../history/index.ts';
 import { commandText } from './invariants.ts';
 import type { OwnMachine, Transition, Value } from './machine.ts';
 import { appliedBy } from './protocol.ts';
@@ -52,8 +52,15 @@ function modelOf(machine: OwnMachine): Model<Value, Command, Plain> {
   };
 }
 
-/** Up to this many answers a history is checked at each, so that a run stops where it broke. */
+/**
+ * A history is checked at each of this many replies, and then whenever their number has doubled, so
+ * that a run stops soon after it broke.
+ */
 const WINDOW = 40;
+
+/** Beyond this a check ends without a verdict. */
+const MAX_STEPS_PER_OPERATION = 200;
+const COUNTEREXAMPLE_STEPS = 1000;
 
 class Judge implements Monitor {
   judged = false;
@@ -80,14 +87,15 @@ class Judge implements Monitor {
 
   afterClient(world: WorldView): Finding | null {
     const answers = recorderOf(world)?.answers ?? 0;
-    if (answers === this.answers || answers > WINDOW) return null;
+    const due = this.answers < WINDOW ? this.answers + 1 : 2 * this.answers;
+    if (answers < due) return null;
     this.answers = answers;
     return this.atStop(world);
   }
 
   atStop(world: WorldView): Finding | null {
     const history = historyOf(world);
-    const result = this.isErratic || history.length === 0 ? null : this.check(history, this.model);
+    const result = this.isErratic || history.length === 0 ? null : this.judge(history);
     this.judged = result !== null && result.verdict !== 'unknown';
     if (result?.verdict !== 'invalid') return null;
     const { because = [], positions = [] } = result.counterexample ?? {};
@@ -98,6 +106,23 @@ class Judge implements Monitor {
         event: operation.completeEvent ?? operation.invokeEvent ?? 0,
       }));
     return { message: because.join(' ') || 'no order explains what the clients saw', facts };
+  }
+
+  /** Each step of a check runs the user's `apply`, which is slow, so the steps are counted. */
+  private judge(history: History): ReturnType<Check> {
+    let left = MAX_STEPS_PER_OPERATION * Math.max(history.length, WINDOW);
+    const step: Model['step'] = (...given) => {
+      left--;
+      return this.model.step(...given);
+    };
+    const model = { ...this.model, step };
+    const mayContinue = () => left > 0;
+    const budget = left;
+    const result = this.check(history, model, { mayContinue, counterexample: false });
+    if (result.verdict !== 'invalid') return result;
+    // A shrink checks thousands of invalid histories, so the counterexample gets few more steps.
+    left = budget - left + COUNTEREXAMPLE_STEPS;
+    return this.check(history, model, { mayContinue });
   }
 
   fork(): Judge {
