@@ -16,7 +16,7 @@ export const configOf = ({ base, sidebar }) => ({
     sidebar,
     nav: [
       { text: 'Install', link: '/docs/install' },
-      { text: 'Errors found', link: '/docs/gallery' },
+      { text: 'Bugs found', link: '/docs/gallery' },
       { text: 'Lessons', link: '/lessons/index.html', target: '_self' },
     ],
   },

@@ -188,7 +188,7 @@ export function engineBench(events = 1_000_000): Record<string, unknown> {
   };
 }
 
-/** Shares of a profile of each workload alone; docs/speed.md has them whole. */
+/** Shares of a profile of each workload alone; README.md has them whole. */
 const limits = {
   raft: 'flat profile, no function above 6 %: handlers 44 %, invariants 21 %, sending 12 %',
   paxos: 'flat profile: handlers 45 %, invariants 24 %, sending 7 %, garbage 6 %',

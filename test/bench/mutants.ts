@@ -22,7 +22,7 @@ export function mutantsBench(): object {
       measured: errors.length - missed.length,
       goal: { atLeast: errors.length },
       baseline,
-      limit: `missed: ${missed.join(', ')}; see docs/strategies.md`,
+      limit: `missed: ${missed.join(', ')}; see test/bench/README.md`,
     },
     {
       what: `mutants found within ${SOON_MS} ms, of ${errors.length}`,
