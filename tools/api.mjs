@@ -26,10 +26,7 @@ function namesOf(path) {
     );
   }
   const values = at(path).filter(({ kind }) => kind !== 'type');
-  const lines = values.map(
-    ({ name, kind, summary }) => `- \`${name}\` (${kind})${summary && ':'} ${summary}`,
-  );
-  return `${lines.join('\n')}\n\nTypes: ${list(at(path).filter(({ kind }) => kind === 'type'))}.`;
+  return `${list(values)}.\n\nTypes: ${list(at(path).filter(({ kind }) => kind === 'type'))}.`;
 }
 
 if (process.argv.includes('--print')) process.stdout.write(types);

@@ -1,4 +1,4 @@
-// What the package exports, as the compiler sees it: names, their summaries, and their types.
+// What the package exports, as the compiler sees it: names and their types.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -37,14 +37,12 @@ const exported = sources.flatMap(([path, file]) =>
 );
 const named = new Set(exported.map(({ symbol }) => symbol));
 
-/** Each export: import path, name, kind, first sentence, and its type as independent facts. */
+/** Each export: import path, name, kind, and its type as independent facts. */
 export function publicNames() {
   return exported.map(({ path, name, symbol }) => {
     const value = symbol.flags & ts.SymbolFlags.Value ? checker.getTypeOfSymbol(symbol) : null;
     const type =
       symbol.flags & ts.SymbolFlags.Type ? checker.getDeclaredTypeOfSymbol(symbol) : null;
-    const comment = ts.displayPartsToString(symbol.getDocumentationComment(checker));
-    const [summary] = comment.replaceAll(/\s+/g, ' ').split(/(?<=\.) (?=[A-Z`])/);
     const isClass = symbol.flags & ts.SymbolFlags.Class;
     const call = value?.getCallSignatures()[0];
     const kind = isClass ? 'class' : call ? 'function' : value ? 'value' : 'type';
@@ -52,7 +50,7 @@ export function publicNames() {
       ...(value ? factsOf(value, name, value.symbol === symbol) : []),
       ...(type ? factsOf(type, `type ${name}`, true) : []),
     ];
-    return { path, name, kind, summary, facts: [...new Set(facts)] };
+    return { path, name, kind, facts: [...new Set(facts)] };
   });
 }
 

@@ -48,7 +48,7 @@ test.each(Object.keys(manifest.exports).filter((path) => !/json|protocols/.test(
     const section = sections.find((text) => text.startsWith(`\`${path}\``)) ?? '';
     expect(section).toContain(`from '${path}';`);
     const names = Object.keys((await import(path)) as object);
-    expect(names.filter((name) => !section.includes(`- \`${name}\``))).toEqual([]);
+    expect(names.filter((name) => !section.includes(`\`${name}\``))).toEqual([]);
   },
 );
 

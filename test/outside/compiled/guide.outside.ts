@@ -42,15 +42,18 @@ async function expectReplay(report: string): Promise<void> {
 
 for (const [title, remedy] of Object.entries(missing)) {
   if (remedy !== null) console.log(`NOTICE: cores in ${title} are not tested: ${remedy}`);
-  test.skipIf(remedy !== null)(`the core in ${title} has two leaders until it is fixed`, async () => {
-    const search = writeFiles(beginning);
-    await build(writeFiles(sectionOn(title)));
-    const found = await project.run(search, 1);
-    expect(found).toContain('core/one-leader-an-epoch violated');
-    await expectReplay(found);
-    await build(writeFiles(sectionOn(title).replace('// fix: ', '')));
-    expect(await project.run(`${search} --runs 500 --jobs 2`)).toContain('no violation');
-  });
+  test.skipIf(remedy !== null)(
+    `the core in ${title} has two leaders until it is fixed`,
+    async () => {
+      const search = writeFiles(beginning);
+      await build(writeFiles(sectionOn(title)));
+      const found = await project.run(search, 1);
+      expect(found).toContain('core/one-leader-an-epoch violated');
+      await expectReplay(found);
+      await build(writeFiles(sectionOn(title).replace('// fix: ', '')));
+      expect(await project.run(`${search} --runs 500 --jobs 2`)).toContain('no violation');
+    },
+  );
 }
 
 /** What a run says of a core of this folder, built in the place of the page's. */
