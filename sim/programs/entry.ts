@@ -14,6 +14,8 @@ import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
 import { asClient } from './phases/clients.ts';
 import { startupOf } from './phases/startup.ts';
 import { roleOf } from './phases/state.ts';
+import type { ServiceCheck } from '../scenario/index.ts';
+import { serviceChecks } from './service/checks.ts';
 import { hostsOf, programsProtocol, type Seat } from './protocol.ts';
 import { raftInvariants } from './raft/servers.ts';
 import { choosePostgres } from './servers/index.ts';
@@ -31,6 +33,7 @@ export interface Cluster {
   readonly histories: Invariant;
   /** The ids of the invariants that the scenario names. */
   readonly named?: readonly string[];
+  readonly checks?: readonly ServiceCheck[] | undefined;
   /** The module that the clients run. */
   readonly client?: string | undefined;
   /** Whether faults wait until the programs are ready. */
@@ -151,6 +154,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
       ...eventually(cluster.eventually, names),
       ...sometimes(cluster.sometimes ?? {}, names),
       ...raft.invariants,
+      ...serviceChecks(cluster.checks ?? []),
       endsWell,
       misusesNothing,
       comesBack,

@@ -7,10 +7,10 @@ const ms = (us: number) => `${Math.round(us / 1000)} ms`;
 const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
 
 /** A paused node or a faulty link is a good reason for any program to wait. */
-const isHeldUp = ({ nodes, network }: World): boolean =>
+export const isHeldUp = ({ nodes, network }: World): boolean =>
   network.inForce.length > 0 || nodes.some(({ status }) => status === 'paused');
 
-const isCalm = (world: World): boolean =>
+export const isCalm = (world: World): boolean =>
   world.faultsPending === 0 && !isHeldUp(world) && world.nodes.every((one) => one.state);
 
 /** A search lets a run go on if an operation has been open for this long at its end. */

@@ -13,6 +13,7 @@ import type { Instance } from './inside/instance.ts';
 import type { Birth } from './inside/running.ts';
 import type { Datagram, End, HarshReport, Item, Part, World } from './inside/part.ts';
 import type { Note, Report } from './operations.ts';
+import { NO_REQUESTS, type Request } from './service/requests.ts';
 
 /** All that can happen to a program. */
 export type Input =
@@ -65,6 +66,8 @@ export class Deeds implements World {
   readonly reports: Report[] = [];
   /** Whether it listens as its `Birth.readyPort` asks. */
   isListening = false;
+  hasServer = false;
+  requests: readonly Request[] = NO_REQUESTS;
   readonly harsh: HarshReport[] = [];
   readonly logs: LogEvent[] = [];
   /** When it wants to run again; null: as it said before. */

@@ -23,3 +23,4 @@ export { findWaits } from './waits.ts';
 export type { Item } from './words/parts.ts';
 export { clientFile } from './phases/client-file.ts';
 export type { ClientTools } from './inside/phases/client.ts';
+export { findExit } from './service/exit.ts';

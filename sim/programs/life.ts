@@ -18,6 +18,7 @@ import type { Birth } from './inside/running.ts';
 import { isolated } from './patches/isolation.ts';
 import { turnBegins, turnEnds } from './limits/allocation.ts';
 import { nobody as silent, type Realm } from './realm.ts';
+import { reviewRequests } from './service/requests.ts';
 import { turn } from './turn.ts';
 
 /** Clocks of programs begin on the first of January 2026. */
@@ -28,6 +29,7 @@ interface Origin {
   readonly realm: Realm;
   readonly memory: Memory;
   readonly birth: Birth;
+  finalTurn?: Deeds;
 }
 
 export class Life implements Forkable {
@@ -63,6 +65,13 @@ export class Life implements Forkable {
   get refused(): string | null {
     return this.last.deeds.refused;
   }
+  get lastTurn(): Deeds {
+    return this.last.deeds;
+  }
+  /** The turn in which a copy of this process has most recently ended. */
+  get finalTurn(): Deeds | undefined {
+    return this.origin.finalTurn;
+  }
   toPlain(): Plain {
     return { inputs: this.version };
   }
@@ -73,6 +82,7 @@ export class Life implements Forkable {
     if (found !== null) {
       if (found.deeds.endless !== null) throw new EndlessError(found.deeds.endless);
       this.last = found;
+      if (found.deeds.end !== null) this.origin.finalTurn = found.deeds;
       return found.deeds;
     }
     const { memory } = this.origin;
@@ -87,6 +97,7 @@ export class Life implements Forkable {
       return this.take(input, moment);
     }
     this.last = entryOf(this.last, input, moment, deeds);
+    if (deeds.end !== null) this.origin.finalTurn = deeds;
     memory.add(this.last);
     memory.leave(it, this.last);
     return deeds;
@@ -263,6 +274,8 @@ function play({ realm, memory }: Origin, it: Instance, input: Input, moment: Mom
   it.plan();
   deeds.diskDigest = it.disk.digest;
   if (it.birth.readyPort !== undefined) deeds.isListening = listens(it.servers, it.birth.readyPort);
+  deeds.hasServer = it.servers.size > 0;
+  deeds.requests = reviewRequests(it);
   it.world = silent;
   deeds.refused = it.own.refusedInUse;
   const excess =

@@ -31,6 +31,8 @@ interface Turn {
   sourcePlace: (file: string, line: number, column: number) => string | null;
   /** Called when a program connects or writes to a socket; set only while `waits.ts` replays. */
   onSocketUse: ((link: { readonly key: string }) => void) | null;
+  /** Called by `process.exit`; set only while `service/exit.ts` replays. */
+  onExit: (() => void) | null;
 }
 
 export const turn: Turn = {
@@ -49,6 +51,7 @@ export const turn: Turn = {
   asKeeper: (_keeper, work) => work(),
   sourcePlace: () => null,
   onSocketUse: null,
+  onExit: null,
 };
 
 /** The program that asks. Only code of programs calls this. */

@@ -78,6 +78,7 @@ async function withPrograms(
         ...cluster,
         named: section.invariants,
         client: section.client,
+        checks: section.checks,
         hasPhases: hasPhases(section),
       },
       catalogue,

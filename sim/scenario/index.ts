@@ -61,3 +61,4 @@ export { CLIENT, hasPhases, phaseProblems, withClients } from './phases.ts';
 export { USUAL_FAULTS } from './fault-model.ts';
 export { searchedModelOf } from './prepare/timeline.ts';
 export { clientCount } from './schema/programs.ts';
+export { SERVICE_CHECKS, serviceChecks, type ServiceCheck } from './schema/programs.ts';

@@ -42,7 +42,7 @@ export function phaseProblems(
   const wrong = (key: string, message: string): Located[] =>
     has(key) ? [{ path: [key], at: 'key', message }] : [];
   if (!has('programs')) {
-    const keys = ['setup', 'client', 'clients', 'quiet'];
+    const keys = ['setup', 'client', 'clients', 'quiet', 'checks'];
     return keys.flatMap((key) => wrong(key, `\`${key}\` applies to programs only: leave it out`));
   }
   const hitsClients = 'random_faults would hit the clients: list kinds instead, faults: [crash]';

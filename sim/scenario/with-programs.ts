@@ -4,7 +4,13 @@ import { takeAsMeant } from './check/as-meant.ts';
 import { withMaelstrom } from './maelstrom.ts';
 import { maelstromConfig } from './schema/maelstrom.ts';
 import { withClients } from './phases.ts';
-import { clientModule, hostNames, programs as schema, rulesModule } from './schema/programs.ts';
+import {
+  clientModule,
+  hostNames,
+  programs as schema,
+  rulesModule,
+  serviceChecks,
+} from './schema/programs.ts';
 import { consistencyRequirement } from './schema/cluster.ts';
 import { readSource } from './check/source.ts';
 
@@ -44,6 +50,7 @@ const section = z.object({
   eventually: rulesModule.optional().catch(undefined),
   sometimes: rulesModule.optional().catch(undefined),
   client: clientModule.optional().catch(undefined),
+  checks: serviceChecks.catch([]),
   quiet: z.unknown().optional(),
   invariants: z.array(z.string()).catch([]),
   consistency_requirement: consistencyRequirement.catch('linearizable'),

@@ -19,6 +19,7 @@ import {
 import { clientCount, phaseProblems, USUAL_FAULTS, withClients } from '../scenario/index.ts';
 import type { Located, ProgramsConfig, ScenarioInput, StatedFaults } from '../scenario/index.ts';
 import type { MachineBehaviour, MachineConfig } from '../scenario/index.ts';
+import { serviceChecks, type ServiceCheck } from '../scenario/index.ts';
 import { duration } from '../values/index.ts';
 import { SimulationError } from './error.ts';
 
@@ -82,6 +83,8 @@ export interface SimulateOptions<Name extends string = string> {
   readonly sometimes?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
   /** What the history that programs record by `operation` is held to; default linearizable. */
   readonly consistency?: ScenarioInput['consistency_requirement'];
+  /** Checks for HTTP services that need no rule; `schism try` uses all four. */
+  readonly checks?: readonly ServiceCheck[];
   /** Ids of built-in checks to turn off, such as `'programs/no-uncaught-error'`. */
   readonly skip?: readonly string[];
   /**
@@ -118,6 +121,7 @@ export interface CheckedOptions {
   readonly eventually: Readonly<Record<string, TimedRule>>;
   readonly sometimes: Readonly<Record<string, TimedRule>>;
   readonly consistency: z.output<typeof consistencyRequirement>;
+  readonly checks: readonly ServiceCheck[];
   readonly skip: readonly string[];
   /** Null: the default. */
   readonly timeMs: number | null;
@@ -151,6 +155,7 @@ const schema = z.strictObject({
   eventually: rules,
   sometimes: rules,
   consistency: consistencyRequirement.default('linearizable'),
+  checks: serviceChecks.default([]),
   skip: z.array(z.string()).default([]),
   time: duration.optional(),
   runs: z.int().min(1).default(Number.MAX_SAFE_INTEGER),

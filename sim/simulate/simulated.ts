@@ -119,6 +119,7 @@ async function scenarioOf(
   const cluster = {
     programs: withClients(programs, phases),
     client: phases.client,
+    checks: options.checks,
     hasPhases: hasPhases({ programs, ...phases }),
     folder,
     always,
@@ -134,6 +135,7 @@ async function scenarioOf(
     duration: formatDuration(durationUs),
     allowed_faults: faults,
     ...(options.machine !== undefined && { machine: options.machine }),
+    ...(options.checks.length > 0 && { checks: options.checks }),
     ...(options.skip.length > 0 && { skip: options.skip }),
   };
   const text = movedText(writeYaml(scenario), folder, '.');

@@ -251,7 +251,7 @@ const isRunning = ({ process, ended }: Seen = DOWN): boolean => process !== null
 /** These rules are checked when the run is over: what they miss ended long before. */
 const isHang = ({ invariant }: Violation): boolean =>
   invariant.startsWith('eventually/') ||
-  ['programs/comes-back', OPERATIONS_END].includes(invariant);
+  ['programs/comes-back', OPERATIONS_END, 'service/no-hang'].includes(invariant);
 
 function overview(lines: readonly Line[]): Set<Line> {
   const isMajor = ({ kind }: Line) => kind === 'fault' || kind === 'process';

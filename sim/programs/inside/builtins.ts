@@ -46,6 +46,8 @@ export function createBuiltins(it: Running): Builtins {
     patches: new Map(),
     changes: 0,
     releases: [],
+    received: [],
+    requests: 0,
   };
 }
 

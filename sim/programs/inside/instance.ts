@@ -6,6 +6,7 @@ import { constants } from 'node:os';
 import type { NodeId, Plain } from '../../engine/index.ts';
 import type { Disk } from '../disk/disk.ts';
 import { Syncs } from '../disk/sync.ts';
+import { turn } from '../turn.ts';
 import { createBuiltins } from './builtins.ts';
 import type { Birth, Builtins, Holding, Listening, OpenSocket, Running } from './running.ts';
 import { asUncaught, stackOf } from './errors.ts';
@@ -107,6 +108,7 @@ export class Instance extends EventLoop implements Running {
     }, []);
   }
   exit(code: number): never {
+    turn.onExit?.();
     this.finish({ code });
     throw EXIT;
   }

@@ -3,6 +3,7 @@ import type { DnsView, NodeId, OpenStream, Plain } from '../../engine/index.ts';
 import type { Disk } from '../disk/disk.ts';
 import type { Syncs } from '../disk/sync.ts';
 import type { EventEmitter } from 'node:events';
+import type { ServerResponse } from 'node:http';
 import type { Harsh, HostPlan } from './harsh.ts';
 import type { Limit } from './limits.ts';
 import type { Machine } from './machine.ts';
@@ -182,6 +183,9 @@ export interface Builtins {
   onFetch?: (response: Promise<{ readonly status: number }>) => void;
   /** Takes out of Node's modules what would stay there after its end. */
   readonly releases: (() => void)[];
+  /** The HTTP requests that it has not answered yet, and how many it has received in all. */
+  received: { readonly id: number; readonly text: string; readonly response: ServerResponse }[];
+  requests: number;
 }
 
 export interface OwnProcess extends Record<PropertyKey, unknown> {

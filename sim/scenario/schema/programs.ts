@@ -76,6 +76,13 @@ export const clientModule = z
 
 export const clientCount = z.int().min(1).max(100).describe('How many clients run. Default 2.');
 
+export const SERVICE_CHECKS = ['no-exit', 'recovery', 'no-hang', 'graceful-shutdown'] as const;
+export type ServiceCheck = (typeof SERVICE_CHECKS)[number];
+
+export const serviceChecks = z
+  .array(z.enum(SERVICE_CHECKS))
+  .describe('The checks for HTTP services to turn on; `schism try` uses all of them.');
+
 export const rulesModule = z
   .string({ error: 'expected the name of a module that exports the rules: ./rules.ts' })
   .regex(/^\.{1,2}\//, { error: 'expected a module beside the scenario: ./rules.ts' });

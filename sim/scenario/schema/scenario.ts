@@ -17,6 +17,7 @@ import { maelstromConfig } from './maelstrom.ts';
 import { randomFaults } from './random-faults.ts';
 import { retryConfig } from './retry.ts';
 import { clientCount, clientModule, programs, rulesModule } from './programs.ts';
+import { serviceChecks } from './programs.ts';
 import { initial, schedule } from './schedule.ts';
 
 const outcome = z
@@ -82,6 +83,7 @@ export const scenarioSchema = z
       .describe('How much virtual time the run lasts. Default 10s.'),
     client: clientModule.optional(),
     clients: clientCount.optional(),
+    checks: serviceChecks.optional(),
     quiet: duration
       .optional()
       .describe('After `duration` the clients stop, and the run goes on for this long.'),

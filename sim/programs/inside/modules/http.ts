@@ -15,6 +15,10 @@ interface Internals {
 /** The real one writes the date of the real clock. */
 function ServerResponse(this: http.ServerResponse, ...given: unknown[]): void {
   Reflect.apply(http.ServerResponse, this, given);
+  const [{ own }, { req }] = [running(), this];
+  // Packages also make responses for WebSocket upgrades and for injected requests.
+  if (!(req instanceof http.IncomingMessage) || Reflect.get(req, 'upgrade') !== false) return;
+  own.received.push({ id: ++own.requests, text: `${req.method} ${req.url}`, response: this });
 }
 inherits(ServerResponse, http.ServerResponse);
 Object.assign(ServerResponse.prototype as object, {

@@ -1,0 +1,101 @@
+/** The check that a service answers again once the faults are over. */
+import type { Finding, NodeView, World } from '../../engine/index.ts';
+import { isCalm } from '../hangs.ts';
+import { PATIENCE_US, seconds, ServiceMonitor, stateOf, type Seen } from './monitor.ts';
+
+/** A failure this long after the last fault is no longer due to a backoff or a circuit breaker. */
+const LATE_US = 65_000_000;
+const LEAST_FAILURES = 3;
+const UNAVAILABLE = [502, 503, 504];
+
+/** A request that has been answered, and the failures since then. */
+interface Route {
+  readonly node: number;
+  readonly text: string;
+  readonly status: number;
+  readonly failures: readonly Seen[];
+}
+
+/**
+ * Many services answer 500 to a duplicate or a missing record, and go on doing so. A 500 therefore
+ * counts only for a GET whose path has no id.
+ */
+function isOutage({ text, outcome }: Seen): boolean {
+  if (typeof outcome !== 'number') return true;
+  const path = text.replace(/\?.*/, '').replaceAll(/\/v\d+\b/g, '');
+  return UNAVAILABLE.includes(outcome) || /^GET \D*$/.test(path);
+}
+
+export class Recovery extends ServiceMonitor {
+  judged = false;
+  /** Replaced, never changed: forks share them. */
+  private routes: ReadonlyMap<string, Route> = new Map();
+  /** For each node that has listened: since when it does not, or null while it does. */
+  private deafSince: ReadonlyMap<number, number | null> = new Map();
+
+  protected afterTurn({ now }: World, node: NodeView, requests: readonly Seen[]): null {
+    const { index } = node;
+    const listens = stateOf(node)?.life.lastTurn.hasServer === true;
+    const since = this.deafSince.get(index);
+    if (listens ? since !== null : since === null) {
+      this.deafSince = new Map(this.deafSince).set(index, listens ? null : now);
+    }
+    for (const request of requests) {
+      const { text, outcome } = request;
+      const key = `${index} ${text}`;
+      const known = this.routes.get(key);
+      if (typeof outcome === 'number' && outcome < 500) {
+        if (known?.failures.length !== 0) {
+          this.set(key, { node: index, text, status: outcome, failures: [] });
+        }
+      } else if (known !== undefined && outcome !== 'open' && isOutage(request)) {
+        this.set(key, { ...known, failures: [...known.failures, request] });
+      }
+    }
+    return null;
+  }
+
+  private set(key: string, route: Route): void {
+    this.routes = new Map(this.routes).set(key, route);
+  }
+
+  private failing({ lastFaultAt }: World): Route[] {
+    return [...this.routes.values()]
+      .map((route) => ({ ...route, failures: route.failures.filter(({ at }) => at > lastFaultAt) }))
+      .filter(({ failures }) => failures.length > 0);
+  }
+
+  private deaf(): number[] {
+    return [...this.deafSince].flatMap(([node, since]) => (since === null ? [] : [node]));
+  }
+
+  private isInDoubt(world: World): boolean {
+    return world.lastFaultAt > 0 && this.failing(world).length + this.deaf().length > 0;
+  }
+
+  overtimeUntil(world: World): number {
+    return isCalm(world) && this.isInDoubt(world) ? world.lastFaultAt + PATIENCE_US : 0;
+  }
+
+  atEnd(world: World): Finding | null {
+    const { now, lastFaultAt, nodes } = world;
+    const hadTime = isCalm(world) && now - lastFaultAt >= LATE_US;
+    this.judged = hadTime || !this.isInDoubt(world);
+    if (!hadTime || !this.isInDoubt(world)) return null;
+    const finding = (index: number, text: string): Finding => {
+      const { id: node } = nodes[index] as NodeView;
+      const when = `${seconds(now - lastFaultAt)} after the last fault`;
+      const message = `${node} does not recover: ${when}, ${text}`;
+      return { message, facts: [], witness: { node } };
+    };
+    const deaf = this.deaf().find((node) => now - (this.deafSince.get(node) ?? now) >= LATE_US);
+    if (deaf !== undefined) return finding(deaf, 'it does not listen');
+    for (const { node, text, status, failures } of this.failing(world)) {
+      const { at, outcome } = failures.at(-1) as Seen;
+      if (failures.length < LEAST_FAILURES || at - lastFaultAt < LATE_US) continue;
+      const result = outcome === 'dropped' ? 'no answer' : outcome;
+      return finding(node, `${text} still gets ${result} (before: ${status})`);
+    }
+    return null;
+  }
+}

@@ -1,0 +1,39 @@
+/** What became of the HTTP requests that a program received, looked up after each of its turns. */
+import type { ServerResponse } from 'node:http';
+import type { Running } from '../inside/running.ts';
+
+export interface Request {
+  /** Numbers the requests of one process. */
+  readonly id: number;
+  /** `GET /orders?page=2` */
+  readonly text: string;
+  /** `dropped`: the program closed the connection or ended. A number is the status that it sent. */
+  readonly outcome: number | 'open' | 'dropped';
+}
+
+export const NO_REQUESTS: readonly Request[] = Object.freeze([]);
+
+/** The requests that were open before the turn or arrived in it. Forgets those that are over. */
+export function reviewRequests({ own, end }: Running): readonly Request[] {
+  if (own.received.length === 0) return NO_REQUESTS;
+  const requests: Request[] = [];
+  own.received = own.received.filter(({ id, text, response }) => {
+    const { socket, complete } = response.req;
+    // `headersSent` is already true when the head has only been stored.
+    if (Reflect.get(response, '_headerSent') === true && !wasCut(response)) {
+      requests.push({ id, text, outcome: response.statusCode });
+      return false;
+    }
+    const hasClientLeft = socket.readableEnded || Boolean(socket.errored);
+    const isOver = hasClientLeft || socket.destroyed || end !== null;
+    // The program is not to blame while it waits for the rest of a request.
+    if (complete && !hasClientLeft)
+      requests.push({ id, text, outcome: isOver ? 'dropped' : 'open' });
+    return !isOver;
+  });
+  return requests;
+}
+
+/** A response that was written to a closed socket has reached no client. */
+const wasCut = ({ req, writableFinished }: ServerResponse): boolean =>
+  req.socket.destroyed && !writableFinished;

@@ -1,0 +1,116 @@
+/** Each service check finds a wrong service, and passes a right one that looks much like it. */
+import { simulate, type SimulateOptions } from 'schism';
+import { expect, test } from 'vitest';
+import { SERVICE_CHECKS } from '../../../sim/scenario/index.ts';
+import { failureOf, project } from '../../simulate/phases/project.ts';
+
+const write = project();
+const store = write(
+  'store.cjs',
+  `require('node:net').createServer((socket) => {
+    socket.on('error', () => {}).on('data', () => setTimeout(() => socket.write('ok'), 20));
+  }).listen(7000);`,
+);
+
+const right = {
+  onError: "socket.on('error', () => {});",
+  onClose: 'setTimeout(connect, 100);',
+  timeout: 'setTimeout(() => done(503), 30_000);',
+  onSigterm: "process.on('SIGTERM', () => server.close(() => process.exit(0)));",
+  handle: 'ask((status) => response.writeHead(status).end());',
+};
+
+let files = 0;
+
+function outcomeOf(
+  change: Partial<typeof right>,
+  faults: NonNullable<SimulateOptions['faults']>,
+  restart?: string,
+): Promise<string> {
+  const parts = { ...right, ...change };
+  const run = write(
+    `api-${++files}.cjs`,
+    `let [socket, waiting] = [null, []];
+    function connect() {
+      socket = require('node:net').connect(7000, 'store');
+      ${parts.onError}
+      socket.on('data', () => waiting.splice(0).forEach((done) => done(200)));
+      socket.on('close', () => {
+        waiting.splice(0).forEach((done) => done(500));
+        ${parts.onClose}
+      });
+    }
+    connect();
+    function ask(answer) {
+      if (socket.destroyed) return answer(500);
+      const done = (status) => { answer(status); answer = () => {}; };
+      waiting.push(done);
+      socket.write('?');
+      ${parts.timeout}
+    }
+    const server = require('node:http').createServer((request, response) => { ${parts.handle} });
+    server.listen(80);
+    ${parts.onSigterm}`,
+  );
+  const api = { run, after: ['store'], ...(restart !== undefined && { restart }) };
+  return failureOf(
+    simulate<string>({
+      programs: { store: { run: store }, api },
+      faults,
+      clients: 1,
+      client: async () => (await fetch('http://api/items')).text(),
+      checks: SERVICE_CHECKS,
+      skip: ['programs/stops-in-time'],
+      duration: '4s',
+      machine: 'mild',
+      seed: 1,
+      runs: 12,
+      time: '5m',
+    }),
+  );
+}
+
+const [broken, stopped] = [{ break: ['store'] }, { stop: ['api'] }];
+const exits = { onClose: 'process.exit(1);' };
+
+test.each([
+  ['no-exit: api exits with an uncaught Error', { onError: '' }, broken, '1s'],
+  ['no-exit: api exits with code 1', exits, broken, undefined],
+  ['recovery: api does not recover: ', { onClose: '' }, broken, undefined],
+  ['it does not listen', { onClose: 'server.close(); setInterval(Date, 9000);' }, broken, '1s'],
+  [
+    'no-hang: api has not answered GET /items',
+    { handle: 'ask((status) => status === 200 && response.end());' },
+    broken,
+    undefined,
+  ],
+  ['graceful-shutdown: api drops GET /items', { onSigterm: '' }, stopped, undefined],
+  [
+    'graceful-shutdown: api drops GET /items',
+    { onSigterm: "process.on('SIGTERM', () => server.closeAllConnections());" },
+    stopped,
+    undefined,
+  ],
+])('a wrong service: %s', async (expected, change, faults, restart) => {
+  expect(await outcomeOf(change, faults, restart)).toContain(expected);
+});
+
+test.each([
+  ['reconnects and times out', {}, { ...broken, crash: ['store'] }, undefined],
+  ['drains on SIGTERM', {}, stopped, undefined],
+  ['exits on purpose, under a supervisor', exits, broken, '1s'],
+  [
+    'waits a minute before it reconnects',
+    { onClose: 'setTimeout(connect, 60_000);' },
+    broken,
+    '1s',
+  ],
+  [
+    'streams events without end',
+    { handle: "response.write('data: 1\\n\\n');", onSigterm: '' },
+    stopped,
+    undefined,
+  ],
+])('a right service passes: it %s', async (_, change, faults, restart) => {
+  expect(await outcomeOf(change, faults, restart)).toBe('it passed');
+});
