@@ -97,7 +97,7 @@ export type {
 } from './protocol.ts';
 export { run, runPrefix } from './run.ts';
 export type { EndReason, Limits, PrefixFailure, PrefixStep, RunResult } from './run.ts';
-export { LEAST_HANG_US, OPERATIONS_END } from './bounds.ts';
+export { FINAL_CHECK, LEAST_HANG_US, OPERATIONS_END } from './bounds.ts';
 export { EndlessError, NotSimulatedError, takeSteps } from './steps.ts';
 export { endingIn, checkAtStop } from './check-invariants.ts';
 export type { NodeStatus, NodeView, Observer, SendRecord, WorldView } from './view.ts';

@@ -8,7 +8,7 @@ import { shrinkInThreads, shrinkUntil, type InThreads } from './shrink-threads.t
 import { shrinkRequests } from './maelstrom/shrink.ts';
 import { shrinkTimeline, type TimelineShrink } from './shrink-timeline.ts';
 import { asStandstill } from './standstill.ts';
-import { hasPrograms } from './target.ts';
+import { hasPrograms, settlerOf } from './target.ts';
 
 export interface Minimized {
   /** With a `timeline`, that is the result; otherwise the steps of `shrunk` are. */
@@ -35,9 +35,12 @@ const TURN_MS = 100;
 export async function minimize(failure: Failure, options: MinimizeOptions): Promise<Minimized> {
   const { jobs } = options;
   const work = minimizing(failure, options);
+  const settle = settlerOf(failure.subject);
   let since = performance.now();
   for (let next = work.next(); ;) {
     if (next.done === true) return next.value;
+    const checks = settle();
+    if (checks !== null) await checks;
     if (performance.now() - since >= TURN_MS) {
       await new Promise((resume) => setImmediate(resume));
       since = performance.now();

@@ -5,7 +5,7 @@ import type { Exploration, IsWanted, Probe, Search } from '../search/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../threads/index.ts';
 import { Ledger } from './ledger.ts';
 import { reopen, sourceOf, type SubjectSource } from './reopen.ts';
-import { searchFor, type Target } from './target.ts';
+import { searchFor, settlerOf, type Target } from './target.ts';
 
 export interface SearchOptions {
   /** The number of the run before which the search ends; it may be Infinity. */
@@ -49,7 +49,11 @@ export async function search(target: Target, options: SearchOptions): Promise<Le
   const blocks = inOrder(task, input, {
     count: Math.max(0, Math.ceil(runs / BLOCK) - firstBlock),
     jobs,
-    perform: blockRunner(withProbes, input, isOver, options.isWanted),
+    perform: blockRunner(withProbes, input, {
+      ...options,
+      isOver,
+      settle: settlerOf(target.subject),
+    }),
     isOver,
     onDeath(why, index) {
       const [from, to] = rangeOf(input, index ?? 0);
@@ -82,11 +86,15 @@ function rangeOf({ firstBlock, runs }: Input, index: number): readonly [number, 
 /** Signals are heard only between turns of the event loop. */
 const TURN_MS = 100;
 
+interface Hooks extends Pick<SearchOptions, 'isWanted'> {
+  readonly isOver?: (hasRun: boolean) => boolean;
+  readonly settle?: () => Promise<void> | null;
+}
+
 function blockRunner(
   search: Search,
   input: Input,
-  isOver: (hasRun: boolean) => boolean = () => false,
-  isWanted: IsWanted = () => true,
+  { isOver = () => false, isWanted = () => true, settle }: Hooks = {},
 ): Perform<Exploration> {
   return async (index, tick) => {
     const [from, to] = rangeOf(input, index);
@@ -102,6 +110,8 @@ function blockRunner(
         const { done, value } = playing.next(!isOver(next > 0));
         if (done === true) return value;
         tick();
+        const checks = settle?.();
+        if (checks) await checks;
         if (performance.now() - since < TURN_MS) continue;
         await new Promise((resume) => setImmediate(resume));
         since = performance.now();

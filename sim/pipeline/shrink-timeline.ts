@@ -1,5 +1,6 @@
 /** Shrinks a timed run by its faults: fewer, earlier and shorter ones. It stays a timed run. */
 import { NotSimulatedError, EventKind, eventStem, ModuleError } from '../engine/index.ts';
+import { FINAL_CHECK } from '../engine/index.ts';
 import type { Observer, Violation, World } from '../engine/index.ts';
 import { programOf } from '../faults/index.ts';
 import type { RunTimeline } from '../search/index.ts';
@@ -61,6 +62,20 @@ export function* shrinkTimeline(
   const calm: Moment[] = [];
   const faultFree = { ...best.timeline, faults: [] };
   if (found.faults.length > 0) best = (yield* unlessRefused(attempt(faultFree, calm))) ?? best;
+  /** `finally` has its quiet time after the duration, so a shorter one only removes requests. */
+  function* withLessLoad(run: Run): Generator<void, Run, unknown> {
+    if (failure.violation.invariant !== FINAL_CHECK) return run;
+    const { faults } = run.timeline;
+    const endMs = Math.max(0, ...faults.map(({ atUs, forUs = 0 }) => (atUs + forUs) / 1000));
+    for (let moreMs = 250; !isSpent(); moreMs *= 2) {
+      const durationUs = 1000 * Math.ceil(endMs + moreMs);
+      if (durationUs >= run.timeline.durationUs) break;
+      const shorter = yield* unlessRefused(attempt({ faults, durationUs }));
+      if (shorter !== null) return shorter;
+    }
+    return run;
+  }
+  if (best.timeline.faults.length > 0) best = yield* withLessLoad(best);
   /** Candidates that have failed: they come up again after each success. */
   const tried = new Set([JSON.stringify([])]);
   for (let isBetter = true; isBetter && !isSpent();) {
@@ -75,7 +90,7 @@ export function* shrinkTimeline(
       break;
     }
   }
-  const { timeline, violation } = best;
+  const { timeline, violation } = yield* withLessLoad(best);
   const notes = new Notes();
   const watch = { begin: (world: World) => notes.follow(world), ...observerOf(notes) };
   const { world } = runScenario(prepareWith(subject, seed, timeline), { observers: [watch] });

@@ -164,3 +164,8 @@ export function expectsViolation({ subject, seed }: Target): boolean {
 export function hasPrograms({ scenario }: Subject): boolean {
   return scenario.protocol === PROGRAMS;
 }
+
+/** Runs the `finally` that ended runs are waiting for. Callers await it at each pause of a run. */
+export function settlerOf({ catalogue }: Subject): () => Promise<void> | null {
+  return catalogue.protocols.get(PROGRAMS)?.settle ?? (() => null);
+}

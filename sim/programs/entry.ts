@@ -11,6 +11,8 @@ import { makeReady, type Ready } from './host.ts';
 import { always, eventually, sometimes, type TimedRules } from './judges.ts';
 import { collectObstacles, nothingRefused } from './not-simulated.ts';
 import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
+import type { Finally } from './phases/call-finally.ts';
+import { FinalCheck } from './phases/final-check.ts';
 import { asClient } from './phases/clients.ts';
 import { startupOf } from './phases/startup.ts';
 import { roleOf } from './phases/state.ts';
@@ -36,6 +38,7 @@ export interface Cluster {
   readonly checks?: readonly ServiceCheck[] | undefined;
   /** The module that the clients run. */
   readonly client?: string | undefined;
+  readonly finally?: Finally | undefined;
   /** Whether faults wait until the programs are ready. */
   readonly hasPhases?: boolean;
   /** Makes the nodes out of one seat for each program, in place of `count`. */
@@ -135,6 +138,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     obstacles: collectObstacles(seats),
   });
   const isJudged = seats.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);
+  const last = cluster.finally && new FinalCheck(cluster.finally, programs);
   const raft = raftInvariants(
     seats.some(({ versions }) => versions.some(({ mayBeRaft }) => mayBeRaft)),
     cluster.named?.some((id) => id.startsWith('raft/')) === true,
@@ -148,6 +152,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     consistency: 'nothing',
     hosts: seats.map(({ id }) => id),
     ...(cluster.hasPhases === true && startupOf(seats)),
+    ...(last && { settle: () => last.settle() }),
     invariants: [
       nothingRefused,
       ...always(cluster.always, names),
@@ -160,6 +165,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
       comesBack,
       stopsInTime,
       ...(isJudged ? [cluster.histories, operationsEnd] : []),
+      ...(last ? [last.invariant] : []),
     ],
     unpromised: raft.unpromised,
     mutants: [],

@@ -10,6 +10,7 @@ const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as Program
 export const isHeldUp = ({ nodes, network }: World): boolean =>
   network.inForce.length > 0 || nodes.some(({ status }) => status === 'paused');
 
+/** No fault is in force or still to come. */
 export const isCalm = (world: World): boolean =>
   world.faultsPending === 0 && !isHeldUp(world) && world.nodes.every((one) => one.state);
 

@@ -22,7 +22,7 @@ export type Input =
   | { readonly kind: 'datagram'; readonly from: NodeId; readonly datagram: Datagram }
   | { readonly kind: 'stdin'; readonly text: string }
   | { readonly kind: 'health'; readonly url: string }
-  | { readonly kind: 'ask'; readonly question: Plain }
+  | { readonly kind: 'ask'; readonly name: string; readonly given: readonly Plain[] }
   | { readonly kind: 'signal'; readonly name: string };
 
 /** When it happened, by the two clocks of the node. */
@@ -35,11 +35,17 @@ export interface Moment {
 
 const diskErrors = { full: 'ENOSPC', failing: 'EIO' } as const;
 
-export function momentOf(effects: Effects<AnyMessage, string>): Moment {
+/** `setupMs`: how long the setup took. The wall clock of a run goes on from there. */
+export function momentOf(effects: Effects<AnyMessage, string>, setupMs = 0): Moment {
   const wall = effects.now();
   const refusal = effects.diskRefusal?.() ?? null;
   const diskError = refusal === null ? null : diskErrors[refusal];
-  return { wall, steady: effects.monotonic?.() ?? wall, diskError, dns: effects.dns?.() ?? null };
+  return {
+    wall: wall + setupMs,
+    steady: effects.monotonic?.() ?? wall,
+    diskError,
+    dns: effects.dns?.() ?? null,
+  };
 }
 
 /** A part of a connection as the engine delivers it. */

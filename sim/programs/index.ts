@@ -24,3 +24,4 @@ export type { Item } from './words/parts.ts';
 export { clientFile } from './phases/client-file.ts';
 export type { ClientTools } from './inside/phases/client.ts';
 export { findExit } from './service/exit.ts';
+export type { Finally, FinalTools } from './phases/call-finally.ts';

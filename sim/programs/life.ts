@@ -293,6 +293,7 @@ function give({ doors }: Realm, it: Instance, input: Input): void {
   else if (input.kind === 'stdin') (it.own.process['stdin'] as Readable).push(input.text);
   else if (input.kind === 'signal') it.signal(input.name);
   else if (input.kind === 'health') doors.pollHealth(input.url);
+  else if (input.kind === 'ask') doors.ask(input.name, input.given);
   else if (input.kind === 'synced') it.syncs.complete();
   else if (input.kind === 'start') it.start();
   else it.hangUp({ code: 137 });

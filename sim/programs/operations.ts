@@ -13,9 +13,9 @@ export interface Note {
   readonly noData?: string;
 }
 
-/** What a client or a health check reports: `['status', '201']`, or `['note', name, value]`. */
+/** From a client, a health check or a stand-in: `['status', '201']`, `['note', name, value]`. */
 export type Report = readonly [
-  kind: 'note' | 'status' | 'unanswered' | 'call' | 'health',
+  kind: 'note' | 'status' | 'unanswered' | 'call' | 'health' | 'answer' | 'refusal',
   text: string,
   value?: Plain,
 ];

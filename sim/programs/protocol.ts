@@ -240,7 +240,7 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
 /** Gives a program an input, and lets the engine do what follows from it. */
 function take(state: ProgramState, input: Input, effects: Actions): void {
   if (state.ended !== null || state.phase === 'waiting') return;
-  const moment = momentOf(effects);
+  const moment = momentOf(effects, state.setupMs);
   const deeds = state.life.take(input, moment);
   const { acts, said, wakeAt, end, shown, notes, harsh, logs } = deeds;
   if (state.reports !== undefined) advancePhase(state, deeds);

@@ -109,7 +109,7 @@ export async function withCluster(
     : (await import('../maelstrom/entry.ts')).maelstromEntry(maelstrom, cluster));
   // Those of Raft name the program whose observation is wrong; the rules have no part in that.
   const invariants = entry.invariants.flatMap((one) =>
-    one.id.startsWith('raft/') ? [one] : guardedInvariants(rules, [one]),
+    /^(?:raft|finally)\//.test(one.id) ? [one] : guardedInvariants(rules, [one]),
   );
   const guarded = { ...entry, invariants };
   return { ...catalogue, protocols: new Map([...catalogue.protocols, [PROGRAMS, guarded]]) };

@@ -167,6 +167,9 @@ const liars: Check = (scenario, tally) => {
 const rules: Check = (_, tally) =>
   Object.entries(countsOf(tally, 'open')).flatMap(([id, runs]) => {
     if (runs !== tally['runs']) return [];
+    if (id.startsWith('finally/')) {
+      return ['finally never ran: no run ended with its faults over and every stand-in up'];
+    }
     if (id.startsWith('sometimes/')) {
       return [`${id} was true in no run; allow the faults that lead to it, or play more runs`];
     }

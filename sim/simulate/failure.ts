@@ -59,7 +59,8 @@ async function namingTest(subject: Subject, test: Test, place: Place): Promise<S
   const path = `./${stemOf(place).replaceAll('\\', '/')}.rules.mjs`;
   const copy = await rulesModule({ always, eventually }, file);
   const isWritten = copy.exported.length > 0 && tryToWrite(path, copy.text);
-  const rules = isWritten ? copy.left : Object.keys({ ...always, ...eventually });
+  const left = isWritten ? copy.left : Object.keys({ ...always, ...eventually });
+  const rules = test.options.finally === undefined ? left : [...left, 'finally'];
   const text = editScenario(subject.text, [
     { path: ['test'], value: rules.length === 0 ? { file } : { file, rules } },
     ...(isWritten ? copy.exported : []).map((kind) => ({ path: [kind], value: path })),

@@ -4,7 +4,8 @@ import { basename, dirname, relative, resolve } from 'node:path';
 import { z } from 'zod';
 import type { FaultName } from '../faults/index.ts';
 import { strategiesWithinModel } from '../pipeline/index.ts';
-import type { ClientTools, RuleTime, Shown, TimedRule } from '../programs/index.ts';
+import type { ClientTools, Finally, FinalTools } from '../programs/index.ts';
+import type { RuleTime, Shown, TimedRule } from '../programs/index.ts';
 import { standIns, type StandIn } from '../programs/stand-ins/index.ts';
 import {
   consistencyRequirement,
@@ -75,6 +76,13 @@ export interface SimulateOptions<Name extends string = string> {
   readonly client?: string | ((tools: ClientTools) => unknown);
   /** How many clients run, each on a machine that faults do not hit; default 2. */
   readonly clients?: number;
+  /**
+   * Runs in the test at the end of each run, when the faults have ended and the system is quiet. It
+   * gets each stand-in under its name, and fails by throwing.
+   */
+  readonly finally?: (tools: FinalTools<NoInfer<Name>>) => unknown;
+  /** The virtual time between the last calls of the clients and `finally`; default `'5s'`. */
+  readonly quiet?: string;
   /** What has to be so at every moment, by the sentence that says it. */
   readonly always?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
   /** What has to come true after the last fault. */
@@ -117,6 +125,8 @@ export interface CheckedOptions {
   readonly hasOwnFaults: boolean;
   readonly client?: SimulateOptions['client'] | undefined;
   readonly clients?: number | undefined;
+  readonly finally?: Finally | undefined;
+  readonly quiet?: number | undefined;
   readonly always: Readonly<Record<string, TimedRule>>;
   readonly eventually: Readonly<Record<string, TimedRule>>;
   readonly sometimes: Readonly<Record<string, TimedRule>>;
@@ -151,6 +161,12 @@ const schema = z.strictObject({
     })
     .optional(),
   clients: clientCount.optional(),
+  finally: z
+    .custom<Finally>((value) => typeof value === 'function', {
+      error: 'expected a function: async finally({ postgres }) { … }',
+    })
+    .optional(),
+  quiet: duration.optional(),
   always: rules,
   eventually: rules,
   sometimes: rules,

@@ -1,20 +1,28 @@
 /** Turns the phases of a test into keys of its scenario. */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
+import { FINAL_CHECK } from '../engine/index.ts';
 import { clientFile } from '../programs/index.ts';
+import { countsOf, type Tally } from '../run/index.ts';
+import type { Scenario } from '../scenario/index.ts';
+import { formatDuration } from '../values/index.ts';
 import { mistakes, type CheckedOptions } from './options.ts';
 
 interface PhaseKeys {
   readonly client?: string;
   readonly clients?: number;
+  readonly quiet?: string;
 }
+
+const QUIET_US = 5_000_000;
 
 /** Files are named from `folder`. */
 export async function phasesOf(options: CheckedOptions, folder: string): Promise<PhaseKeys> {
-  const { client, clients } = options;
+  const { client, clients, quiet = options.finally && QUIET_US } = options;
   return {
     ...(client !== undefined && { client: await clientPath(client, folder) }),
     ...(clients !== undefined && { clients }),
+    ...(quiet !== undefined && { quiet: formatDuration(quiet) }),
   };
 }
 
@@ -25,4 +33,14 @@ async function clientPath(client: NonNullable<CheckedOptions['client']>, folder:
   if (!existsSync(file)) throw mistakes([`client: there is no file ${relative('.', file)}`]);
   const path = relative(folder, file).replaceAll('\\', '/');
   return path.startsWith('../') ? path : `./${path}`;
+}
+
+/** A note that is always empty may be what the test wants, but not if the client lacks its name. */
+export function misspeltNotes({ client }: Scenario, tally: Readonly<Tally>): string[] {
+  const checked = (tally['runs'] ?? 0) - (tally[`open ${FINAL_CHECK}`] ?? 0);
+  const empty = Object.entries(countsOf(tally, 'unnoted')).filter(([, runs]) => runs === checked);
+  const source = client === undefined || empty.length === 0 ? '' : readFileSync(client, 'utf8');
+  return empty
+    .filter(([name]) => !['"', "'", '`'].some((quote) => source.includes(quote + name + quote)))
+    .map(([name]) => `finally reads noted('${name}'), which no client notes; check the spelling`);
 }

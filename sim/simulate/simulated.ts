@@ -20,7 +20,7 @@ import { formatDuration } from '../values/index.ts';
 import { SimulationError } from './error.ts';
 import { againText, failureError, fileNameOf, MORE_TIME } from './failure.ts';
 import { mistakes, readOptions, type CheckedOptions } from './options.ts';
-import { phasesOf } from './phases.ts';
+import { misspeltNotes, phasesOf } from './phases.ts';
 
 /** What was done while nothing was found. */
 export interface Simulated {
@@ -67,6 +67,7 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   const { allowed_faults: _, ...unasked } = subject.scenario;
   const asked = options.hasOwnFaults ? subject : { ...subject, scenario: unasked };
   const doubts = doubtsIn({ ...target, subject: asked }, ledger);
+  doubts.push(...misspeltNotes(subject.scenario, ledger.tally));
   if (ledger.runs === 1 && runs > 1) doubts.push(`there was time for one run only. ${MORE_TIME}`);
   if (doubts.length > 0) throw new SimulationError(`inconclusive: ${doubts.join('\n')}`);
   if (ledger.runs < Math.min(FEW_RUNS, runs)) {
@@ -120,6 +121,7 @@ async function scenarioOf(
     programs: withClients(programs, phases),
     client: phases.client,
     checks: options.checks,
+    finally: options.finally,
     hasPhases: hasPhases({ programs, ...phases }),
     folder,
     always,

@@ -233,7 +233,7 @@ export function endLike({ events, footer }: Trace, world: World): void {
  */
 function ruleElsewhere({ footer }: Trace, world: World): string | null {
   const broken = footer?.violation?.invariant ?? '';
-  const isRule = /^(?:always|eventually)\//.test(broken);
+  const isRule = /^(?:always|eventually|finally)\//.test(broken);
   return isRule && world.config.invariants.every(({ id }) => id !== broken) ? broken : null;
 }
 

@@ -1,5 +1,5 @@
 /** Runs a prepared scenario: its script, then freely; recorded or not, watched or not. */
-import { EndlessError, run, runPrefix, timed, World } from '../engine/index.ts';
+import { EndlessError, FINAL_CHECK, run, runPrefix, timed, World } from '../engine/index.ts';
 import type { EndReason, EventRecord, FaultAction, LogEvent, Observer } from '../engine/index.ts';
 import type { Completion, PendingEvent, PrefixFailure, SendRecord } from '../engine/index.ts';
 import type { Strategy, Violation, WorldView } from '../engine/index.ts';
@@ -152,6 +152,11 @@ function* continued(
     const left = last - world.counters.events;
     const maxEvents = Math.min(left, sliceEvents);
     const { reason } = run(world, { ...limits, maxEvents, interrupted });
+    if (reason !== 'events' && world.violation === null && world.unjudged.includes(FINAL_CHECK)) {
+      // The caller runs the check during this pause.
+      yield world;
+      if (reason !== 'interrupted' && world.finish(true) !== null) return 'violation';
+    }
     if (reason !== 'events' || maxEvents === left) return reason;
     yield world;
   }

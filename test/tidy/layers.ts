@@ -44,7 +44,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/programs',
     may: ['sim/scenario', 'sim/values', 'sim/engine', 'invariants'],
-    packages: ['esbuild', 'readable-stream', 'undici', 'web-streams-polyfill', 'zod'],
+    packages: ['esbuild', 'pg-types', 'readable-stream', 'undici', 'web-streams-polyfill', 'zod'],
   },
   {
     folder: 'sim/programs/stand-ins',

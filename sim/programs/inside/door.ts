@@ -69,6 +69,7 @@ const bridge: Bridge = {
     if (takeStep === null) throw new Error('no real server was prepared');
     return asNobody(() => takeStep(...given));
   },
+  answer: (handlers) => void (running().own.handlers = handlers),
   hostOf: (address) => running().birth.hosts.node(address) ?? address,
   log(event, context) {
     running().world.log({ event, context: plain(context, event) as Record<string, Plain> });

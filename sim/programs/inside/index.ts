@@ -26,3 +26,4 @@ export * as promises from './promises/index.ts';
 export { afterWork } from './modules/thread-pool.ts';
 export { runClient } from './phases/client.ts';
 export { pollHealth } from './phases/health.ts';
+export { ask } from './phases/questions.ts';

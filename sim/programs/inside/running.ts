@@ -2,6 +2,7 @@
 import type { DnsView, NodeId, OpenStream, Plain } from '../../engine/index.ts';
 import type { Disk } from '../disk/disk.ts';
 import type { Syncs } from '../disk/sync.ts';
+import type { Handlers } from '../stand-ins/bridge.ts';
 import type { EventEmitter } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import type { Harsh, HostPlan } from './harsh.ts';
@@ -179,6 +180,8 @@ export interface Builtins {
   readonly patches: Map<object, Record<PropertyKey, unknown>>;
   changes: number;
   prepareStackTrace?: unknown;
+  /** How a stand-in answers the test. */
+  handlers?: Handlers;
   /** Sees each call of `fetch` of a client. */
   onFetch?: (response: Promise<{ readonly status: number }>) => void;
   /** Takes out of Node's modules what would stay there after its end. */

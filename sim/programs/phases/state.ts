@@ -16,6 +16,7 @@ export interface PhaseState {
   readonly reports?: Operations<Report>;
   /** The last line that it printed while it was starting. */
   lastLine?: string;
+  readonly setupMs?: number;
 }
 
 export function roleOf({ run, ready, after = [] }: ProgramConfig): Role {

@@ -36,7 +36,12 @@ export interface State {
 /** `setup` names a prepared database; `before` is null for its first step. */
 export type TakeStep = (setup: string, host: string, before: State | null, step: string) => State;
 
+/** By the name of a question of the test. */
+export type Handlers = Readonly<Record<string, (...given: never[]) => unknown>>;
+
 export interface Bridge {
+  /** See `questions.ts`. */
+  readonly answer: (handlers: Handlers) => void;
   /** Takes a step that is given as JSON. */
   readonly takeStep: TakeStep;
   /** The name of the node that has an address; else the address. */

@@ -8,7 +8,7 @@ import { FAULTY_SHARE, pick, scheduleTimed } from '../../faults/index.ts';
 import type { Draw, Fault, TimedFault } from '../../faults/index.ts';
 import { UnderSearch } from '../search-strategy.ts';
 import { observationOf } from './liveness.ts';
-import { runUntil, SLICE, timedStrategy, type Setting } from './timed.ts';
+import { overtime, runUntil, SLICE, timedStrategy, type Setting } from './timed.ts';
 
 /** How many messages a server gets in its term before it is deposed. The first is often a vote. */
 const MESSAGES = [0, 0, 0, 0, 0, 1, 1, 2, 2, 2, 3, 4, 8];
@@ -30,6 +30,7 @@ export const leaderChanges = timedStrategy(
     const world = context.withTimeline(worldSeed, timeline);
     watch?.(world);
     yield* runUntil(world, durationUs, maxEvents);
+    if (world.config.quietUs !== undefined) yield* overtime(world, durationUs, maxEvents);
     const { counters, violation } = world;
     return { events: counters.events, violation, world, worldSeed, timeline };
   },

@@ -8,7 +8,12 @@ import {
   timed,
   type World,
 } from '../../engine/index.ts';
-import { LEAST_HANG_US, OPERATIONS_END, type PendingEvent } from '../../engine/index.ts';
+import {
+  FINAL_CHECK,
+  LEAST_HANG_US,
+  OPERATIONS_END,
+  type PendingEvent,
+} from '../../engine/index.ts';
 import type { Draw, FaultModel, FaultName, TimedFault } from '../../faults/index.ts';
 import { pick } from '../../faults/index.ts';
 import {
@@ -104,6 +109,11 @@ export function* overtime(
   durationUs: number,
   maxEvents: number,
 ): Generator<void, number> {
+  if (world.violation === null && world.unjudged.includes(FINAL_CHECK)) {
+    // The caller runs the check during this pause.
+    yield;
+    world.finish();
+  }
   // With a longer duration the clients would stop later, and the run would be another one.
   if (world.config.quietUs !== undefined) return durationUs;
   const waiting = world.watchers.filter(({ monitor }) => monitor.overtimeUntil !== undefined);

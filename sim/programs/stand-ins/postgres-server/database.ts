@@ -4,6 +4,8 @@ import { bridge, type Output, type State, type Step } from '../bridge.ts';
 import type { StepLog } from './step-log.ts';
 
 export class Database {
+  /** All steps so far, synced or not. */
+  readonly steps: string[] = [];
   private readonly setup: string;
   private readonly log: StepLog;
   private readonly onOutput: (output: Output) => void;
@@ -23,6 +25,7 @@ export class Database {
   recover(): void {
     if (this.log.steps.length === 0) return;
     for (const step of this.log.steps) {
+      this.steps.push(step);
       this.state = bridge().takeStep(this.setup, this.host, this.state, step);
     }
     this.take('crash');
@@ -35,6 +38,7 @@ export class Database {
     const step = JSON.stringify([kind, connection, Date.now() * 1000, steady, seed, text]);
     this.state = bridge().takeStep(this.setup, this.host, this.state, step);
     const { outputs, wakeAt, hasSynced } = this.state.outcome;
+    this.steps.push(step);
     this.unsynced.push(step);
     if (hasSynced) {
       this.log.append(this.unsynced);

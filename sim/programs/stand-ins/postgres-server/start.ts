@@ -5,8 +5,10 @@ import type { Output } from '../bridge.ts';
 import { inconclusive, misused } from '../misuse.ts';
 import { greet, parametersOf } from '../postgres/greeting.ts';
 import { encode, errorField } from '../postgres/messages.ts';
+import { answerQuestions } from '../questions.ts';
 import { Database } from './database.ts';
 import { extensionAdvice } from './extensions.ts';
+import { answerTest } from './questions.ts';
 import { feedReplica, isReplica, standBy, type Primary } from './replication.ts';
 import { Statements } from './statements.ts';
 import { StepLog } from './step-log.ts';
@@ -39,9 +41,14 @@ export function start(settings: ServerSettings): void {
   const log = new StepLog(directory);
   let onGreeting = refuseAsStandby;
   const open = () => void (onGreeting = serve(settings, log));
+  answerQuestions({ query: refuseQuery });
   if (primary === null) open();
   else standBy(primary, directory, log, open);
   createServer((socket) => greet(socket, (greeting) => onGreeting(socket, greeting))).listen(port);
+}
+
+function refuseQuery(): never {
+  throw new Error('it is a standby, which takes no queries: ask its primary');
 }
 
 /** As a standby answers that has `hot_standby = off`. */
@@ -57,9 +64,11 @@ function serve({ setup, keepAliveMs }: ServerSettings, log: StepLog): OnGreeting
     const client = clients.get(output.connection);
     if (output.kind === 'closed') clients.delete(output.connection);
     deliver(output, client);
+    toTest(output);
   });
-  database.recover();
   let count = 0;
+  const toTest = answerTest(database, () => ++count);
+  database.recover();
   return (socket, greeting) => {
     if (isReplica(greeting)) {
       feedReplica(socket, greeting, log);

@@ -2,6 +2,7 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { observe } from '../../observe.ts';
 import { inconclusive } from '../misuse.ts';
+import { answerQuestions } from '../questions.ts';
 import { openBackend } from './backend.ts';
 import { Database } from './database.ts';
 import { greet, isCancelRequest, parametersOf, refuseClient } from './greeting.ts';
@@ -38,6 +39,15 @@ export async function start(settings: EmbeddedSettings): Promise<Server> {
   } else session.recover();
   const version = session.run('SHOW server_version').find(({ type }) => type === 'D');
   const greeting = greetingOf(version === undefined ? '' : firstValue(version));
+  let isAsked = false;
+  answerQuestions({
+    query(request: string) {
+      // This is a copy, so no program misses its open transaction.
+      if (!isAsked) session.recover();
+      isAsked = true;
+      return database.answer(Buffer.from(request, 'latin1')).bytes.toString('latin1');
+    },
+  });
   let count = 0;
   return createServer((socket) => serve(session, socket, ++count, greeting)).listen(port);
 }

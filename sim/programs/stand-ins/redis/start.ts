@@ -8,6 +8,7 @@ import { listen } from './listen.ts';
 import { obeyAll, silentClient } from './obedience.ts';
 import { AppendOnlyFile } from './persistence/append-only-file.ts';
 import { readSettings } from './persistence/config-file.ts';
+import { answerTest } from './questions.ts';
 import { Server } from './server.ts';
 import { defaults, parseAddress, type Settings } from './settings.ts';
 
@@ -30,6 +31,7 @@ export function start(given: Partial<Settings> = {}, owner?: Owner): Listening {
   if (settings.replica_of !== null) follow(server, parseAddress(settings.replica_of));
   server.flush();
   owner?.on('SIGTERM', () => shutDown(server, () => owner.exit(0)));
+  answerTest(server);
   return listen(server);
 }
 

@@ -1,0 +1,49 @@
+/** Puts questions to a copy of a stand-in. The run does not notice, and its trace has none. */
+import type { Effects, AnyMessage, Plain, World } from '../../engine/index.ts';
+import { momentOf, type Input, type Moment } from '../history.ts';
+import type { Life } from '../life.ts';
+import { checkSimulated } from '../not-simulated.ts';
+import { isolated } from '../patches/isolation.ts';
+import type { ProgramState } from '../protocol.ts';
+
+/** The test has asked for something wrong, such as a table that does not exist. */
+export class QuestionError extends Error {}
+
+const PATIENCE_MS = 30_000;
+
+export class Asked {
+  readonly life: Life;
+  private readonly id: string;
+  private moment: Moment;
+
+  constructor(world: World, index: number) {
+    const node = world.own(index);
+    const actions = world.nodeActions as unknown as {
+      of(one: object): Effects<AnyMessage, string>;
+    };
+    const state = node.state as ProgramState;
+    this.id = node.id;
+    this.life = state.life.fork();
+    this.moment = { ...momentOf(actions.of(node), state.setupMs), diskError: null };
+  }
+
+  /** Virtual time passes for the copy until it has answered. */
+  ask(name: string, ...given: Plain[]): unknown {
+    const until = this.moment.steady + PATIENCE_MS;
+    let [input, wakeAt]: [Input, number] = [{ kind: 'ask', name, given }, this.moment.steady];
+    while (wakeAt <= until) {
+      const passedMs = Math.max(0, wakeAt - this.moment.steady);
+      const { wall, steady } = this.moment;
+      this.moment = { ...this.moment, wall: wall + passedMs, steady: steady + passedMs };
+      const deeds = isolated(() => this.life.take(input, this.moment));
+      checkSimulated({ life: this.life, shown: deeds.shown ?? {} }, deeds.end, this.id);
+      const [kind, text = ''] = deeds.reports.at(-1) ?? [];
+      if (kind === 'answer') return JSON.parse(text);
+      if (kind === 'refusal') throw new QuestionError(`${this.id}: ${text}`);
+      // After a wake-up a process always says when it wants the next one, unless it wants none.
+      wakeAt = deeds.wakeAt ?? (input.kind === 'wake' ? Infinity : wakeAt);
+      input = { kind: 'wake' };
+    }
+    throw new QuestionError(`${this.id} does not answer; does the query wait for a lock?`);
+  }
+}

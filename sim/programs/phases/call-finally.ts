@@ -1,0 +1,105 @@
+/** Calls `finally` with the stand-ins of a run that has ended, and words what it throws. */
+import { relative } from 'node:path';
+import { inspect, stripVTControlCharacters } from 'node:util';
+import { NotSimulatedError, type Fact, type Finding, type World } from '../../engine/index.ts';
+import { hostNames, type ProgramsConfig } from '../../scenario/index.ts';
+import type { ProgramState } from '../protocol.ts';
+import { Asked, QuestionError } from './ask.ts';
+import { hasView, viewOf, type StandInView } from './views.ts';
+
+/** Each stand-in under its host name, and the values that clients recorded with `note`. */
+export type FinalTools<Name extends string = string> = Readonly<
+  Record<Name | 'postgres' | 'redis', StandInView>
+> & { readonly noted: <Value = unknown>(name: string) => Value[] };
+
+export type Finally = (tools: FinalTools) => unknown;
+
+export interface Called {
+  readonly finding: Finding | null;
+  /** The names for which `noted` had no value. */
+  readonly unnoted: readonly string[];
+}
+
+/** Rejects if the test itself has a mistake. */
+export async function callFinally(
+  check: Finally,
+  world: World,
+  programs: ProgramsConfig,
+): Promise<Called> {
+  const unnoted = new Set<string>();
+  const noted = (name: string) => {
+    const reports = world.nodes.flatMap(
+      ({ state }) => (state as ProgramState).reports?.since(0) ?? [],
+    );
+    const notes = reports.filter(([kind, text]) => kind === 'note' && text === name);
+    if (notes.length === 0) unnoted.add(name);
+    // The copy is of this realm and not frozen, as strict comparisons and `sort` need.
+    return notes.map(([, , value]) => JSON.parse(JSON.stringify(value ?? null)) as unknown);
+  };
+  const tools = new Proxy<Record<string | symbol, unknown>>(
+    { ...viewsIn(world, programs), noted },
+    {
+      get(all, name) {
+        if (name in all || typeof name === 'symbol') return all[name];
+        throw new QuestionError(`it has no ${name}; it gets ${Object.keys(all).join(', ')}`);
+      },
+    },
+  );
+  try {
+    const said = await check(tools as FinalTools);
+    const fails = said === false || typeof said === 'string';
+    const message = `finally returned ${JSON.stringify(fails && said)}`;
+    return { finding: fails ? { message, facts: [] } : null, unnoted: [...unnoted] };
+  } catch (error) {
+    const isMistake = error instanceof QuestionError || nameOf(error) === 'ReferenceError';
+    if (isMistake || error instanceof NotSimulatedError) throw error;
+    return { finding: findingOf(error), unnoted: [...unnoted] };
+  }
+}
+
+function viewsIn(world: World, programs: ProgramsConfig): Record<string, object> {
+  const views = Object.entries(programs).flatMap(([name, config]) =>
+    (hasView(config.run) ? hostNames({ [name]: config }) : []).map((host) => {
+      const asked = new Asked(world, world.nodeIds.indexOf(host));
+      return [host, viewOf(config.run, host, (...question) => asked.ask(...question))] as const;
+    }),
+  );
+  return Object.fromEntries(views);
+}
+
+/** Under Jest an error comes from another realm, so `instanceof` says nothing. */
+const nameOf = (error: unknown) => (Object(error) as Partial<Error>).name;
+
+const LONGEST = 1000;
+
+function findingOf(error: unknown): Finding {
+  const thrown = Object(error) as Partial<Error> & { actual?: unknown; expected?: unknown };
+  const text = stripVTControlCharacters(thrown.message ?? String(error)).slice(0, LONGEST);
+  const [first = '', ...more] = text.split('\n').filter((line) => line.trim() !== '');
+  // Vitest shortens the values in its message; Jest and node:assert print them on further lines.
+  const shown = (value: unknown) =>
+    (typeof value === 'string'
+      ? value.replaceAll(/\s+/g, ' ')
+      : inspect(value, { breakLength: Infinity, depth: 4 })
+    ).slice(0, LONGEST);
+  const hasValues = more.length === 0 && 'actual' in thrown && thrown.expected !== undefined;
+  const values = hasValues
+    ? [`actual: ${shown(thrown.actual)}`, `expected: ${shown(thrown.expected)}`]
+    : [more.map((line) => line.trim()).join(' ')];
+  const place = placeOf(thrown.stack ?? '');
+  const texts = [...values, place === null ? '' : `finally fails at ${place}`];
+  const facts = texts.filter((one) => one !== '').map((one): Fact => ({ text: one }));
+  // A shrink must keep to the same assertion.
+  return { message: first, facts, ...(place !== null && { witness: place }) };
+}
+
+/** The first frame in the user's own files: `api.test.ts:12`. */
+function placeOf(stack: string): string | null {
+  for (const [, path = '', line] of stack.matchAll(
+    /^ +at (?:.*\()?(?:file:\/\/)?(.+?):(\d+):\d+\)?$/gm,
+  )) {
+    if (/node_modules|^node:|^async /.test(path)) continue;
+    return `${relative('.', path).replaceAll('\\', '/')}:${line}`;
+  }
+  return null;
+}

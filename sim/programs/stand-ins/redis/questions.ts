@@ -1,0 +1,32 @@
+/** What a Redis server answers to the test. */
+import { answerQuestions } from '../questions.ts';
+import { parseReply } from '../sentinel/replies.ts';
+import { receive } from './execution.ts';
+import { isError, type Reply } from './reply.ts';
+import type { Server } from './server.ts';
+
+const asBytes = (text: string) => Buffer.from(text).toString('latin1');
+
+function asText(reply: Reply): unknown {
+  if (isError(reply)) throw new Error(reply.text);
+  if (typeof reply === 'string') return Buffer.from(reply, 'latin1').toString();
+  return Array.isArray(reply) ? reply.map(asText) : reply;
+}
+
+export function answerTest(server: Server): void {
+  let written = '';
+  let client: ReturnType<Server['connect']> | undefined;
+  answerQuestions({
+    command(...words: string[]) {
+      // One connection for all questions, so that SELECT lasts.
+      client ??= server.connect('test', { write: (text) => (written += text), end() {} });
+      client.authenticated = true;
+      written = '';
+      receive(server, client, words.map(asBytes));
+      server.flush();
+      const parsed = parseReply(written);
+      if (parsed === undefined) throw new Error(`${words[0]} blocks, which finally cannot do`);
+      return asText(parsed.reply);
+    },
+  });
+}

@@ -1,0 +1,82 @@
+/** `finally` judges the end of each run in the test. */
+import { expect, test } from 'vitest';
+import { simulate } from '../../../sim/index.ts';
+import { redis } from '../../../sim/programs/stand-ins/index.ts';
+import { cli } from '../../cli/harness.ts';
+import { failureOf, project } from './project.ts';
+
+const file = project();
+const few = { seed: 1, runs: 2, time: '60s', duration: '2s' } as const;
+
+/** Stores each path in a Redis list, `delayMs` after it has confirmed it; -1: before. */
+const store = (delayMs: number) => ({
+  run: file(
+    `store${delayMs}.mjs`,
+    `import { createServer } from 'node:http';
+    import { connect } from 'node:net';
+    const save = (url, done) =>
+      connect(6379, 'cache').on('data', done).on('error', () => {})
+        .end('RPUSH paths ' + url + '\\r\\n');
+    createServer(({ url }, response) => {
+      if (${delayMs} < 0) return save(url, () => response.end());
+      response.end();
+      setTimeout(() => save(url, () => {}), ${delayMs});
+    }).listen(80);`,
+  ),
+});
+const cache = { run: redis() };
+const client = file(
+  'client.mjs',
+  `export default async ({ note, id }) => {
+    const path = '/' + id + '-' + Date.now();
+    if ((await fetch('http://api' + path)).ok) note('stored', path);
+  };`,
+);
+
+const keepsAll = (delayMs: number, more: object) =>
+  simulate({
+    ...few,
+    programs: { cache, api: store(delayMs) },
+    client,
+    async finally({ cache, noted }) {
+      await new Promise((resolve) => setTimeout(resolve, 1));
+      expect(await cache.lrange('paths', 0, -1)).toEqual(expect.arrayContaining(noted('stored')));
+    },
+    ...more,
+  });
+
+test('a confirmed write that a crash loses is found, shrunk and replayed', async () => {
+  const message = await failureOf(keepsAll(200, { runs: 20, faults: { kill: ['api'] } }));
+  expect(message).toContain('finally/passes');
+  expect(message).toMatch(/finally fails at .*finally\.test\.ts:\d+/);
+  expect(message.match(/api is killed/g)).toHaveLength(1);
+  const [trace = '', scenario = ''] = [/\S+\.msgpack/, /\S+\.yaml/].map(
+    (one) => one.exec(message)?.[0],
+  );
+  expect(await cli(['replay', trace])).toMatchObject({ code: 3 });
+  expect(await cli(['run', scenario, '--no-trace', '--no-html'])).toMatchObject({ code: 3 });
+  const seed = Number(/SCHISM_SEED=(\d+)/.exec(message)?.[1]);
+  const again = await failureOf(keepsAll(200, { seed, runs: 1, faults: { kill: ['api'] } }));
+  expect(again.split('\n')[0]).toBe(message.split('\n')[0]);
+});
+
+test('a service that stores before it confirms passes', async () => {
+  expect(await keepsAll(-1, { runs: 5, faults: { kill: ['api'] } })).toMatchObject({ runs: 5 });
+});
+
+test('work that ends a minute after the last request is not held against a service', async () => {
+  expect(await keepsAll(60_000, { faults: [] })).toMatchObject({ runs: 2 });
+});
+
+type Check = NonNullable<Parameters<typeof simulate<'cache' | 'api'>>[0]['finally']>;
+
+test.each<[string, Check]>([
+  ['finally failed: it has no postgres; it gets cache, noted', ({ postgres }) => postgres],
+  ['finally failed: cache: WRONGTYPE', ({ cache }) => cache.get('paths')],
+  ["inconclusive: finally reads noted('stord')", ({ noted }) => noted('stord')],
+  ['finally returned false', () => false],
+])('it does not pass: %s', async (text, check) => {
+  const programs = { cache, api: store(-1) };
+  const options = { ...few, duration: '1ms', faults: [], programs, client, finally: check };
+  expect(await failureOf(simulate(options))).toContain(text);
+});
