@@ -2,6 +2,7 @@
 export { check, register } from '../invariants/history/index.ts';
 export { search, simulate } from './simulate/index.ts';
 export type {
+  ComposeOptions,
   FaultName,
   Faults,
   ProgramOptions,

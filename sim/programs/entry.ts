@@ -4,21 +4,24 @@ import { fileURLToPath } from 'node:url';
 import { z, type ZodType } from 'zod';
 import { BundleError } from './code/index.ts';
 import type { Invariant } from '../engine/index.ts';
-import { CLIENT, hostNames, PROGRAMS } from '../scenario/index.ts';
-import type { ProgramConfig, ProgramsConfig, ProtocolEntry } from '../scenario/index.ts';
+import { CLIENT, hostNames, isCommand, isFilePath, PROGRAMS } from '../scenario/index.ts';
+import type { ComposeConfig, ProgramConfig, ProgramsConfig } from '../scenario/index.ts';
+import type { ProtocolEntry } from '../scenario/index.ts';
+import type { Resolved } from '../compose/index.ts';
 import { operationsEnd, stopsInTime } from './hangs.ts';
-import { makeReady, type Ready } from './host.ts';
+import { commandReady, makeReady, type Ready } from './host.ts';
 import { always, eventually, sometimes, type TimedRules } from './judges.ts';
 import { collectObstacles, nothingRefused } from './not-simulated.ts';
 import { comesBack, endsWell, misusesNothing } from './own-judges.ts';
 import type { Finally } from './phases/call-finally.ts';
 import { FinalCheck } from './phases/final-check.ts';
+import { hostsFor, hostsOf } from './network/hosts.ts';
 import { asClient } from './phases/clients.ts';
 import { startupOf } from './phases/startup.ts';
 import { roleOf } from './phases/state.ts';
 import type { ServiceCheck } from '../scenario/index.ts';
 import { serviceChecks } from './service/checks.ts';
-import { hostsOf, programsProtocol, type Seat } from './protocol.ts';
+import { programsProtocol, type Seat } from './protocol.ts';
 import { raftInvariants } from './raft/servers.ts';
 import { choosePostgres } from './servers/index.ts';
 import { missingPeer } from './stand-ins/peers.ts';
@@ -26,6 +29,8 @@ import { standIns } from './stand-ins/index.ts';
 
 export interface Cluster {
   readonly programs: ProgramsConfig;
+  /** Has the variables, commands and options of those programs that are its services. */
+  readonly compose?: ComposeConfig | undefined;
   /** From where the files of the programs are named. */
   readonly folder: string;
   readonly always: TimedRules;
@@ -60,7 +65,7 @@ function runnable(
 ): Runnable {
   const { run, args, options } = config;
   if (run === CLIENT && client !== undefined) return { file: resolve(folder, client), args };
-  if (isFile(run)) return { file: resolve(folder, run), args };
+  if (isFilePath(run) || isCommand(run)) return { file: resolve(folder, run), args };
   const schema = (standIns as Readonly<Record<string, ZodType>>)[run];
   if (schema === undefined) {
     const known = Object.keys(standIns).join(', ');
@@ -84,7 +89,17 @@ function runnable(
   return { file, args: [JSON.stringify(settings), ...args], engine };
 }
 
-const isFile = (run: string) => /^\.{0,2}\//.test(run);
+/** The parsers for commands and Compose files are loaded only if there are any. */
+async function resolved({ programs, compose, folder }: Cluster): Promise<Resolved> {
+  const isPlain = Object.values(programs).every(({ run, cwd }) => !isCommand(run) && !cwd);
+  if (isPlain && !compose) return { programs, steps: new Map(), containers: new Set(), notes: [] };
+  const { ComposeError, resolvePrograms } = await import('../compose/index.ts');
+  try {
+    return resolvePrograms(programs, compose, folder);
+  } catch (error) {
+    throw error instanceof ComposeError ? new BundleError(error.message) : error;
+  }
+}
 
 const services = new Map<string, Promise<Ready>>();
 
@@ -99,29 +114,39 @@ function standInReady(file: string): Promise<Ready> {
 /** Services come with a supervisor: that one ends, on a full disk, is no fault of the user's. */
 function restartOf({ run, restart }: ProgramConfig): number | null {
   if (restart !== undefined) return restart / 1000;
-  return isFile(run) || run === CLIENT ? null : 1000;
+  return isFilePath(run) || isCommand(run) || run === CLIENT ? null : 1000;
 }
 
 /** Bundles every program; what is wrong with one of them is thrown as a `BundleError`. */
 export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
-  const { programs, folder } = cluster;
+  const { folder } = cluster;
+  const { programs, steps, containers } = await resolved(cluster);
   const names = Object.keys(programs);
   const seats: Seat[] = [];
   const engines = new Set<string>();
-  const hosts = hostsOf(hostNames(programs).map((id) => ({ id })));
   // One after the other: the realm evaluates packages.
   for (const [program, config] of Object.entries(programs)) {
     const ids = hostNames({ [program]: config });
-    const { file, args, engine } = runnable(config, cluster, ids[0] ?? program);
+    const { file, args, engine } = runnable(config, { ...cluster, programs }, ids[0] ?? program);
+    const hosts = hostsFor(program, programs, containers.has(program));
+    const command = steps.get(program);
     if (engine !== undefined) engines.add(engine);
     const versions: Ready[] = [];
     for (const version of [file, ...config.next.map((one) => resolve(folder, one))]) {
       const settings = { env: config.env, args };
-      versions.push(
-        config.run === CLIENT
-          ? asClient(await makeReady(version))
-          : await (isFile(config.run) ? makeReady(version, settings) : standInReady(version)),
-      );
+      const last = command?.at(-1);
+      if (config.run === CLIENT) versions.push(asClient(await makeReady(version)));
+      else if (command !== undefined && last !== undefined) {
+        // A later version takes the place of the command's last file.
+        const later = { ...last, file: version };
+        versions.push(
+          await commandReady(version === file ? command : [...command.slice(0, -1), later]),
+        );
+      } else {
+        versions.push(
+          await (isFilePath(config.run) ? makeReady(version, settings) : standInReady(version)),
+        );
+      }
     }
     const restartMs = restartOf(config);
     for (const id of ids) {
@@ -131,7 +156,8 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   }
   if (cluster.arrange !== undefined) {
     const arranged = cluster.arrange(seats.splice(0));
-    seats.push(...arranged.map((seat) => ({ ...seat, hosts: hostsOf(arranged) })));
+    const hosts = hostsOf(arranged.map(({ id }) => id));
+    seats.push(...arranged.map((seat) => ({ ...seat, hosts })));
   }
   const protocol = Object.assign(programsProtocol(seats), {
     engines: [...engines],

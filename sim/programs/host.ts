@@ -1,6 +1,7 @@
 /** The one realm of this process, and programs that have been made ready for it. */
+import type { Step } from '../compose/index.ts';
 import { bundleInside } from './bundle-inside.ts';
-import { codeOf, type Code } from './code/index.ts';
+import { codeOf, cwdIn, type Code, type Command } from './code/index.ts';
 import type { Instance } from './inside/instance.ts';
 import type { Birth, Shared } from './inside/running.ts';
 import { nobody, Realm } from './realm.ts';
@@ -15,9 +16,13 @@ export function theRealm(): Promise<Realm> {
 /** A program that can be started on any node. */
 export interface Ready extends Pick<
   Birth,
-  'program' | 'shared' | 'file' | 'folders' | 'isStandIn'
+  'program' | 'shared' | 'file' | 'folders' | 'isStandIn' | 'cwd'
 > {
   readonly realm: Realm;
+  /** The variables and arguments that a command gives it, in place of those of its seat. */
+  readonly given?: Pick<Birth, 'env' | 'args'>;
+  /** The processes that its command runs before it, as in `migrate && start`. */
+  readonly before?: readonly (Ready & { readonly onFailure: number | undefined })[];
   /** Whether it records what it does as a client of others. */
   readonly isClient: boolean;
   /** Whether it may observe the state of a Raft server. */
@@ -30,17 +35,39 @@ export interface Ready extends Pick<
 export async function makeReady(
   path: string,
   settings: Partial<Pick<Birth, 'env' | 'args'>> = {},
+  command?: Command,
 ): Promise<Ready> {
   const host = await theRealm();
-  const code = await codeOf(path, host);
+  const code = await codeOf(path, host, command);
   const { main, folders, isClient, mayBeRaft, obstacles } = code;
   const shared: Shared = { sources: code, keeper: null, packages: new Set(), watch: null };
-  const program = () => host.doors.evaluate(main, null);
-  const born = { program, shared, file: main.place, folders };
+  const { preloads } = code;
+  const program = (from = 0): unknown => {
+    const [source, waits] = preloads[from] ?? [];
+    if (source === undefined) return host.doors.evaluate(main, null);
+    const next = () => program(from + 1);
+    if (waits) return (host.doors.evaluate(source, main.place) as Promise<unknown>).then(next);
+    host.doors.load(source, main.place);
+    return next();
+  };
+  const cwd = command && { cwd: cwdIn(command, folders) };
+  const born = { program: () => program(), shared, file: main.place, folders, ...cwd };
   shared.keeper = host.createKeeper({ ...born, ...settings });
   for (const name of share(host, code, shared)) shared.packages.add(name);
   noteShared(shared.packages);
   return { ...born, realm: host, isClient, mayBeRaft, obstacles };
+}
+
+/** The last process of a command, with those before it. */
+export async function commandReady(steps: readonly Step[]): Promise<Ready> {
+  const all = [];
+  for (const { file, env, args, onFailure, ...command } of steps) {
+    const given = { env, args };
+    all.push({ ...(await makeReady(file, given, command)), given, onFailure });
+  }
+  const isClient = all.some((one) => one.isClient);
+  const obstacles = all.flatMap((one) => one.obstacles);
+  return { ...(all.pop() as Ready), before: all, isClient, obstacles };
 }
 
 /** Loads what a program imports, and answers the packages that can be shared, dependents first. */

@@ -4,22 +4,22 @@
 import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../engine/index.ts';
 import type { Observation, Plain, PowerLoss } from '../engine/index.ts';
 import type { MachinePlan } from '../scenario/index.ts';
-import type { Disk } from './disk/disk.ts';
-import { diskAtStart, losePower, withoutDiskBehaviours } from './disk/machine.ts';
+import { losePower } from './disk/machine.ts';
 import { StoredDisk } from './disk/stored.ts';
 import { describePart } from './words/parts.ts';
 import { takeStepsInTime } from './endless.ts';
 import { isolated } from './patches/isolation.ts';
 import type { Ready } from './host.ts';
-import { planFor, type HostPlan } from './inside/harsh.ts';
+import { planFor } from './inside/harsh.ts';
 import type { Hosts } from './inside/running.ts';
 import { needsReset, type Datagram, type End, type Part } from './inside/part.ts';
 import { Memory, momentOf, type Input } from './history.ts';
-import { Life } from './life.ts';
+import type { Life } from './life.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';
 import { checkSimulated } from './not-simulated.ts';
 import { Operations, type Note } from './operations.ts';
-import { advancePhase, firstPhase, healthUrlOf, readyPortOf } from './phases/state.ts';
+import { begin, placeOf, stepAfter } from './phases/processes.ts';
+import { advancePhase, firstPhase, healthUrlOf } from './phases/state.ts';
 import type { PhaseState, Role } from './phases/state.ts';
 import { beforeSync, serverObservation, type BeforeSync } from './raft/servers.ts';
 import { shortText } from './words/index.ts';
@@ -98,7 +98,7 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       const seat = byId.get(effects.self) as Seat;
       const disk = durable?.disk ?? new StoredDisk();
       const state: ProgramState = {
-        life: begin(seat, disk.disk, planFor(machine, seat.id), effects, memory),
+        life: begin({ seat, memory, step: 0 }, disk.disk, planFor(machine, seat.id), effects),
         program: seat.program,
         restartMs: seat.restartMs,
         disk,
@@ -119,15 +119,7 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       retransmit: (state: ProgramState, effects: Actions, direction: string) =>
         take(state, { kind: 'part', from: effects.self, part: timeoutOf(direction) }, effects),
       wake: (state: ProgramState, effects: Actions) => take(state, { kind: 'wake' }, effects),
-      restart(state: ProgramState, effects: Actions): void {
-        const seat = byId.get(effects.self) as Seat;
-        state.life = begin(seat, state.life.written(), state.life.harsh, effects, memory);
-        state.ended = null;
-        state.blocked = [];
-        state.losses = [];
-        state.shown = NOTHING;
-        launch(state, seat, effects);
-      },
+      restart: (state: ProgramState, effects: Actions) => replace(state, 0, effects),
       begin(state: ProgramState, effects: Actions): void {
         state.phase = 'starting';
         launch(state, byId.get(effects.self) as Seat, effects);
@@ -184,30 +176,20 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
   return protocol as unknown as AnyProtocol;
 }
 
-/** A new life of the program that belongs to a node. */
-function begin(seat: Seat, disk: Disk, plan: HostPlan, effects: Actions, memory: Memory): Life {
-  const { id, versions, env, args, hosts } = seat;
-  const { realm, ...ready } = versions[
-    Math.min(effects.version ?? 0, versions.length - 1)
-  ] as Ready;
-  const seed = effects.choose(0x1_0000_0000);
-  const harsh = ready.isStandIn === true ? withoutDiskBehaviours(plan) : plan;
-  const { incarnation = 0 } = effects;
-  const birth = { ...ready, id, env, args, hosts, seed, harsh, disk: diskAtStart(disk, harsh) };
-  const more = { incarnation, isPiped: seat.pipe !== undefined, ...readyPortOf(seat.role) };
-  const life = Life.begin(realm, memory, { ...birth, ...more });
-  pipes.set(life.id, seat.pipe);
-  return life;
+/** Starts a process of the node's command in place of the one that has ended. */
+function replace(state: ProgramState, step: number, effects: Actions): void {
+  const { seat, memory } = placeOf(state.life);
+  state.life = begin({ seat, memory, step }, state.life.written(), state.life.harsh, effects);
+  Object.assign(state, { ended: null, blocked: [], losses: [], shown: NOTHING });
+  launch(state, seat as Seat, effects);
 }
 
 function launch(state: ProgramState, { role }: Seat, effects: Actions): void {
+  const isLast = stepAfter(state.life, { code: 0 }) === null;
   take(state, { kind: 'start' }, effects);
-  const url = healthUrlOf(role);
+  const url = isLast ? healthUrlOf(role) : null;
   if (state.phase === 'starting' && url !== null) take(state, { kind: 'health', url }, effects);
 }
-
-/** By the id of a life: a state holds only data. */
-const pipes = new WeakMap<object, Seat['pipe']>();
 
 export function writeToInput(state: ProgramState, text: string, effects: Actions): void {
   take(state, { kind: 'stdin', text }, effects);
@@ -246,7 +228,8 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   if (state.reports !== undefined) advancePhase(state, deeds);
   for (const act of acts) {
     if (act.kind === 'part') effects.send(act.to, act.message);
-    else if (act.kind === 'stdout') pipes.get(state.life.id)?.(state, act.text, effects);
+    else if (act.kind === 'stdout')
+      (placeOf(state.life).seat as Seat).pipe?.(state, act.text, effects);
     else if (act.kind === 'datagram') {
       effects.send(act.to, { type: 'Datagram', datagram: act.datagram });
     } else {
@@ -269,6 +252,11 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   if (shown !== null) state.shown = shown;
   checkSimulated(state, end, effects.self);
   if (end !== null) {
+    const next = stepAfter(state.life, end);
+    if (next !== null && input.kind !== 'hang up' && state.isStopping !== true) {
+      if (end.error !== undefined) effects.log({ event: 'printed', context: { text: end.error } });
+      return replace(state, next, effects);
+    }
     state.ended = end;
     // Nobody starts again what has done all that it had to do.
     const isOver = input.kind !== 'hang up' && (end.isDone !== true || end.code !== 0);
@@ -296,15 +284,5 @@ function observe({ shown, program }: ProgramState): Observation {
     decided: 0,
     applied: 0,
     log: null,
-  };
-}
-
-/** Names and addresses: 10.0.0.1 is the first node. */
-export function hostsOf(seats: readonly { readonly id: NodeId }[]): Hosts {
-  const addresses = seats.map((_, i) => `10.0.${Math.floor(i / 250)}.${(i % 250) + 1}`);
-  const names = seats.map(({ id }) => id.toLowerCase());
-  return {
-    address: (name) => addresses[names.indexOf(name)] ?? null,
-    node: (address) => seats[addresses.indexOf(address)]?.id ?? null,
   };
 }

@@ -8,6 +8,7 @@ import { editScenario, isWritten, moduleNamedIn, programsIn, PROGRAMS } from '..
 import type { Catalogue, ProgramsSection, ProtocolEntry } from '../scenario/index.ts';
 import type { Cluster, TimedRules } from '../programs/index.ts';
 import { recordedHistory } from '../../invariants/history/index.ts';
+import { projectPathsIn } from './compose.ts';
 import { loadModule, type Module } from './load-module.ts';
 import { observesRaft, withRaft } from './own-raft.ts';
 import { hasPhases, stateMachineIn } from '../scenario/index.ts';
@@ -79,6 +80,7 @@ async function withPrograms(
         named: section.invariants,
         client: section.client,
         checks: section.checks,
+        compose: section.compose,
         hasPhases: hasPhases(section),
       },
       catalogue,
@@ -157,7 +159,8 @@ function filesIn(text: string): { path: string[]; value: string | string[] }[] {
   );
   const isRelative = (value: string | string[]) => /^\.{1,2}\//.test(String(value));
   const bin = cluster.maelstrom && [{ path: ['maelstrom', 'bin'], value: cluster.maelstrom.bin }];
-  return [...(bin ?? named), ...rules].filter(({ value }) => isRelative(value));
+  const files = [...(bin ?? named), ...rules].filter(({ value }) => isRelative(value));
+  return [...files, ...(isShort ? [] : projectPathsIn(cluster))];
 }
 
 async function loadEntry(

@@ -1,4 +1,5 @@
 /** The results of scenarios as JUnit XML, which most servers for continuous integration show. */
+import { maskSecrets } from '../io/index.ts';
 
 /** One scenario, whatever became of it. */
 export interface TestCase {
@@ -53,7 +54,7 @@ function className(file: string): string {
 /** Control characters have no place in XML 1.0, escaped or not; line ends vanish in attributes. */
 function escaped(text: string): string {
   const signs: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '"': '&quot;' };
-  return text
+  return maskSecrets(text)
     .replaceAll(/[&<"]/g, (sign) => signs[sign] ?? '')
     .replaceAll(']]>', ']]&gt;')
     .replaceAll(/[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu, '\uFFFD')

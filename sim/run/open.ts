@@ -2,14 +2,20 @@
 import { basename, dirname } from 'node:path';
 import { loadScenario, prepare, PROGRAMS, type Catalogue } from '../scenario/index.ts';
 import { openRepeatable } from './repeatable.ts';
-import { catalogueFor, movedText } from '../registry/index.ts';
+import { catalogueFor, movedText, withServices } from '../registry/index.ts';
 import type { Opened, Subject } from './subject.ts';
 
 /**
  * Reads and checks a scenario. `file` is the name under which problems are reported, and where a
  * user's own modules are looked for.
  */
-export async function openScenario(text: string, file: string, known: Catalogue): Promise<Opened> {
+export async function openScenario(
+  written: string,
+  file: string,
+  known: Catalogue,
+): Promise<Opened> {
+  const text = await withServices(written, file);
+  if (typeof text !== 'string') return { ok: false, problems: text };
   const catalogue = await catalogueFor(text, file, known);
   const loaded = loadScenario(text, { file, catalogue });
   if (!loaded.ok) return loaded;

@@ -7,6 +7,7 @@ import { shapeProblems, type Located } from './check/issues.ts';
 import { sortProblems, type Problem } from './check/problems.ts';
 import { scenarioSchema, type Scenario } from './schema/scenario.ts';
 import { timelineEntry } from './schema/faults.ts';
+import { isCommand } from './schema/programs.ts';
 import { beat } from './schema/lesson.ts';
 import { initialNode, scheduleStep } from './schema/schedule.ts';
 import { show } from '../values/index.ts';
@@ -93,7 +94,7 @@ function pathAt(text: string, key: string): string | null {
 export function filesNamedIn(text: string): string[] {
   const { programs = {}, always, eventually, sometimes, client } = programsIn(text) ?? {};
   const runs = Object.values(programs).flatMap(({ run, next }) => [run, ...next]);
-  const files = runs.filter((run) => /[\\/]/.test(run));
+  const files = runs.filter((run) => /[\\/]/.test(run) && !isCommand(run));
   return [
     moduleNamedIn(text),
     stateMachineIn(text),

@@ -11,6 +11,8 @@ import {
   rulesModule,
   serviceChecks,
 } from './schema/programs.ts';
+import { composeConfig, type ComposeConfig } from './schema/programs.ts';
+import type { Problem } from './check/problems.ts';
 import { consistencyRequirement } from './schema/cluster.ts';
 import { readSource } from './check/source.ts';
 
@@ -44,6 +46,7 @@ export function withPrograms(written: unknown): unknown {
 const section = z.object({
   name: z.string().optional().catch(undefined),
   programs: schema,
+  compose: composeConfig.optional().catch(undefined),
   maelstrom: maelstromConfig.optional().catch(undefined),
   // A mistake in these is reported at its own line, and must not hide the programs.
   always: rulesModule.optional().catch(undefined),
@@ -64,4 +67,25 @@ export function programsIn(text: string): ProgramsSection | null {
   if (!/program|maelstrom|\\/.test(text)) return null;
   const known = section.safeParse(withPrograms(readSource(text, '').data));
   return known.success ? known.data : null;
+}
+
+interface ComposeSection {
+  readonly compose: ComposeConfig;
+  /** As they are written, and not yet checked. */
+  readonly programs: Data;
+  /** A problem at the key `compose`. */
+  readonly problem: (message: string) => Problem;
+}
+
+/** Null if the text names no Compose file, or has a mistake that loading will report. */
+export function composeIn(text: string, file: string): ComposeSection | null {
+  if (!text.includes('compose')) return null;
+  const source = readSource(text, file);
+  const programs = z.record(z.string(), z.unknown()).default({});
+  const { data } = z.object({ compose: composeConfig, programs }).safeParse(source.data);
+  if (data === undefined || source.problems.length > 0) return null;
+  return {
+    ...data,
+    problem: (message) => source.locate({ path: ['compose'], at: 'key', message }),
+  };
 }

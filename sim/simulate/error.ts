@@ -1,5 +1,11 @@
 /** Why a test fails: a rule was broken, or its options have a mistake. */
-export class SimulationError extends Error {}
+import { maskSecrets } from '../io/index.ts';
+
+export class SimulationError extends Error {
+  constructor(message: string, options?: ErrorOptions) {
+    super(maskSecrets(message), options);
+  }
+}
 
 /** What it took to find a failure, and how long its shrunk run is. */
 export interface FoundCost {

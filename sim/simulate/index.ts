@@ -1,5 +1,6 @@
 /** `simulate` and `search`: a whole search as one line of a test. */
 export type { FaultName } from '../faults/index.ts';
+export type { ComposeOptions } from './compose.ts';
 export type { Faults, ProgramOptions, SimulateOptions } from './options.ts';
 export { search } from './search.ts';
 export type { Searched, SearchOptions } from './searched.ts';

@@ -21,12 +21,17 @@ import { clientCount, phaseProblems, USUAL_FAULTS, withClients } from '../scenar
 import type { Located, ProgramsConfig, ScenarioInput, StatedFaults } from '../scenario/index.ts';
 import type { MachineBehaviour, MachineConfig } from '../scenario/index.ts';
 import { serviceChecks, type ServiceCheck } from '../scenario/index.ts';
+import { composeConfig, isCommand, isFilePath, type ComposeConfig } from '../scenario/index.ts';
 import { duration } from '../values/index.ts';
 import { SimulationError } from './error.ts';
 
 export interface ProgramOptions {
-  /** A file, seen from the test (`./worker.ts`), or a stand-in: `redis()`. */
+  /** A file, seen from the test (`./worker.ts`), a command (`npm start`), or a stand-in. */
   readonly run: string | StandIn;
+  /** The folder in which it runs, seen from the test. */
+  readonly cwd?: string;
+  /** Other names of its machine. With `'localhost'`, others reach it on their loopback. */
+  readonly hosts?: readonly string[];
   /** How many machines run it; default 1. Two workers are the hosts worker-1 and worker-2. */
   readonly count?: number;
   /** Its environment; nothing of this machine gets in. */
@@ -119,6 +124,7 @@ export interface CheckedOptions {
   /** As a scenario has them: as text, and as it is read. */
   readonly written: NonNullable<ScenarioInput['programs']>;
   readonly programs: ProgramsConfig;
+  readonly compose?: ComposeConfig | undefined;
   readonly faults: StatedFaults;
   readonly machine?: MachineConfig | undefined;
   /** False: the test names no faults, and has the default ones. */
@@ -150,6 +156,7 @@ const rules = z.record(z.string().min(1), rule).default({});
 const service = z.object({ standIn: z.string(), options: z.record(z.string(), z.unknown()) });
 
 const schema = z.strictObject({
+  compose: composeConfig.optional(),
   programs: z
     .record(programs.keyType, programConfig.extend({ run: z.union([z.string(), service]) }))
     .refine((all) => Object.keys(all).length > 0, { error: 'expected at least one program' }),
@@ -265,8 +272,8 @@ function missingFiles(options: unknown, folder: string): string[] {
 }
 
 function whyMissing(run: string, folder: string): string | null {
-  const isFile = /^\.{0,2}\//.test(run);
-  if (!isFile && Object.hasOwn(standIns, run)) return null;
+  const isFile = isFilePath(run);
+  if (isCommand(run) || Object.hasOwn(standIns, run)) return null;
   const path = resolve(folder, run);
   if (existsSync(path)) return isFile ? null : `"${run}": a file begins with ./: ./${run}`;
   if (!isFile) {

@@ -2,6 +2,7 @@
 import { requestsText } from '../run/index.ts';
 import { count } from '../story/index.ts';
 import { callerOf } from './caller.ts';
+import type { ComposeOptions } from './compose.ts';
 import type { SimulateOptions } from './options.ts';
 // Loaded with the test's file, not within the few seconds that a runner gives to the test.
 import { simulated, type Simulated } from './simulated.ts';
@@ -16,9 +17,11 @@ const errors = inMainRealm('./error.js', { SimulationError });
  * the time is over. Rejects with the story of the shortest run that was found, its seed, and where
  * its trace and its page are (in the folder `out`).
  */
-export async function simulate<const Name extends string>(
+export function simulate(options: ComposeOptions): Promise<Simulated>;
+export function simulate<const Name extends string>(
   options: SimulateOptions<Name>,
-): Promise<Simulated> {
+): Promise<Simulated>;
+export async function simulate(options: unknown): Promise<Simulated> {
   const caller = callerOf(simulate);
   const asked: { stack?: string } = {};
   Error.captureStackTrace(asked, simulate);

@@ -17,6 +17,7 @@ import { openRepeatable, trySubject, type Covered, type Subject } from '../run/i
 import { hasPhases, withClients, writeYaml } from '../scenario/index.ts';
 import { count } from '../story/index.ts';
 import { formatDuration } from '../values/index.ts';
+import { withServices } from './compose.ts';
 import { SimulationError } from './error.ts';
 import { againText, failureError, fileNameOf, MORE_TIME } from './failure.ts';
 import { mistakes, readOptions, type CheckedOptions } from './options.ts';
@@ -39,7 +40,8 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   const called = performance.now();
   const folder = caller === null ? process.cwd() : dirname(caller);
   const { SCHISM_SEED, SCHISM_TIME } = process.env;
-  const options = readOptions(SCHISM_TIME ? withTime(given, SCHISM_TIME) : given, folder);
+  const filled = await withServices(given, folder);
+  const options = readOptions(SCHISM_TIME ? withTime(filled, SCHISM_TIME) : filled, folder);
   const { runs, strategy, signal } = options;
   const seed = options.seed ?? seedOf(SCHISM_SEED);
   const subject = await scenarioOf(options, folder, caller);
@@ -122,6 +124,7 @@ async function scenarioOf(
     client: phases.client,
     checks: options.checks,
     finally: options.finally,
+    compose: options.compose,
     hasPhases: hasPhases({ programs, ...phases }),
     folder,
     always,
@@ -131,6 +134,7 @@ async function scenarioOf(
   };
   const scenario = {
     name: `the programs of ${caller === null ? 'a test' : relative('.', caller)}`,
+    ...(options.compose !== undefined && { compose: options.compose }),
     programs: written,
     ...phases,
     consistency_requirement: consistency,

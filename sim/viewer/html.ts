@@ -4,6 +4,7 @@ import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../package/index.ts';
 import type { PageSource, PageTrace } from './model/source.ts';
+import { maskedTrace, maskedValue } from './masked.ts';
 import { packTrace } from './pack-trace.ts';
 import { lastEvents } from './window.ts';
 import { openStore } from './model/store.ts';
@@ -20,15 +21,16 @@ const EMPTY = /(<script id="schism-source" type="application\/json">)\s*null\s*(
 /** The page with something to show. Throws when it was not built. */
 export function pageOf(source: PageSource): string {
   const page = readFileSync(bundlePath(), 'utf8');
+  const masked = source.story ? { ...source, story: maskedValue(source.story) } : source;
   // In a script element only "<" can end the text early.
-  const json = JSON.stringify(source).replaceAll('<', String.raw`\u003c`);
+  const json = JSON.stringify(masked).replaceAll('<', String.raw`\u003c`);
   return page.replace(EMPTY, (_all, open: string, close: string) => `${open}${json}${close}`);
 }
 
 /** A trace as it is put into a page: what can be used of it, packed, then gzip, then base64. */
 export function embedded(path: string, bytes: Uint8Array, opened = openStore(bytes)): PageTrace {
   const { store, problem } = opened;
-  const held = store === null ? bytes : packTrace(lastEvents(store.bytes));
+  const held = store === null ? bytes : packTrace(maskedTrace(lastEvents(store.bytes)));
   // Loaded only now: most starts do without it.
   const { gzipSync } = process.getBuiltinModule('node:zlib');
   const data = gzipSync(held, { level: 9 }).toString('base64');

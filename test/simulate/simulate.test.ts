@@ -92,7 +92,7 @@ test('the test that init --programs writes finds the double charge, and it repla
 
 test('all mistakes in the options are told at once, each with its place', async () => {
   const wrong = {
-    programs: { worker: { run: './simulate.tst.ts', count: 0 }, Other: { run: 'rediss' } },
+    programs: { worker: { run: './simulate.tst.ts', count: 0 }, 'an other': { run: 'rediss' } },
     faults: ['crsh'],
     always: { 'one holder': true },
     tme: '4s',

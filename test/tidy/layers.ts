@@ -42,8 +42,13 @@ export const layers: readonly Layer[] = [
     packages: ['zod', 'yaml', 'fastest-levenshtein'],
   },
   {
+    folder: 'sim/compose',
+    may: sim('scenario io'),
+    packages: ['dockerfile-ast', 'unbash', 'yaml', 'zod'],
+  },
+  {
     folder: 'sim/programs',
-    may: ['sim/scenario', 'sim/values', 'sim/engine', 'invariants'],
+    may: ['sim/compose', 'sim/scenario', 'sim/values', 'sim/engine', 'invariants'],
     packages: ['esbuild', 'pg-types', 'readable-stream', 'undici', 'web-streams-polyfill', 'zod'],
   },
   {
@@ -76,7 +81,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/registry',
     may: [
-      ...sim('scenario faults history engine programs maelstrom compiled'),
+      ...sim('scenario faults history engine programs compose maelstrom compiled'),
       'protocols',
       'invariants',
     ],
@@ -96,7 +101,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/viewer',
     may: [
-      ...sim('run registry compiled scenario faults trace engine package'),
+      ...sim('run registry compiled scenario faults trace engine package io'),
       'protocols',
       'invariants',
     ],
@@ -143,7 +148,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/simulate',
     may: [
-      ...sim('pipeline report story programs run registry scenario search faults'),
+      ...sim('pipeline report story programs compose run registry scenario search faults'),
       ...sim('values engine threads io'),
       'invariants',
     ],

@@ -1,7 +1,7 @@
 /** The streams, environment and signals of this process. */
 import { constants } from 'node:os';
 import { ExitCode } from '../../io/index.ts';
-import { codeOf, readOpen, writingProblem } from '../../io/index.ts';
+import { codeOf, maskSecrets, readOpen, writingProblem } from '../../io/index.ts';
 import type { Io } from './io.ts';
 
 /** Ctrl-C, `timeout` and `docker stop`, a terminal that is closed. */
@@ -25,8 +25,8 @@ export function processIo(): Io {
     env,
     out: { isTty: stdout.isTTY, columns: Math.max(stdout.columns ?? 0, 60) },
     err: { isTty: stderr.isTTY },
-    print: (text) => void stdout.write(text),
-    note: (text) => void stderr.write(text),
+    print: (text) => void stdout.write(maskSecrets(text)),
+    note: (text) => void stderr.write(maskSecrets(text)),
     readInput: (atMost) => readOpen(0, atMost),
     clock: () => performance.now(),
     onInterrupt(listener) {

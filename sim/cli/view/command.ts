@@ -1,6 +1,6 @@
 /** Shows traces: writes a page, or serves one. */
 import { resolve } from 'node:path';
-import { foreignFiles } from '../../registry/index.ts';
+import { foreignFiles, learnSecrets } from '../../registry/index.ts';
 import { printable } from '../../values/index.ts';
 import { moduleNamedIn, stateMachineIn } from '../../scenario/index.ts';
 import { embedded, openStore, pageOf } from '../../viewer/index.ts';
@@ -45,6 +45,9 @@ export async function viewCommand(
   if (flags.html === undefined) {
     const { serve } = await import('./server.ts');
     return serve(paths, { ...source, story }, flags, session);
+  }
+  for (const { store } of files) {
+    await learnSecrets(store.header.scenario.text, store.header.scenario.file);
   }
   const traces = files.map((file) => embedded(file.path, file.store.bytes, file));
   writeWhole(flags.html, pageOf({ traces, ...source, story: story() }), paths);

@@ -12,11 +12,12 @@ import type { Realm } from '../realm.ts';
 import { asNobody } from '../turn.ts';
 import { BundleError, observePath, withHiddenImports, type Text } from './build.ts';
 import { bundleWaiting, bundleWhole } from './bundle.ts';
+import { foldersFor, type Command } from './command.ts';
 import { convert } from './convert.ts';
 import { graphOf, importedPath, withDependents, type Listed } from './graph.ts';
 import { callHasher } from './hash-thread.ts';
 import { listInputs } from './inputs.ts';
-import { foldersOf, packageOf, pathOf, placeOf, type Folders } from './located.ts';
+import { packageOf, pathOf, placeOf, type Folders } from './located.ts';
 import { listObstacles } from './obstacles.ts';
 
 const standInsPath = fileURLToPath(new URL('../stand-ins/', import.meta.url));
@@ -25,13 +26,14 @@ const SCRIPT = /\.[cm]?[jt]sx?$|[\\/][^.\\/]+$/;
 const made = new Map<string, Code>();
 
 /** The same answer until somebody changes one of the files. */
-export async function codeOf(file: string, realm: Realm): Promise<Code> {
-  const known = made.get(file);
+export async function codeOf(file: string, realm: Realm, command?: Command): Promise<Code> {
+  const key = JSON.stringify([file, command?.cwd, command?.preloads]);
+  const known = made.get(key);
   if (known?.isCurrent === true) return known;
   if (!existsSync(file)) throw new BundleError(`Could not resolve "${file}"`);
-  const code = new Code(realpathSync(file), realm);
+  const code = new Code(realpathSync(file), realm, command);
   await code.prepare();
-  made.set(file, code);
+  made.set(key, code);
   return code;
 }
 
@@ -46,9 +48,11 @@ export class Code implements Sources {
   /** Which package names which. */
   private readonly needs: (readonly [string, string])[] = [];
   private readonly file: string;
+  private readonly preloaded: readonly string[];
   private readonly realm: Realm;
   /** Files of the simulator that serve every life. */
   private readonly ours = new Set([observePath]);
+  private waiting = new Set<string>();
   private readonly listed = new Map<string, Listed>();
   private readonly texts = new Map<string, Text>();
   private readonly sources = new Map<string, Source>();
@@ -56,13 +60,18 @@ export class Code implements Sources {
   private readonly answers = new Map<string, Map<string, Source | null>>();
   private readonly changed = new Map<string, number | undefined>();
 
-  constructor(file: string, realm: Realm) {
+  constructor(file: string, realm: Realm, command?: Command) {
     this.file = file;
+    this.preloaded = command?.preloads.map((path) => realpathSync(path)) ?? [];
     this.realm = realm;
-    this.folders = foldersOf(file);
+    this.folders = foldersFor(file, command);
   }
   get main(): Source {
     return this.sourceAt(this.file);
+  }
+  /** Each with whether its code returns a promise, because of a top-level await. */
+  get preloads(): (readonly [Source, boolean])[] {
+    return this.preloaded.map((path) => [this.sourceAt(path), this.waiting.has(path)]);
   }
   get isCurrent(): boolean {
     return [...this.changed].every(([path, time]) => changeOf(path) === time);
@@ -76,7 +85,8 @@ export class Code implements Sources {
     const { file, folders, listed, texts } = this;
     // A stand-in keeps its state in what `start` makes.
     const starts = file.startsWith(standInsPath) ? [file.replace(/main(?=\.\w+$)/, 'start')] : [];
-    const built = await cached(`program ${file} ${folders.join()}`, () => this.build(starts));
+    const key = `program ${[file, ...this.preloaded].join()} ${folders.join()}`;
+    const built = await cached(key, () => this.build(starts));
     this.isClient = built.isClient;
     this.mayBeRaft = built.mayBeRaft;
     this.obstacles = built.obstacles;
@@ -88,7 +98,7 @@ export class Code implements Sources {
       this.ours.add(start);
       this.imported.add(this.sourceAt(start));
     }
-    const inside = new Set(built.inside);
+    const inside = (this.waiting = new Set(built.inside));
     for (const [from, to] of this.edges) {
       const [who, what] = [this.sourceAt(from), this.sourceAt(to)];
       if (inside.has(to) || (what.package === null && !what.isOurs)) continue;
@@ -112,12 +122,13 @@ export class Code implements Sources {
       texts.set(start, text);
       bundled.push(...inputs);
     }
-    const waiting = this.discover(file, starts);
+    const entries = [file, ...this.preloaded];
+    const waiting = entries.flatMap((entry) => this.discover(entry, starts));
     const inside = withDependents(waiting, this.edges);
-    if (inside.size > 0) {
+    for (const entry of entries.filter((one) => inside.has(one))) {
       const isInside = (name: string, from: string) =>
         inside.has(listed.get(from)?.imports.get(name) ?? '');
-      texts.set(file, await bundleWaiting(file, folders, isInside));
+      texts.set(entry, await bundleWaiting(entry, folders, isInside));
     }
     const value = {
       isClient: this.isClient,

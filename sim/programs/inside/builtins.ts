@@ -31,7 +31,7 @@ export function createBuiltins(it: Running): Builtins {
   return {
     events,
     process,
-    cwd: '/app',
+    cwd: birth.cwd ?? '/app',
     contexts: [],
     captureUncaught: null,
     agents: new Map(),

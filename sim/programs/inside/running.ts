@@ -73,6 +73,10 @@ export interface Hosts {
   /** The address of a host name; null: nobody has it. */
   address(name: string): string | null;
   node(address: string): NodeId | null;
+  /** The nodes of the programs that have this name, or have it among their `hosts`. */
+  nodesNamed?(name: string): readonly NodeId[];
+  /** Where a connection to a loopback port goes if nothing listens there. */
+  forward?(port: number): { readonly node: NodeId; readonly port: number } | null;
 }
 
 /** A compiled file: called once for each life, with what belongs to it. */
@@ -99,6 +103,8 @@ export interface Birth {
   readonly args: readonly string[];
   /** The program's own file as it sees it: /app/worker.ts */
   readonly file: string;
+  /** Its working directory; default /app. */
+  readonly cwd?: string;
   /** What its disk holds when it starts. */
   readonly disk: Disk;
   /** Folders of this machine in which its code lies, the program's own first. */

@@ -6,8 +6,9 @@ const word = z
   .union([z.string(), z.number(), z.boolean()], { error: 'expected text, a number, true or false' })
   .transform(String);
 
-/** Host names: letters, digits and hyphens; a number is put behind when there are several. */
-const NAME = /^[a-z][a-z\d-]{0,40}$/;
+/** Host names. A program with several nodes gets a number after its name. */
+const NAME = /^(?=.*[a-z])[a-z\d][\w.-]{0,252}$/i;
+const HOST = /^(?:localhost(?::\d{1,5}){1,2}|[\w.-]{1,253})$/i;
 
 const readiness = z
   .union(
@@ -29,7 +30,12 @@ export const programConfig = z
     run: z
       .string()
       .min(1)
-      .describe("A file of one's own (./worker.ts), or a stand-in for a service: redis."),
+      .describe('A file (./worker.ts), a command (npm start), or a stand-in (redis).'),
+    cwd: z.string().min(1).optional().describe('The folder in which it runs.'),
+    hosts: z
+      .array(z.string().regex(HOST, { error: 'expected a host name, or localhost:5433:5432' }))
+      .optional()
+      .describe('Other names of its machine. With `localhost`, others reach it on their loopback.'),
     count: z.int().min(1).max(100).default(1).describe('How many nodes run it. Default 1.'),
     env: z
       .record(z.string(), word)
@@ -60,7 +66,7 @@ export const programConfig = z
 export const programs = z
   .record(
     z.string().regex(NAME, {
-      error: 'expected the name of a host: small letters, digits and hyphens',
+      error: 'expected the name of a host: letters, digits, hyphens, dots and underscores',
     }),
     programConfig,
   )
@@ -68,6 +74,25 @@ export const programs = z
     'Ordinary programs, by the names of their hosts: `worker` alone, worker-1 and worker-2 when ' +
       'there are two.',
   );
+
+const composeFile = z.string().min(1);
+
+export const composeConfig = z
+  .union(
+    [
+      composeFile,
+      z.strictObject({
+        file: z
+          .union([composeFile, z.array(composeFile).min(1)])
+          .describe('One file, or several that are merged in this order.'),
+        env_file: z.string().optional().describe('The variables for substitution. Default: .env.'),
+        profiles: z.array(z.string()).optional().describe('The profiles that are on.'),
+        without: z.array(z.string()).optional().describe('Services to leave out.'),
+      }),
+    ],
+    { error: "expected './compose.yaml', or { file, env_file, profiles, without }" },
+  )
+  .describe('A Compose file whose services fill `programs`.');
 
 export const clientModule = z
   .string({ error: 'expected the name of a module that exports a function: ./client.ts' })
@@ -87,6 +112,7 @@ export const rulesModule = z
   .string({ error: 'expected the name of a module that exports the rules: ./rules.ts' })
   .regex(/^\.{1,2}\//, { error: 'expected a module beside the scenario: ./rules.ts' });
 
+export type ComposeConfig = z.output<typeof composeConfig>;
 export type ProgramConfig = z.output<typeof programConfig>;
 export type ProgramsConfig = z.output<typeof programs>;
 
@@ -98,3 +124,8 @@ export function hostNames(
     count === 1 ? [name] : Array.from({ length: count }, (_, i) => `${name}-${i + 1}`),
   );
 }
+
+/** Whether a `run` names a file. Otherwise it is a command or a stand-in. */
+export const isFilePath = (run: string): boolean => /^\.{0,2}\//.test(run);
+
+export const isCommand = (run: string): boolean => !isFilePath(run) && /\s/.test(run);

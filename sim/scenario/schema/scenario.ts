@@ -16,8 +16,8 @@ import { machineConfig } from './machine.ts';
 import { maelstromConfig } from './maelstrom.ts';
 import { randomFaults } from './random-faults.ts';
 import { retryConfig } from './retry.ts';
-import { clientCount, clientModule, programs, rulesModule } from './programs.ts';
 import { serviceChecks } from './programs.ts';
+import { clientCount, clientModule, composeConfig, programs, rulesModule } from './programs.ts';
 import { initial, schedule } from './schedule.ts';
 
 const outcome = z
@@ -46,6 +46,7 @@ export const scenarioSchema = z
       .optional()
       .describe('A single program (./server.ts): short for `programs` with nothing else.'),
     programs: programs.optional(),
+    compose: composeConfig.optional(),
     machine: machineConfig.optional(),
     maelstrom: maelstromConfig.optional(),
     always: rulesModule

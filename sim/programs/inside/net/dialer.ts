@@ -9,7 +9,7 @@ import { familyNumber, isGiven, type Options } from './arguments.ts';
 import { networkError } from './errors.ts';
 import { addressesOf, bindable, isLoopback, loopbackFor, ownAddress } from './names.ts';
 import { ownerOf, sourceOf } from './names.ts';
-import { isTaken, OWN } from './ports.ts';
+import { findListener, isTaken, OWN } from './ports.ts';
 import { hasSocketFile } from './socket-file.ts';
 
 /** tcp(7), `tcp_syn_retries`: a kernel tries this long to reach an address that is silent. */
@@ -127,7 +127,10 @@ export class Dialer {
     const localPort = options.localPort || it.ports++;
     const localAddress = to === undefined ? ownAddress() : sourceOf(it.id, to);
     const ends = { remoteAddress: to ?? address, remotePort: port, localAddress, localPort };
-    socket.open(peer, { port, from: localPort, ...(to !== undefined && { to }) }, ends);
+    const isFree = to !== undefined && findListener(it.servers, { port, to }) === undefined;
+    const far = isFree ? it.birth.hosts.forward?.(port) : null;
+    if (far) socket.open(far.node, { port: far.port, from: localPort }, ends);
+    else socket.open(peer, { port, from: localPort, ...(to !== undefined && { to }) }, ends);
   }
 
   private problemWith(address: string, isLocal: boolean): Error | null {

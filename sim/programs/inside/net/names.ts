@@ -30,8 +30,15 @@ export function lookUp(host: string): readonly string[] | LookupFailure {
   const local = name === id.toLowerCase() ? [ownAddress()] : HOSTS_FILE.get(name);
   if (local !== undefined) return local;
   if (dns?.fails === true) return 'EAI_AGAIN';
-  const address = addressOf(dns?.aliases.find(([alias]) => alias === name)?.[1] ?? name);
-  return address === null ? 'ENOTFOUND' : [address];
+  const target = (one: string) => dns?.aliases.find(([alias]) => alias.toLowerCase() === one)?.[1];
+  const address = addressOf(target(name) ?? name);
+  if (address !== null) return [address];
+  const nodes = running().birth.hosts.nodesNamed?.(name) ?? [];
+  if (nodes.length === 0) return 'ENOTFOUND';
+  // Like Docker's name server, which spreads clients over the replicas of a service.
+  const first = nodes.length === 1 ? 0 : running().random32() % nodes.length;
+  const rotated = [...nodes.slice(first), ...nodes.slice(0, first)];
+  return rotated.map((node) => addressOf(target(node.toLowerCase()) ?? node) as string);
 }
 
 /** As getaddrinfo: the addresses of one family, or of both for 0. */
@@ -47,7 +54,7 @@ export function addressesOf(host: string, family = 0): readonly string[] | Error
 function addressOf(node: NodeId): string | null {
   const { birth, dns } = running();
   const first = birth.hosts.address(node.toLowerCase());
-  const moves = dns?.moved.filter((one) => one === node).length ?? 0;
+  const moves = dns?.moved.filter((one) => one.toLowerCase() === node.toLowerCase()).length ?? 0;
   return first === null || moves === 0 ? first : first.replace('10.0.', `10.${moves % 256}.`);
 }
 

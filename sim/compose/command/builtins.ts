@@ -1,0 +1,77 @@
+/** The commands that a shell carries out itself. */
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { isFile, isFolder } from '../../io/index.ts';
+import { assign, type Frame, type Shell } from './state.ts';
+import { CommandError } from './words.ts';
+
+/** Whether the command succeeds; null if it is no builtin. */
+export function builtin(words: readonly string[], frame: Frame, shell: Shell): boolean | null {
+  const [name, ...args] = words;
+  const [first = ''] = args;
+  const places = (path: string) => shell.locate(resolve(frame.cwd, path));
+  switch (name) {
+    case 'cd':
+      frame.cwd = resolve(frame.cwd, first);
+      return true;
+    case 'set':
+      if (first === '--') frame.params = [frame.params[0] ?? 'sh', ...args.slice(1)];
+      for (const [, sign, letters = ''] of args.join(' ').matchAll(/(?<!\S)([-+])(o \w+|\w+)/g)) {
+        if (/^o errexit|^\w*e\w*$/.test(letters)) frame.stopsOnError = sign === '-';
+        if (/^o allexport|^\w*a\w*$/.test(letters)) frame.exportsAll = sign === '-';
+      }
+      return true;
+    case 'shift':
+      frame.params = frame.params.toSpliced(1, Number(first || 1));
+      return true;
+    case 'export':
+    case 'local':
+    case 'readonly':
+      for (const word of args) {
+        const [, variable = word, value] = /^(\w+)=(.*)$/s.exec(word) ?? [];
+        if (value !== undefined) assign(frame, variable, value);
+        if (name === 'export') frame.local.delete(variable);
+      }
+      return true;
+    case 'unset':
+      frame.env = Object.fromEntries(Object.entries(frame.env).filter(([k]) => !args.includes(k)));
+      return true;
+    case '.':
+    case 'source': {
+      const file = places(first).find(isFile);
+      if (file === undefined) throw new CommandError(`there is no file ${first}`);
+      const before = frame.env;
+      const succeeds = shell.nested(() => shell.script(file, frame));
+      shell.found.variables.push(...Object.entries(frame.env).filter(([k, v]) => before[k] !== v));
+      return succeeds;
+    }
+    case 'exit':
+      frame.isOver = true;
+      if (Number(first) > 0) throw new CommandError(`the script ends here with exit ${first}`);
+      return true;
+    case '[':
+    case 'test':
+      return holds(name === '[' ? args.slice(0, -1) : args, places);
+    case 'false':
+      return false;
+    default:
+      return /^(?::|true|echo|printf|trap|umask|ulimit|wait|pwd)$/.test(name ?? '') || null;
+  }
+}
+
+function holds(args: readonly string[], places: (path: string) => string[]): boolean {
+  const [first = '', second = '', third = ''] = args;
+  if (first === '!' && args.length > 1) return !holds(args.slice(1), places);
+  if (args.length < 2) return first !== '';
+  if (args.length === 2) {
+    if (first === '-z' || first === '-n') return (second === '') === (first === '-z');
+    const exists = first === '-d' ? isFolder : first === '-f' ? isFile : existsSync;
+    if (/^-[defrsx]$/.test(first)) return places(second).some((one) => exists(one));
+  } else if (args.length === 3) {
+    if (/^(?:==?|-eq)$/.test(second)) return first === third;
+    if (/^(?:!=|-ne)$/.test(second)) return first !== third;
+    if (second === '-gt') return Number(first) > Number(third);
+    if (second === '-lt') return Number(first) < Number(third);
+  }
+  throw new CommandError("this test needs a real shell: give the service's command as `run`");
+}

@@ -1,0 +1,127 @@
+/** The container of one service: its image, environment, command and files. */
+import { join, posix, resolve } from 'node:path';
+import { isFolder } from '../io/index.ts';
+import { splitWords } from './command/words.ts';
+import { missingEnvFile, readEnvFile } from './file/env-file.ts';
+import type { Project } from './file/project.ts';
+import type { Service } from './file/service.ts';
+import { own, readText, shown, type Env, type Findings } from './findings.ts';
+import { readDockerfile, stageOf, type Copied, type Stage } from './image/dockerfile.ts';
+import type { Written } from './image/dockerfile.ts';
+import { locator, type Locate } from './image/files.ts';
+
+export interface Container {
+  /** The image that it runs, or that its Dockerfile starts from. */
+  readonly image: string;
+  readonly env: Env;
+  /** The working directory, as a path of the container. */
+  readonly cwd: string;
+  /** Its entry point followed by its command. */
+  readonly command: { readonly value: readonly string[]; readonly place: string };
+  readonly copies: readonly Copied[];
+  readonly locate: Locate;
+  readonly exposed: readonly number[];
+  /** The health check as one line; empty if it has none. */
+  readonly healthcheck: string;
+}
+
+export interface Context extends Project {
+  readonly folder: string;
+  /** The variables of the project's `.env`. */
+  readonly env: Env;
+  readonly found: Findings;
+}
+
+export const placeOf = ({ places }: Service, key = ''): string => places[key] ?? places[''] ?? '';
+
+export function containerOf(service: Service, context: Context): Container {
+  // Several services often run the image that one of them builds.
+  const builder = [service, ...context.services.values()].find(
+    (one) => one.build && (one === service || (one.image && one.image === service.image)),
+  );
+  const stage = (builder && builtBy(builder, context)) ?? stageOf(service.image ?? '');
+  const cwd = posix.resolve(stage.workdir, service.working_dir ?? '');
+  const source = builder && (builder.build?.context ?? context.folder);
+  const copies = [...stage.copies, ...mountsOf(service, context)];
+  const { test, disable } = service.healthcheck ?? {};
+  return {
+    image: stage.base,
+    env: { ...stage.env, ...envOf(service, context) },
+    cwd,
+    command: commandOf(service, stage, context.found),
+    copies,
+    locate: locator(copies, source === undefined ? null : { source, target: stage.workdir }),
+    exposed: stage.exposed,
+    healthcheck: disable === true ? '' : [test ?? stage.healthcheck?.value ?? ''].flat().join(' '),
+  };
+}
+
+function builtBy(service: Service, { folder, env, found }: Context): Stage | undefined {
+  const { context = folder, dockerfile = 'Dockerfile', target, ...build } = service.build ?? {};
+  const place = placeOf(service, 'build');
+  // A context that is a URL has been resolved like a path.
+  if (/[\\/](?:https?:|git@)/.test(context)) return stageOf('a remote build context');
+  const path = resolve(context, dockerfile);
+  const text = build.dockerfile_inline ?? readText(path) ?? readText(join(context, 'dockerfile'));
+  const file = build.dockerfile_inline === undefined ? shown(path) : `${place}: dockerfile_inline`;
+  const stage =
+    text === null
+      ? `there is no ${isFolder(context) ? `file ${file}` : `folder ${shown(context)}`}`
+      : readDockerfile(text, { file, context, target, args: valuesOf(build.args, env) }, found);
+  if (typeof stage !== 'string') return stage;
+  found.problem(place, stage);
+  return undefined;
+}
+
+/** A variable without a value takes that of the project, or stays unset. */
+function valuesOf(variables: Service['environment'] = {}, env: Env): Env {
+  const entries = Object.entries(variables).map(([name, value]) => [name, value ?? own(env, name)]);
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined)) as Env;
+}
+
+function envOf(service: Service, { env, found }: Context): Env {
+  let fromFiles: Env = {};
+  for (const { path, required, format } of service.env_file ?? []) {
+    const read = readEnvFile(path, { ...fromFiles, ...env }, found, format === 'raw');
+    if (read !== null) fromFiles = { ...fromFiles, ...read };
+    else if (required) found.problem(placeOf(service, 'env_file'), missingEnvFile(path));
+  }
+  return { ...fromFiles, ...valuesOf(service.environment, env) };
+}
+
+function mountsOf(service: Service, { files }: Context): Copied[] {
+  const bound = (service.volumes ?? []).flatMap(({ source, target }) =>
+    source === null ? [] : [{ source, target: posix.resolve('/', target) }],
+  );
+  const configs = (service.configs ?? []).flatMap(({ source = '', target = source }) => {
+    const file = files.get(`configs/${source}`);
+    return file === undefined ? [] : [{ source: file, target: posix.resolve('/', target) }];
+  });
+  return [...bound, ...configs];
+}
+
+function commandOf(service: Service, stage: Stage, found: Findings): Container['command'] {
+  const inService = (key: 'command' | 'entrypoint') => {
+    const [value, place] = [service[key], placeOf(service, key)];
+    if (value === undefined) return undefined;
+    const words = typeof value === 'string' ? splitWords(value) : value;
+    if (words === null) found.problem(place, `a quote in ${key} is not closed`);
+    return { value: words ?? [], place };
+  };
+  const inImage = (written: Written | undefined) =>
+    written && {
+      place: written.place,
+      value: typeof written.value === 'string' ? ['sh', '-c', written.value] : written.value,
+    };
+  const ownEntry = inService('entrypoint');
+  const entry = ownEntry ?? inImage(stage.entrypoint);
+  // An entry point of the service clears the command of the image.
+  const command = inService('command') ?? (ownEntry ? undefined : inImage(stage.command));
+  const value = [...(entry?.value ?? []), ...(command?.value ?? [])];
+  // The images of Node put `node` in front of a file or a flag.
+  const isBare = entry === undefined && /^-|\.[cm]?js$/.test(value[0] ?? '');
+  return {
+    value: isBare && stage.base.includes('node') ? ['node', ...value] : value,
+    place: (command ?? entry)?.place ?? placeOf(service),
+  };
+}

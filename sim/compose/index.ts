@@ -1,0 +1,6 @@
+/** Reads what a project already says about itself: Compose files, Dockerfiles and start scripts. */
+export type { Step } from './command/state.ts';
+export { findComposeFile } from './file/project.ts';
+export { ComposeError } from './findings.ts';
+export { readCompose, type Compose } from './read.ts';
+export { fillPrograms, resolvePrograms, type Resolved } from './resolve.ts';

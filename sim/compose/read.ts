@@ -1,0 +1,171 @@
+/** Reads a Compose project into programs. It needs no Docker, and executes nothing. */
+import { dirname, join, resolve } from 'node:path';
+import { maskSecrets, passwordsIn, rememberSecrets, secretsAmong } from '../io/index.ts';
+import { hint, type ComposeConfig } from '../scenario/index.ts';
+import { placeOf, type Context } from './container.ts';
+import { missingEnvFile, readEnvFile } from './file/env-file.ts';
+import { readProject, withOverride } from './file/project.ts';
+import { isMapping, type Service } from './file/service.ts';
+import { ComposeError, Findings, own, shown } from './findings.ts';
+import { programOf, type ComposeProgram, type LeftOut } from './program.ts';
+
+export interface Compose {
+  readonly programs: Readonly<Record<string, ComposeProgram>>;
+  readonly leftOut: readonly LeftOut[];
+  /** What is skipped or done differently than in a container. */
+  readonly notes: readonly string[];
+  /** `maskSecrets` hides these from now on. */
+  readonly secrets: readonly string[];
+  /** The one message about all of this; the notes follow on lines of their own. */
+  readonly summary: string;
+}
+
+/**
+ * Paths start at `folder`. A service that has a `run` in `changed` is kept whatever its image and
+ * command are. Throws a `ComposeError` with all problems.
+ */
+export function readCompose(
+  config: ComposeConfig,
+  folder = '.',
+  changed: Readonly<Record<string, unknown>> = {},
+): Compose {
+  const {
+    file,
+    profiles,
+    without = [],
+    env_file: envFile,
+  } = typeof config === 'string' ? { file: config } : config;
+  const found = new Findings();
+  const files =
+    typeof file === 'string'
+      ? withOverride(resolve(folder, file))
+      : file.map((one) => resolve(folder, one));
+  const [first = ''] = files;
+  const envPath = envFile === undefined ? join(dirname(first), '.env') : resolve(folder, envFile);
+  const read = readEnvFile(envPath, {}, found);
+  if (read === null && envFile !== undefined) found.problem('compose', missingEnvFile(envPath));
+  const env = { PWD: dirname(first), ...read };
+  const context = { ...readProject(files, env, found), folder: dirname(first), env, found };
+  const { services } = context;
+  const names = [...services.keys()];
+  if (names.length + found.problems.size === 0) found.problem(shown(first), 'it has no services');
+  for (const name of without.filter((one) => !services.has(one))) {
+    found.problem('compose.without', `there is no service "${name}"${hint(name, names)}`);
+  }
+  const active = activeIn(context, profiles ?? own(env, 'COMPOSE_PROFILES')?.split(',') ?? []);
+  const kept = new Map<string, ComposeProgram>();
+  const leftOut: LeftOut[] = [];
+  for (const [name, service] of services) {
+    const change = own(changed, name);
+    const one = without.includes(name)
+      ? { name, reason: 'by `without`' }
+      : active.has(name) || change !== undefined
+        ? programOf(name, service, context, isMapping(change) ? change['run'] : undefined)
+        : { name, reason: `the profile ${service.profiles?.join(' or ')} is off` };
+    if ('reason' in one) leftOut.push(one);
+    else kept.set(name, one);
+  }
+  const mistakes = found.problems.size;
+  const programs = inOrder(kept, leftOut, context);
+  const values = Object.values(programs).flatMap((one) => Object.values(one.env));
+  const secrets = [...secretsAmong(found.variables, names), ...values.flatMap(passwordsIn)];
+  rememberSecrets(secrets);
+  if (found.problems.size > 0) {
+    const problems = [...found.problems].map((one) => maskSecrets(one, []));
+    throw new ComposeError(
+      problems,
+      mistakes === 0 && problems.every((one) => UNSUPPORTED.test(one)),
+    );
+  }
+  const notes = [...found.notes];
+  const summary = [`${shown(first)}: ${describe(programs, leftOut)}`, ...notes].join('\n  ');
+  return { programs, leftOut, notes, secrets, summary };
+}
+
+const UNSUPPORTED = / is not supported: /;
+
+function dependenciesOf(service: Service | undefined): [name: string, isRequired: boolean][] {
+  const linked = (service?.links ?? []).map((link) => [link.replace(/:.*/, ''), null] as const);
+  const all = { ...Object.fromEntries(linked), ...service?.depends_on };
+  return Object.entries(all).map(([name, how]) => [name, how?.required !== false]);
+}
+
+/** The services without a profile or with an active one, and those that they need. */
+function activeIn({ services }: Context, profiles: readonly string[]): Set<string> {
+  const isOn = (profile: string) => profiles.some((one) => [profile, '*'].includes(one.trim()));
+  const started = [...services].filter(
+    ([, one]) => !one.profiles?.length || one.profiles.some(isOn),
+  );
+  const active = new Set(started.map(([name]) => name));
+  for (const name of active) {
+    for (const [other, isRequired] of dependenciesOf(services.get(name))) {
+      if (isRequired) active.add(other);
+    }
+  }
+  return active;
+}
+
+/** Adds `after`, and marks the jobs whose end another service waits for. */
+function inOrder(
+  kept: ReadonlyMap<string, ComposeProgram>,
+  leftOut: readonly LeftOut[],
+  { services, found }: Context,
+): Record<string, ComposeProgram> {
+  const isJob = (name: string) =>
+    [...services.values()].some(
+      (one) => own(one.depends_on ?? {}, name)?.condition === 'service_completed_successfully',
+    );
+  const entries = [...kept].map(([name, program]) => {
+    const service = services.get(name) as Service;
+    const place = placeOf(service, 'depends_on');
+    for (const [other, isRequired] of dependenciesOf(service)) {
+      const { unsupported } = leftOut.find((one) => one.name === other) ?? {};
+      if (isRequired && !services.has(other)) {
+        const near = hint(other, [...services.keys()]);
+        found.problem(place, `${name} depends on "${other}", which is no service${near}`);
+      } else if (isRequired && unsupported !== undefined) {
+        found.problem(
+          place,
+          `${name} depends on ${other}, and ${unsupported} is not supported: give ${other} a ` +
+            `\`run\` in \`programs\`, or set compose: { file, without: ['${other}'] }`,
+        );
+      }
+    }
+    // A service that is left out passes its own dependencies on.
+    const needed = new Set(dependenciesOf(service).map(([other]) => other));
+    for (const one of needed) {
+      if (!kept.has(one)) for (const [next] of dependenciesOf(services.get(one))) needed.add(next);
+    }
+    const after = [...needed].filter((one) => kept.has(one));
+    const outline = {
+      ...program.outline,
+      ...(after.length > 0 && { after }),
+      ...(isJob(name) && program.options === null && { ready: 'exit' as const }),
+    };
+    return [name, { ...program, outline }] as const;
+  });
+  return Object.fromEntries(entries);
+}
+
+function describe(programs: Compose['programs'], leftOut: readonly LeftOut[]): string {
+  const inWords = new Intl.ListFormat('en-GB');
+  const list = (items: readonly string[], what: string) =>
+    items.length === 0
+      ? []
+      : [`${inWords.format(items)} ${items.length === 1 ? 'is' : 'are'} ${what}`];
+  const all = Object.entries(programs);
+  const apps = all.filter(([, { options }]) => options === null);
+  const standIns = all.filter(([, { options }]) => options !== null).map(([name]) => name);
+  return [
+    ...apps.map(([name, { launch, outline }]) =>
+      launch === null
+        ? name
+        : `${name} (${outline.run.replace(/^exec /, '').replaceAll(/\s+/g, ' ')})`,
+    ),
+    ...list(standIns, 'simulated'),
+    ...list(
+      leftOut.map(({ name, reason }) => `${name} (${reason})`),
+      'left out',
+    ),
+  ].join('; ');
+}

@@ -1,0 +1,84 @@
+/** Hides the values of env files, and passwords in URLs, in text that Schism shows or shares. */
+
+const MASK = '***';
+const SENSITIVE = /pass|pwd|secret|token|key|salt|credential|private|auth|dsn/i;
+/** Masking these would hide nothing, and make a report unreadable. */
+const ORDINARY = `true false null none localhost development production test postgres postgresql
+  redis password root admin user`.split(/\s+/);
+/** The group is the password. */
+const IN_URL = /(?<=:\/\/[^\s/:@"'`]{0,200}:)([^\s/"'`]+)@/g;
+/** The files that a report names must stay usable. */
+const FILE = /(?<=^|\s)([\w./-]+\.(?:msgpack|html|yaml))(?=\s|$)/;
+
+/** The secrets of every project that this process has read. */
+const known = new Set<string>();
+
+/** The values that are masked. `hosts` are the names of the programs, which stay readable. */
+export function secretsAmong(
+  variables: Iterable<readonly [name: string, value: string]>,
+  hosts: readonly string[] = [],
+): string[] {
+  const isPublic = (value: string) =>
+    [...ORDINARY, ...hosts, '127.0.0.1'].includes(value.replaceAll(/^\w+:\/\/|(?::\d+)?\/?$/g, ''));
+  const secrets = [...variables].flatMap(([name, value]) => {
+    const isAmount = /^\d+[a-z]{0,2}$/.test(value) && !/(?:pass\w*|secret|key)$/i.test(name);
+    const least = SENSITIVE.test(name) && !isAmount ? 4 : 8;
+    return [...value.split('\n').filter((line) => line.length >= least), ...passwordsIn(value)];
+  });
+  return [...new Set(secrets)].filter((one) => !isPublic(one));
+}
+
+/** The passwords of the URLs in a text, as they are written and as a client sends them. */
+export function passwordsIn(text: string): string[] {
+  const written = [...text.matchAll(IN_URL)].map(([, password = '']) => password);
+  const decoded = written.map((one) => new URLSearchParams(`p=${one}`).get('p') ?? one);
+  return [...written, ...decoded].filter((one) => one.length >= 4 && !ORDINARY.includes(one));
+}
+
+export function rememberSecrets(secrets: Iterable<string>): void {
+  for (const one of secrets) known.add(one);
+}
+
+/** Returns a function that masks these secrets; by default those of all projects that were read. */
+export function secretMask(secrets: Iterable<string> = known): (text: string) => string {
+  const all = [...secrets].flatMap((one) => [
+    one,
+    JSON.stringify(one).slice(1, -1),
+    new URLSearchParams({ p: one }).toString().slice(2),
+  ]);
+  const forms = [...new Set(all)].toSorted((a, b) => b.length - a.length);
+  const anySecret = new RegExp(forms.map(patternOf).join('|'), 'g');
+  // Reports cut long lines, possibly in the middle of a secret.
+  const beforeCut = (piece: string) => {
+    for (let length = Math.min(piece.length, forms[0]?.length ?? 0); length >= 4; length--) {
+      const end = piece.slice(-length);
+      if (forms.some((form) => form.startsWith(end))) return piece.slice(0, -length) + MASK;
+    }
+    return piece;
+  };
+  const maskKnown = (text: string) =>
+    text
+      .replaceAll(anySecret, MASK)
+      .split('…')
+      .map((piece, index, { length }) => (index < length - 1 ? beforeCut(piece) : piece))
+      .join('…');
+  return (text) => {
+    const parts = forms.length === 0 ? [] : text.split(FILE);
+    const masked = parts.map((part, index) => (index % 2 === 0 ? maskKnown(part) : part)).join('');
+    return text.includes('://') ? (masked || text).replaceAll(IN_URL, `${MASK}@`) : masked || text;
+  };
+}
+
+/** A short secret is masked only as a whole word, and digits not where JSON has a number. */
+function patternOf(secret: string): string {
+  const escaped = secret.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+  if (/^\d+$/.test(secret)) return String.raw`(?<![\w.]|(?:":|[[,])\s{0,40})${escaped}(?!\w)`;
+  return secret.length < 8 ? String.raw`(?<!\w)${escaped}(?!\w)` : escaped;
+}
+
+export const maskSecrets = (text: string, secrets?: Iterable<string>): string =>
+  secretMask(secrets)(text);
+
+/** A quick test: false if no text in these bytes needs masking. */
+export const mayHaveSecrets = (bytes: Uint8Array): boolean =>
+  known.size > 0 || Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes('://');

@@ -1,0 +1,57 @@
+/** Creates the processes of a node. A command such as `migrate && start` has several in a row. */
+import type { AnyMessage, Effects } from '../../engine/index.ts';
+import type { Disk } from '../disk/disk.ts';
+import { diskAtStart, withoutDiskBehaviours } from '../disk/machine.ts';
+import type { Memory } from '../history.ts';
+import type { Ready } from '../host.ts';
+import type { HostPlan } from '../inside/harsh.ts';
+import type { End } from '../inside/part.ts';
+import type { Birth } from '../inside/running.ts';
+import { Life } from '../life.ts';
+import { readyPortOf, type Role } from './state.ts';
+
+/** The part of a seat that decides what starts. */
+interface Seat extends Pick<Birth, 'id' | 'env' | 'args' | 'hosts'> {
+  readonly versions: readonly Ready[];
+  readonly role?: Role;
+  readonly pipe?: unknown;
+}
+
+interface Place {
+  readonly seat: Seat;
+  readonly memory: Memory;
+  /** The index of the process in its command. */
+  readonly step: number;
+}
+
+/** By the id of a life, because a state holds only data. */
+const places = new WeakMap<object, Place & { readonly before: NonNullable<Ready['before']> }>();
+
+export const placeOf = (life: Life): Place => places.get(life.id) as Place;
+
+export function begin(
+  place: Place,
+  disk: Disk,
+  plan: HostPlan,
+  effects: Effects<AnyMessage, never>,
+): Life {
+  const { id, versions, env, args, hosts, pipe, role } = place.seat;
+  const last = versions[Math.min(effects.version ?? 0, versions.length - 1)] as Ready;
+  const { before = [] } = last;
+  const { realm, given, ...ready } = before[place.step] ?? last;
+  const seed = effects.choose(0x1_0000_0000);
+  const harsh = ready.isStandIn === true ? withoutDiskBehaviours(plan) : plan;
+  const birth = { ...ready, id, env, args, hosts, seed, harsh, disk: diskAtStart(disk, harsh) };
+  const { incarnation = 0 } = effects;
+  const more = { ...given, incarnation, isPiped: pipe !== undefined, ...readyPortOf(role) };
+  const life = Life.begin(realm, place.memory, { ...birth, ...more });
+  places.set(life.id, { ...place, before });
+  return life;
+}
+
+/** The index of the process that starts after this one has ended; null if the command is over. */
+export function stepAfter(life: Life, { code }: Pick<End, 'code'>): number | null {
+  const { before = [], step = 0 } = places.get(life.id) ?? {};
+  const next = code === 0 ? step + 1 : (before[step]?.onFailure ?? Infinity);
+  return next <= before.length ? next : null;
+}

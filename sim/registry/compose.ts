@@ -1,0 +1,59 @@
+/** Fills the `programs` of a scenario from the Compose file that it names. */
+import { dirname } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { composeIn, editScenario, isCommand, isWritten, programsIn } from '../scenario/index.ts';
+import type { Problem, ProgramsSection } from '../scenario/index.ts';
+
+/** The text with an entry for each service, or the problems of the project's files. */
+export async function withServices(text: string, file: string): Promise<string | Problem[]> {
+  const section = composeIn(text, file);
+  if (section === null) return text;
+  const { ComposeError, fillPrograms } = await import('../compose/index.ts');
+  try {
+    const { programs } = fillPrograms(section.compose, section.programs, dirname(file));
+    if (isDeepStrictEqual(programs, section.programs)) return text;
+    const added = Object.entries(programs).flatMap(([name, program]) =>
+      Object.entries(program ?? {}).map(([key, value]) => ({
+        path: ['programs', name, key],
+        value,
+      })),
+    );
+    return editScenario(
+      text,
+      added.filter(({ path }) => !isWritten(text, path)),
+    );
+  } catch (error) {
+    if (!(error instanceof ComposeError)) throw error;
+    return error.problems.map(section.problem);
+  }
+}
+
+/** Where a scenario names Compose files and working directories, relative to itself. */
+export function projectPathsIn({ compose, programs }: ProgramsSection) {
+  const folders = Object.entries(programs).map(([name, { run, cwd }]) => ({
+    path: ['programs', name, 'cwd'],
+    // With Compose, a command without `cwd` runs in its container.
+    value: cwd ?? (isCommand(run) && compose === undefined ? '.' : undefined),
+  }));
+  const files =
+    typeof compose === 'object'
+      ? (['file', 'env_file'] as const).map((key) => ({
+          path: ['compose', key],
+          value: compose[key],
+        }))
+      : [{ path: ['compose'], value: compose }];
+  return [...folders, ...files].flatMap(({ path, value }) => (value ? [{ path, value }] : []));
+}
+
+/** Reads the env files behind a scenario, so that their values are masked. It runs no code. */
+export async function learnSecrets(text: string, file: string): Promise<void> {
+  const section = programsIn(text);
+  if (section === null) return;
+  const { ComposeError, resolvePrograms } = await import('../compose/index.ts');
+  try {
+    resolvePrograms(section.programs, section.compose, dirname(file));
+  } catch (error) {
+    // A trace can be viewed without its project.
+    if (!(error instanceof ComposeError)) throw error;
+  }
+}

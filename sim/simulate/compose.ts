@@ -1,0 +1,49 @@
+/** Fills the programs of a test from its Compose file. */
+import { z } from 'zod';
+import { composeConfig } from '../scenario/index.ts';
+import { SimulationError } from './error.ts';
+import { mistakes, type ProgramOptions, type SimulateOptions } from './options.ts';
+
+export interface ComposeOptions extends Omit<SimulateOptions, 'programs'> {
+  /** A Compose file, seen from the test. Its services become the programs. */
+  readonly compose: string | ComposeFiles;
+  /** Changes to the services of the file, and further programs. */
+  readonly programs?: Readonly<Record<string, Partial<ProgramOptions>>>;
+}
+
+interface ComposeFiles {
+  /** One file, or several that are merged in this order. */
+  readonly file: string | readonly string[];
+  /** The variables for substitution; default `.env` beside the file. */
+  readonly env_file?: string;
+  /** The profiles that are on. */
+  readonly profiles?: readonly string[];
+  /** Services to leave out. */
+  readonly without?: readonly string[];
+}
+
+const keys = z.looseObject({
+  compose: composeConfig,
+  programs: z.record(z.string(), z.unknown()).default({}),
+});
+
+/** Each summary is printed once in a process, however many tests use the file. */
+const printed = new Set<string>();
+
+/** Options without a valid `compose` are returned as they are, for `readOptions` to judge. */
+export async function withServices(options: unknown, folder: string): Promise<unknown> {
+  const { data } = keys.safeParse(options);
+  if (data === undefined) return options;
+  const { ComposeError, fillPrograms } = await import('../compose/index.ts');
+  try {
+    const { programs, compose } = fillPrograms(data.compose, data.programs, folder);
+    const isNews = compose.leftOut.length + compose.notes.length > 0;
+    if (isNews && !printed.has(compose.summary)) console.warn(compose.summary);
+    printed.add(compose.summary);
+    return { ...data, programs };
+  } catch (error) {
+    if (!(error instanceof ComposeError)) throw error;
+    if (error.isUnsupported) throw new SimulationError(`inconclusive: ${error.message}`);
+    throw mistakes(error.problems);
+  }
+}
