@@ -26,8 +26,8 @@ function withUnsureReads(judge: Judge): Judge {
     if (surely.verdict === 'invalid') return surely;
     const { counterexample: _, ...rest } = result;
     const exhausted =
-      'what is known of reads that returned null: that nothing was there, or nothing at all ' +
-      '(the former with --initial null)';
+      'a read that returned null may mean an empty register or an unknown result ' +
+      '(pass --initial null for the first)';
     return { ...rest, verdict: 'unknown', exhausted };
   };
 }
@@ -60,7 +60,10 @@ function checkKeys(history: History, judge: Judge): CheckResult {
 function named(result: CheckResult, key: string): CheckResult {
   const { counterexample } = result;
   if (counterexample === undefined) return result;
-  const because = [`All this is about the key ${key}, judged alone.`, ...counterexample.because];
+  const because = [
+    `These operations are on the key ${key}, which is checked separately.`,
+    ...counterexample.because,
+  ];
   return { ...result, counterexample: { ...counterexample, because } };
 }
 

@@ -68,7 +68,7 @@ export function check<State, Input, Output>(
   }
   if (any.access === undefined && (consistencies as readonly string[]).includes(consistency)) {
     throw new ConsistencyError(
-      `${consistency} can be told of registers only, not of ${any.name}: ` +
+      `${consistency} can be checked for registers only, not for ${any.name}: ` +
         `expected linearizable${hasFinalValue(any) ? ', eventual' : ''} or sequential`,
     );
   }

@@ -62,10 +62,10 @@ export function checkConvergence(
   const { quiescentAt } = options;
   const base = { algorithm: 'final reads', operations: history.length, configurations: 0 };
   if (quiescentAt === undefined)
-    return merged(base, { verdict: 'unknown', exhausted: 'the run: it ended before quiescence' });
+    return merged(base, { verdict: 'unknown', exhausted: 'the run ended before quiescence' });
   const verdict = judge(history, model, quiescentAt);
   if (verdict === 'unknown')
-    return merged(base, { verdict, exhausted: 'the reads: none came after quiescence' });
+    return merged(base, { verdict, exhausted: 'no read came after quiescence' });
   if (verdict === 'valid' || options.counterexample === false) return merged(base, { verdict });
   const found = shrink({
     history,
@@ -81,8 +81,8 @@ export function checkConvergence(
   const said = reads.map((read) => label(read, model)).join(' and ');
   const because =
     reads.length === 1
-      ? [`${said} returned what nobody wrote.`]
-      : [`${said} disagree, though nothing was left to happen.`];
+      ? [`${said} returned a value that no one wrote.`]
+      : [`${said} disagree, though all updates had finished.`];
   return { ...base, verdict, counterexample: { ...found, because } };
 }
 

@@ -72,7 +72,7 @@ export function dependenciesOf(
   );
   const writers = new Map<string, Map<unknown, Writer>>();
   for (const [index, list] of steps.entries()) {
-    if (list === null) return { outside: 'an operation does not tell what it saw' };
+    if (list === null) return { outside: 'an operation does not report the value that it read' };
     for (const [place, step] of list.entries()) {
       if (step.kind !== 'w') continue;
       const values = writers.get(step.key) ?? new Map<unknown, Writer>();
@@ -158,7 +158,7 @@ function sourceOf(
   const what = valueText(key, value);
   if (writer === undefined) {
     if (value === initial) return initialSource;
-    return anomaly('thin-air read', [index], `${what}, which nobody wrote`);
+    return anomaly('thin-air read', [index], `${what}, which no one wrote`);
   }
   if (writer.index === index) {
     const isLater = list.some(

@@ -15,7 +15,7 @@ type ClientOperation = ClientHistory[number];
 export function checkExactlyOnce(history: ClientHistory, kind: OperationsKind): CheckResult {
   const base = { algorithm: 'counting', operations: history.length, configurations: 0 };
   if (kind !== 'append' && kind !== 'counter' && kind !== 'list-append') {
-    const exhausted = `the kind: effects of ${kind} operations cannot be counted`;
+    const exhausted = `the effects of ${kind} operations cannot be counted`;
     return { ...base, verdict: 'unknown', exhausted };
   }
   const find = kind === 'counter' ? tooMuch(history) : repeated(history);

@@ -38,7 +38,7 @@ export const historyInvariants: readonly Invariant[] = [
   invariantOf(
     {
       id: 'history/linearizable',
-      title: 'every operation seems to happen at one instant between its call and its answer',
+      title: 'every operation appears to take effect at one instant between call and response',
       source: 'Herlihy and Wing 1990; transactions: strict serializability, Elle (VLDB 2020)',
     },
     linearizable,
@@ -46,7 +46,7 @@ export const historyInvariants: readonly Invariant[] = [
   invariantOf(
     {
       id: 'history/sequential',
-      title: "all operations fit one order that keeps each client's own",
+      title: "all operations fit one total order that preserves each client's order",
       source: 'Lamport 1979',
     },
     sequential,
@@ -54,7 +54,7 @@ export const historyInvariants: readonly Invariant[] = [
   invariantOf(
     {
       id: 'history/causal',
-      title: 'whatever may have caused an operation is seen before it',
+      title: 'an operation is visible only after all operations that causally precede it',
       source: 'Ahamad et al. 1995; Bouajjani et al., POPL 2017 (CM)',
     },
     causal,
@@ -62,7 +62,7 @@ export const historyInvariants: readonly Invariant[] = [
   invariantOf(
     {
       id: 'history/eventual',
-      title: 'once nothing is written any more, and the news has spread, all reads of a key agree',
+      title: 'once writes have stopped and propagated, all reads of a key agree',
       source: 'Vogels 2009',
     },
     eventual,
@@ -70,7 +70,7 @@ export const historyInvariants: readonly Invariant[] = [
   invariantOf(
     {
       id: 'history/read-your-writes',
-      title: 'a client sees what it has written itself',
+      title: 'a client sees its own writes',
       source: 'Terry et al., PDIS 1994',
     },
     session('read-your-writes'),
@@ -78,7 +78,7 @@ export const historyInvariants: readonly Invariant[] = [
   invariantOf(
     {
       id: 'history/monotonic-reads',
-      title: 'a client never sees less than it has already seen',
+      title: 'a client never reads an older state than it has already read',
       source: 'Terry et al., PDIS 1994',
     },
     session('monotonic-reads'),
@@ -94,7 +94,7 @@ export const historyInvariants: readonly Invariant[] = [
   invariantOf(
     {
       id: 'history/serializable',
-      title: 'transactions have effects as if they had run one after the other',
+      title: 'transactions behave as if they had run one at a time',
       source: 'Papadimitriou 1979; Adya 1999 (PL-3)',
     },
     isolation('serializable'),
@@ -118,7 +118,7 @@ export const historyInvariants: readonly Invariant[] = [
   invariantOf(
     {
       id: 'history/read-uncommitted',
-      title: 'the writes of transactions have one order',
+      title: 'the writes of transactions are totally ordered',
       source: 'Adya 1999 (PL-1)',
     },
     isolation('read-uncommitted'),

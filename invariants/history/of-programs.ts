@@ -71,7 +71,7 @@ class Recorded implements Monitor {
     const open = new Map(isSame ? known.open : []);
     if (this.isShared) this.operations = [...this.operations];
     this.isShared = false;
-    const name = one.incarnation === 0 ? one.id : `${one.id} (life ${one.incarnation + 1})`;
+    const name = one.incarnation === 0 ? one.id : `${one.id} (incarnation ${one.incarnation + 1})`;
     for (const note of notes.since(count)) this.take(world, name, note, open);
     const seen = [...this.seen];
     seen[node] = { incarnation: one.incarnation, count: notes.version, open };
@@ -218,7 +218,7 @@ function normalized(history: History): History {
 export function recordedHistory(consistency: string): Invariant {
   return {
     id: `programs/${consistency}`,
-    title: `what programs saw as clients is ${consistency}`,
+    title: `the history that programs record is ${consistency}`,
     source: 'the operations that programs record',
     create: () => new Recorded(consistency),
   };

@@ -93,7 +93,7 @@ export const eventual: Requirement = (history, kind, { settling, ...options } = 
   const model = modelOf(kind);
   const base = { algorithm: 'final reads', operations: history.length, configurations: 0 };
   if (model === null) {
-    return { ...base, verdict: 'unknown', exhausted: 'the kind: transactions have no final reads' };
+    return { ...base, verdict: 'unknown', exhausted: 'transactions have no final reads' };
   }
   const updatedAt = lastUpdate(words);
   if (updatedAt === null) return checkConvergence(words, model, options);

@@ -73,6 +73,6 @@ export function budgetOf({
 export function exhaustedBy(budget: Budget, configurations: number): string {
   const isByCount = configurations >= budget.configurations;
   return isByCount
-    ? `${configurations} configurations`
-    : `the time given for a verdict, after ${configurations} configurations`;
+    ? `the search reached its limit of ${configurations} configurations`
+    : `the search ran out of time after ${configurations} configurations`;
 }

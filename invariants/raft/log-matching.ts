@@ -92,8 +92,8 @@ class LogMatching implements Checker {
     }
     if (link.previousTerm !== previousTerm) {
       const facts = [
-        [link.node, link.event, `behind term ${link.previousTerm} at index ${index - 1}`] as const,
-        [node, world.eventIndex, `behind term ${previousTerm} at index ${index - 1}`] as const,
+        [link.node, link.event, `after term ${link.previousTerm} at index ${index - 1}`] as const,
+        [node, world.eventIndex, `after term ${previousTerm} at index ${index - 1}`] as const,
       ];
       return differ(world, index, entry, facts, 'predecessor');
     }
@@ -115,7 +115,7 @@ function differ(
 ): Finding {
   const names = facts.map(([node]) => nodeIdOf(world, node));
   const who = names[0] === names[1] ? `${names[0]}, at two times,` : `${names[0]} and ${names[1]}`;
-  const what = witness === 'content' ? 'with different contents' : 'behind different entries';
+  const what = witness === 'content' ? 'with different contents' : 'after different entries';
   return {
     message: `${who} have an entry with index ${index} and term ${term} ${what}`,
     facts: facts.map(([, event, fact], i) => ({

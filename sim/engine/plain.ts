@@ -47,9 +47,9 @@ function isRecord(value: object): boolean {
 
 /** The same walk once more, for the first place at which something is wrong. */
 function describe(value: unknown, place: string, above: readonly object[]): string | null {
-  if (value === undefined) return `${place} is undefined: in a list take null`;
+  if (value === undefined) return `${place} is undefined: use null in an array`;
   if (typeof value !== 'object') {
-    return isText(value) ? null : `${place} is a ${typeof value}: take a number, a text or null`;
+    return isText(value) ? null : `${place} is a ${typeof value}: use a number, a string or null`;
   }
   if (value === null) return null;
   if (above.includes(value)) return `${place} contains itself`;
@@ -57,7 +57,7 @@ function describe(value: unknown, place: string, above: readonly object[]): stri
   if (isForkable(value)) return null;
   const isList = Array.isArray(value);
   if (!isList && !isRecord(value)) {
-    return `${place} is a ${value.constructor.name}: take an object or a list`;
+    return `${place} is a ${value.constructor.name}: use a plain object or an array`;
   }
   const fields = isList ? value.keys() : Object.keys(value);
   for (const field of fields) {

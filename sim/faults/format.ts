@@ -21,4 +21,4 @@ export function percent(ppm: number): string {
 }
 
 export const networkHeals = 'the network heals';
-export const linkFaultsEnd = 'the links are fair again';
+export const linkFaultsEnd = 'the link faults end';

@@ -126,13 +126,13 @@ export function writingProblem(path: string, code: string): string {
   const why: Readonly<Record<string, string>> = {
     EACCES: 'permission denied',
     EPERM: 'permission denied',
-    ENOENT: 'the folder cannot be made',
+    ENOENT: 'the folder cannot be created',
     EROFS: 'the file system is read-only',
     ENOSPC: 'no space is left on the device',
     EISDIR: 'it is a folder',
     ENOTDIR: 'a part of the path is a file, not a folder',
     EEXIST: 'a part of the path is a file, not a folder',
-    ELOOP: 'its links lead in a circle',
+    ELOOP: 'its symbolic links form a loop',
     ENAMETOOLONG: 'the name is too long',
   };
   return `cannot write ${path}: ${why[code] ?? code}`;
@@ -148,7 +148,7 @@ function readingProblem(path: string, ext: string, code: string): string {
   switch (code) {
     case 'ENOENT': {
       if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true) {
-        return `cannot read ${path}: its link leads nowhere`;
+        return `cannot read ${path}: it is a broken symbolic link`;
       }
       const near = nearestFile(path);
       return `there is no file ${path}${near === null ? '' : `; did you mean ${near}?`}`;
@@ -163,7 +163,7 @@ function readingProblem(path: string, ext: string, code: string): string {
     case 'ENOTDIR':
       return `cannot read ${path}: a part of the path is a file, not a folder`;
     case 'ELOOP':
-      return `cannot read ${path}: its links lead in a circle`;
+      return `cannot read ${path}: its symbolic links form a loop`;
     default:
       return `cannot read ${path}: ${code}`;
   }

@@ -36,7 +36,7 @@ export function openOutput(path: string, inputs: readonly string[] = []): Output
     const place = isFile(path) ? realpathSync(path) : path;
     const draft = hasDraft(place) ? `${resolve(place)}.${process.pid}.new` : place;
     if (drafts.has(draft)) {
-      throw new UsageError(`cannot write ${path}: two results would go there; name another file`);
+      throw new UsageError(`cannot write ${path}: two outputs have this path; name another file`);
     }
     const descriptor = openSync(draft, 'w');
     if (draft !== place) drafts.add(draft);

@@ -73,19 +73,19 @@ export class Metrics implements Observer {
       {
         name: 'leader_elections_total',
         type: 'counter',
-        help: 'Elections, by how they ended.',
+        help: 'Elections, by result.',
         samples: electionResults.map((result) => ({ labels: { result }, value: counts[result] })),
       },
       {
         name: 'replication_lag_seconds',
         type: 'gauge',
-        help: 'For how long a follower has lacked what is decided, in virtual time.',
+        help: 'How far a follower lags behind the decided log, in virtual time.',
         samples: this.followers(),
       },
       {
         name: 'consensus_latency_seconds',
         type: 'histogram',
-        help: 'From the first try of an operation to its success, in virtual time.',
+        help: 'From the first attempt of an operation to its success, in virtual time.',
         samples: [...this.latencies].flatMap(([operation_type, histogram]) =>
           histogram.samples({ operation_type }),
         ),
@@ -93,7 +93,7 @@ export class Metrics implements Observer {
       {
         name: 'partition_events_total',
         type: 'counter',
-        help: 'Cuts of the network, and their ends.',
+        help: 'Network partitions that started and healed.',
         samples: (['detected', 'healed'] as const).map((type) => ({
           labels: { type },
           value: this.partitions[type],

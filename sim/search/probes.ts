@@ -11,12 +11,12 @@ export interface Probe {
 export const defaultProbes: readonly Probe[] = [
   {
     id: 'leader',
-    title: 'a node leads',
+    title: 'a node is leader',
     holds: (world) => observations(world).some(({ leads }) => leads),
   },
   {
     id: 'two-leaders',
-    title: 'two nodes lead, each an epoch of its own',
+    title: 'two nodes are leaders of different epochs',
     holds: (world) => observations(world).filter(({ leads }) => leads).length > 1,
   },
   {

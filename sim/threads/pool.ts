@@ -57,7 +57,7 @@ export class Pool<Input, Result> {
     worker.on('exit', (code) => {
       const index = Atomics.load(workerData.taken, 0);
       if (index >= workerData.count || !this.workers.includes(worker)) return;
-      onDeath?.(why ?? `it ended with code ${code}`, index > answered ? index : null);
+      onDeath?.(why ?? `it exited with code ${code}`, index > answered ? index : null);
       if (index > answered) onReply({ index });
     });
   }

@@ -89,9 +89,9 @@ function headline({ index, what, left, right }: TraceDiff): string {
   if (what === 'time' && left !== null && right !== null) {
     return `${at}: it happens at ${milliseconds(left.at)} or at ${milliseconds(right.at)}`;
   }
-  if (what === 'event') return `${at}: another event happens`;
-  if (what === 'sends') return `${at}: it sends other messages`;
-  return what === 'state' ? `${at}: it changes the state in another way` : `${at}: see below`;
+  if (what === 'event') return `${at}: the events differ`;
+  if (what === 'sends') return `${at}: it sends different messages`;
+  return what === 'state' ? `${at}: it changes the state differently` : `${at}: see below`;
 }
 
 function side(mark: string, header: TraceHeader, event: TraceEvent | null): string[] {

@@ -32,8 +32,8 @@ function define(copy: object, value: Plain): void {
 function scalar(value: unknown): Plain {
   const kind = typeof value;
   if (kind === 'bigint' || kind === 'function' || kind === 'symbol') {
-    const cause = new Error(`a ${kind} is no data: take a number, a text or null`);
-    throw new ModuleError('the protocol', 'what it sends or says', cause);
+    const cause = new Error(`a ${kind} is not plain data: use a number, a string or null`);
+    throw new ModuleError('the protocol', 'a message or log entry', cause);
   }
   return value as Plain;
 }

@@ -6,7 +6,7 @@ import { Digest } from './digest.ts';
 import { ReplayStrategy } from './draws.ts';
 import { findExact } from './find.ts';
 import { labelOf, type Trace, type TracedNode, type TracedSend } from './format.ts';
-import type { TraceEvent } from './format.ts';
+import type { TracedViolation, TraceEvent } from './format.ts';
 import { indexLinks } from './links.ts';
 import { own, same } from './own.ts';
 import { rollEvent, Rolling, rollSends } from './rolling.ts';
@@ -147,7 +147,7 @@ function step(
   if (world.violation !== null) {
     const { invariant, message } = world.violation;
     const text = `the run ends with ${invariant} violated (${message})`;
-    return differs(event.index, `${text}, the trace goes on with ${expected}`, expected);
+    return differs(event.index, `${text}, the trace continues with ${expected}`, expected);
   }
   // Also clears away stale timers, as the run did.
   const next = world.next();
@@ -179,7 +179,7 @@ function compareEvent(event: TraceEvent, trace: Trace, world: World, watch: Watc
   const fault = own(watch.fault);
   if (!same(fault, event.fault ?? null)) {
     const list = describeDifferences(differences(event.fault ?? null, fault), 'trace', 'run');
-    return differs(event.index, `${label} does something else: ${list.join('; ')}`, label);
+    return differs(event.index, `${label} has a different effect: ${list.join('; ')}`, label);
   }
   return differs(event.index, `${label} ${compareSends(trace, event.sends, watch)}`, label);
 }
@@ -242,10 +242,17 @@ function compareEnd(trace: Trace, world: World): Divergence | null {
   if (footer === null) return null;
   endLike(trace, world);
   const actual = own(world.violation);
-  if (same(actual, footer.violation) || (actual === null && ruleElsewhere(trace, world)))
-    return null;
+  if (same(withoutWording(world.violation), withoutWording(footer.violation))) return null;
+  if (actual === null && ruleElsewhere(trace, world)) return null;
   const list = describeDifferences(differences(footer.violation, actual), 'trace', 'run');
   return differs(events.length, `the verdict differs: ${list.join('; ')}`);
+}
+
+/** Another version may word the same violation differently. */
+function withoutWording(violation: Violation | TracedViolation | null): unknown {
+  if (violation === null) return null;
+  const facts = violation.facts.map(({ node, event }) => ({ node, event }));
+  return own({ ...violation, message: '', facts });
 }
 
 function differs(

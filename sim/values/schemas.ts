@@ -13,7 +13,7 @@ export const signedDuration = durationText
   .refine((us) => Math.abs(us) <= LONGEST_US, { error: 'expected a duration of at most 2h' })
   .meta({
     id: 'SignedDuration',
-    description: 'A duration that may point backwards: 500ms, -2s.',
+    description: 'A duration that may be negative: 500ms, -2s.',
     examples: ['500ms', '-2s'],
   });
 
@@ -29,10 +29,10 @@ export const pause = durationText
 
 /** A duration longer than nothing. */
 export const duration = pause
-  .refine((us) => us > 0, { error: 'expected a duration longer than nothing' })
+  .refine((us) => us > 0, { error: 'expected a duration greater than zero' })
   .meta({
     id: 'PositiveDuration',
-    description: 'A duration of virtual time, longer than nothing: 500ms, 1.5s, 2m.',
+    description: 'A duration of virtual time, greater than zero: 500ms, 1.5s, 2m.',
     examples: ['500ms', '1.5s', '2m'],
   });
 
@@ -65,7 +65,7 @@ export const nodeRef = z
       'A node (n1, n2, …) or a group, resolved when the fault happens: {leader} is the believed ' +
       'leader of the highest epoch, {followers} all other nodes that are up, {minority} the ' +
       'leader and enough followers to stay below a majority, {majority} the rest, {any} one node ' +
-      'drawn from the seed, {liars} the byzantine nodes, {region:eu} the nodes of a region.',
+      'chosen at random, {liars} the Byzantine nodes, {region:eu} the nodes of a region.',
   });
 
 /** One node or several: always a list afterwards. */
@@ -94,7 +94,7 @@ export const latencyShape = z
   .meta({
     id: 'LatencyShape',
     description:
-      'How latencies lie around their median: fixed (always the median), uniform, normal (a sum ' +
-      'of four draws, so never far out), heavy-tail (one in a hundred takes 6 times the median, ' +
+      'The distribution of latencies: fixed (always the median), uniform, normal (a sum of ' +
+      'four uniform values, so bounded), heavy-tail (one in a hundred takes 6 times the median, ' +
       'one in a thousand 20 times), exponential.',
   });

@@ -40,7 +40,7 @@ test('a valid history ends with 0, an invalid one with 1, an unknown one with 3'
   expect(stale.out).toContain("1's write 1 completed before 2's read → null was invoked.");
   expect(stale.code).toBe(1);
   const unknown = await cli(['check', path('twice.edn')]);
-  expect(unknown.out).toContain('exhausted: unique elements');
+  expect(unknown.out).toContain('reason: an element is appended twice');
   expect(unknown.code).toBe(3);
 });
 

@@ -70,7 +70,7 @@ describe('trace', () => {
   test('info says where a trace comes from and how it ended', async () => {
     const { code, out } = await cli(['trace', 'info', trace]);
     expect(out).toMatch(/scenario +tiny\.yaml/);
-    expect(out).toMatch(/ended +when its time was up at 5000/);
+    expect(out).toMatch(/ended +at the time limit at 5000/);
     expect(code).toBe(0);
   });
 

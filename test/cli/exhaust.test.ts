@@ -94,7 +94,7 @@ describe('exit codes', () => {
 test('a claim of inertness that is false for a mutant is noticed, and given up', async () => {
   const stale = scenario('stale.yaml', 'mutants: [stale-vote-reply]');
   const two = await json(stale, 'requests=0');
-  expect(two.falseClaim).toMatch(/RequestVoteReply .* still does something/);
+  expect(two.falseClaim).toMatch(/RequestVoteReply .* still has an effect/);
   expect(two.outcome).toBe('none');
   const three = await json(stale, 'requests=0,election=3');
   expect(three.found?.actions).toBe(7);

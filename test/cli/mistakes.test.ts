@@ -34,7 +34,7 @@ const cases: readonly (readonly [string, readonly string[], string])[] = [
   ['a command of trace that does not exist', ['trace', 'inof'], 'Did you mean info?'],
   ['a scenario where a trace should be', ['replay', tiny], 'to run a scenario: schism'],
   ['a limit that is no number', ['explain', 'x', '-n', 'many'], 'expected a whole number from 1'],
-  ['a link to itself', [loop], 'its links lead in a circle'],
+  ['a link to itself', [loop], 'its symbolic links form a loop'],
   ['a trace inside of a file', [tiny, '-o', join(tiny, 'x')], 'is a file, not a folder'],
   ['a file inside of a file', ['advise', join(tiny, 'x')], 'is a file, not a folder'],
   ['a lesson misspelt', ['view', '--lessons', 'split-brian'], 'did you mean split-brain?'],

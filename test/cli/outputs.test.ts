@@ -31,7 +31,7 @@ test('what a mistaken command would have replaced stays, and all is told', async
   const report = join(folder, 'tiny.yaml', 'report.xml');
   const { code, err } = await cli(['run', tiny, '--out', old, '--log', old, '--junit', report]);
   expect(code).toBe(2);
-  expect(err).toContain(`cannot write ${old}: two results would go there`);
+  expect(err).toContain(`cannot write ${old}: two outputs have this path`);
   expect(err).toContain(`cannot write ${report}: a part of the path is a file`);
   expect(readFileSync(old, 'utf8')).toBe('precious');
 });
@@ -82,7 +82,7 @@ test("a run of one's own protocol is found again, whatever its folders", async (
 test('a link that leads nowhere is not offered in place of itself', async () => {
   symlinkSync('nowhere', join(folder, 'link.yaml'));
   const { err } = await cli([join(folder, 'link.yaml')]);
-  expect(err).toBe(`cannot read ${join(folder, 'link.yaml')}: its link leads nowhere\n`);
+  expect(err).toBe(`cannot read ${join(folder, 'link.yaml')}: it is a broken symbolic link\n`);
 });
 
 test('what lies behind a link stays until there is something whole to take its place', async () => {

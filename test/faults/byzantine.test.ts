@@ -99,7 +99,7 @@ test.each(believedKinds)('%s is signed with the secret of the liar, and believed
   expect(all.some((heard) => !honest(heard)) || repeated || name === 'replay').toBe(true);
 });
 
-test('an equivocating node says one thing to half of the others, another to the rest', () => {
+test('an equivocating node sends conflicting messages to different nodes', () => {
   const { world, faults } = play(oathWorld({ seed: 'two stories', behaviours: ['equivocate'] }));
   expect(isConsistent(world)).toBe(false);
   const to = faults.find(({ kind }) => kind === 'byzantine')?.['to'] as readonly string[];

@@ -33,7 +33,7 @@ test('a stale read is not linearizable, but sequential', () => {
   expect(stale).toBeSequential(casRegister());
   expect(check(stale, casRegister()).counterexample?.because).toEqual([
     "a's write 1 completed before b's read → null was invoked.",
-    'However, no order that respects this gives every operation the answer it got.',
+    'However, no order that respects this explains the result of every operation.',
   ]);
 });
 
@@ -55,7 +55,10 @@ test('an operation of a moment is concurrent with one invoked at that moment', (
 test('a search that runs out of configurations says so', () => {
   const large = registerHistory(3, 10, 2000, 5);
   const result = check(large, casRegister(), { configurations: 10 });
-  expect(result).toMatchObject({ verdict: 'unknown', exhausted: '10 configurations' });
+  expect(result).toMatchObject({
+    verdict: 'unknown',
+    exhausted: 'the search reached its limit of 10 configurations',
+  });
 });
 
 test('a user writes a model of three lines', () => {

@@ -145,7 +145,7 @@ const told: readonly Row[] = [
   ],
   [
     'a write of which nobody ever says what it wrote',
-    'nobody knows its value',
+    'its value is unknown',
     inTurn('0 write nil => 3') + edn('1 invoke write nil', '1 info write nil'),
   ],
   [

@@ -48,7 +48,7 @@ test('a counter says how much had been added, not more', () => {
   const { counterexample } = check(history, modelOf('counter'));
   expect(counterexample?.because).toEqual([
     "c4's read → 9 cannot be less than 10.",
-    'It began with 0; before it was invoked, 10 had been added in all, and by the time it ' +
+    'The counter began at 0; before the call, 10 had been added in all, and by the time it ' +
       'returned at most 0 taken off.',
   ]);
   const high = inTurn(...[1, 2, 3, 4].map(count), [{ type: 'read' }, 11]);
@@ -59,9 +59,9 @@ test('a queue gives what came first, and nothing only when there is nothing', ()
   expect(reasonOf('queue', inTurn(enqueue(1), enqueue(2), dequeue(2)))).toContain('2 overtook 1');
   expect(reasonOf('queue', inTurn(enqueue(1), dequeue(1), dequeue(1)))).toContain('enqueued once');
   expect(reasonOf('queue', inTurn(enqueue(1), dequeue(null)))).toContain(
-    "c1's dequeue → null found nothing, though there was something at every moment of it",
+    "c1's dequeue → null found nothing, though the queue was never empty while it ran",
   );
-  expect(reasonOf('queue', inTurn(dequeue(3)))).toContain('nobody enqueued');
+  expect(reasonOf('queue', inTurn(dequeue(3)))).toContain('no one enqueued');
   const drained = inTurn(enqueue(1), enqueue(2), dequeue(1), dequeue(2), dequeue(null));
   expect(check(drained, modelOf('queue')).verdict).toBe('valid');
 });

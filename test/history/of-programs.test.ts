@@ -52,5 +52,5 @@ test("what cannot be judged is the user's mistake, and no violation", () => {
   expect(() => verdictOf('linearizable', [give('buy', 1)])).toThrow(
     /^shop: .*buy.*expected a type/,
   );
-  expect(() => verdictOf('causal', twice)).toThrow('consistency failed: causal can be told of');
+  expect(() => verdictOf('causal', twice)).toThrow('consistency failed: causal can be checked for');
 });

@@ -41,7 +41,7 @@ const promises: Readonly<Record<string, readonly string[]>> = {
     'n3 and n4 execute different requests',
   ],
   'byzantine/lost-certificate': [
-    'n1 is cut off from everybody',
+    'n1 is cut off from all other nodes',
     'n2 lies to n3 (lying-view-change): NewView',
     'n3 becomes leader of view 2',
     'all 23 invariants hold',

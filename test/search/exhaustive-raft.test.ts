@@ -117,7 +117,7 @@ describe('reductions', () => {
     // The mutant counts votes of older terms, so the reply of an older term is not inert for it.
     const model = boundedRaft({ mutants: ['stale-vote-reply'], elections: 2, forgetInert: true });
     exhaustive(model);
-    expect(model.auditInert()).toMatch(/RequestVoteReply .* still does something/);
+    expect(model.auditInert()).toMatch(/RequestVoteReply .* still has an effect/);
   });
 });
 

@@ -35,7 +35,7 @@ test.each([1, 3])('the error of part %i keeps its class and waits for its turn',
 });
 
 test.each([
-  [{ workerExitsAt: 1 }, '1: it ended with code 0'],
+  [{ workerExitsAt: 1 }, '1: it exited with code 0'],
   [{ workerCannotOpen: true }, '1: not in a worker'],
 ])('a worker that dies is reported and loses nothing: %o', async (troubles, death) => {
   expect(await squares(troubles, 2)).toMatchObject({ values: all, deaths: [death] });

@@ -53,7 +53,7 @@ test('an extension inside of extensions is refused by its depth, and other types
     inner = Uint8Array.of(...head, ...inner);
   }
   expect(scan(inner)).toBe('values are nested more than 100 deep');
-  expect(scan(Uint8Array.of(0xd4, 0xff, 0))).toMatch(/begins nothing that a trace may hold/);
+  expect(scan(Uint8Array.of(0xd4, 0xff, 0))).toMatch(/is not a valid type tag in a trace/);
   expect(scan(Uint8Array.of(0xc7, 9, 1, 0))).toBe('the value ends too early');
 });
 

@@ -144,6 +144,19 @@ test('a run that ends earlier than its trace says with which violation', () => {
   expect(divergence?.message).toContain('the run ends with pinger/few-values violated');
 });
 
+test('a violation that another version worded differently is no divergence', () => {
+  const limited = { ...setup, limit: 3 };
+  const trace = traceOf(recordPinger(limited, 300).bytes);
+  const changed = (fields: object) =>
+    ({
+      ...trace,
+      footer: { ...trace.footer, violation: { ...trace.footer?.violation, ...fields } },
+    }) as typeof trace;
+  expect(replayIn(limited, changed({ message: 'in other words' })).divergence).toBeNull();
+  const { divergence } = replayIn(limited, changed({ witness: 'another kind' }));
+  expect(divergence?.message).toContain('the verdict differs');
+});
+
 test('a verdict that differs is a divergence', () => {
   const violated = traceOf(recordPinger({ ...setup, limit: 3 }, 300).bytes);
   const { divergence } = replayIn(setup, violated);

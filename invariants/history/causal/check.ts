@@ -47,7 +47,7 @@ export function checkDependencies(
   const rules = options.initial === undefined ? {} : { initial: options.initial };
   const dependencies = dependenciesOf(history, model, rules);
   if ('outside' in dependencies) {
-    return { ...base, verdict: 'unknown', exhausted: `unique values: ${dependencies.outside}` };
+    return { ...base, verdict: 'unknown', exhausted: dependencies.outside };
   }
   const found = checkAll(dependencies, judge);
   if (found === null) return { ...base, verdict: 'valid' };
@@ -84,11 +84,11 @@ function checkAll(
 }
 
 const meaning: Readonly<Record<string, string>> = {
-  CyclicCO: 'session order and reads-from go round in a circle.',
+  CyclicCO: 'session order and reads-from form a cycle.',
   WriteCOInitRead: 'a read found nothing, though a write to its key was in its causal past.',
   WriteCORead: 'a read found a value that a write in its causal past had overwritten.',
-  CyclicCF: 'no order of the writes agrees with all that the reads took for the latest.',
-  WriteHBInitRead: 'a read found nothing, though its session had to have seen a write to its key.',
+  CyclicCF: 'no order of the writes agrees with the values that the reads returned.',
+  WriteHBInitRead: 'a read found nothing, though its session must have seen a write to its key.',
   CyclicHB: 'no order of the writes explains all reads of one session.',
 };
 

@@ -16,9 +16,9 @@ const typeOf = ({ input }: Operation): string => (input as { readonly type: stri
 /** The read that began last holds all that had been confirmed, or seen, before it began. */
 export function findLostElement(history: History, model: Model): Finding {
   const other = history.map(typeOf).find((type) => type !== 'add' && type !== 'read');
-  if (other !== undefined) return `the rule for sets that converge, which knows no ${other}`;
+  if (other !== undefined) return `the check for convergent sets does not support ${other}`;
   const last = history.findLastIndex((each) => typeOf(each) === 'read' && each.outcome === 'ok');
-  if (last < 0) return 'the reads: there is none';
+  if (last < 0) return 'the history has no read';
   return findUnexpected(history, model) ?? findMissing(history, model, last);
 }
 
@@ -32,17 +32,17 @@ export function findUndelivered(history: History, model: Model): Finding {
   const dequeues = history.filter((each) => typeOf(each) === 'dequeue');
   const empty = dequeues.findLast(({ outcome, output }) => outcome === 'ok' && output === null);
   const lost = left.filter(({ by }) => empty !== undefined && endOf(history, by) < empty.invokedAt);
-  if (empty === undefined || lost.length === 0) return 'the run: it ended before a drain';
+  if (empty === undefined || lost.length === 0) return 'the run ended before the queue was drained';
   if (lost.length <= dequeues.filter(({ outcome }) => outcome === 'info').length) {
-    return 'what is known of dequeues without an answer: they may have taken what is missing';
+    return 'dequeues without a response may have taken the missing elements';
   }
   const names = lost.slice(0, mostNamed).map(({ value }) => show(value));
   const more = lost.length > mostNamed ? ` and ${lost.length - mostNamed} more` : '';
   return {
     positions: [...lost.flatMap(({ by }) => (by < 0 ? [] : by)), history.indexOf(empty)],
     because: [
-      `${names.join(', ')}${more} had gone in before ${label(empty, model)} ` +
-        'found the queue empty, and no dequeue answers with that.',
+      `${names.join(', ')}${more} had been enqueued before ${label(empty, model)} ` +
+        'found the queue empty, and no dequeue returned that.',
     ],
   };
 }
@@ -78,7 +78,7 @@ function findUnexpected(history: History, model: Model): Finding {
       valuesOf(each, model).left.some((other) => valueKey(other) === valueKey(value)),
     );
     const found = `${read.client} got ${show(value)}`;
-    if (failed < 0) return { positions: [index], because: [`${found}, which nobody put in.`] };
+    if (failed < 0) return { positions: [index], because: [`${found}, which no one added.`] };
     const because = [`${found}, though ${label(item(history, failed), model)} failed.`];
     return { positions: [failed, index], because };
   }

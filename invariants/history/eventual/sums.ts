@@ -11,9 +11,9 @@ const mostSums = 100_000;
 
 /** Every read after the end shows all that was confirmed, and any of what may have happened. */
 export function findWrongSum(history: History, model: Model, quiescentAt?: number): Finding {
-  if (quiescentAt === undefined) return 'the run: it ended before quiescence';
+  if (quiescentAt === undefined) return 'the run ended before quiescence';
   const keys = new Set(history.map(({ input }) => (input as CounterInput).key));
-  if (keys.size > 1) return 'what is told of several counters: check the history of each alone';
+  if (keys.size > 1) return 'the history has several counters: check each separately';
   let confirmed = model.initial as Whole;
   let open = new Set<Whole>([0]);
   const [adds, reads]: [number[], number[]] = [[], []];
@@ -25,15 +25,15 @@ export function findWrongSum(history: History, model: Model, quiescentAt?: numbe
     // What was still under way then may be missing from a final read.
     if ((completedAt ?? Infinity) <= quiescentAt) confirmed = plus(confirmed, asked.by);
     else open = new Set([...open].flatMap((sum) => [sum, plus(sum, asked.by)]));
-    if (open.size > mostSums) return `${mostSums} sums that are possible`;
+    if (open.size > mostSums) return `more than ${mostSums} sums are possible`;
   }
-  if (reads.length === 0) return 'the reads: none came after quiescence';
+  if (reads.length === 0) return 'no read came after quiescence';
   const sums = new Set<unknown>([...open].map((sum) => plus(sum, confirmed)));
   const wrong = reads.find((index) => !sums.has(item(history, index).output));
   if (wrong === undefined) return null;
   const because = [
-    `${label(item(history, wrong), model)}, and all that was confirmed comes to ${confirmed}.`,
-    ...(open.size > 1 ? ['No choice of the adds that were open makes up the difference.'] : []),
+    `${label(item(history, wrong), model)}, but the acknowledged adds sum to ${confirmed}.`,
+    ...(open.size > 1 ? ['No subset of the unacknowledged adds explains the difference.'] : []),
   ];
   return { positions: [...adds, wrong], because };
 }
@@ -57,7 +57,7 @@ export function findWrongTotal(history: History, model: Model): Finding {
     const asked = item(inputs, operation).accounts?.length ?? accounts.size;
     return asked < accounts.size ? [] : { operation, sum: sumOf(balances) };
   });
-  if (totals.length === 0) return 'the reads: there is none of all accounts';
+  if (totals.length === 0) return 'no read covers all accounts';
   const [opening, initial] = [inputs[0]?.opening, model.initial as Balances];
   if (opening !== undefined) totals.unshift({ operation: -1, sum: opening * accounts.size });
   else if ([...accounts].every((account) => account in initial)) {

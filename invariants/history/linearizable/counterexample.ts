@@ -168,7 +168,7 @@ function because({ core, history }: Omit<Counterexample, 'because'>, model: Mode
   if (certain.length !== 1 || only === undefined) {
     return [
       ...explainOrder(certain, model),
-      'However, no order that respects this gives every operation the answer it got.',
+      'However, no order that respects this explains the result of every operation.',
     ];
   }
   const name = label(only, model);
@@ -178,8 +178,8 @@ function because({ core, history }: Omit<Counterexample, 'because'>, model: Mode
     evidenceOf(model)(other).left.some((what) => saw.includes(what)),
   );
   return [
-    `${name} cannot have answered so: nothing invoked before it returned ` +
-      'leads to a state in which that is the answer.',
+    `${name} is impossible: no order of the operations invoked before it returned ` +
+      'gives that result.',
     ...writers.flatMap((writer) => {
       if (writer.outcome === 'fail') return [`${label(writer, model)} failed.`];
       return writer.invokedAt > end ? [`${label(writer, model)} was invoked only after that.`] : [];

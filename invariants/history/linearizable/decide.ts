@@ -129,7 +129,7 @@ function searchAll(
     waiting = left;
   }
   if (!isTooLarge) return { verdict: 'valid', configurations: explored };
-  const exhausted = `the memory for states, after ${explored} configurations`;
+  const exhausted = `the search ran out of memory after ${explored} configurations`;
   return { verdict: 'unknown', configurations: explored, exhausted };
 }
 

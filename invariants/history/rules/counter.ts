@@ -110,10 +110,10 @@ function tooFar(
     conflict: [operation, ...needed],
     context: possible.map((add) => add.operation),
     because(label) {
-      const [done, undone] = isLow ? ['added', 'taken off'] : ['taken off', 'added'];
+      const [done, undone] = isLow ? ['added', 'subtracted'] : ['subtracted', 'added'];
       return [
         `${label(operation)} cannot be ${isLow ? 'less' : 'more'} than ${bound + own}.`,
-        `It began with ${initial}; before it was invoked, ${Math.abs(before)} had been ${done} ` +
+        `The counter began at ${initial}; before the call, ${Math.abs(before)} had been ${done} ` +
           `in all, and by the time it returned at most ${Math.abs(after)} ${undone}.`,
       ];
     },

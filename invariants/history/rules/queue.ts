@@ -95,7 +95,7 @@ function misfit(dequeue: number, left: number, element?: Element): Contradiction
   if (element === undefined) {
     return {
       conflict: [dequeue],
-      because: (label) => [`${label(dequeue)} took what nobody enqueued.`],
+      because: (label) => [`${label(dequeue)} returned a value that no one enqueued.`],
     };
   }
   const { enqueue, called, dequeue: other } = element;
@@ -104,7 +104,9 @@ function misfit(dequeue: number, left: number, element?: Element): Contradiction
     return {
       conflict: [other, dequeue],
       context,
-      because: (label) => [`${label(other)} and ${label(dequeue)} took what was enqueued once.`],
+      because: (label) => [
+        `${label(other)} and ${label(dequeue)} both returned a value enqueued once.`,
+      ],
     };
   }
   if (left > called) return null;
@@ -149,7 +151,7 @@ function overtaking(earlier: Element, later: Element): Contradiction {
           : `${before} before ${label(later.enqueue)} was invoked.`;
       const left =
         earlier.dequeue < 0
-          ? `${label(later.dequeue)} completed, and nobody ever took ${first}.`
+          ? `${label(later.dequeue)} completed, and no one ever dequeued ${first}.`
           : `${label(later.dequeue)} completed before ${label(earlier.dequeue)} was invoked.`;
       return [entered, left, `So ${second} overtook ${first}.`];
     },
@@ -278,7 +280,7 @@ function falseEmpty({ operations, elements }: Queue, empty: number): Contradicti
     conflict: [empty, ...chain.map(({ enqueue }) => enqueue).filter((one) => one >= 0)],
     context: chain.map(({ dequeue }) => dequeue).filter((one) => one >= 0),
     because: (label) => [
-      `${label(empty)} found nothing, though there was something at every moment of it:`,
+      `${label(empty)} found nothing, though the queue was never empty while it ran:`,
       ...chain.map(({ value, enqueue, dequeue }) => {
         const from = enqueue < 0 ? 'the beginning' : `the end of ${label(enqueue)}`;
         const to = dequeue < 0 ? 'on' : `to the call of ${label(dequeue)}`;

@@ -91,7 +91,7 @@ function lookInside(
     const element = elements.get(valueKey(input.value));
     if (element === undefined) {
       if (!output) continue;
-      return { conflict: [index], because: (label) => [`${label(index)}, which nobody added.`] };
+      return { conflict: [index], because: (label) => [`${label(index)}, which no one added.`] };
     }
     if (output) {
       element.isThere = true;
@@ -116,7 +116,7 @@ function groupReads(
         const what = typeof key === 'string' ? key.replace(/^"/, '') : String(key);
         return {
           conflict: [reader],
-          because: (label) => [`${label(reader)} holds ${what}, which nobody added.`],
+          because: (label) => [`${label(reader)} holds ${what}, which no one added.`],
         };
       }
       if (finders.has(key)) continue;

@@ -19,11 +19,11 @@ export function findLostMoney(totals: readonly Total[]): Contradiction | null {
       const before =
         first.operation < 0
           ? `All accounts together held ${first.sum} at first.`
-          : `${label(first.operation)} comes to ${first.sum}.`;
+          : `${label(first.operation)} sums to ${first.sum}.`;
       return [
         before,
-        `${label(other.operation)} comes to ${other.sum}.`,
-        'Transfers between the accounts change nothing about that.',
+        `${label(other.operation)} sums to ${other.sum}.`,
+        'Transfers between the accounts cannot change the total.',
       ];
     },
   };

@@ -45,7 +45,7 @@ export function checkSequential(
   const shown = found.core.filter(({ outcome }) => outcome === 'ok');
   const because = [
     ...programOrder(shown, model),
-    'No one order of these, each client in turn, gives every operation the answer it got.',
+    "No total order that preserves each client's order explains all results.",
   ];
   return { ...result, counterexample: { ...found, because } };
 }

@@ -49,7 +49,7 @@ export function checkListAppend(
   const inference = inferListAppend(history, initial);
   if (inference === null) {
     const strongest = { plain: null, session: null, realtime: null };
-    const exhausted = 'unique elements: one is appended twice to a list';
+    const exhausted = 'an element is appended twice to one list';
     return { ...base, verdict: 'unknown', exhausted, anomalies: [], strongest };
   }
   const answers = answerAll(inference, mayContinue);
@@ -74,7 +74,7 @@ export function checkListAppend(
   return { ...result, verdict: 'invalid', anomalies, counterexample };
 }
 
-const openOrders = 'the orders tried for appends that nobody read';
+const openOrders = 'the search for an order of the unread appends reached its limit';
 
 function listOf(initial: Value | undefined): readonly Value[] {
   return Array.isArray(initial) ? (initial as readonly Value[]) : [];

@@ -94,7 +94,7 @@ function byPolygraph(history: History, question: Question, budget: Budget): Deci
   if (solution.verdict !== 'unknown') return solution;
   const isByCount = solution.configurations >= budget.configurations;
   const exhausted = isByCount
-    ? `${budget.configurations} partial orders of the writes`
+    ? `the search reached its limit of ${budget.configurations} write orders`
     : exhaustedBy(budget, solution.configurations);
   return { ...solution, exhausted };
 }
@@ -117,7 +117,7 @@ function because(found: Omit<Counterexample, 'because'>, question: Question): st
 /** One transaction at a time, by search: sessions as clients, real time as it was. */
 function byFrontier(history: History, { level, initial }: Question, budget: Budget): Decision {
   if (level.toleratesWriteSkew || (level.kinds & edgeKinds.rw) === 0) {
-    const exhausted = 'unique values: one is written twice to a key';
+    const exhausted = 'a value is written twice to one key';
     return { verdict: 'unknown', configurations: 0, exhausted };
   }
   const model = transactions(initial) as Model;

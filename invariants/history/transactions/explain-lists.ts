@@ -26,10 +26,10 @@ export function explainLists({ inference, shown, level }: Evidence): string[] {
   if (cycle !== null) return explainCycle({ inference, shown, level }, cycle);
   return [
     `${level.name}: of two transactions that append to one list, one commits before the other ` +
-      'begins, and nobody read which.',
+      'begins, and no read shows which.',
     ...(explainUnread({ inference, shown, level }) ?? [
       ...facts(shown, shown.keys()),
-      `No order of the appends that nobody read makes these ${level.name}.`,
+      `No order of the unread appends makes these ${level.name}.`,
     ]),
   ];
 }
@@ -47,7 +47,10 @@ function explainCycle(evidence: Evidence, { name, nodes, edges }: Cycle): string
     const next = nodes[(place + 1) % nodes.length] ?? -1;
     return `${stepOf(evidence, nodes[place] ?? -1, next, edge)}.`;
   });
-  return [`${name}, which ${evidence.level.name} forbids: they go round in a circle.`, ...steps];
+  return [
+    `${name}, which ${evidence.level.name} forbids: these dependencies form a cycle.`,
+    ...steps,
+  ];
 }
 
 /** `a comes before b: …` */

@@ -21,7 +21,7 @@ export function explainOrders(polygraph: Polygraph, words: Words): string[] | nu
   let open = polygraph.choices;
   const label = (cycle: readonly Edge[]): string[] => cycle.map((edge) => words.edge(edge));
   const suppose = (side: readonly Edge[], cycle: readonly Edge[]): string =>
-    `If ${words.side(side)}, then they go round in a circle: ${label(cycle).join('; ')}.`;
+    `If ${words.side(side)}, then there is a cycle: ${label(cycle).join('; ')}.`;
   const known = cycleOf(polygraph.nodeCount, edges);
   if (known !== null) return [...label(known).map((step) => `${step}.`), circle];
   for (;;) {
@@ -44,7 +44,7 @@ export function explainOrders(polygraph: Polygraph, words: Words): string[] | nu
   }
 }
 
-const circle = 'So they go round in a circle.';
+const circle = 'These dependencies form a cycle.';
 
 /** A shortest cycle, as its edges; of edges between the same two nodes the first counts. */
 function cycleOf(nodeCount: number, edges: readonly Edge[]): Edge[] | null {

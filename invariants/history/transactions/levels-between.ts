@@ -59,7 +59,7 @@ export function checkLevelBetween(
     if (one !== other) return [`${one} comes before ${other}: ${why}.`];
     return to.endsWith(' own') ? [`${one} ${why}.`] : [];
   });
-  const circleOf = `They go round in a circle, which ${name} forbids.`;
+  const circleOf = `These dependencies form a cycle, which ${name} forbids.`;
   return { ...result, counterexample: { ...found, because: [circleOf, ...because] } };
 }
 

@@ -26,13 +26,13 @@ export function checkByBounds(
     const below = checkAt(name);
     if (below.verdict !== 'invalid') continue;
     if (below.counterexample === undefined) return below;
-    const because = [...below.counterexample.because, `What is not ${name} is not ${level}.`];
+    const because = [...below.counterexample.because, `${level} implies ${name}.`];
     return { ...below, counterexample: { ...below.counterexample, because } };
   }
   const { algorithm, operations, configurations } = above;
   const exhausted =
     above.exhausted ??
-    `what tells ${level}: the stronger ${stronger} does not hold, ` +
+    `${level} has no exact check: the stronger ${stronger} does not hold, ` +
       `and nothing was found against the weaker ${weaker.join(' or ')}`;
   return { verdict: 'unknown', algorithm, operations, configurations, exhausted };
 }

@@ -163,12 +163,12 @@ function externalReads(
     const reported = `${show(list)} from ${show(key)}`;
     const early = futureElement(output, place, key, list);
     if (early !== undefined) {
-      report('future-read', `${reported}, and appended ${show(early)} only then`);
+      report('future-read', `${reported}, and appended ${show(early)} only afterwards`);
     }
     const endsInOwn = endsWith(list, state.own);
     const others = endsInOwn ? list.slice(0, list.length - state.own.length) : list;
     if (!endsInOwn || (state.base !== null && !isSame(others, state.base))) {
-      report('internal', `${reported}, against what it had read or appended itself`);
+      report('internal', `${reported}, which contradicts its own earlier reads or appends`);
     }
     if (state.base !== null && isSame(others, state.base)) continue;
     state.base = others;
@@ -221,13 +221,13 @@ function inferKey(
   const writers = order.map((element) => appends.get(valueKey(element))?.index ?? -1);
   const observed = new Set<unknown>(order.map(valueKey));
   if (observed.size < order.length) {
-    report('duplicate-elements', [longest.index], `a read of ${show(key)} holds one twice.`);
+    report('duplicate-elements', [longest.index], `a read of ${show(key)} holds an element twice.`);
   }
   for (const [place, element] of order.entries()) {
     const append = appends.get(valueKey(element));
     const before = place === 0 ? undefined : valueKey(order[place - 1] ?? null);
     if (append?.before === undefined || append.before === before) continue;
-    const because = `${show(key)} holds ${show(element)} not where its transaction appended it.`;
+    const because = `${show(key)} holds ${show(element)} out of its transaction's order.`;
     report('incompatible-order', [append.index, longest.index], because);
   }
   const firstFailed = writers.findIndex((index) => history[index]?.outcome === 'fail');
@@ -259,7 +259,7 @@ function inferKey(
     const what = (place: number): string =>
       `a transaction read ${show(order[place])} in ${show(key)},`;
     if (firstUnknown >= 0 && firstUnknown < end) {
-      report('thin-air-read', [index], `${what(firstUnknown)} which nobody appended.`);
+      report('thin-air-read', [index], `${what(firstUnknown)} which no one appended.`);
     }
     if (firstFailed >= 0 && firstFailed < end) {
       const operations = [writers[firstFailed] ?? index, index];

@@ -22,12 +22,12 @@ interface Rule {
   readonly because: string;
 }
 
-const fractured = 'one that has read from another misses something else that the other wrote';
+const fractured = 'one transaction sees only some of the writes of another';
 
 const rules: Readonly<Record<string, Rule>> = {
   'cursor-stability': {
     orders: cursorOrders,
-    because: 'what one wrote is overwritten by one that missed it',
+    because: 'a transaction overwrites a write that it did not see',
   },
   'monotonic-atomic-view': { orders: (nodes) => atomicOrders(nodes, true), because: fractured },
   'read-atomic': { orders: (nodes) => atomicOrders(nodes, false), because: fractured },
@@ -51,7 +51,7 @@ export function checkRegisterLevel(
   const decide = (part: History, budget: Budget): Decision => {
     const dependencies = read(part);
     if ('outside' in dependencies) {
-      const exhausted = 'unique values: one is written twice to a key';
+      const exhausted = 'a value is written twice to one key';
       return { verdict: 'unknown', configurations: 0, exhausted };
     }
     if ('anomaly' in dependencies) return { verdict: 'invalid', configurations: 0 };

@@ -30,7 +30,7 @@ export function pageOf(checked: Checked): string {
   const sentences = (counterexample?.because ?? []).map(
     (sentence) => `<li>${escapeHtml(sentence)}</li>`,
   );
-  const exhausted = result.exhausted === undefined ? '' : ` Exhausted: ${result.exhausted}.`;
+  const exhausted = result.exhausted === undefined ? '' : ` Reason: ${result.exhausted}.`;
   const folded = `${context.length} of ${read.history.length} operations, those at the same time`;
   return `<!doctype html>
 <html lang="en">

@@ -54,7 +54,7 @@ export function textOf(checked: Checked, { paint }: Session): string {
   const effort = configurations > 0 ? `, ${configurations} configurations` : '';
   const how = `${operations} operations, ${cpuMs.toFixed(1)} ms, ${algorithm}${effort}`;
   const lines = [`${sign}  ${file}  ${modelName} ${consistency} (${how})`];
-  if (exhausted !== undefined) lines.push(`  exhausted: ${exhausted}`);
+  if (exhausted !== undefined) lines.push(`  reason: ${exhausted}`);
   const strength = transactionResult(result);
   const { anomalies = [] } = result;
   if (anomalies.length > 0) lines.push(`  anomalies: ${anomalies.join(', ')}`);

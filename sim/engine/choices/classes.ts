@@ -14,7 +14,7 @@ export const ChoiceClass = {
   crash: 5,
   /** A message on its way is lost. */
   drop: 6,
-  /** A message on its way arrives once more, later. */
+  /** A message on its way is delivered again much laterr. */
   duplicate: 7,
   partition: 8,
   /** The next fault of the scenario's own timeline. */

@@ -59,7 +59,7 @@ export function dispatch(
     returned = actions.synced();
   }
   // The compiler lets an async function pass for a handler; it would go on at another node's event.
-  if (isPromise(returned)) throw new Error('a handler must not be async, nor await');
+  if (isPromise(returned)) throw new Error('a handler must not be async or return a promise');
   actions.settle();
 }
 

@@ -20,7 +20,7 @@ export function byzantineEndText({ nodes, behaviours }: Kind<'byzantine'>): stri
 export function lieText(fault: Kind<'lie'>, done: FaultAction): string {
   const [who = '', type = ''] = fault.message.replace(/#[0-9a-f]{8}$/, '').split(' ');
   const [to = '', from = ''] = who.split('<-');
-  if (fault.silence === true) return `${from} keeps its ${type} from ${to}`;
+  if (fault.silence === true) return `${from} withholds its ${type} from ${to}`;
   if (fault.byUs !== undefined) return `${from} sends its ${type} to ${to} late (${fault.how})`;
   const { told = '', truth = '', as } = done as { told?: string; truth?: string; as?: string };
   const { changed } = done as { changed?: string };
@@ -40,9 +40,10 @@ export function lieText(fault: Kind<'lie'>, done: FaultAction): string {
 
 export function byzantineNodeText({ kind, nodes }: Kind<'amnesia'> | Kind<'twin'>): string {
   const many = nodes.length;
-  if (kind === 'twin') return `the other ${list(nodes)} ${verb(many, 'takes', 'take')} over`;
-  const starts = verb(many, 'forgets everything and starts', 'forget everything and start');
-  return `${list(nodes)} ${starts} anew`;
+  if (kind === 'twin')
+    return `${list(nodes)} ${verb(many, 'switches to its twin', 'switch to their twins')}`;
+  const starts = verb(many, 'restarts with an empty disk', 'restart with empty disks');
+  return `${list(nodes)} ${starts} (amnesia)`;
 }
 
-export const byzantineFaultsEnd = 'nobody lies any more';
+export const byzantineFaultsEnd = 'no node lies any more';

@@ -20,13 +20,13 @@ import { form, type Rows } from './row.ts';
 const behaviour = z.enum(behaviourNames).meta({
   id: 'Behaviour',
   description:
-    'What a byzantine node does: silent, selective-silence (to half of the others), delay (to ' +
-    "the edge of the receiver's timeout), equivocate (another story for half of the others), " +
+    'What a Byzantine node does: silent, selective-silence (to half of the others), delay (until ' +
+    "the receiver's timeout), equivocate (conflicting messages to different nodes), " +
     'double-vote, corrupt (one field by one, or another value of the run), replay, old-value, ' +
     'stale-certificate, forge (it does not verify), partial-mac, amnesia, twins (two instances, ' +
-    'one identity), collude (shared secrets and story), lying-view-change, bad-state-transfer, ' +
-    'flood (numbers far ahead), invent (says in its own name what falls to others to say), own ' +
-    "(the protocol's own lies).",
+    'one identity), collude (shared keys and values), lying-view-change, bad-state-transfer, ' +
+    'flood (numbers far ahead), invent (messages that only another role may send), own ' +
+    '(forged messages that the protocol defines).',
 });
 
 /** What stands beside `byzantine` in an entry or a step. */
@@ -35,12 +35,12 @@ export const besideFields = {
     .array(behaviour)
     .min(1)
     .optional()
-    .describe('With `byzantine`: what these nodes do, one of it at a time. Left out: everything.'),
+    .describe('With `byzantine`: what these nodes do, one behaviour per message. Default: all.'),
   probability: probability
     .optional()
     .describe(
-      'With `byzantine`: for each message of theirs, the probability that they do something with ' +
-        'it. Left out: each behaviour has its own, from always (silent) to seldom (amnesia).',
+      'With `byzantine`: the probability that a message of these nodes is affected. ' +
+        'The default depends on the behaviour, from always (silent) to rarely (amnesia).',
     ),
 };
 
@@ -49,13 +49,13 @@ const everything = behaviourNames.filter((name) => name !== 'silent' && name !==
 
 export const byzantineKinds = {
   byzantine: {
-    title: 'nodes lie about what they send, in ways that are named',
-    ends: 'they send what the protocol says',
+    title: 'nodes become Byzantine, with the listed behaviours',
+    ends: 'they follow the protocol again',
     family: 'liars',
     form: form(
       nodeRefs.describe(
-        'These nodes lie from now on: n2, or {liars} for f nodes drawn from the seed. ' +
-          '`behaviours` beside it says how.',
+        'These nodes become Byzantine: n2, or {liars} for f random nodes. ' +
+          '`behaviours` lists what they do.',
       ),
       'nodes',
       (nodes, { behaviours = everything, probability: share }) => ({
@@ -74,10 +74,10 @@ export const byzantineKinds = {
     perform: performByzantine,
     text: byzantineText,
     end: { perform: endByzantine, text: byzantineEndText },
-    need: 'a lie',
+    need: 'a Byzantine fault',
   },
   lie: {
-    title: 'a byzantine node says something else in one message, or nothing, or later',
+    title: 'a Byzantine node alters, withholds or delays one message',
     ends: null,
     family: 'liars',
     form: form(
@@ -86,20 +86,22 @@ export const byzantineKinds = {
           message: z
             .string()
             .min(1)
-            .describe('Which message on its way: n2<-n1 AppendEntries, words, or #hash behind it.'),
-          how: behaviour.optional().describe('Under which name; default corrupt.'),
+            .describe(
+              'A message in flight: n2<-n1 AppendEntries, then optionally fields or #hash.',
+            ),
+          how: behaviour.optional().describe('The behaviour that reports name. Default: corrupt.'),
           field: z.string().min(1).optional().describe('The path of a field: entries.0.term.'),
-          add: z.int().optional().describe('With `field`: it is so much more.'),
-          value: z.json().optional().describe('With `field`: it is this.'),
+          add: z.int().optional().describe('With `field`: the amount to add to it.'),
+          value: z.json().optional().describe('With `field`: its new value.'),
           instead: z
             .record(z.string(), z.json())
             .optional()
-            .describe('Another message altogether, all its fields.'),
-          also: z.literal(true).optional().describe('The truth arrives as well.'),
-          late: duration.optional().describe('It says the truth, so much later.'),
-          silence: z.literal(true).optional().describe('It is not sent at all.'),
+            .describe('A complete message that replaces the original.'),
+          also: z.literal(true).optional().describe('The original message is delivered too.'),
+          late: duration.optional().describe('Delays the unchanged message by this time.'),
+          silence: z.literal(true).optional().describe('Withholds the message.'),
         })
-        .describe('One lie about one message that a node has sent; the node is byzantine then.'),
+        .describe('Alters one message in flight. Its sender counts as Byzantine from then on.'),
       'nodes',
       ({ message, how = 'corrupt', late, ...rest }) => ({
         kind: 'lie',
@@ -112,35 +114,35 @@ export const byzantineKinds = {
     write: (fault) => ({ lie: writeLie(fault) }),
     perform: performLie,
     text: (fault) => lieText(fault, fault),
-    need: 'a lie',
+    need: 'a Byzantine fault',
   },
   amnesia: {
-    title: 'byzantine nodes start anew at once, their disks empty',
+    title: 'Byzantine nodes restart immediately with empty disks',
     ends: null,
     family: 'liars',
     form: form(
-      nodeRefs.describe('These byzantine nodes start anew at once, with empty disks.'),
+      nodeRefs.describe('These Byzantine nodes restart immediately with empty disks.'),
       'nodes',
       (nodes) => ({ kind: 'amnesia', nodes }),
     ),
     write: (fault) => ({ [fault.kind]: fault.nodes }),
     perform: performAmnesia,
     text: byzantineNodeText,
-    need: 'a lie',
+    need: 'a Byzantine fault',
   },
   twin: {
-    title: 'the other of two instances that share one identity takes over at a byzantine node',
+    title: 'a Byzantine node switches to its twin, a second instance with the same identity',
     ends: null,
     family: 'liars',
     form: form(
-      nodeRefs.describe('At these byzantine nodes the other of two instances takes over.'),
+      nodeRefs.describe('These Byzantine nodes switch to their twin instance.'),
       'nodes',
       (nodes) => ({ kind: 'twin', nodes }),
     ),
     write: (fault) => ({ [fault.kind]: fault.nodes }),
     perform: performTwin,
     text: byzantineNodeText,
-    need: 'a lie',
+    need: 'a Byzantine fault',
   },
 } satisfies Partial<Rows>;
 

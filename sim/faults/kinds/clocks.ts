@@ -7,8 +7,8 @@ import { anyNode, during, form, lasting, type Rows } from './row.ts';
 
 export const clockKinds = {
   'clock-step': {
-    title: 'clocks jump, forwards or back',
-    ends: 'they show true time again',
+    title: 'clocks jump forwards or backwards',
+    ends: 'they show the correct time again',
     family: 'clocks',
     form: form(
       z
@@ -41,7 +41,7 @@ export const clockKinds = {
   },
   'clock-drift': {
     title: 'clocks run fast or slow',
-    ends: 'they run true again, keeping what they gained',
+    ends: 'they run at the normal rate and keep their offset',
     family: 'clocks',
     form: form(
       z
@@ -51,7 +51,7 @@ export const clockKinds = {
             .int()
             .min(-900_000)
             .max(10_000_000)
-            .describe('Microseconds that the clock gains per second; negative: it loses them.'),
+            .describe('Microseconds that the clock gains per second. Negative means slow.'),
         })
         .describe('The clocks of these nodes run fast or slow.'),
       'nodes',
@@ -78,11 +78,11 @@ function clocks(nodes: readonly string[]): string {
 
 function driftText(names: string, many: number, ppm: number): string {
   const clock = `${verb(many, 'the clock', 'the clocks')} of ${names} ${verb(many, 'runs', 'run')}`;
-  if (ppm === 0) return `${clock} true again`;
+  if (ppm === 0) return `${clock} at the normal rate again`;
   return `${clock} ${percent(Math.abs(ppm))} ${ppm < 0 ? 'slow' : 'fast'}`;
 }
 
 function trueTime(nodes: readonly string[]): string {
   const [clock, jumps] = nodes.length === 1 ? ['clock', 'jumps'] : ['clocks', 'jump'];
-  return `the ${clock} of ${list(nodes)} ${jumps} to the true time`;
+  return `the ${clock} of ${list(nodes)} ${jumps} back to the correct time`;
 }

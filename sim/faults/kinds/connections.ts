@@ -8,12 +8,12 @@ import { anyNode, asVerb, during, form, lasting, nodesForm, ofNodes, type Rows }
 
 export const connectionKinds = {
   break: {
-    title: 'connections are reset while both ends live, and lose what is on its way',
+    title: 'connections between running nodes are reset, and data in flight is lost',
     ends: null,
     family: 'messages',
     form: nodesForm(
       'break',
-      'Connections between these nodes are reset; of a single node, all that it has.',
+      'Resets the connections between these nodes. With one node, resets all its connections.',
     ),
     write: asVerb,
     perform: performBreak,
@@ -28,7 +28,7 @@ export const connectionKinds = {
     family: 'messages',
     form: nodesForm(
       'blackhole',
-      'Open connections between these nodes go silent for good; of a single node, all that it has.',
+      'Silently drops the open connections between these nodes. With one node, drops all its own.',
     ),
     write: asVerb,
     perform: performBlackhole,
@@ -41,7 +41,7 @@ export const connectionKinds = {
   },
   dns: {
     title: 'the DNS lookups of programs fail, or a name points to another host',
-    ends: 'DNS answers as before',
+    ends: 'DNS works again',
     family: 'messages',
     form: form(
       z
@@ -63,7 +63,7 @@ export const connectionKinds = {
         ? `the DNS lookups of ${list(nodes)} fail`
         : `${verb(nodes.length, 'the name', 'the names')} ${list(nodes)} now ` +
           `${verb(nodes.length, 'points', 'point')} to ${to}`,
-    end: { perform: endDns, text: () => 'DNS answers as before' },
+    end: { perform: endDns, text: () => 'DNS works again' },
     aimed: { dns: (aim) => during(aim, { kind: 'dns', nodes: [aim.node] }) },
   },
   'new-address': {

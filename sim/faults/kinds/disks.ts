@@ -7,8 +7,8 @@ import { anyNode, during, form, lasting, type Aim, type Rows, type TimedFault } 
 
 export const diskKinds = {
   disk: {
-    title: 'disks lie, tear a write, forget, damage an entry, slow down or fill up',
-    ends: 'the disk is healthy again; what was damaged or lost stays so',
+    title: 'disks fake fsync, tear or lose writes, corrupt an entry, slow down, fill up or fail',
+    ends: 'the disk is healthy again; damaged or lost data is not restored',
     family: 'disks',
     form: form(
       z
@@ -25,15 +25,15 @@ export const diskKinds = {
               'failing',
             ])
             .describe(
-              'lying-fsync: syncs lie, and a crash loses what they covered; torn-write: the next ' +
+              'lying-fsync: fsync reports success, but a crash loses the data; torn-write: the next ' +
                 'crash leaves the last unsynced write half done; lose-unsynced: crash now, with ' +
                 'whatever is unsynced; corrupt-entry: the stored log loses or corrupts an entry; ' +
                 'slow: every sync takes longer; full: no sync completes, programs get ENOSPC; ' +
                 'failing: the same with EIO.',
             ),
-          by: duration.optional().describe('For slow: added to every sync.'),
+          by: duration.optional().describe('For slow: the time added to every sync.'),
         })
-        .describe('The disks of these nodes go wrong.'),
+        .describe('Injects a fault into the disks of these nodes.'),
       'nodes',
       ({ by, ...value }) => ({ kind: 'disk', ...value, ...(by === undefined ? {} : { byUs: by }) }),
     ),
@@ -80,7 +80,7 @@ function tornWrite(aim: Aim): TimedFault[] {
 function diskText(problem: string, nodes: string, byUs: number): string {
   switch (problem) {
     case 'lying-fsync':
-      return `the disk of ${nodes} says it has written, and has not`;
+      return `the disk of ${nodes} acknowledges writes without storing them`;
     case 'torn-write':
       return `the next crash of ${nodes} will leave its last write half done`;
     case 'lose-unsynced':

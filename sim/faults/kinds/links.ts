@@ -15,7 +15,7 @@ import { during, form, lasting, type Rows, type WrittenStep } from './row.ts';
 
 const between = nodeRefs
   .optional()
-  .describe('Only links that touch one of these nodes; left out: all links.');
+  .describe('Limits the fault to the links of these nodes. Default: all links.');
 const share = (what: string) => probability.describe(`The probability that a message ${what}.`);
 
 /** A share of the messages, written as a bare number or with `between`. */
@@ -34,7 +34,7 @@ const onLinks = (value: Share) => ({
 });
 
 const linkFault = {
-  ends: 'the links are as configured again',
+  ends: 'the links return to their configured behaviour',
   family: 'messages',
   perform: performLinkFault,
   end: { perform: endLinkFaults, text: () => linkFaultsEnd },
@@ -43,7 +43,7 @@ const linkFault = {
 export const linkKinds = {
   loss: {
     ...linkFault,
-    title: 'a share of the messages is lost',
+    title: 'a fraction of the messages is lost',
     form: form(
       shareOnLinks('is lost').describe(
         'Loses messages: 0.05, or { probability: 0.05, between: [n1] }.',
@@ -64,7 +64,7 @@ export const linkKinds = {
   },
   duplicate: {
     ...linkFault,
-    title: 'a share of the messages arrives twice',
+    title: 'a fraction of the messages is duplicated',
     form: form(
       shareOnLinks('arrives twice').describe('Delivers messages twice: 0.05, or with `between`.'),
       'links',
@@ -72,7 +72,7 @@ export const linkKinds = {
     ),
     write: writeShare,
     text: (fault) => `${percent(fault.ppm)} of the messages${betweenText(fault)} arrive twice`,
-    need: 'a repeated message',
+    need: 'a duplicated message',
     random: {
       part: 'messages',
       faults: () => [lasting({ kind: 'duplicate', ppm: 100_000 }, 500_000, 3_000_000)],
@@ -80,14 +80,14 @@ export const linkKinds = {
   },
   delay: {
     ...linkFault,
-    title: 'messages take longer, by an amount drawn for each',
+    title: 'each message is delayed by a random amount',
     form: form(
       z
         .union(
           [
-            duration.describe('The median of what is added.'),
+            duration.describe('The median extra latency.'),
             z.strictObject({
-              median: duration.describe('The median of what is added to the latency.'),
+              median: duration.describe('The median extra latency.'),
               shape: latencyShape.optional(),
               between,
             }),
@@ -107,7 +107,7 @@ export const linkKinds = {
       const { medianUs, shape } = fault;
       return { delay: { median: formatDuration(medianUs), shape, ...where(fault) } };
     },
-    text: (fault) => `messages${betweenText(fault)} take some ${ms(fault.medianUs)} longer`,
+    text: (fault) => `messages${betweenText(fault)} take about ${ms(fault.medianUs)} longer`,
     aimed: {
       delay: (aim) => {
         const delay = { kind: 'delay', shape: 'uniform', between: [aim.node] } as const;
@@ -128,12 +128,12 @@ export const linkKinds = {
   },
   reorder: {
     ...linkFault,
-    title: 'a share of the messages is held back and overtaken by later ones',
+    title: 'a fraction of the messages is held back and overtaken by later ones',
     form: form(
       z
         .strictObject({
           probability: share('is held back'),
-          by: duration.describe('For how long at most.'),
+          by: duration.describe('The longest time that a message is held back.'),
           between,
         })
         .describe('Holds messages back, so that later ones overtake them.'),
@@ -153,18 +153,18 @@ export const linkKinds = {
   },
   'replay-old': {
     ...linkFault,
-    title: 'a share of the messages arrives once more when it is old',
+    title: 'a fraction of the messages is delivered again much later',
     form: form(
-      shareOnLinks('arrives once more, late').describe(
-        'Copies arrive once more when they are old: 0.01, or with `between`.',
+      shareOnLinks('is delivered again much later').describe(
+        'Delivers old messages again: 0.01, or with `between`.',
       ),
       'links',
       (value) => ({ kind: 'replay-old', ...onLinks(value) }),
     ),
     write: writeShare,
     text: (fault) =>
-      `${percent(fault.ppm)} of the messages${betweenText(fault)} come once more when old`,
-    need: 'a repeated message',
+      `${percent(fault.ppm)} of the messages${betweenText(fault)} are replayed later`,
+    need: 'a duplicated message',
     random: {
       part: 'messages',
       faults: () => [lasting({ kind: 'replay-old', ppm: 20_000 }, 500_000, 3_000_000)],

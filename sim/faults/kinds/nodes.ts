@@ -19,10 +19,10 @@ const GRACE_MS = 10_000;
 
 export const nodeKinds = {
   crash: {
-    title: 'nodes stop at once and lose all that is not synced to disk',
+    title: 'nodes lose power, and with it all data that is not synced to disk',
     ends: 'they restart',
     family: 'nodes',
-    form: nodesForm('crash', 'These nodes stop, and lose what their disks had not synced.'),
+    form: nodesForm('crash', 'These nodes lose power, and with it their unsynced writes.'),
     write: asVerb,
     perform: performCrash,
     text: ofNodes('crashes', 'crash'),
@@ -34,13 +34,12 @@ export const nodeKinds = {
     },
   },
   kill: {
-    title: 'processes stop at once; their machines keep what was written and reset connections',
+    title: 'processes get SIGKILL; their machines keep written data and reset connections',
     ends: 'they restart',
     family: 'nodes',
     form: nodesForm(
       'kill',
-      'The processes of these nodes stop; their machines keep what was written, and reset ' +
-        'connections.',
+      'Sends SIGKILL to these processes. Their machines keep written data and reset connections.',
     ),
     write: asVerb,
     perform: performKill,
@@ -53,13 +52,13 @@ export const nodeKinds = {
     },
   },
   stop: {
-    title: 'processes are asked to end, and killed when their time is up',
+    title: 'processes get SIGTERM, and SIGKILL after the grace period',
     ends: 'they restart',
     family: 'nodes',
     form: form(
       z
         .union([
-          nodeRefs.describe('These processes, with 10 seconds to end.'),
+          nodeRefs.describe('These processes, with a grace period of 10 seconds.'),
           z.strictObject({
             nodes: nodeRefs,
             grace_ms: z
@@ -67,7 +66,7 @@ export const nodeKinds = {
               .min(0)
               .max(LONGEST_US / 1000)
               .default(GRACE_MS)
-              .describe('So many milliseconds they have; then they are killed. Default 10000.'),
+              .describe('Milliseconds between SIGTERM and SIGKILL. Default 10000.'),
             restart_after: duration
               .optional()
               .describe(
@@ -76,9 +75,7 @@ export const nodeKinds = {
               ),
           }),
         ])
-        .describe(
-          'These processes are asked to end (SIGTERM): n1, or { nodes: n1, grace_ms: 500 }.',
-        ),
+        .describe('Sends SIGTERM to these processes: n1, or { nodes: n1, grace_ms: 500 }.'),
       'nodes',
       (value) => {
         if (!('nodes' in value)) return { kind: 'stop', nodes: value, graceUs: GRACE_MS * 1000 };
@@ -120,7 +117,7 @@ export const nodeKinds = {
     title: 'nodes that are down start from their disks',
     ends: null,
     family: 'nodes',
-    form: nodesForm('restart', 'These nodes, being down, start again from their disks.'),
+    form: nodesForm('restart', 'Restarts these nodes from their disks, if they are down.'),
     write: asVerb,
     perform: performRestart,
     text: ofNodes('restarts', 'restart'),
@@ -128,7 +125,7 @@ export const nodeKinds = {
   },
   wipe: {
     title: 'nodes crash and lose their disks (amnesia)',
-    ends: 'they restart, knowing nothing',
+    ends: 'they restart with empty disks',
     family: 'nodes',
     form: nodesForm('wipe', 'These nodes stop, and their disks are empty afterwards (amnesia).'),
     write: asVerb,
@@ -138,10 +135,10 @@ export const nodeKinds = {
     need: 'a lost disk',
   },
   pause: {
-    title: 'nodes stand still while messages and timers wait for them',
-    ends: 'they resume and handle what came due, in order',
+    title: 'nodes are paused; their messages and timers wait',
+    ends: 'they resume and handle the waiting events in order',
     family: 'nodes',
-    form: nodesForm('pause', 'These nodes do nothing for a while; what arrives waits for them.'),
+    form: nodesForm('pause', 'Pauses these nodes. Their messages and timers wait.'),
     write: asVerb,
     perform: performPause,
     text: ofNodes('is paused', 'are paused'),
@@ -152,10 +149,10 @@ export const nodeKinds = {
     },
   },
   resume: {
-    title: 'paused nodes handle what came due, in order, and go on',
+    title: 'paused nodes resume and handle the waiting events in order',
     ends: null,
     family: 'nodes',
-    form: nodesForm('resume', 'These nodes, being paused, go on.'),
+    form: nodesForm('resume', 'Resumes these nodes, if they are paused.'),
     write: asVerb,
     perform: performResume,
     text: ofNodes('resumes', 'resume'),

@@ -11,11 +11,11 @@ import { asVerb, during, form, type Rows } from './row.ts';
 const sides = z
   .array(z.array(nodeRef).min(1).describe('The nodes of one side.'))
   .min(2)
-  .describe('Two sides or more; nodes that are in none are cut off from nobody.');
+  .describe('Two or more sides. A node that is on no side keeps all its links.');
 const yes = z.literal(true, { error: 'expected true: this fault has no parameters' });
 
 const partition = {
-  ends: 'the network is whole again',
+  ends: 'the partition heals',
   family: 'partitions',
   perform: performPartition,
   end: {
@@ -32,9 +32,9 @@ const performedAsAnother = () => null;
 export const partitionKinds = {
   partition: {
     ...partition,
-    title: 'every link between different sides is cut, both ways',
+    title: 'the network is partitioned into sides that cannot reach each other',
     form: form(
-      sides.describe('Cuts every link between different sides: [[n1, n2], [n3, n4, n5]].'),
+      sides.describe('Partitions the network into these sides: [[n1, n2], [n3, n4, n5]].'),
       'links',
       (value) => ({ kind: 'partition', sides: value }),
     ),
@@ -61,17 +61,17 @@ export const partitionKinds = {
     write: asVerb,
     text: (fault) => {
       const each = verb(fault.nodes.length, 'is', 'are each');
-      return `${list(fault.nodes)} ${each} cut off from everybody`;
+      return `${list(fault.nodes)} ${each} cut off from all other nodes`;
     },
   },
   'one-way': {
     ...partition,
-    title: 'messages one way are lost, the other way they pass',
+    title: 'messages are lost in one direction only',
     form: form(
       z
         .strictObject({
-          from: nodeRefs.describe('Messages of these nodes …'),
-          to: nodeRefs.describe('… to these are lost; the other way they pass.'),
+          from: nodeRefs.describe('The senders whose messages are lost.'),
+          to: nodeRefs.describe('The receivers. Messages in the other direction still arrive.'),
         })
         .describe('Loses messages in one direction.'),
       'links',
@@ -113,20 +113,18 @@ export const partitionKinds = {
   },
   'random-halves': {
     ...partition,
-    title: 'two halves, drawn, are cut off from each other',
-    form: form(
-      yes.describe('Cuts the cluster into two halves drawn from the seed.'),
-      'links',
-      () => ({ kind: 'random-halves' }),
-    ),
+    title: 'the network is partitioned into two random halves',
+    form: form(yes.describe('Partitions the cluster into two random halves.'), 'links', () => ({
+      kind: 'random-halves',
+    })),
     write: (fault) => ({ [fault.kind]: true }),
     text: performedAsAnother,
   },
   'random-partition': {
     ...partition,
-    title: 'a cut of drawn shape, unless another cut is in force',
+    title: 'a partition of random shape, unless another partition is active',
     form: form(
-      yes.describe('A cut of a shape drawn from the seed: halves, isolate, one-way, bridge, ring.'),
+      yes.describe('A partition of random shape: halves, isolate, one-way, bridge, ring.'),
       'links',
       () => ({ kind: 'random-partition' }),
     ),
@@ -149,15 +147,15 @@ export const partitionKinds = {
   },
   flapping: {
     ...partition,
-    title: 'a partition comes and goes in turns',
+    title: 'a partition starts and heals repeatedly',
     form: form(
       z
         .strictObject({
           sides,
-          down: duration.describe('How long the cut lasts each time.'),
-          up: duration.describe('How long the links are whole in between.'),
+          down: duration.describe('How long the partition lasts each time.'),
+          up: duration.describe('How long the links work in between.'),
         })
-        .describe('A cut that comes and goes.'),
+        .describe('A partition that starts and heals repeatedly.'),
       'links',
       ({ sides, down, up }) => ({ kind: 'flapping', sides, downUs: down, upUs: up }),
     ),
@@ -166,8 +164,8 @@ export const partitionKinds = {
       return { flapping: { sides, down: formatDuration(downUs), up: formatDuration(upUs) } };
     },
     text: (fault) => {
-      const turns = `${ms(fault.downUs)} cut, ${ms(fault.upUs)} whole`;
-      return `the network splits and heals in turns (${turns}): ${sidesText(fault.sides)}`;
+      const turns = `${ms(fault.downUs)} down, ${ms(fault.upUs)} up`;
+      return `the network splits and heals repeatedly (${turns}): ${sidesText(fault.sides)}`;
     },
   },
 } satisfies Partial<Rows>;
@@ -175,9 +173,9 @@ export const partitionKinds = {
 function oneWayText(from: readonly string[], to: readonly string[], nodes: number): string {
   const isAll = new Set([...from, ...to]).size === nodes;
   const [one] = from;
-  if (isAll && from.length === 1) return `nobody hears ${one} any more, but ${one} hears all`;
-  if (isAll && to.length === 1) return `${to[0]} hears nobody any more, but all hear ${to[0]}`;
-  return `what ${list(from)} sends to ${list(to)} is lost; the other way it passes`;
+  if (isAll && from.length === 1) return `one-way partition: all messages from ${one} are lost`;
+  if (isAll && to.length === 1) return `one-way partition: all messages to ${to[0]} are lost`;
+  return `one-way partition: messages from ${list(from)} to ${list(to)} are lost`;
 }
 
 /** `n1 n4 | n2 n3 n5` */

@@ -74,11 +74,11 @@ export const needs = [
   'a crash',
   'a lost disk',
   'a faulty disk',
-  'a repeated message',
+  'a duplicated message',
   'a broken connection',
   'a wrong clock',
   'an upgrade',
-  'a lie',
+  'a Byzantine fault',
 ] as const;
 type Need = (typeof needs)[number];
 

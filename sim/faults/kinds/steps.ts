@@ -12,7 +12,7 @@ import { form, type Rows, type WrittenStep } from './row.ts';
 
 export const stepKinds = {
   heal: {
-    title: 'all faults of a class end, or all of them',
+    title: 'ends one family of faults, or all faults',
     ends: null,
     family: null,
     form: form(
@@ -28,7 +28,7 @@ export const stepKinds = {
     endedBy: null,
   },
   request: {
-    title: 'a node gets a client request out of a script',
+    title: 'a node receives a scripted client request',
     ends: null,
     family: null,
     form: form(
@@ -39,8 +39,8 @@ export const stepKinds = {
         })
         .catchall(commandValue)
         .describe(
-          "A request of no client: { node: n1, type: put, key: x, value: '1' }; an " +
-            "administrator's as well: " +
+          "A scripted request: { node: n1, type: put, key: x, value: '1' }. " +
+            'It may be administrative: ' +
             "{ node: '{leader}', type: change-membership, add: n4, remove: n1 }.",
         ),
       'nodes',
@@ -48,11 +48,11 @@ export const stepKinds = {
     ),
     write: writeRequest,
     perform: performRequest,
-    text: (fault) => `a client asks ${fault.node}: ${describeCommand(fault.command)}`,
+    text: (fault) => `client → ${fault.node}: ${describeCommand(fault.command)}`,
     endedBy: null,
   },
   lose: {
-    title: 'one message on its way is lost',
+    title: 'one message in flight is lost',
     ends: null,
     family: 'messages',
     form: null,
@@ -61,14 +61,14 @@ export const stepKinds = {
     text: (fault) => `${messageText(fault.message)} is lost`,
   },
   repeat: {
-    title: 'one message on its way arrives once more',
+    title: 'one message in flight is duplicated',
     ends: null,
     family: 'messages',
     form: null,
     write: (fault) => `duplicate ${fault.message}`,
     perform: performRepeat,
-    text: (fault) => `${messageText(fault.message)} will come twice`,
-    need: 'a repeated message',
+    text: (fault) => `${messageText(fault.message)} is duplicated`,
+    need: 'a duplicated message',
   },
 } satisfies Partial<Rows>;
 
@@ -80,7 +80,7 @@ function healText(done: FaultAction): string | null {
     partitions === undefined ? null : networkHeals,
     messages === undefined ? null : linkFaultsEnd,
     liars === undefined ? null : byzantineFaultsEnd,
-    set === undefined ? null : 'clocks run true again',
+    set === undefined ? null : 'the clocks are correct again',
     disks === undefined ? null : 'the disks are healthy again',
     nodes === undefined ? null : `${list(nodes)} ${verb(nodes.length, 'runs', 'run')} again`,
   ].filter((part) => part !== null);

@@ -19,7 +19,7 @@ import {
 import { stepKinds } from './steps.ts';
 
 const end: Rows['end'] & { readonly form: null } = {
-  title: 'one fault ends, exactly as it was performed',
+  title: 'ends one earlier fault',
   ends: null,
   family: null,
   form: null,

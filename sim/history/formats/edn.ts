@@ -86,7 +86,7 @@ class Reader {
 
   value(): Value {
     this.depth += 1;
-    if (this.depth > DEEPEST) throw this.error(`at most ${DEEPEST} values inside of one another`);
+    if (this.depth > DEEPEST) throw this.error(`at most ${DEEPEST} levels of nesting`);
     const value = this.bareValue();
     this.depth -= 1;
     return value;
@@ -165,7 +165,7 @@ class Reader {
       if (name.length > 1) return String.fromCharCode(Number.parseInt(name.slice(1), 16));
       const character = escapes[name];
       if (character === undefined)
-        throw new EdnError(from, `${written}: expected \\n, \\t or such`);
+        throw new EdnError(from, `${written}: expected an escape such as \\n`);
       return character;
     });
   }

@@ -57,7 +57,7 @@ function toEvent(line: number, found: RegExpExecArray): LogEvent | string {
     return `${text}: expected nil, a number, [expected new] or :timed-out`;
   }
   if (isTimeout && (type === 'invoke' || type === 'ok')) {
-    return `${text}: expected the argument of :${type}, not how it ended`;
+    return `${text}: expected the argument of :${type}, not an error`;
   }
   const shape = { read: /^(nil|-?\d+)$/, write: /^(nil|-?\d+)$/, cas: /^\[/ }[f];
   if (!isTimeout && !shape.test(text)) {

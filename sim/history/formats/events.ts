@@ -33,7 +33,7 @@ export function readEvents(
   const object = model === null ? null : objectOf(model);
   if (model === null || object === null) {
     const found = [...new Set(events.map(({ f }) => f))].join(', ');
-    const message = `the operations (${found}) fit no model or several: name one with --model`;
+    const message = `the operations (${found}) match no model, or more than one: name one with --model`;
     return unusable(format, [{ line: events[0]?.line ?? 1, message }]);
   }
   const history = historyOf(events, model, object, problems);

@@ -56,6 +56,6 @@ export function readHistory(text: string, format?: FormatName, model?: string): 
   if (found !== null) return formats[found](text, model);
   const known = Object.keys(formats).join(', ');
   const why = formatHint(text) || `: expected a history, or one of --format ${known}`;
-  const message = `the format cannot be guessed${why}`;
+  const message = `the format cannot be detected${why}`;
   return unusable('edn', [{ line: 1, message }]);
 }

@@ -39,7 +39,7 @@ export function readJsonLines(text: string, asked?: string): ReadHistory {
   }
   const model = asked ?? guessOwn(history);
   if (model === null && problems.length === 0) {
-    const message = 'the operations fit no model or several: name one with --model';
+    const message = 'the operations match no model, or more than one: name one with --model';
     problems.push({ line: 1, message });
   }
   const object = model === 'bank' && !knowsOpening(history) ? 'accounts' : model;
@@ -108,7 +108,7 @@ function whatIsWrong(value: unknown): string[] {
     `outcome: expected ok, fail or info, not ${JSON.stringify(outcome)}`,
   );
   const isNumber = isTime(completedAt);
-  expect(outcome !== 'ok' || isNumber, 'completedAt: expected a number, for the outcome is ok');
+  expect(outcome !== 'ok' || isNumber, 'completedAt: expected a number, because the outcome is ok');
   expect(
     !isNumber || !isTime(invokedAt) || completedAt >= invokedAt,
     'completedAt: expected no earlier time than invokedAt',

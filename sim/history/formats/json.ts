@@ -27,7 +27,7 @@ export function eachJson(text: string, problems: Problem[], visit: Visit): void 
 
 function read(text: string, line: number, problems: Problem[], visit: Visit): void {
   if (isTooDeep(text)) {
-    const message = `expected at most ${DEEPEST} values inside of one another`;
+    const message = `expected at most ${DEEPEST} levels of nesting`;
     problems.push({ line, message });
     return;
   }

@@ -56,7 +56,7 @@ export function objectInterpreter(
   };
   const done = (problems: Problem[]): void => {
     for (const { line, f } of later.isReported ? later.unreported : []) {
-      const message = `${f}: nobody knows its value: expected one here, or an :ok that tells it`;
+      const message = `${f}: its value is unknown: expected a value here or in its :ok`;
       problems.push({ line, message });
     }
   };

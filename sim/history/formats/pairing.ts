@@ -91,7 +91,7 @@ function whatIsOpen(
     if (open === undefined) return null;
     const meanwhile = `while the ${open.f} of line ${open.line} is open`;
     return process === null
-      ? `${f} has no :process and begins ${meanwhile}: expected one, to tell them apart`
+      ? `${f} has no :process and begins ${meanwhile}: expected a :process, to tell them apart`
       : `${who} invokes ${f} ${meanwhile}: expected :ok, :fail or :info first`;
   }
   if (open?.f === f) {
@@ -99,5 +99,5 @@ function whatIsOpen(
     return `${f} completes with the key ${key}: expected ${open.key}, as in line ${open.line}`;
   }
   const has = open === undefined ? 'nothing' : `a ${open.f}`;
-  return `${who} completes ${f} but has ${has} open: expected its :invoke before`;
+  return `${who} completes ${f} but has ${has} open: expected its :invoke first`;
 }

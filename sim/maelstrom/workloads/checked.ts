@@ -27,7 +27,7 @@ export function translated(
 
 export function verdictOf({ verdict, counterexample, exhausted }: CheckResult): Verdict {
   if (verdict === 'valid') return null;
-  if (verdict === 'unknown') return `the checker reached the limit of ${exhausted}`;
+  if (verdict === 'unknown') return `the checker could not decide: ${exhausted}`;
   const { because = [], positions = [] } = counterexample ?? {};
   return { message: because.join(' ') || 'no order explains what the clients saw', positions };
 }

@@ -22,7 +22,7 @@ export function auditInert(table: NodeStatesTable, inert: WorldBounds['inert']):
       const transition = part.runtime.status === 'up' ? table.deliver(states, message) : null;
       if (transition === null || (transition.states === states && transition.sent.length === 0))
         continue;
-      return `${eventLabel(table.world, eventOf(message))} still does something`;
+      return `${eventLabel(table.world, eventOf(message))} still has an effect`;
     }
   }
   return null;

@@ -34,7 +34,7 @@ export function describeBounds(nodes: number, bounds: WorldBounds): string {
     ...limited,
     `${requests.length} requests`,
     `${crashes} crashes`,
-    `${repeats} repeated messages`,
-    'any message late or lost',
+    `${repeats} duplicated messages`,
+    'any message delayed or lost',
   ].join(', ');
 }

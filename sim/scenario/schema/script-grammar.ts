@@ -145,7 +145,7 @@ function parseRun(words: readonly string[], names: Names): ScriptStep | string {
   }
   const forUs = parseDuration(words.join(' '));
   if (forUs === null) return `behind "run": ${durationAdvice(words.join(' '))}`;
-  if (forUs <= 0) return 'behind "run": expected a duration longer than nothing';
+  if (forUs <= 0) return 'behind "run": expected a duration greater than zero';
   return { type: 'run', forUs };
 }
 

@@ -32,7 +32,7 @@ export const phases: SearchStrategy = {
 
 export const phasesLiveness: SearchStrategy = {
   name: 'phases-liveness',
-  source: 'phases, then the demand for progress (Schism)',
+  source: 'phases, then a liveness check (Schism)',
   begin(context) {
     const play = runnerOf(context);
     const { horizon, drops } = context.scope;

@@ -25,7 +25,7 @@ const STRIDE = 64;
 
 export const byzantineProgress = timedStrategy(
   'byzantine-progress',
-  'progress under standing Byzantine faults; Clement et al., Aardvark, NSDI 2009',
+  'progress under permanent Byzantine faults; Clement et al., Aardvark, NSDI 2009',
   function* ({ context, setting, worldSeed, draw, watch, faults }) {
     const atUs = 1000 * draw(pick(draw, [1, 200]));
     const behaviours = [...new Set([pick(draw, STALLING), pick(draw, STALLING)])];

@@ -11,7 +11,7 @@ const MOST_EVENTS = 40;
 
 export const crashes: SearchStrategy = {
   name: 'crashes',
-  source: 'Skeen, Nonblocking commit protocols, SIGMOD 1981, §2: the failures that he assumes',
+  source: 'Skeen, Nonblocking commit protocols, SIGMOD 1981, §2: the failure model',
   begin: (context) => ({
     run(number, watch) {
       const { horizon, crashes: count } = context.scope;

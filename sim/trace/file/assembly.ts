@@ -69,7 +69,7 @@ export class Assembly {
 
   header(header: TraceHeader): string | null {
     const { text, hash } = header.scenario;
-    if (textHash(text) !== hash) return 'the hash of the scenario does not fit its text';
+    if (textHash(text) !== hash) return 'the hash of the scenario does not match its text';
     this.head = header;
     return null;
   }
@@ -82,7 +82,7 @@ export class Assembly {
 
   snapshot(snapshot: Snapshot, payload: Uint8Array): string | null {
     const { index, nodes } = snapshot;
-    if (index !== this.list.length - 1) return `a snapshot of event ${index} has no place here`;
+    if (index !== this.list.length - 1) return `a snapshot of event ${index} is out of place`;
     if (nodes.length !== this.head?.nodes.length) return 'a snapshot has to show every node';
     const differing = this.state.findIndex((node, i) => !same(node, nodes[i]));
     if (differing >= 0) {
@@ -128,7 +128,7 @@ export class Assembly {
       if (this.snapshots.last?.index !== this.list.length - 1) return 'its frame is too long';
     }
     if (index !== this.list.length) return `its index is ${index}`;
-    if (at < (last?.at ?? 0)) return 'it lies before the event before it';
+    if (at < (last?.at ?? 0)) return 'its time is earlier than the previous event';
     if (cause >= index || previous >= index) return 'it cannot be caused by a later event';
     const actors = (this.head?.nodes.length ?? 0) + (this.head?.clients.length ?? 0);
     const highest = sends.reduce((most, send) => Math.max(most, send.from, send.to), from);

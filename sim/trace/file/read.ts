@@ -89,7 +89,7 @@ function accept(assembly: Assembly, { type, start, payload }: Frame): string | n
 function acceptPayload(assembly: Assembly, type: number, payload: Uint8Array): string | null {
   const name = frameNames[type] ?? '';
   if (name === '') return `there is no frame of type ${type}`;
-  if (!assembly.expects(type)) return `a ${name} frame has no place here`;
+  if (!assembly.expects(type)) return `a ${name} frame is out of place`;
   const { value, problem } = decode(payload);
   if (problem !== null) return `in the ${name} frame ${problem}`;
   switch (type) {

@@ -24,7 +24,7 @@ export function scan(bytes: Uint8Array, above = 0): string | null {
     if (at >= bytes.length) return 'the value ends too early';
     const tag = bytes[at] as number;
     const { head, body, items } = short[tag] ?? extent(view, at, tag);
-    if (head === 0) return `byte 0x${tag.toString(16)} begins nothing that a trace may hold`;
+    if (head === 0) return `byte 0x${tag.toString(16)} is not a valid type tag in a trace`;
     at += head + body;
     if (at > bytes.length) return 'the value ends too early';
     if (isExtension(tag)) {
@@ -42,7 +42,7 @@ export function scan(bytes: Uint8Array, above = 0): string | null {
     }
     if (above + open.length > maxDepth) return `values are nested more than ${maxDepth} deep`;
   }
-  return at === bytes.length ? null : 'there are bytes behind the value';
+  return at === bytes.length ? null : 'there are extra bytes after the value';
 }
 
 function isExtension(tag: number): boolean {

@@ -9,7 +9,7 @@ export function milliseconds(us: number): string {
 
 /** The rule that dropped a message, for people. Traces and their hashes keep the stored name. */
 export function ruleText(dropped: string): string {
-  return dropped.replace(/^weather: /, 'link fault: ');
+  return dropped.replace(/^weather: /, 'link fault: ').replace(/^cut: /, 'partition: ');
 }
 
 /** `n2->n1 Vote#1a2b3c4d (dropped by partition)` */

@@ -2,10 +2,10 @@
 import type { Change, TraceEvent } from '../format.ts';
 import { valueText } from './format.ts';
 
-/** `says "ready"`, `shows holding: true`, `ends: Error: enough`. */
+/** `logs "ready"`, `state holding: true`, `exits: Error: enough`. */
 export function programWords({ logs = [], changes = [] }: TraceEvent): string[] {
   const printed = logs.flatMap(({ event: { event, context } }) =>
-    event === 'printed' ? [`says ${valueText(context?.['text'])}`] : [],
+    event === 'printed' ? [`logs ${valueText(context?.['text'])}`] : [],
   );
   return [...printed, ...changes.flatMap(changeWords)];
 }
@@ -15,13 +15,13 @@ function changeWords({ patches }: Change): string[] {
     const [, field, name] = path;
     if (field === 'ended' && value !== null) return [endWords(value)];
     if (field !== 'shown' || op === 'remove') return [];
-    if (name !== undefined) return [`shows ${path.slice(2).join('.')}: ${valueText(value)}`];
+    if (name !== undefined) return [`state ${path.slice(2).join('.')}: ${valueText(value)}`];
     const all = Object.entries(value ?? {});
-    return all.map(([one, shown]) => `shows ${one}: ${valueText(shown)}`);
+    return all.map(([one, shown]) => `state ${one}: ${valueText(shown)}`);
   });
 }
 
 function endWords(end: unknown): string {
   const { code = 0, error } = (end ?? {}) as { code?: number; error?: string };
-  return error === undefined ? `ends with exit code ${code}` : `ends: ${error.split('\n', 1)[0]}`;
+  return error === undefined ? `exits with code ${code}` : `exits: ${error.split('\n', 1)[0]}`;
 }

@@ -134,8 +134,8 @@ function footerRows({ reason, counters, verdicts, violation, hash }: TraceFooter
 
 const endings: Readonly<Record<TraceFooter['reason'], string>> = {
   violation: 'with a violation',
-  time: 'when its time was up',
-  events: 'when it had enough events',
+  time: 'at the time limit',
+  events: 'at the event limit',
   quiet: 'when nothing more could happen',
   interrupted: 'when it was interrupted',
 };

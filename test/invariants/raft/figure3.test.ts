@@ -106,7 +106,7 @@ describe('Log Matching', () => {
     const cluster = new Cluster(3, logMatching);
     cluster.append(0, 1, 3);
     expect(told(cluster.append(1, 2, 3))).toEqual([
-      'n1 and n2 have an entry with index 2 and term 3 behind different entries',
+      'n1 and n2 have an entry with index 2 and term 3 after different entries',
       '0: n1 has index 2 term 3: behind term 1 at index 1',
       '1: n2 has index 2 term 3: behind term 2 at index 1',
     ]);
@@ -129,7 +129,7 @@ describe('Log Matching', () => {
     expect(cluster.append(1, 2)).toBeNull();
     cluster.state(1).log.reset(1, 3);
     expect(told(cluster.append(1, 2))[0]).toBe(
-      'n1 and n2 have an entry with index 2 and term 2 behind different entries',
+      'n1 and n2 have an entry with index 2 and term 2 after different entries',
     );
   });
 
