@@ -1,17 +1,17 @@
-/** Errors that are no violation: our own mistakes, and those in a module that somebody wrote. */
+/** Errors that are not violations: bugs in the simulator, and errors in a user's module. */
 
-/** An assertion that fails is a bug of the simulator, never of a protocol or a user. */
+/** A failed assertion is a bug in the simulator, never in a protocol or in user code. */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError';
 }
 
 /**
- * A function of a user's module that is no handler failed, or an invariant that could make nothing
- * of what the module does; the message names module and function.
+ * A function of a user's module failed outside a handler, or an invariant could not interpret the
+ * module's state. The message names the module and the function.
  */
 export class ModuleError extends Error {
   override readonly name = 'ModuleError';
-  /** Which function it was, or which invariant. */
+  /** The function or invariant that failed. */
   readonly what: string;
 
   constructor(module: string, what: string, cause: unknown) {

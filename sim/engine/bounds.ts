@@ -1,4 +1,6 @@
-/** The check for calls that hang, and the time that it needs. A search gives it whole runs. */
+/**
+ * The invariant for calls that hang, and the time that it needs. A search never shortens its runs.
+ */
 export const OPERATIONS_END = 'programs/operations-end';
 export const LEAST_HANG_US = 10_000_000;
 /** The `finally` of a test. It is asynchronous, so a run has to pause before it has a verdict. */

@@ -1,12 +1,12 @@
-/** When the monitors of a world are asked, and whom a violation names. */
+/** When a world's monitors are called, and which node a violation names. */
 import { EventKind, type PendingEvent } from './event.ts';
 import { handlersDoNotThrow, type Finding, type Violation, type Watcher } from './monitor.ts';
 import type { NodeView } from './view.ts';
 import type { World } from './world-interface.ts';
 
 /**
- * Asks the monitors about what an event may have changed, which happened to `actor`; -1: to all.
- * What its handler threw is the violation instead.
+ * Calls the monitors after an event at `actor` (-1: at no single node). If the handler threw, that
+ * is the violation instead.
  */
 export function checkAfterEvent(
   world: World,
@@ -20,14 +20,14 @@ export function checkAfterEvent(
   else checkClients(world);
 }
 
-/** Looks at every node. What is wrong then is laid at the door of `blamed`; -1: of nobody. */
+/** Checks every node. A violation is attributed to `blamed` (-1: to no node). */
 export function checkAllNodes(world: World, blamed: number): void {
   for (let i = 0; i < world.nodes.length && world.violation === null; i++) {
     checkNode(world, i, blamed);
   }
 }
 
-/** Asks the monitors that speak when a run stops; those about its end only if that has come. */
+/** Calls `atStop`, and also `atEnd` if the run has reached its end. */
 export function checkAtEnd(world: World, isTimeUp: boolean): Violation | null {
   checkAtStop(world);
   if (world.violation !== null || !hasEnded(world, isTimeUp)) return world.violation;
@@ -37,14 +37,14 @@ export function checkAtEnd(world: World, isTimeUp: boolean): Violation | null {
   return world.violation;
 }
 
-/** Asks only the monitors that speak wherever a run stops. */
+/** Calls only `atStop`. */
 export function checkAtStop(world: World): void {
   for (const { id, monitor } of world.watchers) {
     report(world, id, -1, monitor.atStop?.(world) ?? null);
   }
 }
 
-/** In any order of events: what was due before the end and has not happened is still to come. */
+/** A run has not ended while an event that was due before its end is pending. */
 function hasEnded(world: World, isTimeUp: boolean): boolean {
   const { lastsUs } = world.config;
   if (lastsUs === undefined) return isTimeUp || world.next() === null;
@@ -56,12 +56,12 @@ export function endOf({ readyAt, config }: World, durationUs: number): number {
   return readyAt + durationUs + (config.quietUs ?? 0);
 }
 
-/** The ids of invariants about the end of a run: one that is cut short says nothing of that. */
+/** The ids of invariants with an end-of-run check, which a shortened run does not test. */
 export function endingIn({ watchers }: Pick<World, 'watchers'>): readonly string[] {
   return watchers.flatMap(({ id, monitor }) => (monitor.atEnd === undefined ? [] : [id]));
 }
 
-/** The first violation ends a run: what is found later does not count. */
+/** Only the first violation of a run is recorded. */
 function report(world: World, invariant: string, actor: number, finding: Finding | null): void {
   if (finding === null || world.violation !== null) return;
   const node = world.nodeIds[actor] ?? null;
@@ -69,7 +69,7 @@ function report(world: World, invariant: string, actor: number, finding: Finding
   world.violation = { invariant, event: world.eventIndex, at: world.now, node, ...finding };
 }
 
-/** By node: what changes when a fault strikes it. */
+/** By node: a number that changes whenever its status or incarnation does. */
 export function statusCodesOf(nodes: readonly NodeView[]): readonly number[] {
   return nodes.map(statusCodeOf);
 }
@@ -78,7 +78,7 @@ function statusCodeOf({ status, incarnation }: NodeView): number {
   return 3 * incarnation + (status === 'up' ? 0 : status === 'paused' ? 1 : 2);
 }
 
-/** The one node whose life a fault has changed; -1 when there are none or several. */
+/** The one node whose status code has changed, or -1 if none or several have. */
 export function changedNodeSince(before: readonly number[], nodes: readonly NodeView[]): number {
   const struck = nodes.filter((node) => statusCodeOf(node) !== before[node.index]);
   return struck.length === 1 ? (struck[0] as NodeView).index : -1;

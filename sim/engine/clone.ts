@@ -13,7 +13,7 @@ export function clone<T>(value: T): T {
   if (isForkable(value)) return value.fork() as unknown as T;
   if (Object.isFrozen(value)) return value;
   if (Array.isArray(value)) {
-    // Of the same kind as the original: `new Array` would make one with holes.
+    // `slice` keeps V8's element kind. `new Array` would create an array with holes.
     const copy: unknown[] = value.slice();
     for (let i = 0; i < copy.length; i++) {
       const item = copy[i];
@@ -21,7 +21,7 @@ export function clone<T>(value: T): T {
     }
     return copy as T;
   }
-  // Built field by field, an object of some twenty fields would become a hash table.
+  // If it were built field by field, V8 would turn an object of about 20 fields into a hash table.
   const copy = { ...value } as Record<string, unknown>;
   for (const field of Object.keys(copy)) {
     const content = copy[field];
@@ -31,8 +31,8 @@ export function clone<T>(value: T): T {
 }
 
 /**
- * `{ ...base, ...more }` for hot paths. Node 20 gives such an object a shape that no other has, as
- * soon as it gains a field or is frozen: that takes ten times as long, and slows all who read it.
+ * `{ ...base, ...more }` for hot paths. In Node 20 a spread object gets a unique shape once it
+ * gains a field or is frozen. That takes ten times as long and slows all code that reads it.
  */
 export function merged<Base extends object, const More extends object>(
   base: Base,
@@ -52,7 +52,7 @@ export function pick<T extends object>(value: T, fields: readonly string[]): Par
   return copy as Partial<T>;
 }
 
-/** Freezes plain data in depth, so that a handler that keeps and changes a message is found out. */
+/** Freezes plain data deeply, so that a handler that mutates a message throws. */
 export function deepFreeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
   if (isForkable(value)) return value;

@@ -1,9 +1,9 @@
-/** From a protocol with its own types to one that the engine handles. */
+/** Converts a typed protocol to the untyped one that the engine runs. */
 import type { AnyMessage, AnyProtocol, Protocol } from './protocol.ts';
 
 /**
- * Forgets a protocol's type parameters. Sound because the engine only ever hands a protocol the
- * states and messages that this same protocol made.
+ * Drops a protocol's type parameters. This is sound because the engine only passes a protocol the
+ * states and messages that the same protocol created.
  */
 export function erase<S extends object, M extends AnyMessage, T extends string, O>(
   protocol: Protocol<S, M, T, O>,

@@ -1,12 +1,12 @@
 /**
- * A priority queue of events by (time, insertion), as a binary heap over one packed number:
- * (time - base) * 2^20 + sequence. Equal times leave in the order in which they came in.
+ * A priority queue of events: a binary heap whose key is (time - base) * 2^20 + sequence. Events
+ * with equal times leave in insertion order.
  */
 import { EndlessError } from './steps.ts';
 
 const SEQUENCES = 0x100000;
 const SPAN = 0x200000000;
-/** Below `SEQUENCES` by a margin: a queue that is nearly full would be renumbered at every push. */
+/** Leaves a margin below `SEQUENCES`: a nearly full queue would be renumbered at every push. */
 const MOST_PENDING = 1_000_000;
 const TOO_MANY =
   'more than 1,000,000 events are pending at once, the limit of the simulator: use fewer nodes, ' +
@@ -42,7 +42,7 @@ export class EventQueue {
     return this.slots[0] as number;
   }
 
-  /** `at` in microseconds (before the base counts as the base); `slot` any 32-bit integer. */
+  /** `at` is in microseconds and is clamped to the base. `slot` is any 32-bit integer. */
   push(at: number, slot: number): void {
     if (this.sequence === SEQUENCES || at - this.base >= SPAN) this.renumber();
     if (this.length === this.keys.length) this.grow();
@@ -106,7 +106,7 @@ export class EventQueue {
     this.slots = slots;
   }
 
-  /** Starts the sequence numbers and the base afresh; the order stays. */
+  /** Resets the sequence numbers and the base, and keeps the order. */
   private renumber(): void {
     if (this.length >= MOST_PENDING) throw new EndlessError(TOO_MANY);
     const order = Array.from({ length: this.length }, (_, i) => i);

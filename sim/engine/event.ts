@@ -1,7 +1,7 @@
-/** What can happen next: one immutable record per pending event, shared by forked worlds. */
+/** Pending events. Each is an immutable record that forked worlds share. */
 import type { AnyMessage, Command, NodeId, Plain, Request, Response } from './protocol.ts';
 
-/** The longest duration, in microseconds; the event queue can tell apart a little more. */
+/** The longest duration, in microseconds. The event queue can represent slightly more. */
 export const LONGEST_US = 7_200_000_000;
 
 /** The kinds of events. Small integers, because the event loop switches on them. */
@@ -10,7 +10,7 @@ export const EventKind = {
   message: 0,
   /** A client's request arrives at a node. */
   request: 1,
-  /** A node's answer arrives at a client. */
+  /** A node's response arrives at a client. */
   response: 2,
   /** A client begins its next operation. */
   invoke: 3,
@@ -36,16 +36,16 @@ export const kindNames: readonly string[] = [
   'fault',
 ];
 
-/** A fault as data: `kind` names the code that performs it, the rest are its parameters. */
+/** A fault as data. `kind` selects the code that performs it; the other fields are parameters. */
 export interface FaultAction {
   readonly kind: string;
   readonly [parameter: string]: Plain | undefined;
 }
 
-/** What travels or happens, depending on the kind; null for kinds without content. */
+/** The content of an event, or null for kinds that have none. */
 export type Payload = AnyMessage | Request | Answer | FaultAction | Command | null;
 
-/** A response on its way to a client. */
+/** A response in flight to a client. */
 export interface Answer {
   readonly sequence: number;
   readonly response: Response;
@@ -64,11 +64,11 @@ export interface PendingEvent {
   readonly name: string;
   /** The timer's key, or ''. */
   readonly key: string;
-  /** The index of the event that made it, or -1. */
+  /** The index of the event that created it, or -1. */
   readonly cause: number;
-  /** Grows with creation: breaks ties and orders "the oldest of the same kind". */
+  /** Increases with creation. It breaks ties and defines which event is the oldest. */
   readonly id: number;
-  /** Where the world keeps it. */
+  /** Its slot in `PendingEvents`. */
   readonly slot: number;
 }
 
@@ -80,31 +80,31 @@ export interface EventRecord {
   readonly event: PendingEvent;
 }
 
-/** A node's index from its place in a cluster: n1 has index 0. */
+/** The name of the node with this index: n1 has index 0. */
 export function nodeName(index: number): NodeId {
   return interned(`n${index + 1}`);
 }
 
-/** A history asks for one at each operation, each time that it is judged. */
+/** Cached, because every check of a history needs a name for each operation. */
 const clientNames: string[] = [];
 
 export function clientName(index: number): string {
   return (clientNames[index] ??= interned(`c${index + 1}`));
 }
 
-/** A text that has been the name of a field exists once, and is compared by its address. */
+/** V8 interns property names, and compares interned strings by address. */
 function interned(text: string): string {
   return Object.keys({ [text]: 0 })[0] as string;
 }
 
-/** A word for what an event carries, for messages to people. */
+/** The type of a payload, for error messages. */
 export function payloadType(payload: Payload): string {
   if (payload === null) return 'an event';
   if ('type' in payload && typeof payload.type === 'string') return payload.type;
   return 'command' in payload ? 'a request' : 'an event';
 }
 
-/** A part that a cut holds up; `from` and `to` are nodes. */
+/** A stream part that a partition holds back. `from` and `to` are node indices. */
 export interface HeldPart {
   readonly from: number;
   readonly to: number;

@@ -1,6 +1,6 @@
 /**
- * A canonical 64-bit hash of a world: nodes, disks, clients, what is on its way, rules, monitors.
- * Messages count as a multiset, so the order in which they were sent does not matter.
+ * A canonical 64-bit hash of a world: nodes, disks, clients, messages in flight, network rules and
+ * monitors. Messages form a multiset, so the order in which they were sent does not matter.
  */
 import { EventKind, type HeldPart, type PendingEvent } from './event.ts';
 import { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
@@ -12,7 +12,7 @@ import type { World } from './world-interface.ts';
 
 const SEEDS = [0x9747b28c, 0x1b56c4e9] as const;
 
-/** Two 32-bit lanes. Times count, relative to now, in timed order only. */
+/** Two 32-bit lanes. Times are included, relative to now, only in timed order. */
 export function fingerprint(world: World): readonly [number, number] {
   return [lane(world, 0), lane(world, 1)];
 }
@@ -60,8 +60,8 @@ function lane(world: World, which: 0 | 1): number {
 }
 
 /**
- * Of streams it matters, too, what was sent before what in one direction, and what a cut holds up.
- * Where there are none the hash stays as it is.
+ * Adds the order of parts within each stream, and the parts that partitions hold back. Without
+ * streams the hash is unchanged.
  */
 function mixStreams(hash: number, world: World): number {
   const parts: (Omit<HeldPart, 'sentAt'> & { readonly id: number })[] = world.heldParts.map(
@@ -116,7 +116,7 @@ function hashEvent(
   world: World,
 ): number {
   let h = mix(mix(mix(seed, event.kind), event.actor), event.from);
-  // A fault of the timeline happens at its time in either order.
+  // A timeline fault happens at its time in both timed and untimed order.
   if (timed || event.kind === EventKind.fault) h = mixNumber(h, event.at - world.now);
   return finish(hashPlain(h, event.payload, which));
 }

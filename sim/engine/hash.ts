@@ -26,7 +26,7 @@ export function mixString(hash: number, text: string): number {
   return h;
 }
 
-/** Mixes a number by its integer halves; fractions by their thousandths, as clocks have them. */
+/** Mixes a number as two 32-bit halves. Fractions are rounded to thousandths, as clocks are. */
 export function mixNumber(hash: number, value: number): number {
   if ((value | 0) === value) return mix(hash, value);
   const scaled = Number.isInteger(value) ? value : Math.round(value * 1000) + 0.5;
@@ -34,9 +34,9 @@ export function mixNumber(hash: number, value: number): number {
 }
 
 /**
- * A structural hash of plain data, mixed into `hash`. Fields count in the order in which the object
- * has them: protocols build messages and states by literals, so equal values have equal order.
- * `lane` chooses between the two hashes that forkable values have.
+ * Mixes a structural hash of plain data into `hash`. Field order matters, which is safe because
+ * protocols build messages and states from literals. `lane` selects one of the two hashes of a
+ * forkable value.
  */
 export function hashPlain(hash: number, value: unknown, lane = 0): number {
   switch (typeof value) {

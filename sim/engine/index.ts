@@ -1,4 +1,4 @@
-/** The engine's public face. */
+/** The engine's exports. */
 export { assert, AssertionError, ModuleError } from './assert.ts';
 export { Choices, type Bounds } from './choices/choices.ts';
 export { ChoiceClass, choiceClasses } from './choices/classes.ts';

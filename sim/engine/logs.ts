@@ -1,6 +1,6 @@
-/** Logs as nodes observe them. Types only. */
+/** Replicated logs as `observe` returns them. Types only. */
 
-/** A replicated log seen from outside: positions first..last are present. */
+/** A read-only view of a replicated log, with entries from `firstIndex` to `lastIndex`. */
 export interface LogView {
   readonly firstIndex: number;
   readonly lastIndex: number;
@@ -9,14 +9,14 @@ export interface LogView {
   at?(index: number): unknown;
 }
 
-/** What `observe` of a Raft may return instead, in the words of the paper's Figure 2. */
+/** An alternative result of `observe` for Raft, with the names of the paper's Figure 2. */
 export interface RaftObservation {
   readonly role: string;
   readonly term: number;
   readonly commitIndex: number;
   /** The entries after the snapshot. With an `index` each, they may begin earlier. */
   readonly log: readonly { readonly term: number; readonly index?: number }[];
-  /** Left out: `commitIndex`. */
+  /** Default: `commitIndex`. */
   readonly lastApplied?: number;
   readonly snapshot?: {
     readonly lastIncludedIndex: number;

@@ -1,16 +1,16 @@
-/** What the engine knows of any message. Types only: nothing here runs. */
+/** What the engine knows about any message. Types only. */
 
 /**
- * With `stream` a message is part of a connection. Parts of one direction arrive once and in order:
- * what was sent earlier and has not arrived comes along in the same event, one handler call each.
- * A cut holds them up until it ends; lost by chance, they come 200 ms later. Who is down and has
- * not lost power refuses them: the engine answers `{ type: 'Reset', stream: … }`, with `reset`, so
- * a protocol that speaks over streams has a handler for `Reset`.
+ * With `stream`, a message is part of a connection. Parts in one direction arrive once and in
+ * order: delivering one first delivers all earlier ones, with one handler call each. A partition
+ * holds parts back until it heals, and random loss delays them by 200 ms. If the receiving process
+ * is down but its machine is up, the engine replies `{ type: 'Reset', stream: … }` with `reset`. A
+ * protocol that uses streams therefore needs a handler for `Reset`.
  */
 export type AnyMessage = { readonly type: string; readonly stream?: StreamPart };
 
 export type StreamPart = {
-  /** Names the connection, for ever. */
+  /** Identifies the connection. Never reused. */
   readonly key: string;
   /** Whether it comes from the end that connected. */
   readonly up: boolean;

@@ -1,35 +1,37 @@
-/** Invariants and what they report. A monitor reads states, never what a protocol tells it. */
+/**
+ * Invariants and their reports. A monitor reads states and does not trust a protocol's own claims.
+ */
 import type { Plain } from './protocol.ts';
 import type { WorldView } from './view.ts';
 
-/** One of the facts in conflict: who, what, when. */
+/** One of the conflicting facts of a violation. */
 export interface Fact {
   readonly text: string;
-  /** The node it is about, if one. */
+  /** The node that it is about, if any. */
   readonly node?: string;
   /** The index of the event that established it, if known. */
   readonly event?: number;
 }
 
-/** An invariant's explanation. Everything in it is plain data. */
+/** A violation of an invariant, as plain data. */
 export interface Violation {
   /** The invariant's id, `raft/election-safety`. */
   readonly invariant: string;
   /** One sentence: what went wrong. */
   readonly message: string;
-  /** The event after which it was seen (-1: in the first state), and the time in microseconds. */
+  /** The event after which it was detected (-1: the initial state). `at` is in microseconds. */
   readonly event: number;
   readonly at: number;
-  /** To whom that event happened; null: to no single node. */
+  /** The node at which that event happened, or null if it was not a single node. */
   readonly node: string | null;
   readonly facts: readonly Fact[];
-  /** Values by which two violations can be compared (kind of witness). */
+  /** Classifies the violation, so that two violations can be compared. */
   readonly witness?: Plain;
 }
 
 /** What a monitor returns; the engine adds event, time and node. */
 export interface Finding {
-  /** Which invariant it is about; needed only from a monitor that watches several. */
+  /** The violated invariant. Needed only if the monitor checks several. */
   readonly invariant?: string;
   readonly message: string;
   readonly facts: readonly Fact[];
@@ -39,39 +41,39 @@ export interface Finding {
 /** Watches one run. */
 export interface Monitor {
   /**
-   * Called for each node in the first state, and after every event that touched it; looks only at
-   * what has changed there.
+   * Called for each node in the initial state, and after every event at that node. It should
+   * examine only what has changed.
    */
   afterEvent(world: WorldView, node: number): Finding | null;
   /** Called after every event that happened to a client. */
   afterClient?(world: WorldView): Finding | null;
   /**
-   * Called when a run stops, wherever that is: for what is dear to judge and stays wrong once it is
-   * (the history of the clients), and for monitors that know themselves whether time was enough.
+   * Called whenever a run stops, even early. Use it for expensive checks whose violations persist
+   * (such as client histories), and in monitors that track their own deadline.
    */
   atStop?(world: WorldView): Finding | null;
   /**
-   * Called when a run has had its time, or nothing is left to happen in it: for what must hold in
-   * the end. A run that was cut short (by `max_events`, by the bounds of a search) is not asked.
+   * Called when a run reaches its time limit or has no events left, for properties that must hold
+   * in the end. It is not called if `max_events` or a search's bounds cut the run short.
    */
   atEnd?(world: WorldView): Finding | null;
-  /** False while the run has not put the property to the test (absent: it always has). */
+  /** False while the run has not exercised the property. Default: true. */
   readonly judged?: boolean;
-  /** In place of `judged`, for a monitor of several invariants: the ids of the untested ones. */
+  /** Replaces `judged` in a monitor of several invariants: the ids of the untested ones. */
   readonly unjudged?: readonly string[];
   /**
-   * Asked when a run of a search is over: until when it has to go on before this monitor can judge
-   * what is still open. 0: nothing is.
+   * Called when a search run is over. Returns the time until which the run must continue for the
+   * monitor to decide what is still open, or 0 if nothing is open.
    */
   overtimeUntil?(world: WorldView): number;
-  /** How often a condition of the user's has become true: a search aims faults there. */
+  /** How often a user's condition has become true. A search aims faults at those moments. */
   readonly reached?: number;
-  /** Names of what the run has shown, asked when it is over; a search counts them. */
+  /** Labels for what happened in the run. A search collects and counts them after each run. */
   tallied?(world: WorldView): readonly string[];
   fork(): Monitor;
   /**
-   * A 32-bit hash of the monitor's memory, or pruning would hide violations. A node counts under
-   * the number that `place` gives it (absent: its own), so that a search can rename nodes.
+   * A 32-bit hash of the monitor's memory. Without it, state pruning could hide violations. `place`
+   * maps node indices, so that a search can rename nodes. Default: the identity.
    */
   hash?(place?: (node: number) => number): number;
 }
@@ -81,39 +83,39 @@ export interface Invariant {
   /** `group/name`, as scenarios and the command line write it. */
   readonly id: string;
   /**
-   * `always`: it must hold in every state. `eventually`: it asks for progress, so a search gives it
-   * a fault-free phase and an exhaustive search leaves it out. Left out: see `isEventual`.
+   * `always`: it must hold in every state. `eventually`: it requires progress, so a search adds a
+   * fault-free phase and an exhaustive search skips it. Default: see `isEventual`.
    */
   readonly kind?: 'always' | 'eventually';
-  /** A sentence that could be false. */
+  /** The property, as one sentence. */
   readonly title: string;
   /** Paper and section. */
   readonly source: string;
   /**
-   * Events at byzantine nodes are not shown to the monitor: what it demands (agreement, say) is
-   * owed by correct nodes only. It looks at others through `correctNodes`. Left out: all count.
+   * Skips events at Byzantine nodes, for properties such as agreement that only correct nodes must
+   * satisfy. The monitor reads other nodes through `correctNodes`. Default: false.
    */
   readonly correctOnly?: boolean;
   /**
-   * It reports the first wrong step, before any harm is done. A scenario that shows the harm of a
-   * known bug (by `mutants`, or by naming invariants in `expect`) has it only if it lists it.
+   * It reports the first wrong step, before any damage. A scenario that demonstrates the damage of
+   * a known bug (by `mutants`, or by naming invariants in `expect`) checks it only if it lists it.
    */
   readonly isEarlyWarning?: boolean;
   create(world: WorldView): Monitor;
   /**
-   * Makes one monitor for several invariants that share this very function: they look once for what
-   * an event changed, and their findings say which of them it is about.
+   * Creates one monitor for all invariants that share this function, so that an event's changes are
+   * examined once. Each finding names its invariant.
    */
   readonly together?: (world: WorldView, invariants: readonly Invariant[]) => Monitor;
 }
 
-/** What every run is asked, without a monitor. */
+/** The invariant that every run checks, without a monitor. */
 export const handlersDoNotThrow = {
   id: 'protocol/handlers-do-not-throw',
   title: 'no handler throws an error',
 };
 
-/** A monitor of a run, under the id of its invariant, or of the first of several. */
+/** A run's monitor, with the id of its invariant (the first one, if it checks several). */
 export interface Watcher {
   readonly id: string;
   readonly monitor: Monitor;
@@ -146,7 +148,7 @@ export function createWatchers(invariants: readonly Invariant[], world: WorldVie
   return watchers;
 }
 
-/** Without a `kind`, by its id: `raft/liveness`, `liveness/progress`. */
+/** Without a `kind`, the id decides: `raft/liveness` and `liveness/progress` are eventual. */
 export function isEventual({ id, kind }: Pick<Invariant, 'id' | 'kind'>): boolean {
   if (kind === 'always' || kind === 'eventually') return kind === 'eventually';
   return id.endsWith('/liveness') || id.startsWith('liveness/');

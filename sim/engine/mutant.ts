@@ -1,42 +1,44 @@
-/** What is known of a mutant: one deliberate error that somebody really made, and how to see it. */
+/**
+ * A mutant: a deliberately injected bug that has occurred in a real system, and how to trigger it.
+ */
 
 export interface Mutant {
   /** As scenarios and the command line write it. */
   readonly id: string;
-  /** The error in one sentence. */
+  /** The bug, in one sentence. */
   readonly description: string;
-  /** Ids of the invariants that see it, the first to fire first. */
+  /** Ids of the invariants that detect it, in the order in which they fire. */
   readonly violates: readonly string[];
-  /** What a run must have for the error to show: faults or options. */
+  /** The faults or options that a run needs to trigger the bug. */
   readonly needs: readonly string[];
-  /** The smallest cluster in which it can show. */
+  /** The smallest cluster in which the bug can occur. */
   readonly minNodes: number;
-  /** Where it happened. */
+  /** Where the bug has occurred. */
   readonly sources: readonly string[];
-  /** Why another invariant sees it before the one that its sources name. */
+  /** Why another invariant detects it earlier than the one that its sources name. */
   readonly remark?: string;
-  /** Equivalent to the clean protocol, and why: nothing may catch it. */
+  /** Why the mutant is equivalent to the correct protocol. No invariant may flag it. */
   readonly control?: string;
   readonly script?: MutantScript;
 }
 
-/** A schedule that shows the error at its last step; the clean protocol survives the same steps. */
+/** A schedule whose last step triggers the bug. The correct protocol passes the same steps. */
 export interface MutantScript {
   readonly nodes: number;
   /** Options of the protocol as a scenario writes them. */
   readonly options?: Readonly<Record<string, unknown>>;
-  /** How long a disk takes to sync, in milliseconds; 0 unless the error is about the disk. */
+  /** The duration of a disk sync, in milliseconds. 0 unless the bug involves the disk. */
   readonly syncMs?: number;
-  /** Who lies in it. */
+  /** The Byzantine nodes. */
   readonly liars?: readonly string[];
-  /** Clients that take part; their operations are steps like `c1 invoke`. Default: none. */
+  /** The number of clients. Their operations are steps such as `c1 invoke`. Default: 0. */
   readonly clients?: number;
-  /** One way between nodes, in milliseconds; left out: as in any scenario. */
+  /** One-way latency between nodes, in milliseconds. Default: as in any scenario. */
   readonly latencyMs?: number;
-  /** What is drawn (timeouts, operations) follows from it. Default: 1. */
+  /** Determines random timeouts and operations. Default: 1. */
   readonly seed?: number;
-  /** Faults of a timeline that steps can name: `fault clock-drift`. */
+  /** Timeline faults that steps can name: `fault clock-drift`. */
   readonly faults?: readonly Readonly<Record<string, unknown>>[];
-  /** Steps in the language of a scenario's `schedule`: words, or a fault as a mapping. */
+  /** Steps in the syntax of a scenario's `schedule`: strings, or faults as mappings. */
   readonly steps: readonly (string | object)[];
 }

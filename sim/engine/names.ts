@@ -1,7 +1,7 @@
 /**
- * Names of events. The identity says what an event is, independent of its neighbours:
- * `n2<-n1 AppendEntries#1a2b3c4d` (receiver, sender, type, hash of the content). The label is for
- * people: `n2<-n1 AppendEntries term=3 prev=4 +2`.
+ * Names of events. The identity does not depend on other events: `n2<-n1 AppendEntries#1a2b3c4d`
+ * (receiver, sender, type, content hash). The label is for display: `n2<-n1 AppendEntries term=3
+ * prev=4 +2`.
  */
 import { exactText } from './plain.ts';
 import { EventKind, type Answer, type FaultAction, type PendingEvent } from './event.ts';
@@ -11,7 +11,7 @@ import { mayHappen } from './choices/may-happen.ts';
 import { partsBefore, streamOf } from './network/streams.ts';
 import type { World } from './world-interface.ts';
 
-/** Who it happens to and what it is, without the content: `n2<-n1 AppendEntries`, `n1 election`. */
+/** An event's actor and type, without its content: `n2<-n1 AppendEntries`, `n1 election`. */
 export function eventStem(world: World, event: PendingEvent): string {
   const actor = actorName(world, event.actor);
   switch (event.kind) {
@@ -31,7 +31,7 @@ export function eventStem(world: World, event: PendingEvent): string {
   }
 }
 
-/** The identity: stem and content. Equal ones are told apart by their order only. */
+/** The stem and the content hash. Events with equal identities differ only in their order. */
 export function eventIdentity(world: World, event: PendingEvent): string {
   const stem = eventStem(world, event);
   if (event.payload === null) return stem;
@@ -45,20 +45,20 @@ export function contentHash(content: object): number {
 
 const kept = new WeakMap<object, number>();
 
-/** The same, for who asks about one payload again and again. What was sent never changes. */
+/** A cached `contentHash`. This is safe because a sent payload never changes. */
 export function keptContentHash(payload: object): number {
   let hash = kept.get(payload);
   if (hash === undefined) kept.set(payload, (hash = contentHash(payload)));
   return hash;
 }
 
-/** The label: stem and a few words about the content. */
+/** The stem and a short description of the content. */
 export function eventLabel(world: World, event: PendingEvent): string {
   const words = [eventStem(world, event), contentWords(world.protocol, event)];
   return [...words, alongWords(world, event)].filter((word) => word !== '').join(' ');
 }
 
-/** `after Lend loan=1`: the parts of a stream that will come along with this one, if any. */
+/** `after Lend loan=1`: the earlier stream parts that are delivered with this one, if any. */
 export function alongWords(world: World, event: PendingEvent): string {
   if (streamOf(event) === null) return '';
   const parts = partsBefore(world, event).map(({ payload }) => {
@@ -68,7 +68,7 @@ export function alongWords(world: World, event: PendingEvent): string {
   return parts.length === 0 ? '' : `after ${parts.join(', ')}`;
 }
 
-/** A message's words as its protocol puts them, else its scalar fields. */
+/** The protocol's description of a message. Default: its scalar fields. */
 export function describeMessage(protocol: AnyProtocol, message: AnyMessage): string {
   return protocol.describe?.(message) ?? scalars(message);
 }
@@ -80,8 +80,8 @@ export function describeCommand(command: Command): string {
 }
 
 /**
- * The pending event that a name means: with a `#hash` the oldest with exactly this identity; with
- * words behind the stem the oldest whose label has all of them; else the oldest of that stem.
+ * Finds the oldest pending event that matches a name. A `#hash` must match the identity exactly.
+ * Any words after the stem must all occur in the label.
  */
 export function findPending(world: World, name: string): PendingEvent | null {
   const [text, hash] = name.split('#') as [string, string | undefined];
@@ -135,7 +135,7 @@ function contentType(event: PendingEvent): string {
   }
 }
 
-/** What a label says behind the stem about the content. */
+/** The part of a label that follows the stem. */
 export function contentWords(protocol: AnyProtocol, event: PendingEvent): string {
   const { payload } = event;
   switch (event.kind) {
@@ -170,7 +170,7 @@ function scalars(value: object): string {
   return words.join(' ');
 }
 
-/** A short value as text: scalars and lists; null for what would be long. */
+/** A scalar or an array as text. Null for objects, which would be too long. */
 function scalar(content: unknown): string | null {
   if (typeof content === 'string') return content;
   if (typeof content === 'number') return `${content}`;

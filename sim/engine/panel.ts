@@ -1,46 +1,46 @@
 /**
- * How the nodes of a protocol are shown to people: one table, a row for each node. A protocol may
- * export a `panel` beside itself; without one its state is shown as a tree. Types only.
+ * How the viewer shows a protocol's nodes: a table with one row per node. A protocol may export a
+ * `panel`. Without one, its state is shown as a tree. Types only.
  */
 import type { Observation } from './protocol.ts';
 
-/** What one node knows of one thing. */
+/** One node's knowledge of one item, such as a log entry. */
 export interface PanelCell {
-  /** Its column: a position where there is an order (gaps are shown then), else a name. */
+  /** Its column: a position if columns are ordered (gaps are then shown), otherwise a name. */
   readonly at: number | string;
-  /** Term, ballot or view in which it came to be: it gives the colour, and stands in the cell. */
+  /** The term, ballot or view in which it was created. It is shown, and sets the colour. */
   readonly epoch?: number;
   readonly text: string;
-  /** `open`: only heard of; `held`: the node would tell of it; `decided`: as far as it knows. */
+  /** `open`: only received. `held`: the node would report it. `decided`: known to be decided. */
   readonly stage: 'open' | 'held' | 'decided';
-  /** Cells of one column whose contents differ contradict one another; '' contradicts nothing. */
+  /** Cells of one column conflict if their contents differ. '' conflicts with nothing. */
   readonly content: string;
-  /** What has been counted for it, such as `prepared 2/3`. */
+  /** Vote counts, such as `prepared 2/3`. */
   readonly counts?: readonly string[];
 }
 
 export interface PanelRow {
   readonly cells: readonly PanelCell[];
-  /** Positions up to here are folded away, in a snapshot or below a checkpoint. */
+  /** Positions up to here are collapsed, because a snapshot or checkpoint covers them. */
   readonly folded?: number;
-  /** Words for positions that the node keeps: `{ commit: 4, applied: 3 }`. */
+  /** Named positions that the node tracks: `{ commit: 4, applied: 3 }`. */
   readonly marks?: Readonly<Record<string, number>>;
-  /** What this node believes of others, by their names: `{ n2: { match: 3, next: 4 } }`. */
+  /** What this node believes about other nodes: `{ n2: { match: 3, next: 4 } }`. */
   readonly others?: Readonly<Record<string, Readonly<Record<string, number>>>>;
 }
 
-/** States are given as a trace has them: plain data, what can `fork()` as its `toPlain()`. */
+/** States are passed as a trace stores them: plain data, with forkable values as `toPlain()`. */
 export interface Panel {
   /** What a column is: `index`, `slot`, `transaction`. */
   readonly columns: string;
   /** One or two sentences: what the three stages mean here. */
   readonly legend: string;
-  /** The fields of the state that `lead` reads. Left out: any. */
+  /** The fields of the state that `lead` reads. Default: all. */
   readonly leadFields?: readonly string[];
-  /** Who this node is, in the protocol's words; an epoch of -1 is not shown. */
+  /** The node's role and epoch. An epoch of -1 is not shown. */
   lead(state: unknown): Pick<Observation, 'role' | 'epoch' | 'leads'>;
-  /** An epoch as people write it: `t3`, `2.n1`. */
+  /** Formats an epoch: `t3`, `2.n1`. */
   epochText(epoch: number): string;
-  /** Null when this node has no part in the table. */
+  /** Null if this node has no row. */
   row(state: unknown): PanelRow | null;
 }

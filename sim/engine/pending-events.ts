@@ -4,13 +4,13 @@ import { EventQueue } from './event-queue.ts';
 import { StreamIndex } from './network/stream-index.ts';
 import { timerId, type TimerRecord, type Timers } from './nodes/node.ts';
 
-/** In a slot whose event is gone while the queue still holds its entry. */
+/** Marks a slot whose event was removed while the queue still has its entry. */
 const GONE = -1;
-/** In a slot that nobody uses. */
+/** Marks an unused slot. */
 const FREE = 0;
 type Slot = PendingEvent | typeof GONE | typeof FREE;
 
-/** Told of every event that becomes pending or ceases to be; of timers only now and then. */
+/** Notified when an event is added or removed. A timer that re-arms in place may not notify it. */
 export interface ScheduleWatcher {
   added(event: PendingEvent): void;
   removed(event: PendingEvent): void;
@@ -21,13 +21,13 @@ export class PendingEvents {
   private slots: Slot[] = [];
   private free: number[] = [];
   private nextId = 0;
-  /** Slots whose events are due at no time, in the order in which they were held. */
+  /** The slots of held events, in the order in which they were held. */
   private heldSlots: readonly number[] = [];
   /** How many events are pending. */
   size = 0;
   /** Once true, the order of the queue may differ from the order of the events' times. */
   hasEverHeld = false;
-  /** Forks have none. */
+  /** Forks do not inherit it. */
   watcher: ScheduleWatcher | null = null;
   private index: StreamIndex | null = null;
 
@@ -43,7 +43,7 @@ export class PendingEvents {
     return index;
   }
 
-  /** Makes a pending event; times in microseconds. */
+  /** Adds a pending event. Times are in microseconds. */
   add(
     kind: EventKind,
     at: number,
@@ -70,7 +70,7 @@ export class PendingEvents {
     return this.queue.size === 0 ? Infinity : this.queue.nextTime;
   }
 
-  /** The earliest entry's event; entries of events that are gone are cleared away. */
+  /** The earliest event. Discards the entries of removed events on the way. */
   peek(): PendingEvent | null {
     while (this.queue.size > 0) {
       const slot = this.queue.nextSlot;
@@ -83,12 +83,12 @@ export class PendingEvents {
     return null;
   }
 
-  /** Takes the earliest entry out of the queue but keeps its event pending (a paused node's). */
+  /** Removes the earliest queue entry but keeps its event pending, for a paused node. */
   setAside(): number {
     return this.queue.pop();
   }
 
-  /** Puts a slot that was set aside back in its old place, before whatever is due later. */
+  /** Requeues a slot that was set aside, at its original time. */
   putBack(slot: number): void {
     this.queue.push((this.slots[slot] as PendingEvent).at, slot);
   }
@@ -108,8 +108,8 @@ export class PendingEvents {
   }
 
   /**
-   * Frees the slots of events that were removed out of turn. A long untimed run needs it: its queue
-   * never comes to them, and `each` and `fork` would take longer with every event.
+   * Frees the slots of events that were removed out of order. In a long untimed run the queue never
+   * reaches them, so `each` and `fork` would get slower with every event.
    */
   sweep(): void {
     const swept = new EventQueue();
@@ -126,7 +126,7 @@ export class PendingEvents {
     this.free.push(event.slot);
   }
 
-  /** Keeps an event pending but due at no time: it happens only when it is named, or released. */
+  /** Keeps an event pending without a due time. It happens only when it is chosen or released. */
   hold(event: PendingEvent): void {
     this.remove(event);
     this.size++;
@@ -139,11 +139,11 @@ export class PendingEvents {
     this.hasEverHeld = true;
   }
 
-  /** Every held event is due again: when it was, or at `now` if that has passed. */
+  /** Makes held events due again, at their original time or at `now` if that is later. */
   releaseHeld(now: number): void {
     for (const slot of this.heldSlots) {
       const event = this.slots[slot] as Slot;
-      // A held event that has happened or was removed since needs a queue entry, too, to free it.
+      // A held event that no longer exists also needs a queue entry, to free its slot.
       this.queue.push(typeof event === 'object' ? Math.max(now, event.at) : now, slot);
     }
     this.heldSlots = [];
@@ -163,8 +163,8 @@ export class PendingEvents {
   }
 
   /**
-   * (Re)arms a timer. A later deadline does not touch the queue: the entry that is there is looked
-   * at when it comes due and moved on then (`revisit`), which spares a push per heartbeat.
+   * Arms or re-arms a timer. A later deadline leaves the queue entry in place, and `revisit` moves
+   * it when it becomes due. That saves one push per heartbeat.
    */
   arm(
     kind: EventKind,
@@ -190,14 +190,11 @@ export class PendingEvents {
     timer.queuedAt = deadline;
   }
 
-  /**
-   * The event of an armed timer as it stands now: its deadline and cause may have moved since it
-   * was queued.
-   */
+  /** The event of an armed timer, with its current deadline and cause. */
   timerEvent(timer: TimerRecord): PendingEvent {
     const event = this.slots[timer.slot] as PendingEvent;
     if (event.at === timer.deadline && event.cause === timer.cause) return event;
-    // A spread would give it another shape than events have.
+    // A spread would give it a different V8 shape from other events.
     const { kind, actor, from, payload, name, key, id, slot } = event;
     const { deadline: at, cause } = timer;
     const fresh = { kind, at, actor, from, payload, name, key, cause, id, slot };
@@ -206,8 +203,8 @@ export class PendingEvents {
   }
 
   /**
-   * Looks at the timer event on top of the queue: true when it is to fire now; else it is moved to
-   * its deadline or cleared away.
+   * Examines the timer event at the top of the queue. Returns true if it fires now. Otherwise moves
+   * it to its deadline or discards it.
    */
   revisit(event: PendingEvent, timer: TimerRecord | undefined): boolean {
     if (timer === undefined || timer.slot !== event.slot || !timer.armed) {
@@ -222,7 +219,7 @@ export class PendingEvents {
     return false;
   }
 
-  /** Forgets every timer of an actor that stops. */
+  /** Removes all timers of an actor that stops. */
   disarm(timers: Timers): void {
     for (const timer of timers.values()) {
       const event = timer.slot < 0 ? undefined : this.slots[timer.slot];

@@ -1,20 +1,22 @@
-/** Whether values are plain data: only those can be copied, hashed, compared and written down. */
+/** Checks that values are plain data, which alone can be copied, hashed, compared and stored. */
 import { deepFreeze, isForkable } from './clone.ts';
 
-/** So many levels of a state fit into a trace. */
+/** The deepest nesting of a state that fits into a trace. */
 const DEEPEST = 80;
 
-/** What is no data in a value and where, as a sentence; null: all is plain. */
+/** A sentence that names the first part that is not plain data, or null if there is none. */
 export function oddityIn(value: unknown, place: string): string | null {
   return isPlain(value, 0) ? null : describe(value, place, []);
 }
 
-/** Asked after each call of somebody's handler, so it makes nothing and stops at the first. */
+/**
+ * Runs after every call of a user's handler, so it stops at the first problem and builds no text.
+ */
 function isPlain(value: unknown, depth: number): boolean {
   if (typeof value !== 'object') return isText(value);
   if (value === null) return true;
   if (depth > DEEPEST) return false;
-  // Such values are shared, never copied: what they hold must not change either.
+  // Frozen values are shared and never copied, so their contents must not change either.
   const isFrozen = Object.isFrozen(value);
   if (Array.isArray(value)) {
     for (let i = 0; i < value.length; i++) {
@@ -45,7 +47,7 @@ function isRecord(value: object): boolean {
   return Object.getPrototypeOf(prototype) === null;
 }
 
-/** The same walk once more, for the first place at which something is wrong. */
+/** A second, slower traversal that describes the first problem. */
 function describe(value: unknown, place: string, above: readonly object[]): string | null {
   if (value === undefined) return `${place} is undefined: use null in an array`;
   if (typeof value !== 'object') {

@@ -1,4 +1,4 @@
-/** The contract between the engine and a protocol. Types only: nothing here runs. */
+/** The contract between the engine and a protocol. Types only. */
 import type { LogView, RaftObservation } from './logs.ts';
 import type { AnyMessage } from './message.ts';
 import type { Connected, NetworkEffects } from './network/kernel.ts';
@@ -19,9 +19,9 @@ export type Plain =
   | { readonly [field: string]: Plain | undefined };
 
 /**
- * A large value inside a node's state that knows how to copy itself cheaply (a replicated log, a
- * key-value table). The engine never looks inside. Every other object in a state is plain, and a
- * frozen object counts as immutable all the way down: it is shared, never copied.
+ * A large value in a node's state that copies itself cheaply, such as a replicated log. The engine
+ * never looks inside it. Every other object in a state must be plain data. A frozen object counts
+ * as deeply immutable, and is shared instead of copied.
  */
 export interface Forkable {
   /** An independent copy; O(1) or close to it. */
@@ -30,15 +30,15 @@ export interface Forkable {
   readonly version: number;
   /** A 32-bit hash of the content; the two lanes are independent. */
   hash(lane: number): number;
-  /** The content as plain data, for traces and people. */
+  /** The content as plain data, for traces and display. */
   toPlain(): Plain;
   /** Damages the stored copy as a failing disk would; `choose(bound)` picks how. */
   damage?(choose: (bound: number) => number): void;
 }
 
 /**
- * What a client asks of the replicated state machine: `get key`, `put key value`, `delete key`,
- * `cas key from to` of a register or map, `append key value`, `add key by` of a counter.
+ * A client's command to the replicated state machine: `get key`, `put key value`, `delete key` or
+ * `cas key from to` on a register or map, `append key value`, or `add key by` on a counter.
  */
 export interface Command {
   readonly type: string;
@@ -48,7 +48,7 @@ export interface Command {
 /** A disk has no space left, or its device reports errors. */
 export type DiskRefusal = 'full' | 'failing';
 
-/** Names one request for ever: a retry carries the same id. */
+/** Identifies a request. A retry carries the same id. */
 export interface RequestId {
   readonly client: ClientId;
   readonly sequence: number;
@@ -56,26 +56,25 @@ export interface RequestId {
 
 export interface Request extends RequestId {
   readonly command: Command;
-  /** 1 for the first try. */
+  /** 1 for the first attempt. */
   readonly attempt: number;
-  /** The client's, where its protocol signs requests: over client, sequence and command. */
+  /** The client's signature over client, sequence and command, if the protocol signs requests. */
   readonly signature?: Signature | Authenticator;
 }
 
 /**
- * `code` says whether a client tries again. It does after LEADER_NOT_FOUND, QUORUM_UNREACHABLE,
- * TIMEOUT and NETWORK_PARTITION_HEALING, and gives up after INVALID_TERM, DUPLICATE_REQUEST,
- * PERMANENT_FAILURE and any other word. `hint` names a node to try next, or whom to ask the next
- * time. `provisional` is the epoch in which the answer was given before it was decided: it may
- * still be undone.
+ * `code` decides whether a client retries. It retries after LEADER_NOT_FOUND, QUORUM_UNREACHABLE,
+ * TIMEOUT and NETWORK_PARTITION_HEALING. It gives up after INVALID_TERM, DUPLICATE_REQUEST,
+ * PERMANENT_FAILURE and any other code. `hint` names the node to contact next. `provisional` marks
+ * a tentative response that may still be undone, and holds its epoch.
  */
 export type Response = { readonly hint?: NodeId; readonly provisional?: number } & (
   { readonly type: 'ok'; readonly value: Plain } | { readonly type: 'error'; readonly code: string }
 );
 
 /**
- * Symbolic: only the holder of `signer`'s secret can make a tag that verifies. An alias, so that it
- * counts as plain data.
+ * A symbolic signature: only the holder of the signer's secret can create a valid tag. It is a type
+ * alias, so that it is assignable to `Plain`.
  */
 export type Signature = {
   /** The name of a node or a client. */
@@ -84,12 +83,12 @@ export type Signature = {
 };
 
 /**
- * Message authentication codes in place of a signature: one for each receiver, which only that one
- * can check. Symbolic: a signature over the content and the receiver's name.
+ * Message authentication codes, one per receiver. Each is modelled as a signature over the content
+ * and the receiver's name.
  */
 export type Authenticator = { readonly [receiver: NodeId]: Signature };
 
-/** A structured log event (specification, "Log Format"). */
+/** A structured log event; see docs/metrics.md. */
 export interface LogEvent {
   readonly level?: 'INFO' | 'WARN';
   readonly event:
@@ -107,47 +106,47 @@ export interface LogEvent {
   readonly context?: { readonly [field: string]: Plain };
 }
 
-/** Names one persist() of one node's life; tokens grow. */
+/** Identifies one persist() call within an incarnation of a node. Tokens increase. */
 export type WriteToken = number;
 
-/** All a handler may ask of the outside world. Valid only during the call it was passed to. */
+/** A handler's only access to the outside world. Valid only during the call that receives it. */
 export interface Effects<Message, Timer extends string> extends NetworkEffects {
   readonly self: NodeId;
-  /** Every node that exists; who is a member is the protocol's own business. */
+  /** All nodes that exist. The protocol itself decides which are members. */
   readonly nodes: readonly NodeId[];
   /** This node's own clock in milliseconds, a multiple of 0.001: it may be skewed or drift. */
   now(): number;
   /**
-   * The same clock without its jumps, for durations: it may drift, but never goes back. Every run
-   * has it; effects that a test makes may do without.
+   * The same clock without jumps, for measuring durations. It may drift but never decreases. The
+   * engine always provides it; effects that a test builds may omit it.
    */
   monotonic?(): number;
   /** The version of the program that this node runs: 0 at first, see `Protocol.versions`. */
   readonly version?: number;
   /** The number of this start of the node. */
   readonly incarnation?: number;
-  /** Why this node's disk takes no writes at the moment; null: it does. */
+  /** Why this node's disk currently refuses writes, or null if it accepts them. */
   diskRefusal?(): DiskRefusal | null;
-  /** The process ends itself when this event is over; its machine does what `onKill` says. */
+  /** Ends the process after this event. Its machine then runs `onKill`. */
   exit?(): void;
   /** Sends a message; with `stream` it is part of a connection, see `AnyMessage`. */
   send(to: NodeId, message: Message): void;
   /**
-   * (Re)starts the timer of that name and key; it fires once, after a duration of this node's clock
-   * in [atLeastMs, atMostMs], two hours at most. The engine draws it, so a protocol never touches
-   * randomness.
+   * Starts or restarts the timer with this name and key. It fires once, after a duration in
+   * [atLeastMs, atMostMs] on this node's clock, at most two hours. The engine picks the duration at
+   * random, so a protocol needs no randomness of its own.
    */
   setTimer(timer: Timer, atLeastMs: number, atMostMs: number, key?: string): void;
   cancelTimer(timer: Timer, key?: string): void;
   /**
-   * Writes the durable fields as they are now; within start(), as start() returns them. Whatever
-   * this node sends or answers later waits for it (a FIFO barrier per node), unless
-   * `{ barrier: false }`: then `onPersisted` tells the protocol, which answers for the order.
+   * Writes the current values of the durable fields; inside start(), the values that it returns.
+   * Later messages and responses of this node wait for the write. With `{ barrier: false }` they do
+   * not wait, and the protocol must order them itself with `onPersisted`.
    */
   persist(options?: { readonly barrier: boolean }): WriteToken;
   /** Answers a client. */
   respond(request: RequestId, response: Response): void;
-  /** An integer in [0, bound), for protocols that choose (a gossip peer). */
+  /** A random integer in [0, bound), for example to pick a gossip peer. */
   choose(bound: number): number;
   sign(payload: Plain): Signature;
   verify(signature: Signature, payload: Plain): boolean;
@@ -164,26 +163,26 @@ export type Handlers<State, Message extends { type: string }, Timer extends stri
   ) => void;
 };
 
-/** A node's state in the words that all protocols share. */
+/** A node's state in terms that all protocols share. */
 export interface Observation {
-  /** The protocol's own word: leader, follower, candidate, primary, acceptor, … */
+  /** The protocol's name for the role: leader, follower, candidate, primary, acceptor, … */
   readonly role: string;
-  /** Term, ballot or view: whatever grows when leadership may change. */
+  /** The term, ballot or view: the number that increases when leadership may change. */
   readonly epoch: number;
   /** True when this node believes that it leads `epoch`. */
   readonly leads: boolean;
-  /** Whom this node believes to lead, if anyone. */
+  /** The node that this node believes to be leader, if any. */
   readonly leader: NodeId | null;
   /** Every position up to here is decided, as far as this node knows. */
   readonly decided: number;
   /** Every position up to here has been applied to the state machine. */
   readonly applied: number;
   readonly log: LogView | null;
-  /** Groups of voters: it takes a quorum of each. Absent: all nodes are one group. */
+  /** Groups of voters. A decision needs a quorum of each. Default: one group of all nodes. */
   readonly electorates?: readonly (readonly NodeId[])[];
-  /** How many of a group can elect and decide by themselves. Absent: a majority. */
+  /** How many members of a group can elect and decide on their own. Default: a majority. */
   readonly quorum?: number;
-  /** Who may lead: it takes one of them beside the quorums. Absent: every voter may. */
+  /** The nodes that may lead. Progress needs one of them and the quorums. Default: all voters. */
   readonly eligible?: readonly NodeId[];
 }
 
@@ -210,69 +209,71 @@ export interface Protocol<
   onRequest(state: State, request: Request, effects: Effects<Message, Timer>): void;
   onPersisted?(state: State, token: WriteToken, effects: Effects<Message, Timer>): void;
   /**
-   * The process is killed and its machine lives on: this is what the machine does for it, such as
-   * a reset of each open connection. Sends parts of streams at once, writes what is in its cache;
-   * anything else has no effect, and the state is gone afterwards.
+   * Called when the process is killed and its machine stays up, to do what the kernel would: reset
+   * open connections and flush its cache. Only stream parts and writes have an effect. The state is
+   * discarded afterwards.
    */
   onKill?(state: State, effects: Effects<Message, Timer>): void;
   /**
-   * The process is asked to end, and may `exit` until its time is up; then it is killed. Left out:
-   * it ends at once.
+   * Called on SIGTERM. The process may `exit` within the grace period, after which it is killed.
+   * Default: it ends immediately.
    */
   onStop?(state: State, effects: Effects<Message, Timer>): void;
   /**
-   * The durable fields after a crash that tears what was not synced; `syncing` is the oldest write
-   * under way. Left out: each field of the last write is old or new.
+   * Returns the durable fields after a crash that tears unsynced writes. `syncing` is the oldest
+   * pending write. Default: each field of the last write is either old or new.
    */
   tear?(
     state: State,
     syncing: Partial<State> | null,
     choose: (bound: number) => number,
   ): Partial<State> | undefined;
-  /** How many versions of its program there are, for updates while it runs. Left out: one. */
+  /** The number of program versions, for rolling upgrades. Default: 1. */
   readonly versions?: number;
   /**
-   * Takes steps of a run until one answers false; throws an `EndlessError` when one never ends.
-   * Left out: steps are taken as they come, for handlers of the engine's own kind return.
+   * Calls `step` until it returns false, and throws an `EndlessError` if a step never returns.
+   * Default: a plain loop, because ordinary handlers always return.
    */
   takeSteps?(step: () => boolean): void;
-  /** Requests that no client of a run sends, out of a script, are signed in its place. */
+  /** The engine signs scripted requests, which have no client to sign them. */
   readonly signsRequests?: true;
   /** How a client of this protocol behaves; default in protocols/common/client.ts. */
   readonly client?: ClientProtocol;
-  /** A pure projection of the state, and of nothing else: the state has to say if it leads. */
+  /** A pure function of the state alone, so the state must record whether the node leads. */
   observe(state: State): Seen;
-  /** What stories call an epoch. Left out: `epoch`, or the word of a shipped protocol. */
+  /** What stories call an epoch. Default: `epoch`, or a built-in protocol's own word. */
   readonly epochName?: string;
   /**
-   * A promise beside eventual consistency: so long after the last update and the last fault, in
-   * milliseconds, all replicas answer alike. What clients read before is not judged. Left out: 0.
+   * For eventual consistency: the milliseconds after the last update and the last fault within
+   * which all replicas must agree. Earlier reads are not checked. Default: 0.
    */
   settlesMs?(options: Options): number;
   /**
-   * Where safety leans on clocks (leases): by how many millionths each may run fast or slow. A
-   * search lets them run so, but neither further nor jump. Null, or left out: any will do.
+   * If safety depends on clocks (leases): the drift that the protocol tolerates, in parts per
+   * million. A search stays within it and injects no clock jumps. Default or null: any clock.
    */
   driftBoundPpm?(options: Options): number | null;
   /**
-   * Where silence is taken for a crash: safety presupposes that messages are neither lost nor late,
-   * and that no link is cut. A search keeps to that; its only faults are crashes.
+   * The protocol treats silence as a crash, so its safety assumes no loss, delay or partition. A
+   * search then injects only crashes.
    */
   readonly assumesSynchrony?: true;
   /** With `fifo`, no message between nodes comes twice, even if the scenario sets `duplicate`. */
   readonly strictFifo?: true;
-  /** Whether a search without clients asks for `put`. Left out: if there is a log or leader. */
+  /**
+   * Whether a search without clients sends `put` requests. Default: if there is a log or leader.
+   */
   readonly takesPuts?: boolean;
   /**
-   * With `driftBoundPpm`: timers that end a lease. In any order of events each fires before what is
-   * due later at its node; all other timers may be late by any time.
+   * With `driftBoundPpm`: the timers that end a lease. Even in untimed order, each fires before any
+   * later event at its node. All other timers may be arbitrarily late.
    */
   readonly leaseTimers?: readonly Timer[];
-  /** Types of messages whose fields have changed: a schedule may name them by an earlier hash. */
+  /** Message types whose fields have changed. A saved schedule may name them by an earlier hash. */
   readonly revised?: readonly string[];
-  /** A message for people: `term=3 prev=4 +2`. Default: its scalar fields. */
+  /** Describes a message for display: `term=3 prev=4 +2`. Default: its scalar fields. */
   describe?(message: Message): string;
-  /** What matters about a node beside role and log, for the story of a run: `x=5 y=2`. */
+  /** Describes a node's state beyond its role and log, for the story of a run: `x=5 y=2`. */
   summary?(state: State): string;
 }
 
@@ -281,7 +282,7 @@ export type Completion =
   | { readonly type: 'ok'; readonly value: Plain }
   | { readonly type: 'fail' | 'info'; readonly error: string };
 
-/** All a client's handler may ask of the outside world. */
+/** A client handler's only access to the outside world. */
 export interface ClientEffects {
   readonly self: ClientId;
   readonly nodes: readonly NodeId[];
@@ -295,7 +296,7 @@ export interface ClientEffects {
   complete(completion: Completion): void;
 }
 
-/** A client is an actor, too: a table of handlers over plain data. */
+/** A client's behaviour: handlers over plain data, like a node's. */
 export interface ClientProtocol<State = Plain> {
   start(options: Plain, effects: ClientEffects): State;
   onOperation(state: State, request: Request, effects: ClientEffects): void;
@@ -309,5 +310,5 @@ export interface ClientProtocol<State = Plain> {
   onTimer(state: State, timer: string, effects: ClientEffects): void;
 }
 
-/** A protocol whose own types are forgotten: what the engine handles. */
+/** A protocol without its type parameters, as the engine runs it. */
 export type AnyProtocol = Protocol<object, AnyMessage, string, unknown>;

@@ -1,4 +1,4 @@
-/** The one loop: first the prefix, step by step; then whatever the strategy chooses. */
+/** The event loop: first the prefix, step by step, then the strategy's choices. */
 import { Choices } from './choices/choices.ts';
 import { EventKind } from './event.ts';
 import type { Violation } from './monitor.ts';
@@ -10,7 +10,7 @@ export interface Limits {
   /** The run ends before the first event later than this, in microseconds; see `endOf`. */
   readonly untilUs: number;
   readonly maxEvents: number;
-  /** Asked now and then; when true the run ends early (Ctrl-C). */
+  /** Polled regularly. If it returns true, the run ends early (Ctrl-C). */
   readonly interrupted?: () => boolean;
 }
 
@@ -24,7 +24,7 @@ export interface RunResult {
   readonly virtualUs: number;
 }
 
-/** One step of a prefix: it acts on the world, or says why it cannot. */
+/** One step of a prefix. It acts on the world, or returns the reason why it cannot. */
 export type PrefixStep = (world: World) => string | null;
 
 export interface PrefixFailure {
@@ -32,13 +32,13 @@ export interface PrefixFailure {
   readonly reason: string;
 }
 
-/** How often a run looks whether it was interrupted. */
+/** The number of events between two checks for an interrupt. */
 const POLL = 1024;
 
 /**
- * Runs a world to a limit or to its first violation. Monitors that speak at the end are asked when
- * the run was neither cut short nor violated. `choices` says what may be next in untimed order:
- * with the bounds of a search, its faults too.
+ * Runs a world to a limit or to its first violation. End-of-run checks are made only if the run was
+ * not cut short. `choices` lists what can happen next in untimed order, including the faults that a
+ * search's bounds allow.
  */
 export function run(world: World, limits: Limits, choices?: Choices): RunResult {
   const { strategy } = world.draws;
@@ -52,10 +52,10 @@ export function run(world: World, limits: Limits, choices?: Choices): RunResult 
     strategy.order === 'timed'
       ? runTimed(world, limits)
       : runUntimed(world, limits, choices ?? new Choices());
-  // Where nothing can happen any more time passes all the same.
+  // Time still passes when no event is left.
   const isOver = reason === 'time' || (reason === 'quiet' && strategy.order === 'timed');
-  // `max` gives a small integer as such. As a float it would change the shape of all that holds a
-  // time, and V8 would compile most of the engine again.
+  // `max` returns a small integer unboxed. A float would change the V8 shape of every object that
+  // holds a time, and V8 would recompile most of the engine.
   if (isOver && limits.untilUs < Infinity) world.now = Math.max(0, endOf(world, limits.untilUs));
   if (reason === 'time' || reason === 'quiet') world.finish(isOver);
   const { violation } = world;

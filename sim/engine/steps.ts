@@ -1,4 +1,4 @@
-/** Steps of a run, where a protocol may watch over them: people's own code may never return. */
+/** Lets a protocol supervise the steps of a run, because user code may never return. */
 import type { AnyProtocol } from './protocol.ts';
 
 /** A limit of Schism ends the run. That is neither a violation nor a pass. */
@@ -6,12 +6,12 @@ export class NotSimulatedError extends Error {
   override readonly name: string = 'NotSimulatedError';
 }
 
-/** A step never ends, or the run passes a limit of the simulator: nothing can be said of it. */
+/** A step never returns, or the run exceeds a limit of the simulator. The run has no verdict. */
 export class EndlessError extends NotSimulatedError {
   override readonly name = 'EndlessError';
 }
 
-/** Takes one step after the other until one answers that it was the last (false). */
+/** Calls `step` until it returns false. */
 export function takeSteps(protocol: AnyProtocol, step: () => boolean): void {
   if (protocol.takeSteps !== undefined) protocol.takeSteps(step);
   else while (step());

@@ -1,4 +1,4 @@
-/** What monitors, fault timelines and observers may see of a world: everything, read-only. */
+/** The read-only view of a world that monitors, fault timelines and observers get. */
 import type { EventRecord, FaultAction, Payload, PendingEvent } from './event.ts';
 import type { ClientsConfig } from './nodes/clients.ts';
 import type { AnyProtocol, Completion, LogEvent, NodeId, Plain, Signature } from './protocol.ts';
@@ -11,9 +11,9 @@ export interface NodeView {
   readonly status: NodeStatus;
   /** The protocol's state; a node that is down has none. */
   readonly state: object | null;
-  /** What its disk would give back after a crash now. */
+  /** What its disk would hold after a crash now. */
   readonly durable: object | null;
-  /** 0 for the first life; grows with every restart. */
+  /** Starts at 0 and increases with every restart. */
   readonly incarnation: number;
 }
 
@@ -22,15 +22,15 @@ export interface WorldView {
   readonly options: unknown;
   readonly nodeIds: readonly NodeId[];
   readonly nodes: readonly NodeView[];
-  /** The nodes that are not byzantine: of these a property of agreement speaks. */
+  /** The nodes that are not Byzantine. Agreement properties apply only to these. */
   readonly correctNodes: readonly NodeView[];
-  /** Whether a node (by its index) may lie; it counts as one that lies from then on. */
+  /** Whether the node with this index is Byzantine. Once it is, it stays so for the run. */
   isByzantine(node: number): boolean;
-  /** Whether a signature over this is its signer's own. */
+  /** Verifies a signature over a payload. */
   isSigned(signature: Signature, payload: Plain): boolean;
-  /** Who asks what, and who takes it down; null: nobody. */
+  /** The clients, their workload and their history. Null if there are no clients. */
   readonly clientsConfig: ClientsConfig | null;
-  /** Its steady loss and latency; a view that is made by hand may have none. */
+  /** The configured loss and latency. A view that a test builds may omit it. */
   readonly network?: {
     /** How many times longer progress takes under the loss; Infinity when nothing arrives. */
     readonly lossFactor: number;

@@ -1,4 +1,4 @@
-/** What a world offers, what it is made from, and who acts on it. Types only: see world.ts. */
+/** The interfaces of a world, its configuration and its directors. world.ts implements them. */
 import type { ClientsConfig } from './nodes/clients.ts';
 import type { DiskConfig } from './nodes/disk.ts';
 import type { EventKind, FaultAction, HeldPart, Payload, PendingEvent } from './event.ts';
@@ -31,14 +31,14 @@ export interface World extends WorldView {
   network: Network;
   clientsConfig: ClientsConfig | null;
   director: Director | null;
-  /** Null: nobody lies. */
+  /** Null if no node is Byzantine. */
   adversary: Adversary | null;
   lastFaultAt: number;
   /** The latest fault or scripted request, with placeholders such as {leader} unresolved. */
   lastFault: FaultAction | null;
-  /** From this time on an event looks for what is withheld; see withheld.ts. */
+  /** When the next check for withheld events is due; see withheld.ts. */
   nextLookAt: number;
-  /** Parts of streams that cuts hold up, the oldest first; see streams.ts. */
+  /** Stream parts that partitions hold back, oldest first; see streams.ts. */
   heldParts: readonly HeldPart[];
   observer: Observer | null;
   counters: Counters;
@@ -46,14 +46,14 @@ export interface World extends WorldView {
   draws: Draws;
   watchers: readonly Watcher[];
   violation: Violation | null;
-  /** What the handler threw whose violation ended the run: for its stack, so it is in no trace. */
+  /** The exception behind the run's violation, kept for its stack. It is not stored in traces. */
   thrown: unknown;
   /** Identifies this world as the owner of what it may change in place. */
   token: object;
   readonly nodeActions: NodeEndings;
   /** The number of actors: nodes, then clients. */
   readonly actors: number;
-  /** The node, ready to be changed: copied first when a fork still shares it. */
+  /** Returns the node for writing. Copies it first if a fork still shares it. */
   own(index: number): NodeRuntime;
   ownClient(index: number): ClientRuntime;
   /** Whether a timer event stands for an armed timer of a node that is not paused. */
@@ -62,16 +62,16 @@ export interface World extends WorldView {
   next(): PendingEvent | null;
   /** When `next()` would happen, in microseconds; Infinity when nothing is pending. */
   nextTime(): number;
-  /** Lets a pending event happen, now or when it is due, whichever is later. */
+  /** Performs a pending event, now or when it is due, whichever is later. */
   perform(pending: PendingEvent): Violation | null;
   /**
-   * Asks the monitors that speak when a run stops; those about its end only if that has come.
-   * `isTimeUp` says so of a world whose configuration does not say how long it lasts.
+   * Calls the monitors' `atStop`, and `atEnd` if the run has reached its end. For a world without
+   * `lastsUs`, `isTimeUp` says whether it has.
    */
   finish(isTimeUp?: boolean): Violation | null;
-  /** The ids of the invariants that this run has not put to the test so far. */
+  /** The ids of the invariants that this run has not exercised so far. */
   readonly unjudged: readonly string[];
-  /** An independent copy; draws of the copy are asked of `strategy` when one is given. */
+  /** An independent copy. It draws from `strategy`, if one is given. */
   fork(strategy?: Strategy): World;
   /** Hands a message to the network. `from` and `to` are actors. */
   transmit(kind: EventKind, from: number, to: number, payload: Payload): void;
@@ -85,7 +85,7 @@ export interface World extends WorldView {
 interface NodeEndings {
   kill(node: NodeRuntime): void;
   losePower(node: NodeRuntime): void;
-  /** False when it knows no such question. */
+  /** Returns false if the protocol has no `onStop`. */
   stop(node: NodeRuntime): boolean;
 }
 
@@ -96,7 +96,7 @@ export interface Director {
   afterEvent(world: World, actor: number): void;
   /** Faults that have begun and not ended, or are certain to come. */
   readonly pending: number;
-  /** A 32-bit hash of what it remembers. */
+  /** A 32-bit hash of its state. */
   hash(): number;
   fork(): Director;
 }
@@ -106,15 +106,15 @@ export interface WorldConfig {
   readonly protocol: AnyProtocol;
   readonly options: unknown;
   readonly nodes: number;
-  /** What they are called; left out: n1, n2, … */
+  /** The names of the nodes. Default: n1, n2, … */
   readonly hosts?: readonly NodeId[];
   readonly clients: ClientsConfig | null;
   readonly network: NetworkConfig;
   readonly disk: DiskConfig;
   readonly invariants: readonly Invariant[];
   /**
-   * Microseconds: a run has ended when nothing is left to happen up to then. Left out: when whoever
-   * runs it says so.
+   * The duration in microseconds. A run has ended when no event is due before then. Default: the
+   * caller decides.
    */
   readonly lastsUs?: number;
   /** Called at the start and after each event, until it returns true: all nodes are ready. */
@@ -123,17 +123,17 @@ export interface WorldConfig {
   readonly quietUs?: number;
   /**
    * Set under a fault model: by node, whether it may be paused. Only such a node may be late in
-   * untimed order; see choices/in-time.ts. Left out: any event may be late.
+   * untimed order; see choices/in-time.ts. Default: any event may be late.
    */
   readonly pausable?: readonly boolean[];
-  /** Performs a fault on a world and returns what exactly it did (names resolved). */
+  /** Performs a fault on a world and returns what it did, with placeholders resolved. */
   readonly performFault: (world: World, action: FaultAction) => FaultAction;
   readonly director: Director | null;
-  /** Who may lie, as it is before the run begins; left out: nobody. */
+  /** The adversary in its initial state. Default: none. */
   readonly adversary?: Adversary | null;
-  /** What disks hold before the first start, per node; null: nothing. */
+  /** The initial disk content of each node, or null for empty disks. */
   readonly initialDurable: readonly (object | null)[] | null;
-  /** Freezes every message on its way, so that a handler that changes one is found out. */
+  /** Freezes every message in flight, so that a handler that mutates one throws. */
   readonly careful: boolean;
 }
 
@@ -153,19 +153,19 @@ export interface Counters {
 }
 
 /**
- * Nodes that may lie: who they are, what they see. They run the protocol's own code; what they send
- * is altered on its way, by faults (`sim/faults/byzantine`). Each world has its own adversary.
+ * Controls the Byzantine nodes. They run the protocol's own code, and faults alter their messages
+ * in flight (`sim/faults/byzantine`). Each world has its own adversary.
  */
 export interface Adversary {
-  /** Draws who may lie. Called once, before any node starts. */
+  /** Chooses the Byzantine nodes. Called once, before any node starts. */
   begin(world: World): void;
-  /** From the moment it is marked until the end of the run, lying or not. */
+  /** True from the moment a node is marked until the end of the run. */
   isByzantine(node: number): boolean;
-  /** A copy of a message is on its way: everybody's, for an adversary sees the network. */
+  /** Called for every copy of every message, because the adversary sees the whole network. */
   sent(world: World, event: PendingEvent): void;
   /** A node has signed something. */
   signed(signature: Signature, payload: Plain): void;
-  /** A 32-bit hash of what may change what happens next. */
+  /** A 32-bit hash of the state that can affect later events. */
   hash(): number;
   fork(): Adversary;
 }

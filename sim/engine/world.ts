@@ -1,6 +1,6 @@
 /**
- * A cluster at one moment: nodes, clients, network, disks, pending events, monitors. It says what
- * may happen next, lets it happen, copies itself and hashes itself; it decides nothing.
+ * A cluster at one moment: nodes, clients, network, disks, pending events and monitors. It lists
+ * the possible next events, performs them, and can be forked. It makes no choices itself.
  */
 import type { Adversary, WorldConfig } from './world-interface.ts';
 import { assert, AssertionError, ModuleError } from './assert.ts';
@@ -91,7 +91,7 @@ class Cluster implements World {
     this.transport = new Transport(this);
     if (parent === null) {
       const clients = config.clients?.count ?? 0;
-      // Frozen: states that hold it share it.
+      // Frozen, so that states share it instead of copying it.
       const nameOf = (_: unknown, i: number) => config.hosts?.[i] ?? nodeName(i);
       this.nodeIds = Object.freeze(Array.from({ length: config.nodes }, nameOf));
       const names = [...this.nodeIds, ...Array.from({ length: clients }, (_, i) => clientName(i))];
@@ -259,7 +259,7 @@ class Cluster implements World {
     if (this.isStarting) advanceStartup(this);
   }
 
-  /** Removes an event from the schedule, with its timer's present deadline and cause. */
+  /** Removes an event from the schedule. A timer event gets its current deadline and cause. */
   private take(pending: PendingEvent): PendingEvent {
     const { schedule } = this;
     assert(schedule.has(pending), 'only a pending event can happen');
@@ -298,12 +298,12 @@ class Cluster implements World {
       dispatch(this, event, this.nodeActions, this.clientActions);
       return null;
     } catch (error) {
-      // Where nodes lie, what a protocol asserts of itself may be untrue for that reason.
+      // Byzantine nodes can invalidate a protocol's own assertions.
       if (error instanceof AssertionError && this.adversary === null) throw error;
-      // A mistake beside the handlers is no deed of a node; to start again is a reaction, too.
+      // An error outside the handlers is not the node's behaviour. `start` counts as a handler.
       if (error instanceof ModuleError && error.what !== 'start') throw error;
       if (error instanceof NotSimulatedError) throw error;
-      // A liar that breaks down breaks nothing else.
+      // An exception at a Byzantine node is not a violation.
       if (this.isByzantine(event.actor)) return null;
       this.thrown = error;
       return threwOn(this, event, error);
@@ -311,7 +311,7 @@ class Cluster implements World {
   }
 }
 
-/** A cluster at its start. The parts of the engine know it by its interface alone. */
+/** Creates a cluster in its initial state. Other engine modules use only its interface. */
 export const World: new (
   config: WorldConfig,
   strategy: Strategy,

@@ -1,4 +1,4 @@
-/** Whether the faults in force still excuse a cluster from making progress. */
+/** Whether the active faults excuse a cluster from making progress. */
 import { isEventual, type FaultAction, type NodeRuntime, type World } from '../engine/index.ts';
 import { isLying } from './effects/byzantine.ts';
 import { decidersOf } from './electorate.ts';
@@ -7,12 +7,11 @@ import { LinkRule } from './effects/links.ts';
 import { activePartitions } from './effects/partitions.ts';
 
 /**
- * True unless some group with a quorum of the voters is free of faults: its nodes are up, with
- * true-running clocks and disks that write at their usual speed; every link within it is open both
- * ways, without link faults; and no link, in either direction, joins it to a node outside that
- * runs. So a node that stays down or a minority that stays cut off is no harm: the others must go
- * on without it. A leader that half of the nodes do not hear is, for it may disturb an election for
- * ever. So is a Byzantine node, unless the protocol promises progress in spite of it.
+ * False if some quorum is free of faults: its nodes are up, with healthy clocks and disks, its
+ * internal links have no faults, and it has no link in either direction to a running node outside
+ * it. A node that stays down or an isolated minority therefore excuses nothing. A leader that
+ * reaches only half of the nodes does, because it can disrupt elections forever. So does a
+ * Byzantine node, unless the protocol promises progress despite it.
  */
 export function faultsBlockProgress(world: World): boolean {
   if (isLying(world) && !toleratesLies(world)) return true;
@@ -38,7 +37,7 @@ export function faultsBlockProgress(world: World): boolean {
   return !hasHealthyQuorum;
 }
 
-/** Whether correct nodes owe progress while the Byzantine ones, a third at most, misbehave. */
+/** Whether correct nodes must make progress while fewer than a third of the nodes misbehave. */
 function toleratesLies({ config, nodes, correctNodes }: World): boolean {
   const isPromised = config.invariants.some((one) => isEventual(one) && one.correctOnly === true);
   return isPromised && 3 * (nodes.length - correctNodes.length) < nodes.length;
@@ -53,7 +52,7 @@ export function isToleratedLie(world: World, { kind }: FaultAction): boolean {
   );
 }
 
-/** Lies, tears and rot on a disk do not slow anybody down: they show after a crash. */
+/** Faked syncs, torn writes and corruption slow nothing down. They matter only after a crash. */
 function isHealthy({ clock, disk }: NodeRuntime): boolean {
   return clock.driftPpm === 0 && disk.refusal === null && disk.faults.slowUs === 0;
 }

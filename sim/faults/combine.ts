@@ -1,9 +1,9 @@
-/** Several directors over one world. */
+/** Combines several directors into one. */
 import { mix, type Director, type World } from '../engine/index.ts';
 
 /**
- * Directs with each in turn. `pending` is the sum, so faults that two of them see count twice: it
- * is zero exactly when it is zero for each.
+ * Calls each director in turn. `pending` is their sum, so it may count a fault twice, but it is
+ * zero exactly when all of them are.
  */
 export function combine(...directors: readonly Director[]): Director {
   return {

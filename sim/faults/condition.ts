@@ -1,17 +1,17 @@
-/** What a timeline waits for, asked of the nodes' observations after each event. */
+/** The conditions that a timeline can wait for, evaluated on observations after each event. */
 import type { NodeRuntime, World } from '../engine/index.ts';
 import type { Condition, NodeRef } from './fault.ts';
 import { observe, resolveNodes } from './nodes.ts';
 
-/** What is settled when the waiting begins. Never changed. */
+/** The values that are fixed when the wait begins. */
 export interface Wait {
   /** The highest epoch that had a leader then, or -1. */
   readonly epoch: number;
-  /** Whom it is about; null: every node. */
+  /** The nodes that the condition is about, or null for all. */
   readonly among: readonly number[] | null;
 }
 
-/** Begins to wait: `among` is resolved now, and leaders of now are not new ones. */
+/** Starts a wait. `among` is resolved now, and current leaders do not count as newly elected. */
 export function awaitCondition(world: World, condition: Condition): Wait {
   let epoch = -1;
   for (let i = 0; i < world.nodes.length; i++) {
@@ -23,8 +23,8 @@ export function awaitCondition(world: World, condition: Condition): Wait {
 }
 
 /**
- * Whether the condition holds. `actor` is the only one that changed since it was last asked, so
- * the others are not looked at again; -1: any may have changed.
+ * Whether the condition holds. Only `actor` has changed since the last call, so only it is
+ * examined. With -1, any node may have changed.
  */
 export function holds(world: World, condition: Condition, wait: Wait, actor: number): boolean {
   if (condition.type === 'event') return world.eventIndex >= condition.index;
@@ -67,7 +67,7 @@ function isConverged(world: World, actor: number): boolean {
   return length >= 0;
 }
 
-/** A protocol without a log counts by what is decided. */
+/** For a protocol without a log, uses the decided position. */
 function logLength(world: World, node: number): number {
   const seen = observe(world, node);
   return seen?.log?.lastIndex ?? seen?.decided ?? 0;

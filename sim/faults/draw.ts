@@ -1,4 +1,4 @@
-/** Draws fault timelines within a fault model. */
+/** Generates random fault timelines within a fault model. */
 import { endsProcess, entriesOf, isOnLinks } from './model.ts';
 import type { FaultDraft, FaultModel, FaultName } from './model.ts';
 import type { TimedFault } from './kinds/row.ts';
@@ -8,7 +8,7 @@ export type Draw = (bound: number) => number;
 
 const MOST_FAULTS = 5;
 
-/** Faults are over within this share of a run. The rest is for what must hold afterwards. */
+/** Faults end within this fraction of a run. The rest leaves time for recovery. */
 export const FAULTY_SHARE = 0.6;
 
 export function pick<T>(draw: Draw, list: readonly T[]): T {
@@ -21,7 +21,7 @@ export function drawKinds<Name>(kinds: readonly Name[], draw: Draw): readonly Na
   return some.length === 0 ? kinds : some;
 }
 
-/** `count` faults in whole milliseconds that are over within `withinMs`; some come in bursts. */
+/** `count` faults, in whole milliseconds, that end within `withinMs`. Some come in bursts. */
 export function drawDrafts(
   kinds: readonly FaultName[],
   count: number,
@@ -60,7 +60,7 @@ export function drawTimeline(
   return entries.toSorted((a, b) => a.atUs - b.atUs);
 }
 
-/** When all replicas are paused or cut off together, none gets ahead of another. */
+/** If all replicas were paused or partitioned together, none would get ahead of another. */
 export function hitsOneNode(kind: FaultName): boolean {
   return isOnLinks(kind) || kind === 'pause';
 }

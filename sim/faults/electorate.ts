@@ -1,4 +1,4 @@
-/** Who can decide by itself: enough of the voters of every group that some node knows of. */
+/** Which sets of nodes form a quorum. */
 import type { World } from '../engine/index.ts';
 import { observe } from './nodes.ts';
 
@@ -9,10 +9,9 @@ interface Electorate {
 }
 
 /**
- * Whether a set of nodes, by index, has a quorum of each group of voters of every configuration
- * that some node has, for it is not told here which of them counts. Where a protocol speaks of no
- * groups all nodes are one; where it speaks of no quorum a majority is. Those who may lead, where
- * not all may, are a group of which one is enough.
+ * Returns a test for whether a set of node indices has a quorum in every voter group that any node
+ * knows, because the current configuration is not known here. By default all nodes form one group
+ * and a quorum is a majority. If only some nodes may lead, the set must include one.
  */
 export function decidersOf(world: World): (nodes: readonly number[]) => boolean {
   const electorates = electoratesOf(world);

@@ -1,28 +1,31 @@
 /**
- * Faults as data: every kind with its parameters. A scenario's timeline, a random plan, a script
- * and a search all speak of faults in these words, and `performFault` makes them happen.
+ * Faults as data: each kind with its parameters. Timelines, random plans, schedules and searches
+ * all use these types, and `performFault` performs them.
  */
 import type { LatencyShape, Plain } from '../engine/index.ts';
 
 /**
- * Names a node: its id, `{leader}` (the believed leader of the highest epoch), `{followers}` (all
- * other nodes that are up), `{liars}` (the byzantine nodes), `{minority}` (the leader and the
- * lowest-numbered others, as many as stay below a majority), `{majority}` (the rest), `{any}` (one
- * drawn of those on which the fault has an effect), `{region:eu}`. Resolved when the fault happens;
- * who is not there is ignored.
+ * A node id or a placeholder, resolved when the fault happens. Unknown nodes are ignored.
+ * - `{leader}`: the node that believes it leads the highest epoch
+ * - `{followers}`: all other nodes that are up
+ * - `{liars}`: the Byzantine nodes
+ * - `{minority}`: the leader and the lowest-numbered others, short of a majority
+ * - `{majority}`: the rest
+ * - `{any}`: a random node on which the fault has an effect
+ * - `{region:eu}`: the nodes of a region
  */
 export type NodeRef = string;
 
 /**
- * Cuts. They act on links between nodes; on a client's links only where the client is named (`c1`).
- * What is on its way already still arrives.
+ * Partitions affect links between nodes, and a client's links only if the client is named (`c1`).
+ * Messages that are already in flight still arrive.
  */
 export type PartitionFault =
-  /** Every link between different sides, both ways. A node on no side keeps all its links. */
+  /** Blocks all links between different sides. A node on no side keeps all its links. */
   | { readonly kind: 'partition'; readonly sides: readonly (readonly NodeRef[])[] }
-  /** Each of these alone: cut off from every other node, one another included. */
+  /** Cuts each of these nodes off from all other nodes, including each other. */
   | { readonly kind: 'isolate'; readonly nodes: readonly NodeRef[] }
-  /** Messages from `from` to `to` are lost; the other way they pass. */
+  /** Messages from `from` to `to` are lost. The other direction works. */
   | {
       readonly kind: 'one-way';
       readonly from: readonly NodeRef[];
@@ -36,13 +39,13 @@ export type PartitionFault =
     }
   /** Each node sees a majority, no two the same one (Jepsen's "majorities ring"); from 3 nodes. */
   | { readonly kind: 'majorities-ring' }
-  /** Two random halves, drawn when it happens. */
+  /** Two random halves, chosen when the fault happens. */
   | { readonly kind: 'random-halves' }
-  /** Drawn: two sides, isolate, one-way, bridge or ring; nothing while another cut is in force. */
+  /** A random shape: two sides, isolate, one-way, bridge or ring. Skipped during a partition. */
   | { readonly kind: 'random-partition' }
   /** Each region named here is cut off from every other region. */
   | { readonly kind: 'region-partition'; readonly regions: readonly string[] }
-  /** A cut that comes and goes: cut for downUs, whole for upUs, and again. */
+  /** A partition that repeats: down for `downUs`, then up for `upUs`. */
   | {
       readonly kind: 'flapping';
       readonly sides: readonly (readonly NodeRef[])[];
@@ -51,8 +54,8 @@ export type PartitionFault =
     };
 
 /**
- * Faults of links between nodes; `between` limits it to links that touch one of these nodes, and
- * brings in the links of clients named there. Chances in a million, per message.
+ * Faults of links between nodes. `between` limits one to the links of the listed nodes and clients.
+ * `ppm` is the probability per message, in parts per million.
  */
 export type MessageFault =
   | { readonly kind: 'loss'; readonly ppm: number; readonly between?: readonly NodeRef[] }
@@ -65,8 +68,8 @@ export type MessageFault =
       readonly between?: readonly NodeRef[];
     }
   /**
-   * Holds back a share of the messages for up to byUs, so that later ones overtake them (not on
-   * `fifo` links: there the later ones wait as well).
+   * Delays some messages by up to `byUs`, so that later ones overtake them. On `fifo` links the
+   * later ones wait too.
    */
   | {
       readonly kind: 'reorder';
@@ -74,22 +77,22 @@ export type MessageFault =
       readonly byUs: number;
       readonly between?: readonly NodeRef[];
     }
-  /** A copy arrives once more when it is old: 4 to 200 times the link's median latency later. */
+  /** A duplicate arrives 4 to 200 median latencies later. */
   | { readonly kind: 'replay-old'; readonly ppm: number; readonly between?: readonly NodeRef[] };
 
-/** With `limit`, no more nodes than that are down or paused afterwards (the others are spared). */
+/** With `limit`, the fault spares nodes so that at most that many are down or paused. */
 export type NodeFault =
-  /** The machine stops, as without power: what was not synced is lost, and it is silent. */
+  /** Power loss: unsynced writes are lost, and the machine sends nothing. */
   | { readonly kind: 'crash'; readonly nodes: readonly NodeRef[]; readonly limit?: number }
-  /** The process stops, its machine lives on: nothing written is lost, connections are reset. */
+  /** SIGKILL: the machine stays up, keeps all writes and resets the connections. */
   | {
       readonly kind: 'kill';
       readonly nodes: readonly NodeRef[];
       readonly limit?: number;
-      /** Which life of each of them is meant: a node that has started anew since is spared. */
+      /** The targeted incarnation of each node. A node that has restarted since is spared. */
       readonly lives?: readonly number[];
     }
-  /** The processes are asked to end, and killed after graceUs where they have not. */
+  /** SIGTERM, then SIGKILL after `graceUs` if the process has not exited. */
   | {
       readonly kind: 'stop';
       readonly nodes: readonly NodeRef[];
@@ -98,7 +101,7 @@ export type NodeFault =
       readonly restartUs?: number;
       readonly limit?: number;
     }
-  /** Killed, and started at once with the next version of the program, where there is one. */
+  /** Kills the process and immediately starts the next version of its program, if any. */
   | { readonly kind: 'upgrade'; readonly nodes: readonly NodeRef[] }
   /** Starts those that are down; the others are left alone. */
   | {
@@ -111,15 +114,15 @@ export type NodeFault =
   | { readonly kind: 'wipe'; readonly nodes: readonly NodeRef[]; readonly limit?: number }
   | { readonly kind: 'pause'; readonly nodes: readonly NodeRef[]; readonly limit?: number }
   | { readonly kind: 'resume'; readonly nodes: readonly NodeRef[] }
-  /** The clock jumps by byUs (skew: a jump at the beginning of time); its end sets it right. */
+  /** The clock jumps by `byUs`. At time 0 this models skew. Ending it corrects the clock. */
   | { readonly kind: 'clock-step'; readonly nodes: readonly NodeRef[]; readonly byUs: number }
   /** From now on the clock gains ppm microseconds a second; armed timers keep their time. */
   | { readonly kind: 'clock-drift'; readonly nodes: readonly NodeRef[]; readonly ppm: number };
 
-/** Connections among these nodes break, or, of a single node, all that it has. */
+/** Resets the connections among these nodes, or all connections of a single node. */
 export type ConnectionFault =
   | { readonly kind: 'break'; readonly nodes: readonly NodeRef[] }
-  /** Without a reset: nothing passes them any more. */
+  /** Drops all later traffic on those connections, without a reset. */
   | { readonly kind: 'blackhole'; readonly nodes: readonly NodeRef[] };
 
 /** The lookups of these nodes fail, or with `to` their names point to that node. */
@@ -129,33 +132,33 @@ export type DnsFault = {
   readonly to?: NodeRef;
 };
 
-/** Killed, and started at once at another IP address. */
+/** Kills the process and immediately restarts it at another IP address. */
 export type NewAddressFault = { readonly kind: 'new-address'; readonly nodes: readonly NodeRef[] };
 
 export type DiskFault = {
   readonly kind: 'disk';
   readonly nodes: readonly NodeRef[];
   readonly problem:
-    /** Syncs lie: a crash loses what they covered. */
+    /** Syncs report success, but a crash loses their data. */
     | 'lying-fsync'
     /** The next crash leaves the last unsynced write half done. */
     | 'torn-write'
-    /** Crash now, in the middle of whatever is unsynced. */
+    /** Crashes now, losing unsynced writes. */
     | 'lose-unsynced'
     /** The next start finds the stored log with an entry lost or corrupted. */
     | 'corrupt-entry'
     /** Every sync that begins takes byUs longer. */
     | 'slow'
-    /** No sync begins; what waits for a write waits on. */
+    /** No sync begins, so everything that waits for a write keeps waiting. */
     | 'full'
-    /** The same; programs get EIO, also when they read. */
+    /** Like `full`, but programs get EIO, also on reads. */
     | 'failing';
   readonly byUs?: number;
   /** For `lose-unsynced`: see NodeFault. */
   readonly limit?: number;
 };
 
-/** What a byzantine node does; `byzantine/behaviours.ts` has a sentence for each. */
+/** The Byzantine behaviours. `byzantine/behaviours.ts` describes each. */
 export const behaviourNames = [
   'silent',
   'selective-silence',
@@ -181,9 +184,9 @@ export const behaviourNames = [
 export type BehaviourName = (typeof behaviourNames)[number];
 
 /**
- * These nodes lie from now on, each in one of these ways at a time. `ppm`: the chance in a million,
- * for each of their messages, that they do; left out, each behaviour has its own. `to`: the actors
- * that hear another story, or nothing, while the rest hears the truth; left out, half are drawn.
+ * Makes these nodes Byzantine. Each of their messages may get one of the behaviours, with
+ * probability `ppm` (default: the behaviour's own). `to` lists the actors that get conflicting
+ * messages or none, while the rest get the originals (default: a random half).
  */
 export type ByzantineFault = {
   readonly kind: 'byzantine';
@@ -193,33 +196,33 @@ export type ByzantineFault = {
   readonly to?: readonly NodeRef[];
 };
 
-/** What a liar does with a message: one of these, and `also` when the truth arrives as well. */
+/** One change to a message. With `also`, the original arrives too. */
 export type Alteration = {
-  /** The field with this path (`entries.0.term`) is another: so much more, or this value. */
+  /** The path of a field (`entries.0.term`) that is increased by `add` or set to `value`. */
   readonly field?: string;
   readonly add?: number;
   readonly value?: Plain;
-  /** Another message altogether. */
+  /** A replacement for the whole message. */
   readonly instead?: Plain;
   readonly also?: true;
-  /** It comes so many microseconds later. */
+  /** A delay in microseconds. */
   readonly byUs?: number;
-  /** It is not sent at all. */
+  /** The message is withheld. */
   readonly silence?: true;
 };
 
-/** One lie: about one message on its way, by its name (`n2<-n1 AppendEntries#1a2b3c4d`). */
+/** Alters one message in flight, named by identity (`n2<-n1 AppendEntries#1a2b3c4d`). */
 export type LieFault = Alteration & {
   readonly kind: 'lie';
   readonly how: BehaviourName;
   readonly message: string;
 };
 
-/** A byzantine node's faults beside lies: these count as byzantine from then on. */
+/** Byzantine faults of a node's state. The nodes count as Byzantine from then on. */
 export type ByzantineNodeFault =
-  /** Starts anew at once, with an empty disk. */
+  /** Restarts immediately with an empty disk. */
   | { readonly kind: 'amnesia'; readonly nodes: readonly NodeRef[] }
-  /** Another instance with the same identity takes over; it knows what both knew at first. */
+  /** Switches to a second instance with the same identity, which starts as a copy. */
   | { readonly kind: 'twin'; readonly nodes: readonly NodeRef[] };
 
 /** Ends faults of a kind, or all; nodes that are down restart, paused ones resume. */
@@ -236,14 +239,14 @@ type EndFault = {
   readonly fault: PartitionFault | MessageFault | DnsFault | DiskFault | NodeFault | ByzantineFault;
 };
 
-/** A client request out of a script, put into a node's hands at once. */
+/** A scripted client request that the node receives immediately. */
 export type RequestFault = {
   readonly kind: 'request';
   readonly node: NodeRef;
   readonly command: { readonly type: string; readonly [field: string]: string | number };
 };
 
-/** One message on its way, by its identity (`n2<-n1 AppendEntries#1a2b3c4d`): a search's means. */
+/** Searches use these to drop or duplicate one message, named by identity. */
 export type OneMessageFault =
   | { readonly kind: 'lose'; readonly message: string }
   | { readonly kind: 'repeat'; readonly message: string };
@@ -269,7 +272,7 @@ export type FaultKind = Fault['kind'];
 /** When a timeline entry happens. */
 type Trigger =
   | { readonly type: 'at'; readonly us: number }
-  /** `afterUs` after the condition first holds, counted from when the entry before it happened. */
+  /** `afterUs` after the condition first holds. The wait starts after the previous entry. */
   | { readonly type: 'when'; readonly condition: Condition; readonly afterUs: number };
 
 /** What a timeline can wait for; evaluated after every event on `observe()` of the nodes. */
@@ -285,7 +288,7 @@ export type Condition =
   /** The n-th event has happened. */
   | { readonly type: 'event'; readonly index: number };
 
-/** One line of a scenario's timeline; `forUs` ends it (the fault's own inverse) after a while. */
+/** One entry of a scenario's timeline. With `forUs`, the fault is undone after that time. */
 export interface TimelineEntry {
   readonly trigger: Trigger;
   readonly fault: Fault;

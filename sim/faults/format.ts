@@ -1,4 +1,4 @@
-/** Small words of sentences: lists, verbs, times. */
+/** Formats lists, verbs and times for sentences. */
 
 /** `n1`, `n1 and n2`, `n1, n2 and n3`. */
 export function list(words: readonly string[]): string {
@@ -6,7 +6,7 @@ export function list(words: readonly string[]): string {
   return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
 }
 
-/** `is` or `are`, `has` or `have`: whichever fits so many. */
+/** Chooses the singular or the plural. */
 export function verb(n: number, one: string, many: string): string {
   return n === 1 ? one : many;
 }

@@ -1,4 +1,4 @@
-/** What goes wrong: the kinds of faults, and the timelines and plans that make them happen. */
+/** The kinds of faults, and the timelines and plans that inject them. */
 export { adversaryOf, createAdversary } from './byzantine/adversary.ts';
 export { behaviours, lieAbout, liesAbout } from './byzantine/behaviours.ts';
 export { withForgedFields } from './byzantine/forged.ts';

@@ -42,10 +42,10 @@ function aimRandom(row: Row, { node, variant, atUs, forUs }: Aim): TimedFault[] 
   return [row.ends === null ? { atUs, fault } : { atUs, forUs, fault }];
 }
 
-/** One drawn fault, before it is known how many nodes there are. */
+/** A random fault, before the number of nodes is known. */
 export interface FaultDraft {
   readonly kind: FaultName;
-  /** Selects the node, and with what is left of it the variant of the fault. */
+  /** Modulo the number of targets, it selects the node. The quotient selects the variant. */
   readonly who: number;
   readonly atUs: number;
   readonly forUs: number;
@@ -70,7 +70,7 @@ export function isOnLinks(name: FaultName): boolean {
   return family === 'partitions' || family === 'messages';
 }
 
-/** Whether it does its harm at once, and not by outlasting timeouts and leases. */
+/** Whether it does its damage immediately, and not by outlasting timeouts and leases. */
 export function endsProcess(name: FaultName): boolean {
   return name === 'torn-write' || modelled.get(name)?.row.endedBy === 'restart';
 }

@@ -1,15 +1,15 @@
-/** Whom a fault means: names and placeholders, resolved at the moment it happens. */
+/** Resolves the node names and placeholders of a fault at the moment it happens. */
 import type { NodeRuntime, Observation, World } from '../engine/index.ts';
 import type { NodeRef } from './fault.ts';
 
-/** An integer in [0, bound), drawn on the stream of the faults. */
+/** An integer in [0, bound), from the random stream for faults. */
 export function drawFault(world: World, bound: number): number {
   return world.draws.draw(world.draws.streams.faults, world.now, bound);
 }
 
 /**
- * The actors (nodes, then clients) that `refs` name, each once, in the order of first mention.
- * `{any}` is one drawn of the nodes that satisfy `fits`, or nobody when none does.
+ * The actors that `refs` name, without duplicates, in order of first mention. `{any}` is a random
+ * node that satisfies `fits`, if there is one.
  */
 export function resolve(
   world: World,
@@ -39,13 +39,13 @@ export function namesOf(world: World, actors: readonly number[]): string[] {
   return actors.map((actor) => names[actor] as string);
 }
 
-/** What a node says of itself, or null when it is down. */
+/** A node's observation, or null if it is down. */
 export function observe(world: World, node: number): Observation | null {
   const { status, state } = world.nodes[node] as NodeRuntime;
   return status === 'down' || state === null ? null : world.protocol.observe(state);
 }
 
-/** The node that leads the highest epoch, as it believes itself; -1 when no node believes so. */
+/** The node that believes it leads the highest epoch, or -1 if there is none. */
 function leaderOf(world: World): number {
   let leader = -1;
   let epoch = -Infinity;
@@ -58,7 +58,7 @@ function leaderOf(world: World): number {
   return leader;
 }
 
-/** 0, 1, … in drawn order (Fisher and Yates). */
+/** A random permutation of 0, 1, … (Fisher-Yates). */
 export function shuffled(count: number, draw: (bound: number) => number): number[] {
   const order: number[] = [];
   for (let i = 0; i < count; i++) order.push(i);

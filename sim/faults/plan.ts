@@ -1,4 +1,4 @@
-/** Random fault plans: a timeline drawn from rates when the run begins. */
+/** Random fault plans: a timeline generated from fault rates when the run begins. */
 import { hashPlain, type Director, type World } from '../engine/index.ts';
 import { behaviourNames, type TimelineEntry } from './fault.ts';
 import { Timeline } from './timeline.ts';
@@ -7,21 +7,21 @@ import { kindsWith, rowOf } from './kinds/table.ts';
 
 /** A fault that may begin in any second. */
 export interface PlannedFault extends Lasting {
-  /** The chance in a million, for each second of virtual time, that it begins in that second. */
+  /** The probability that it begins in a given virtual second, in parts per million. */
   readonly perSecondPpm: number;
 }
 
 export interface PlanConfig {
   readonly faults: readonly PlannedFault[];
-  /** From here on, in microseconds, nothing begins and everything is healed. */
+  /** At this time, in microseconds, all faults are healed and no more begin. */
   readonly healAtUs: number;
 }
 
 const SECOND = 1_000_000;
 
 /**
- * Draws a plan. Each fault has draws of its own for each second, so what one fault does, or whether
- * it is in the plan at all, shifts no draw of another. (Two equal entries are drawn equal: one.)
+ * Generates a plan. Each fault has its own draws for each second, so adding or removing one does
+ * not shift the others. Two equal entries get equal draws and act as one.
  */
 export function drawPlan(world: World, config: PlanConfig): TimelineEntry[] {
   const { faults, healAtUs } = config;
@@ -38,13 +38,13 @@ export function drawPlan(world: World, config: PlanConfig): TimelineEntry[] {
       drawn.push({ us, entry: mostUs > 0 ? { trigger, fault, forUs: lasts } : { trigger, fault } });
     }
   }
-  // Sorting is stable: what begins at one time begins in the order of the plan.
+  // The sort is stable, so simultaneous faults keep the order of the plan.
   const entries = drawn.toSorted((a, b) => a.us - b.us).map(({ entry }) => entry);
   const trigger = { type: 'at', us: healAtUs } as const;
   return [...entries, { trigger, fault: { kind: 'heal', what: 'all' } }];
 }
 
-/** A director that draws its plan when the run begins. */
+/** A director that generates its plan when the run begins. */
 export class Plan implements Director {
   private readonly config: PlanConfig;
   private timeline: Timeline;
@@ -79,8 +79,8 @@ export class Plan implements Director {
 }
 
 /**
- * The specification's `partition_probability` (0 to 1): the chance, per virtual second, that a
- * partition of drawn shape and length begins while none is in force.
+ * Implements `partition_probability` (0 to 1): the probability per virtual second that a partition
+ * of random shape and length begins, if none is active.
  */
 export function randomPartitions(probability: number): PlannedFault {
   return {
@@ -91,7 +91,7 @@ export function randomPartitions(probability: number): PlannedFault {
   };
 }
 
-/** The byzantine nodes lie, each way about once in `everySeconds`; in groups they collude. */
+/** Activates each Byzantine behaviour about once in `everySeconds`. */
 export function randomLies(everySeconds: number): PlannedFault[] {
   const perSecondPpm = Math.min(1_000_000, Math.floor(1_000_000 / everySeconds));
   return behaviourNames.map((name) => ({
@@ -108,12 +108,12 @@ export function randomLies(everySeconds: number): PlannedFault[] {
 
 export const planParts: readonly PlanPart[] = ['crashes', 'pauses', 'clocks', 'messages', 'disks'];
 
-/** What else may go wrong where nodes are processes with connections between them. */
+/** Further faults for nodes that are processes with connections. */
 export const processParts: readonly PlanPart[] = ['kills', 'connections', 'upgrades'];
 
 /**
- * Faults that a protocol for crash failures has to survive: at most `limit` nodes, a minority, are
- * stopped at one time, disks keep what they have synced. Each comes about once in `everySeconds`.
+ * Faults that a crash-tolerant protocol must survive: at most `limit` nodes (a minority) are
+ * stopped at once, and disks keep synced data. Each occurs about once in `everySeconds`.
  */
 export function ordinaryFaults(
   nodes: number,

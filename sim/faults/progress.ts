@@ -47,12 +47,12 @@ export function noProgress(world: World, forUs: number): Finding {
   };
 }
 
-/** It needs the whole `World`, which is what the engine passes to a monitor. */
+/** Needs the whole `World`, which is what the engine passes to a monitor. */
 class CoreProgress implements Monitor {
   judged = false;
   private lastFault: FaultAction | null = null;
   private lastFaultAt = 0;
-  /** Puts since the last fault or decision, and when the latest of them has had its time. */
+  /** The number of puts since the last fault or decision, and the deadline of the latest one. */
   private unanswered = 0;
   private deadline = 0;
   private decided = 0;

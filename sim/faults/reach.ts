@@ -1,6 +1,6 @@
-/** Groups of nodes that reach one another, from a question about each link. */
+/** Finds the groups of nodes that can reach each other. */
 
-/** Groups joined by `joined` (asked of both directions of a pair), each in ascending order. */
+/** The connected components under `joined`, each in ascending order. */
 export function groups(
   members: readonly number[],
   joined: (a: number, b: number) => boolean,
@@ -24,8 +24,8 @@ export function groups(
 }
 
 /**
- * The nodes outside the largest group within which messages find a way there and back, perhaps over
- * others; of groups of one size the one with the first node counts as the largest.
+ * The nodes outside the largest group that is connected by two-way links. On a tie, the group with
+ * the lowest node counts as the largest.
  */
 export function isolatedNodes(
   count: number,

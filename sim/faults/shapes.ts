@@ -1,11 +1,11 @@
-/** Shapes of cuts: a partition in its own words becomes names, then a question about each link. */
+/** Resolves a partition to node names, and then to a predicate on links. */
 import type { World } from '../engine/index.ts';
 import type { NodeRef, PartitionFault } from './fault.ts';
 import { drawFault, namesOf, nodesOfRegion, resolve, shuffled } from './nodes.ts';
 
 type Kind<K extends PartitionFault['kind']> = Extract<PartitionFault, { kind: K }>;
 
-/** A cut with nothing left to draw or to resolve. */
+/** A partition with no random choice or placeholder left. */
 export type ResolvedPartition = Exclude<
   PartitionFault,
   Kind<'random-halves'> | Kind<'random-partition'> | Kind<'region-partition'>
@@ -14,7 +14,7 @@ export type ResolvedPartition = Exclude<
 /** Whether messages from one actor to another are lost. */
 export type Severs = (from: number, to: number) => boolean;
 
-/** Draws and resolves what a partition leaves open; null when it would cut nothing. */
+/** Resolves placeholders and random shapes. Null if the partition would block no link. */
 export function resolvePartition(world: World, fault: PartitionFault): ResolvedPartition | null {
   switch (fault.kind) {
     case 'partition':
@@ -46,7 +46,7 @@ export function resolvePartition(world: World, fault: PartitionFault): ResolvedP
   }
 }
 
-/** The question that a cut asks of each message. */
+/** The predicate that a partition applies to each message. */
 export function seversOf(world: World, partition: ResolvedPartition): Severs {
   switch (partition.kind) {
     case 'partition':
@@ -69,7 +69,7 @@ export function seversOf(world: World, partition: ResolvedPartition): Severs {
   }
 }
 
-/** Each name on the first side that has it; sides that are empty then are left out. */
+/** Puts each node on the first side that names it, and drops empty sides. */
 function sidesOf(
   world: World,
   sides: readonly (readonly NodeRef[])[],
@@ -107,9 +107,9 @@ function differentSides(
 }
 
 /**
- * On a ring each node keeps its nearest neighbours, as many on either side, until it sees a
- * majority; with an odd number to keep, the opposite node makes it up, or one more on either side
- * where none is opposite. Three nodes have no such ring: there the first and the last lose sight.
+ * Each node keeps its nearest neighbours on a ring, equally many on each side, until it sees a
+ * majority. If it needs an odd number, it adds the opposite node, or one more on each side if none
+ * is opposite. Three nodes have no such ring, so the first and last lose their link.
  */
 function outsideMajority(nodes: number): Severs {
   if (nodes === 3) return (from, to) => from + to === 2 && from !== to;
@@ -124,7 +124,7 @@ function outsideMajority(nodes: number): Severs {
   };
 }
 
-/** A drawn side of the given size against the rest. */
+/** Splits a random side of the given size from the rest. */
 function splitAt(world: World, size: number): ResolvedPartition | null {
   const order = shuffled(world.nodes.length, (bound) => drawFault(world, bound));
   const ascending = (a: number, b: number) => a - b;

@@ -7,9 +7,9 @@ import type { Fault, TimelineEntry } from './fault.ts';
 import { faultsBlockProgress, isToleratedLie } from './blocks-progress.ts';
 import type { TimedFault } from './kinds/row.ts';
 
-/** Where an entry stands. */
+/** The state of a timeline entry. */
 type Stage =
-  /** Its turn has not come: the entry before it has not happened. */
+  /** The previous entry has not happened yet. */
   | { readonly type: 'blocked' }
   | { readonly type: 'waiting'; readonly wait: Wait }
   | { readonly type: 'scheduled'; readonly event: PendingEvent }
@@ -27,7 +27,7 @@ type Stage =
 export class Timeline implements Director {
   private readonly entries: readonly TimelineEntry[];
   private stages: Stage[];
-  /** How many entries wait for a condition: while none does, an ordinary event costs one look. */
+  /** How many entries wait for a condition. At 0, ordinary events need no work. */
   private waiting = 0;
   private isBlocked = false;
   private scheduledFaults = 0;
@@ -75,7 +75,7 @@ export class Timeline implements Director {
     return copy;
   }
 
-  /** Some fault happened, ours or another's. */
+  /** Called after any fault, including those of other directors. */
   private afterFault(world: World): void {
     for (let i = 0; i < this.stages.length; i++) {
       const stage = this.stages[i] as Stage;
@@ -87,7 +87,7 @@ export class Timeline implements Director {
     this.scheduledFaults = countFaults(world);
   }
 
-  /** Schedules what no longer has to wait; returns whether there was any. */
+  /** Schedules the entries whose condition now holds. Returns whether there were any. */
   private afterWait(world: World, actor: number): boolean {
     let any = false;
     for (let i = 0; i < this.stages.length; i++) {
@@ -116,7 +116,7 @@ export class Timeline implements Director {
   }
 }
 
-/** The director of faults at fixed times; `beside` goes on directing. */
+/** A director for faults at fixed times, combined with `beside`. */
 export function withTimeline(
   beside: Director | null,
   faults: readonly TimedFault[],
@@ -133,7 +133,7 @@ export function scheduleTimed(world: World, { atUs, forUs, fault }: TimedFault):
   world.scheduleFault(world.readyAt + atUs, forUs === undefined ? fault : lasting(fault, forUs));
 }
 
-/** A process that is still there when it is to start again has had its time. */
+/** For `stop`, the grace period ends no later than the restart. */
 function lasting(fault: Fault, forUs: number): FaultAction {
   if (fault.kind !== 'stop') return { ...fault, forUs };
   return { ...fault, graceUs: Math.min(fault.graceUs, forUs), forUs };

@@ -1,10 +1,11 @@
-/** What a search allows of each class of choices. */
+/** The limits that a search puts on each class of choices. */
 import type { ChoiceClass } from './classes.ts';
 import type { FaultAction } from '../event.ts';
 import type { World } from '../world-interface.ts';
 
 /**
- * What a search adds to what is pending, and what it leaves out. Counts hold until `afterEvent`.
+ * Adds a search's faults to the pending events, and withholds some events. Counts are valid until
+ * `afterEvent`.
  */
 export interface BoundsOver<Choices> {
   begin(world: World): void;
@@ -15,12 +16,12 @@ export interface BoundsOver<Choices> {
   /** Whether a client may begin an operation. */
   mayInvoke(): boolean;
   /**
-   * How many faults of a class there are to choose from; so many messages are on their way (for
-   * lies: of byzantine nodes).
+   * The number of faults of a class to choose from. `messages` is the number of messages in flight;
+   * for lies, only those from Byzantine nodes.
    */
   count(choiceClass: ChoiceClass, messages: number): number;
   fault(world: World, choiceClass: ChoiceClass, index: number, choices: Choices): FaultAction;
-  /** The node that a fault touches; -1 when it is more than one. */
+  /** The node that a fault affects, or -1 if it affects several. */
   nodeOf(choiceClass: ChoiceClass, index: number, choices: Choices): number;
   /** A choice of this class is about to happen. */
   taken(choiceClass: ChoiceClass): void;

@@ -1,6 +1,6 @@
 /**
- * Everything that may happen next in untimed order, class by class, kept up to date from event to
- * event: an event costs a look at the actor that it happened to, not at all that is pending.
+ * Everything that can happen next in untimed order, by class. It is updated incrementally: after an
+ * event, only that event's actor is examined.
  */
 import { choiceClasses, ChoiceClass } from './classes.ts';
 import { byAge, EventKind, type PendingEvent } from '../event.ts';
@@ -18,15 +18,15 @@ export class Choices implements Enabled {
   readonly ends = new Int32Array(choiceClasses);
   private readonly bounds: Bounds | null;
   private world!: World; // `begin` comes first.
-  /** Each in the order of creation. What would wait for its node, or be lost there, is left out. */
+  /** In order of creation. Omits events that would wait for their node or be lost there. */
   private readonly deliveries: PendingEvent[] = [];
-  /** How many of them are writes that complete. */
+  /** How many of the deliveries are disk writes. */
   private writes = 0;
-  /** How many of them are requests of clients. */
+  /** How many are client requests. */
   private requests = 0;
-  /** How many of them are parts of streams. */
+  /** How many are stream parts. */
   private parts = 0;
-  /** How many of them each node has sent whole; counted only where nodes may lie. */
+  /** By node: how many of its datagrams are in flight. Counted only if there is an adversary. */
   private sent: number[] = [];
   private readonly invocations: PendingEvent[] = [];
   private readonly timeline: PendingEvent[] = [];
@@ -34,7 +34,7 @@ export class Choices implements Enabled {
   private timers: TimerRecord[][] = [];
   private statuses: readonly NodeStatus[] = [];
   private incarnations: readonly number[] = [];
-  /** What was taken last: where it stood, and to whom it happens. */
+  /** The position and the actor of the last choice. */
   private takenAt = 0;
   private takenActor = -1;
 
@@ -46,7 +46,7 @@ export class Choices implements Enabled {
     return this.ends[choiceClasses - 1] as number;
   }
 
-  /** Looks at all that is pending in a world, and watches it from now on. */
+  /** Scans the world's pending events and subscribes to changes. */
   begin(world: World): this {
     this.world = world;
     world.schedule.watcher = this;
@@ -55,15 +55,14 @@ export class Choices implements Enabled {
     return this;
   }
 
-  /** Watches no longer. */
   end(): void {
     this.world.schedule.watcher = null;
   }
 
-  /** Brings everything up to date after the event that was taken. */
+  /** Updates the choices after the chosen event has happened. */
   afterEvent(): void {
     const { world, takenActor: actor, statuses } = this;
-    // A node may end by itself: that is no less than a fault.
+    // A node that exits by itself is treated like a fault.
     const isOver = actor >= 0 && world.nodes[actor]?.status !== statuses[actor];
     this.bounds?.afterEvent(world, isOver ? -1 : actor);
     if (actor >= 0 && !isOver) this.lookAtTimers(actor);
@@ -71,12 +70,12 @@ export class Choices implements Enabled {
     this.countAll();
   }
 
-  /** The pending event of a choice, or one that must come first. A fault is scheduled for now. */
+  /** The event of a choice, or one that must precede it. A fault is scheduled for now. */
   take(index: number): PendingEvent {
     const choiceClass = this.classAt(index);
     this.takenAt = index - this.startOf(choiceClass);
     const pending = this.at(index);
-    // A client that loses patience goes on with the operation that it has.
+    // A client timeout continues the current operation, so it costs no budget.
     if (pending?.kind !== EventKind.clientTimer) this.bounds?.taken(choiceClass);
     const event = pending ?? this.makeFault(choiceClass, this.takenAt);
     const next = overdueBefore(this.world, event) ?? event;
@@ -142,14 +141,14 @@ export class Choices implements Enabled {
     return this.without(number, EventKind.disk, EventKind.request);
   }
 
-  /** The messages on their way that byzantine nodes have sent, the oldest first. */
+  /** The messages in flight from Byzantine nodes, oldest first. */
   fromLiars(): readonly PendingEvent[] {
     return this.deliveries.filter(
       (event) => this.world.isByzantine(event.from) && isDatagram(event),
     );
   }
 
-  /** The schedule says so. */
+  /** Called by the schedule. */
   added(event: PendingEvent): void {
     const { kind, actor } = event;
     if (kind === EventKind.fault) this.timeline.push(event);
@@ -188,7 +187,7 @@ export class Choices implements Enabled {
     else if (streamOf(event) !== null) this.parts += by;
   }
 
-  /** Of the deliveries that are of neither kind, nor parts of streams. */
+  /** The nth delivery that is of neither kind and is not a stream part. */
   private without(number: number, one: EventKind, other: EventKind): PendingEvent {
     let rest = number;
     for (const event of this.deliveries) {
@@ -218,12 +217,12 @@ export class Choices implements Enabled {
     this.countAll();
   }
 
-  /** A node that stops or starts has other timers, and messages that wait for it. */
+  /** When a node stops or starts, its timers and deliverable messages change. */
   private anyStatusChanged(): boolean {
     const { world, statuses, incarnations } = this;
-    // A byzantine node goes on as another within one event.
+    // A Byzantine node can switch to its twin without a change of status.
     if (world.adversary !== null) return true;
-    // A fault of the network starts and stops the retransmission timers of any node.
+    // A network fault can start or stop the retransmission timers of any node.
     if (world.protocol.kernel !== undefined) return true;
     return world.nodes.some(
       ({ status, incarnation }, i) => status !== statuses[i] || incarnation !== incarnations[i],
@@ -303,7 +302,7 @@ export class Choices implements Enabled {
     return world.scheduleFault(world.now, fault);
   }
 
-  /** The place of a request among the requests: behind invocations and the clients' timers. */
+  /** The index of a scripted request, which is listed after invocations and client timers. */
   private beyondPending(index: number): number {
     let rest = index - this.invocationCount();
     for (let actor = this.world.nodes.length; actor < this.timers.length; actor++) {

@@ -1,25 +1,25 @@
 /** The classes of choices. */
 
-/** The classes of choices in the order in which they are listed: the benign ones first. */
+/** The classes in the order in which choices are listed, benign ones first. */
 export const ChoiceClass = {
   /** A message arrives, or a write completes. */
   deliver: 0,
-  /** A client begins an operation or loses patience; a request is put into a node's hands. */
+  /** A client starts an operation or times out, or a node receives a scripted request. */
   client: 1,
   /** A timer of a node fires. */
   timer: 2,
   restart: 3,
-  /** The cuts in the network end. */
+  /** All partitions heal. */
   heal: 4,
   crash: 5,
-  /** A message on its way is lost. */
+  /** A message in flight is lost. */
   drop: 6,
   /** A message on its way is delivered again much laterr. */
   duplicate: 7,
   partition: 8,
   /** The next fault of the scenario's own timeline. */
   timeline: 9,
-  /** A byzantine node lies in a message on its way, or about itself. */
+  /** A Byzantine node alters a message in flight, loses its state or switches to its twin. */
   lie: 10,
 } as const;
 export type ChoiceClass = (typeof ChoiceClass)[keyof typeof ChoiceClass];

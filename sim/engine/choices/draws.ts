@@ -1,11 +1,12 @@
 /**
- * Draw keys: one secret per stream, made by seedrandom from the run's seed; then integer hashes.
+ * Keys for random draws. Seedrandom derives one secret per stream from the run's seed, and integer
+ * hashes do the rest.
  */
 import tychei from 'seedrandom/lib/tychei.js';
 import { finish, mix } from '../hash.ts';
 import type { Strategy } from './strategy.ts';
 
-/** The streams of a run. Links have one each, so that a link's faults are its own. */
+/** The random streams of a run. Each link has its own, so faults on one do not shift another. */
 export interface Streams {
   readonly seed: string;
   readonly faults: number;
@@ -14,7 +15,7 @@ export interface Streams {
   link(from: number, to: number): number;
 }
 
-/** `actors` is the number of nodes and clients together. Keys are made when first asked for. */
+/** `actors` counts nodes and clients. Keys are created on first use. */
 export function createStreams(seed: string, actors: number): Streams {
   const made = new Map<string, number>();
   const key = (name: string) => {
@@ -46,7 +47,7 @@ export function createStreams(seed: string, actors: number): Streams {
   };
 }
 
-/** Streams share this many ordinal counters; two that collide only number their draws jointly. */
+/** Streams share this many ordinal counters. A collision only makes two streams count together. */
 const COUNTERS = 64;
 
 /**

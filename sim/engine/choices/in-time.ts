@@ -16,7 +16,7 @@ export function dueAt({ nodes, clients }: World, event: PendingEvent): number {
   return owner?.timers.get(timerId(event.name, event.key))?.deadline ?? event.at;
 }
 
-/** The events that could happen now and are due before `us`. */
+/** The events that can happen now and are due before `us`. */
 export function dueBefore(world: World, us: number): PendingEvent[] {
   const due: PendingEvent[] = [];
   world.schedule.each((event) => {

@@ -1,7 +1,7 @@
 /**
- * How late a timer may be in untimed order. Any timer may wait for ever, but one that ends a lease
- * would then break a protocol that is right: it promises only what holds while clocks keep to a
- * bound. So these fire in time, by the clock of their node.
+ * How late a timer may fire in untimed order. Ordinary timers may be delayed without limit. Lease
+ * timers fire on time by their node's clock, because a correct lease protocol assumes bounded
+ * clocks.
  */
 import type { PendingEvent } from '../event.ts';
 import { sentBefore } from '../network/link-order.ts';
@@ -10,9 +10,8 @@ import { firstInTime } from './in-time.ts';
 import type { World } from '../world-interface.ts';
 
 /**
- * The timer of the same node that has to fire before this event may happen there, if any. Only the
- * node's own order counts: beside others it may be as slow as it likes. On a link that keeps its
- * order, the oldest message comes first.
+ * The event that must happen before this one, if any: an overdue lease timer of the same node, or
+ * an older message on a FIFO link. Relative to other nodes, a node may be arbitrarily slow.
  */
 export function overdueBefore(world: World, event: PendingEvent): PendingEvent | null {
   const oldest = world.keepsOrder ? sentBefore(world.schedule, event)[0] : undefined;

@@ -1,4 +1,4 @@
-/** Which pending events could be next: what waits for its node could not. */
+/** Which pending events can happen next. */
 import { Choices } from './choices.ts';
 import { EventKind, type PendingEvent } from '../event.ts';
 import type { NodeRuntime } from '../nodes/node.ts';
@@ -15,7 +15,7 @@ export function enabled(world: World): Enabled {
   return choices;
 }
 
-/** Whether a pending event could be next: timers while armed, nothing at a paused node. */
+/** A timer can fire only while it is armed, and nothing happens at a paused node. */
 export function mayHappen(world: World, event: PendingEvent): boolean {
   if (event.kind === EventKind.timer) return world.isArmed(event);
   if (event.kind === EventKind.clientTimer) return world.isArmed(event);
@@ -23,7 +23,7 @@ export function mayHappen(world: World, event: PendingEvent): boolean {
   return node === undefined || !waitsFor(node, event, world.protocol.kernel);
 }
 
-/** A paused node gets all of it later; one without power what comes for it in streams. */
+/** Events wait for a paused node. For a node without power, only stream parts wait. */
 export function waitsFor(
   { status, hasPower }: NodeRuntime,
   event: PendingEvent,

@@ -1,34 +1,32 @@
-/** The one door: whatever is not determined by the scenario is asked of a Strategy. */
+/** All nondeterminism goes through a Strategy: it decides whatever the scenario leaves open. */
 import { finish } from '../hash.ts';
 import type { ChoiceClass } from './classes.ts';
 import type { PendingEvent } from '../event.ts';
 import type { Violation } from '../monitor.ts';
 
 /**
- * Names one draw: a 32-bit hash of the stream (a directed link, a node, a client, the faults), the
- * virtual time and the ordinal of the draw on that stream at that time. It does not depend on what
- * else happens, so removing one event shifts no other draw.
+ * Identifies one random draw: a 32-bit hash of the stream (a directed link, a node, a client or the
+ * faults), the virtual time and the draw's ordinal on that stream at that time. Removing an event
+ * therefore does not shift other draws.
  */
 export type DrawKey = number;
 
 /**
- * The choices at one point of a run, class by class, the benign one first; the oldest of a class
- * first. Valid until the next event.
+ * The choices at one point of a run, grouped by class and oldest first within a class. Valid until
+ * the next event.
  */
 export interface Enabled {
   readonly count: number;
-  /**
-   * By class (`ChoiceClass`): its choices are those before ends[class], behind the class before.
-   */
+  /** By `ChoiceClass`: the index after the class's last choice. */
   readonly ends: Int32Array;
-  /** The pending event of a choice; null for a fault that comes about only by being chosen. */
+  /** The pending event of a choice, or null for a fault that exists only once it is chosen. */
   at(index: number): PendingEvent | null;
-  /** The same for a choice of the first class, which always has an event: faster. */
+  /** A faster `at` for the class `deliver`, whose choices always have an event. */
   delivery(index: number): PendingEvent;
   classAt(index: number): ChoiceClass;
-  /** The actor that a choice touches; -1: more than one. Choices at different ones commute. */
+  /** The actor that a choice affects, or -1 for several. Choices at different actors commute. */
   actor(index: number): number;
-  /** The index of the event that made it possible; -1: none, or it is a fault. */
+  /** The index of the event that enabled the choice, or -1 if none did. */
   birth(index: number): number;
 }
 
@@ -43,15 +41,15 @@ export interface Outcome {
   readonly violation: Violation | null;
 }
 
-/** Decides what happens next. Every way of searching is one implementation of this. */
+/** Decides what happens next. Each search algorithm implements this interface. */
 export interface Strategy {
   readonly name: string;
-  /** `timed`: events happen in the order of virtual time, and `choose` is never asked. */
+  /** `timed`: events happen in order of virtual time, and `choose` is never called. */
   readonly order: 'timed' | 'untimed';
   begin(run: RunInfo): void;
-  /** An index into the enabled choices; 0 is the benign one; a negative number ends the run. */
+  /** Returns an index into the enabled choices. 0 is benign, and a negative one ends the run. */
   choose(enabled: Enabled, step: number): number;
-  /** An integer in [0, bound), bound at most 2^32, for a duration, a victim, a lie. */
+  /** Returns an integer in [0, bound), such as a duration or a node. `bound` is at most 2^32. */
   draw(key: DrawKey, bound: number): number;
   end?(outcome: Outcome): void;
 }
@@ -66,7 +64,7 @@ export function valueOf(key: DrawKey, bound: number): number {
   return Math.floor((hash * high + Math.floor((hash * low) / 0x10000)) / 0x10000);
 }
 
-/** Events in the order of virtual time, every draw uniform: an ordinary seeded simulation. */
+/** An ordinary seeded simulation: events in order of virtual time, and uniform draws. */
 export const timed: Strategy = {
   name: 'timed',
   order: 'timed',

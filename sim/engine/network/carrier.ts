@@ -1,4 +1,4 @@
-/** Carries the parts of streams: holds them at a cut, and sends them again as TCP does. */
+/** Delivers stream parts: holds them during a partition, and retransmits them as TCP does. */
 import { EventKind, type HeldPart } from '../event.ts';
 import { disarm } from '../nodes/node.ts';
 import type { AnyMessage, StreamPart } from '../protocol.ts';
@@ -7,7 +7,7 @@ import type { Retransmission } from './kernel.ts';
 import type { Packet } from './network.ts';
 import { directionOf, RETRANSMIT } from './streams.ts';
 
-/** A part that is still so far off, in microseconds, was held up or has a long way. */
+/** A part due later than this, in microseconds, was delayed or is on a slow link. */
 const LATE_US = 100_000;
 /** Linux's TCP_RTO_MAX. */
 const LONGEST_INTERVAL_US = 120_000_000;
@@ -45,7 +45,7 @@ export class Carrier {
     this.watch(part, this.timersOf(part)?.giveUpUs ?? null);
   }
 
-  /** After a fault: what cuts have held up goes on its way, or waits for the next. */
+  /** Called after a fault. Sends the held parts that can now get through. */
   retry(): void {
     const { world } = this;
     const isOpen = new Map<string, boolean>();
@@ -60,7 +60,7 @@ export class Carrier {
     });
   }
 
-  /** Schedules the part's arrival; false: it cannot get through. */
+  /** Schedules the part's arrival. Returns false if it cannot get through. */
   private depart(part: HeldPart, waitUs: number): boolean {
     const { world } = this;
     const { from, to, payload, cause } = part;
@@ -68,14 +68,14 @@ export class Carrier {
     const delay = world.network.carry(this.aim(from, to, payload), world.actors);
     if (delay === null) return false;
     let at = world.now + waitUs + delay;
-    // What follows a part that is late for its loss waits for it: only latencies may be overtaken.
+    // Later parts wait for a retransmitted one. Only ordinary latencies may be overtaken.
     const earlier = world.schedule.streams.parts(payload.stream as StreamPart).at(-1);
     if (earlier !== undefined && earlier.at > world.now + LATE_US) at = Math.max(at, earlier.at);
     world.schedule.add(EventKind.message, at, to, from, payload, '', '', cause);
     return true;
   }
 
-  /** Whether no acknowledgement would come, although no rule cuts this direction. */
+  /** Whether no acknowledgement would arrive, although no rule blocks this direction. */
   private isSilent(part: HeldPart): boolean {
     const { network, nodes, protocol, actors } = this.world;
     const { from, to, payload } = part;
@@ -88,8 +88,8 @@ export class Carrier {
   }
 
   /**
-   * The time until the next retransmission. It is at most a sixth of the run so far: drawn faults
-   * end at 60 % of a run, and correct programs need most of the rest to recover.
+   * The time until the next retransmission. It is capped at a sixth of the run so far, because
+   * random faults end at 60 % of a run and correct programs need most of the rest to recover.
    */
   private backoffUs(part: HeldPart): number {
     const { now } = this.world;
@@ -100,7 +100,7 @@ export class Carrier {
     return Math.min(nextUs - now, Math.max(LEAST_CAP_US, Math.floor(now / 6)));
   }
 
-  /** Sets the sender's timer for giving up, or with null stops it. */
+  /** Sets the sender's retransmission timeout. Null cancels it. */
   private watch(part: HeldPart, giveUpUs: number | null): void {
     const { world } = this;
     if (world.protocol.kernel === undefined || world.nodes[part.from]?.status === 'down') return;

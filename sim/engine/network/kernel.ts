@@ -1,4 +1,4 @@
-/** The contract between the engine and a protocol that speaks over connections. Types only. */
+/** The contract between the engine and a protocol that uses connections. Types only. */
 import type { AnyMessage } from '../message.ts';
 
 /** One end of a connection. */
@@ -13,26 +13,32 @@ export interface OpenStream {
 }
 
 export interface Connected<State> {
-  /** The connections that a node has open, for faults that break them. A pure projection. */
+  /** A node's open connections, for faults that break them. Must be a pure function. */
   streams?(state: State): readonly OpenStream[];
-  /** What a kernel does without its process. Left out: it only resets, when that is down. */
+  /**
+   * What the kernel does without its process. Default: it sends resets while the process is down.
+   */
   readonly kernel?: Kernel;
 }
 
 export interface NetworkEffects {
-  /** While a part of a stream is handled: when the next one is due; Infinity: none is in flight. */
+  /**
+   * While a stream part is handled: the time until the next one, or Infinity if none is in flight.
+   */
   readonly nextPartInMs?: number;
-  /** Null: no fault has touched names or addresses. */
+  /** Null if no fault has affected names or addresses. */
   dns?(): DnsView | null;
 }
 
-/** How a kernel sends a part again while it does not get through. Times in microseconds. */
+/** How a kernel retransmits a part that does not get through. Times are in microseconds. */
 export interface Retransmission {
-  /** The first interval, which doubles each time; 0: the part leaves when the cut ends. */
+  /**
+   * The first interval, which doubles each time. With 0, the part leaves when the partition heals.
+   */
   readonly firstUs: number;
   /** After this time the timer `retransmit` fires at the sender; null: never. */
   readonly giveUpUs: number | null;
-  /** It has no content: it needs both directions, and is left out while data waits. */
+  /** A probe has no content. It needs both directions, and is skipped while data is waiting. */
   readonly isProbe: boolean;
 }
 
@@ -42,19 +48,19 @@ export interface Retransmission {
  */
 export interface Kernel {
   retransmission(message: AnyMessage, options: unknown, node: string): Retransmission;
-  /** Whether the kernel takes this part while the process is paused. */
+  /** Whether the kernel handles this part while the process is paused. */
   takes(message: AnyMessage): boolean;
-  /** Its reply to such a part, and what waits for the process in its place. */
+  /** The kernel's reply to such a part, and the message that it queues for the process. */
   whilePaused(message: AnyMessage, state: object): { reply: AnyMessage; queued?: AnyMessage };
-  /** The reply while the process is down and the machine runs; null: a reset. */
+  /** The reply while the process is down and the machine is up. Null means a reset. */
   whileDown(message: AnyMessage, options: unknown, node: string): AnyMessage | null;
 }
 
-/** What faults have done to the names that one node looks up. */
+/** The DNS faults that one node sees. */
 export type DnsView = {
   readonly fails: boolean;
-  /** Pairs of a name and the node that it now stands for, the newest first. */
+  /** Pairs of a name and the node that it now resolves to, newest first. */
   readonly aliases: readonly (readonly [name: string, node: string])[];
-  /** A node once for each time that it got a new address. */
+  /** Lists a node once for each new address that it got. */
   readonly moved: readonly string[];
 };

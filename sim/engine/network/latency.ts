@@ -1,4 +1,4 @@
-/** How long a message travels: distributions around a median, by integer arithmetic only. */
+/** Message latency: distributions around a median, in integer arithmetic only. */
 
 export type LatencyShape = 'fixed' | 'uniform' | 'normal' | 'heavy-tail' | 'exponential';
 
@@ -12,7 +12,7 @@ export const latencyShapes: readonly LatencyShape[] = [
 
 type Quantiles = readonly (readonly [number, number])[];
 
-/** Thousandths of the median at given quantiles (millionths): most are near 1, a few are far. */
+/** Pairs of a quantile (in millionths) and a latency (in thousandths of the median). */
 const HEAVY_TAIL: Quantiles = [
   [0, 600],
   [250_000, 850],
@@ -24,7 +24,7 @@ const HEAVY_TAIL: Quantiles = [
   [1_000_000, 50_000],
 ];
 
-/** Each further median halves the share of messages that are still on their way. */
+/** With each further median, the fraction of messages still in flight halves. */
 const EXPONENTIAL: Quantiles = [
   [0, 0],
   [159_104, 250],
@@ -41,9 +41,9 @@ const EXPONENTIAL: Quantiles = [
 ];
 
 /**
- * A latency in microseconds whose median is `medianUs`. `draw(bound)` gives uniform integers.
- * `spread` in thousandths of the median: half the width of `uniform`, three standard deviations of
- * `normal` (a sum of four uniform draws: Irwin and Hall); the other shapes ignore it.
+ * A random latency in microseconds. `draw(bound)` returns uniform integers. `spread` is in
+ * thousandths of the median: half the width of `uniform`, or three standard deviations of `normal`
+ * (an Irwin-Hall sum of four uniform draws). The other shapes ignore it.
  */
 export function latencyOf(
   shape: LatencyShape,

@@ -1,6 +1,6 @@
 /**
- * FIFO links outside timed runs. The network keeps a link in order through the times of arrival.
- * A search or a schedule ignores those times, so it needs to know what is ahead of a message.
+ * FIFO links outside timed runs. The network keeps a link in order through arrival times. A search
+ * or a schedule ignores those times, so it needs to know what is ahead of a message.
  */
 import { EventKind, type PendingEvent } from '../event.ts';
 import type { PendingEvents } from '../pending-events.ts';
@@ -28,7 +28,7 @@ export function sentBefore(schedule: PendingEvents, event: PendingEvent): readon
   return earlier.sort((a, b) => a.at - b.at || a.id - b.id);
 }
 
-/** Loses the messages that this one overtakes, because they could only arrive out of order. */
+/** Drops the messages that this one overtakes, because they could only arrive out of order. */
 export function dropOvertaken(schedule: PendingEvents, event: PendingEvent): void {
   for (const earlier of sentBefore(schedule, event)) {
     // A connection loses nothing: its earlier parts arrive together with a later one.

@@ -1,10 +1,10 @@
-/** The network: a list of rules over packets, and below them every link's own latency and loss. */
+/** The network: a list of packet rules, on top of each link's own latency and loss. */
 import type { DnsView } from './kernel.ts';
 import { latencyOf, type LatencyShape } from './latency.ts';
 import type { Payload } from '../event.ts';
 import { mix, mixString } from '../hash.ts';
 
-/** One message about to travel. Valid only during the call it is passed to. */
+/** A message that is being sent. Valid only during the call that receives it. */
 export interface Packet {
   /** Actors: node indices, then clients. */
   readonly from: number;
@@ -12,16 +12,16 @@ export interface Packet {
   readonly payload: Payload;
   /** Microseconds. */
   readonly now: number;
-  /** Draws on this link's stream. */
+  /** Draws from this link's random stream. */
   draw(bound: number): number;
   /** A latency drawn from the link's own distribution, in microseconds. */
   latency(): number;
 }
 
-/** What becomes of one message. The first rule that does not pass decides. */
+/** What happens to one message. The first rule that does not return `pass` decides. */
 export type Verdict =
   | { readonly kind: 'pass' }
-  /** `byChance`: the next message may pass; else the link is cut as long as the rule is there. */
+  /** `byChance` marks random loss. Without it, the link is down while the rule is active. */
   | { readonly kind: 'drop'; readonly byChance?: true }
   | { readonly kind: 'deliver'; readonly afterUs: readonly number[] };
 
@@ -29,19 +29,19 @@ export const pass: Verdict = { kind: 'pass' };
 export const drop: Verdict = { kind: 'drop' };
 
 export interface Rule {
-  /** Identifies it, for removal and for "dropped by". */
+  /** Identifies the rule, for removal and for "dropped by". */
   readonly name: string;
   /** Lookups fail at these nodes, or with `to` their names point to that node. */
   readonly dns?: { readonly nodes: readonly string[]; readonly to: string | null };
   judge(packet: Packet): Verdict;
   /**
-   * Changes the delays (microseconds, one a copy) of a message that no rule dropped: later, twice.
-   * Every rule in force has its say, the newest first.
+   * Edits the delays (microseconds, one per copy) of a message that no rule dropped, to delay or
+   * duplicate it. Every active rule is called, newest first.
    */
   shape?(packet: Packet, delays: number[]): void;
-  /** A 32-bit hash of what its name does not tell: a memory, a phase; `now` in microseconds. */
+  /** A 32-bit hash of any state that the name does not imply. `now` is in microseconds. */
   hash?(now: number): number;
-  /** Rules with a memory copy it; rules without return themselves. */
+  /** A stateful rule copies itself. A stateless one returns itself. */
   fork(): Rule;
 }
 
@@ -51,7 +51,7 @@ export interface NetworkConfig {
   readonly shape: LatencyShape;
   /** Thousandths of the median, see `latencyOf`. */
   readonly spread: number;
-  /** Chances in a million, per message. */
+  /** Probabilities per message, in parts per million. */
   readonly lossPpm: number;
   readonly duplicatePpm: number;
   /** When true a link delivers in the order of sending. */
@@ -59,7 +59,7 @@ export interface NetworkConfig {
   /** The region of each actor (nodes, then clients), and median latencies between regions. */
   readonly regions: readonly number[] | null;
   readonly regionLatencyUs: readonly (readonly number[])[] | null;
-  /** What people call the regions, by number; for faults that name one. */
+  /** The names of the regions, by index, for faults that name one. */
   readonly regionNames?: readonly string[];
 }
 
@@ -74,21 +74,21 @@ export const defaultNetwork: NetworkConfig = {
   regionLatencyUs: null,
 };
 
-/** After so long TCP repeats what was lost, at the earliest, in microseconds. */
+/** The minimum time before TCP retransmits a lost segment, in microseconds. */
 const REPEAT_US = 200_000;
 
 const NO_KEYS: ReadonlySet<string> = new Set();
 const NO_NODES: readonly string[] = [];
 
-/** The rules in force and, for FIFO links, what each link last delivered. */
+/** The active rules, and the last arrival time on each FIFO link. */
 export class Network {
   readonly config: NetworkConfig;
   private readonly isUniform: boolean;
   private rules: readonly Rule[];
   private lastArrival: Map<number, number> | null;
-  /** The keys of connections that nothing passes any more. Replaced, never changed. */
+  /** The keys of blackholed connections. Replaced, never mutated. */
   dropped: ReadonlySet<string> = NO_KEYS;
-  /** A node once for each time that it got a new address. Replaced, never changed. */
+  /** Lists a node once for each new address that it got. Replaced, never mutated. */
   moved: readonly string[] = NO_NODES;
 
   constructor(config: NetworkConfig, rules: readonly Rule[] = []) {
@@ -99,7 +99,7 @@ export class Network {
     this.lastArrival = config.fifo ? new Map() : null;
   }
 
-  /** A newer rule is asked before an older one. A rule of the same name is replaced. */
+  /** Newer rules take precedence. A rule of the same name is replaced. */
   add(rule: Rule): void {
     this.rules = [rule, ...this.rules.filter(({ name }) => name !== rule.name)];
   }
@@ -111,12 +111,12 @@ export class Network {
     return gone;
   }
 
-  /** The rules in force, the newest first. */
+  /** The active rules, newest first. */
   get inForce(): readonly Rule[] {
     return this.rules;
   }
 
-  /** Whether nothing acts on a message but loss by chance and one uniform latency. */
+  /** Whether only random loss and one uniform latency apply to messages. */
   get isPlain(): boolean {
     return this.isUniform && this.rules.length === 0;
   }
@@ -125,7 +125,7 @@ export class Network {
     return this.rules.some((rule) => rule.name === name);
   }
 
-  /** Writes the delays of the copies to deliver into `delays`; returns who dropped it, or null. */
+  /** Fills `delays` with one delay per copy. Returns the rule that dropped the message, or null. */
   route(packet: Packet, actors: number, delays: number[]): string | null {
     // Faster than setting the length of an array that has one element.
     while (delays.length > 0) delays.pop();
@@ -146,8 +146,8 @@ export class Network {
   }
 
   /**
-   * As `route`, for a part of a stream: how long it takes, in microseconds, or null while a rule
-   * cuts the link. What is lost by chance is sent again, and no copy counts but the first.
+   * Like `route`, for a stream part. Returns its delay in microseconds, or null while a rule blocks
+   * the link. A randomly lost part is retransmitted, and duplicates are ignored.
    */
   carry(packet: Packet, actors: number): number | null {
     const { lossPpm } = this.config;
@@ -165,7 +165,7 @@ export class Network {
     return delays[0] as number;
   }
 
-  /** Null: no fault has touched names or addresses. */
+  /** Null if no fault has affected names or addresses. */
   dnsAt(node: string): DnsView | null {
     const { rules, moved } = this;
     if (moved.length === 0 && !rules.some(({ dns }) => dns !== undefined)) return null;
@@ -214,7 +214,7 @@ export class Network {
     return copy;
   }
 
-  /** A hash of the rules in force. */
+  /** A hash of the active rules. */
   hash(hash: number, now: number): number {
     let h = hash;
     for (const rule of this.rules) h = mix(mixString(h, rule.name), rule.hash?.(now) ?? 0);

@@ -1,11 +1,11 @@
-/** The pending parts of streams by connection, so that no event has to look at all others. */
+/** Indexes pending stream parts by connection, to avoid scanning all events. */
 import { byAge, EventKind, type PendingEvent } from '../event.ts';
 import type { AnyMessage, StreamPart } from '../protocol.ts';
 
 const NONE: readonly PendingEvent[] = [];
 
 export class StreamIndex {
-  /** For each direction, by the key of the stream, the oldest first. */
+  /** One map per direction, by stream key. Parts are listed oldest first. */
   private readonly up = new Map<string, PendingEvent[]>();
   private readonly down = new Map<string, PendingEvent[]>();
 
@@ -35,7 +35,7 @@ export class StreamIndex {
   }
 }
 
-/** What an event carries of a stream; null: it is no part of any. */
+/** The stream of an event's message, or null if it has none. */
 export function streamOf({ kind, payload }: Pick<PendingEvent, 'kind' | 'payload'>) {
   return kind === EventKind.message ? ((payload as AnyMessage).stream ?? null) : null;
 }

@@ -1,7 +1,6 @@
 /**
- * Streams, as a connection looks to a program: what one end sends arrives at the other once and in
- * order. A cut holds it up until the cut ends, a machine without power until it runs again; a
- * machine that has only lost its process refuses it.
+ * Streams model connections: data arrives once and in order. Parts wait during a partition and
+ * while the receiving machine has no power. If only the process is down, its machine refuses them.
  */
 import { EventKind, type PendingEvent } from '../event.ts';
 import type { AnyMessage, StreamPart } from '../protocol.ts';
@@ -10,7 +9,7 @@ import { streamOf } from './stream-index.ts';
 
 export { streamOf };
 
-/** The timer by which a kernel gives up on parts that do not get through. */
+/** The timer after which a kernel stops retransmitting. */
 export const RETRANSMIT = 'retransmit';
 
 /** Names one direction of a stream. */
@@ -18,7 +17,7 @@ export function directionOf({ key, up }: StreamPart): string {
   return `${key}${up ? '>' : '<'}`;
 }
 
-/** A message or an answer that is no part of a stream. */
+/** Whether this is a message or a response outside any stream. */
 export function isDatagram(event: PendingEvent): boolean {
   const { kind } = event;
   return kind === EventKind.response || (kind === EventKind.message && streamOf(event) === null);
@@ -29,7 +28,7 @@ export function isSameWay({ stream: one }: AnyMessage, { stream: other }: AnyMes
   return one !== undefined && one.key === other?.key && one.up === other.up;
 }
 
-/** What is on its way from one node to another in the direction of this part, the oldest first. */
+/** The parts in flight between two nodes in the direction of `part`, oldest first. */
 export function partsUnderWay(
   world: World,
   from: number,
@@ -41,7 +40,7 @@ export function partsUnderWay(
   return parts.filter((event) => event.actor === to && event.from === from);
 }
 
-/** What was sent before this part in its direction and has not arrived. */
+/** The parts in flight that were sent before this one in the same direction. */
 export function partsBefore(world: World, { from, actor, id, payload }: PendingEvent) {
   const earlier: PendingEvent[] = [];
   for (const event of world.schedule.streams.parts((payload as AnyMessage).stream as StreamPart)) {
@@ -51,14 +50,14 @@ export function partsBefore(world: World, { from, actor, id, payload }: PendingE
   return earlier;
 }
 
-/** Takes off its way what was sent before this part and has not arrived: it comes along. */
+/** Removes and returns the earlier parts, which are delivered together with this one. */
 export function takeEarlier(world: World, part: PendingEvent): AnyMessage[] {
   const earlier = partsBefore(world, part);
   for (const event of earlier) world.schedule.remove(event);
   return earlier.map((event) => event.payload as AnyMessage);
 }
 
-/** What is on its way in a stream is lost, either way. */
+/** Drops all parts in flight on a stream, in both directions. */
 export function removeParts(world: World, key: string): void {
   const lost = [true, false].flatMap((up) => world.schedule.streams.parts({ key, up }));
   for (const event of lost) {
@@ -73,7 +72,7 @@ export function removeParts(world: World, key: string): void {
   world.heldParts = world.heldParts.filter(({ payload }) => payload.stream?.key !== key);
 }
 
-/** The process is down or paused, and its kernel answers the part. */
+/** Lets the kernel reply to a part while the process is down or paused. */
 export function answerForProcess(world: World, event: PendingEvent, stream: StreamPart): void {
   const { actor, from, cause } = event;
   const message = event.payload as AnyMessage;
@@ -98,7 +97,7 @@ export function refuse(world: World, { actor, from }: PendingEvent, stream: Stre
   world.transmit(EventKind.message, actor, from, resetOf(stream.key, !stream.up));
 }
 
-/** The sender's kernel has given up on this direction: what it held is never sent. */
+/** The sender's kernel has timed out, so its held parts in this direction are never sent. */
 export function giveUp(world: World, sender: number, direction: string): void {
   world.heldParts = world.heldParts.filter(
     ({ from, payload }) =>
@@ -106,12 +105,12 @@ export function giveUp(world: World, sender: number, direction: string): void {
   );
 }
 
-/** What ends a stream at once; `up`: in the name of the end that connected. */
+/** A reset of a stream. `up`: it comes from the end that connected. */
 export function resetOf(key: string, up: boolean): AnyMessage {
   return { type: 'Reset', stream: { key, up, reset: true } };
 }
 
-/** Whether the machine of a process that is gone will answer this. */
+/** Whether the machine of a dead process will reply to this event. */
 export function isRefused(world: World, event: PendingEvent): boolean {
   const node = world.nodes[event.actor];
   if (node?.status !== 'down' || !node.hasPower) return false;

@@ -1,4 +1,4 @@
-/** From a handler's send to pending deliveries: asks the network, schedules the copies. */
+/** Turns a handler's send into pending deliveries, as the network's rules decide. */
 import { deepFreeze } from '../clone.ts';
 import { EventKind, type Payload, type PendingEvent } from '../event.ts';
 import { Carrier } from './carrier.ts';
@@ -37,12 +37,12 @@ export class Transport {
     world.observer?.onSend?.({ from, to, payload, dropped });
   }
 
-  /** After a fault: what cuts have held up goes on its way, or waits for the next. */
+  /** Called after a fault. Sends the held parts that can now get through. */
   retry(): void {
     this.carrier.retry();
   }
 
-  /** Returns who dropped the message, or null. */
+  /** Returns the rule that dropped the message, or null. */
   private route(kind: EventKind, from: number, to: number, payload: Payload): string | null {
     const { world, packet, delays } = this;
     packet.aim(from, to, payload);
@@ -55,7 +55,7 @@ export class Transport {
     return dropped;
   }
 
-  /** What `route` comes to in a plain network, with the same draws. */
+  /** A fast path for `route` in a plain network. It makes the same draws. */
   private pass(kind: EventKind, from: number, to: number, payload: Payload): string | null {
     const { draws, network, now } = this.world;
     const { lossPpm, latencyUs, spread } = network.config;
@@ -79,8 +79,8 @@ function neverDuplicates({ keepsOrder, protocol }: World): boolean {
 }
 
 /**
- * Puts a copy of a message on its way once more: a duplicate, an old packet. Does nothing on a FIFO
- * link, where the copy could arrive after later messages.
+ * Sends a duplicate of a message. Does nothing on a FIFO link, where the duplicate could arrive
+ * after later messages.
  */
 export function retransmit(world: World, event: PendingEvent, afterUs: number): void {
   const { kind, actor, from, payload } = event;
@@ -96,7 +96,7 @@ function noteRepeat(world: World, kind: EventKind, from: number, to: number, pay
   client.repeated = Math.max(client.repeated, (payload as { sequence: number }).sequence);
 }
 
-/** The one packet that a world shows to its network's rules, filled anew for each message. */
+/** The packet that network rules see. One object is reused for all messages. */
 class MutablePacket implements Packet {
   from = 0;
   to = 0;

@@ -1,4 +1,6 @@
-/** The effects of clients: one object per world, aimed at a client before each call. */
+/**
+ * The effects of clients. Each world has one object, which is bound to a client before each call.
+ */
 import { assert } from '../assert.ts';
 import type { ClientsConfig } from './clients.ts';
 import { EventKind, type Answer, type PendingEvent } from '../event.ts';
@@ -64,7 +66,7 @@ export class ClientActions implements ClientEffects {
     const { world, client } = this;
     const { index, open } = client;
     assert(open !== null, 'only an open operation can end');
-    // A client counts refusals, and cannot know of the copies that a search makes.
+    // A client that was refused cannot know that a duplicate of its request may have succeeded.
     const isInDoubt = believed.type === 'fail' && client.repeated === open.sequence;
     const completion: Completion = isInDoubt ? { type: 'info', error: believed.error } : believed;
     client.open = null;
@@ -83,7 +85,7 @@ export class ClientActions implements ClientEffects {
     world.schedule.add(EventKind.invoke, at, this.actor, -1, null, '', '', world.eventIndex);
   }
 
-  /** Lets an event happen to a client. */
+  /** Delivers an event to a client. */
   deliver(event: PendingEvent): void {
     const { world } = this;
     const config = world.clientsConfig as ClientsConfig;

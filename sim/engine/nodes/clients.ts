@@ -1,15 +1,15 @@
-/** What the engine needs to know of clients: who they are, what they do next, who takes notes. */
+/** The engine's view of clients: their number, their workload and the history that they record. */
 import type { Command, Completion, ClientProtocol, Plain } from '../protocol.ts';
 
-/** Decides what clients do. It may keep a memory; then it copies it in fork(). */
+/** Decides what clients do. A stateful workload copies its state in fork(). */
 export interface Workload {
-  /** What sort of operations these are, for checkers. */
+  /** The kind of operations, for checkers. */
   readonly kind?: string;
   /** The client's next command, or null when it has finished. `choose` draws in [0, bound). */
   next(client: number, sequence: number, choose: (bound: number) => number): Command | null;
   /**
-   * Microseconds from now, the end of the client's operation number `sequence` (0: the beginning of
-   * the run), to its next. An open loop asks the time, for its operations begin at fixed moments.
+   * Microseconds from the end of operation `sequence` (0: the start of the run) to the client's
+   * next one. An open-loop workload needs `nowUs`, because its operations start at fixed times.
    */
   pauseUs(
     client: number,
@@ -17,14 +17,14 @@ export interface Workload {
     choose: (bound: number) => number,
     nowUs: number,
   ): number;
-  /** Tells a workload that reacts to answers how an operation ended. */
+  /** Reports the result of an operation, for workloads that react to it. */
   ended?(client: number, command: Command, completion: Completion): void;
-  /** A 32-bit hash of the memory, if it has one. */
+  /** A 32-bit hash of its state, if it has any. */
   hash?(lane: number): number;
   fork(): Workload;
 }
 
-/** Takes down what clients see. */
+/** Records what clients see. */
 export interface HistorySink {
   invoked(client: number, sequence: number, command: Command, at: number, event: number): void;
   completed(
@@ -34,7 +34,7 @@ export interface HistorySink {
     at: number,
     event: number,
   ): void;
-  /** A 32-bit hash of what clients have seen in which order: a checker will judge by it. */
+  /** A 32-bit hash of the history so far, on which a checker's verdict depends. */
   hash?(lane: number): number;
   fork(): HistorySink;
 }
@@ -47,7 +47,7 @@ export interface ClientsConfig {
   readonly history: HistorySink | null;
 }
 
-/** Workload and history are a world's own. */
+/** Each world has its own workload and history. */
 export function forkClients(config: ClientsConfig | null): ClientsConfig | null {
   if (config === null) return null;
   const history = config.history?.fork() ?? null;

@@ -1,7 +1,7 @@
 /** A node's own clock: true time plus an offset that may grow (drift), in integer microseconds. */
 
 export class Clock {
-  /** What the clock is ahead of true time at `since`, in microseconds. */
+  /** How far the clock is ahead of true time at `since`, in microseconds. */
   private offset = 0;
   /** Microseconds gained per second. */
   private ppm = 0;
@@ -15,7 +15,7 @@ export class Clock {
     return now + this.offset + Math.floor(((now - this.since) * this.ppm) / 1_000_000);
   }
 
-  /** The same without jumps: it never goes back. */
+  /** The reading without jumps. It never decreases. */
   readMonotonic(now: number): number {
     return this.read(now) - this.jumped;
   }
@@ -52,7 +52,7 @@ export class Clock {
     return copy;
   }
 
-  /** What matters about the clock for equality of worlds. */
+  /** The values that matter when worlds are compared. */
   hashable(now: number): readonly number[] {
     const seen = [this.read(now) - now, this.ppm];
     return this.jumped === 0 ? seen : [...seen, this.jumped];

@@ -1,14 +1,14 @@
 /**
- * What persist() writes, by a function compiled for the protocol's durable fields: a literal
- * is several times as fast as a loop over names. It gives what `pick` gives.
+ * A compiled equivalent of `pick` for a protocol's durable fields. An object literal is several
+ * times as fast as a loop over names.
  */
 import { clone, pick } from '../clone.ts';
 
-/** `last` is an earlier copy: what that shares with the state is immutable, and shared again. */
+/** `last` is an earlier copy. Values that it shares with the state are immutable, and reused. */
 export type Copier = (state: object, last: object | null) => object;
 
 const copiers = new Map<string, Copier>();
-/** Spares the many worlds of one protocol the making of a key. */
+/** Avoids building a key for each of a protocol's many worlds. */
 const byList = new WeakMap<readonly string[], Copier>();
 
 export function copierOf(fields: readonly string[]): Copier {

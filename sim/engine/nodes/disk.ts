@@ -1,6 +1,6 @@
 /**
- * A node's disk: what each persist() wrote waits, in order, for the next sync; one sync covers all
- * that was written before it began (group commit). A crash loses what was not synced.
+ * A node's disk. Writes from persist() wait in order for the next sync, and one sync covers all
+ * writes made before it began (group commit). A crash loses unsynced writes.
  */
 import { clone, isForkable } from '../clone.ts';
 import type { Payload } from '../event.ts';
@@ -13,7 +13,7 @@ export interface DiskConfig {
 
 export const defaultDisk: DiskConfig = { syncUs: 500 };
 
-/** Something that leaves the node only after the write before it is durable. */
+/** A message that is sent only after the preceding write is durable. */
 export interface Outgoing {
   readonly kind: 0 | 2;
   readonly to: number;
@@ -24,17 +24,17 @@ export interface Write {
   readonly token: number;
   readonly fields: object;
   readonly barrier: boolean;
-  /** What waits for this write, if anything. */
+  /** The messages that wait for this write, if any. */
   outbox: Outgoing[] | null;
 }
 
-/** What is wrong with a disk at the moment. Plain data. */
+/** The current faults of a disk, as plain data. */
 export interface DiskFaults {
-  /** Syncs report success but what they cover is still lost by a crash. */
+  /** Syncs report success, but a crash still loses their data. */
   lyingFsync: boolean;
   /** No sync begins until there is space again. */
   full: boolean;
-  /** The same, for the device reports errors; absent on a healthy disk. */
+  /** Like `full`, but the device reports I/O errors. Absent on a healthy disk. */
   failing?: true;
   /** Added to every sync, in microseconds. */
   slowUs: number;
@@ -46,7 +46,7 @@ export interface DiskFaults {
 
 /** The disk of a node at the moment of a crash. */
 export interface PowerLoss<Fields> {
-  /** What the last honest sync has written; null: nothing. */
+  /** What the last real sync wrote, or null. */
   readonly durable: Fields | null;
   /** Later syncs have completed without writing anything. */
   readonly isLying: boolean;
@@ -75,7 +75,7 @@ const healthy: DiskFaults = {
 export class Disk {
   /** What survives a crash; null on a disk that was never written. */
   durable: object | null = null;
-  /** What the node believes to be durable, while fsync lies; else null. */
+  /** What the node believes to be durable during a `lying-fsync` fault. Otherwise null. */
   believed: object | null = null;
   /** Writes in order; the first `syncing` of them are covered by the sync in progress. */
   writes: Write[] = [];
@@ -83,26 +83,26 @@ export class Disk {
   nextToken = 1;
   faults: DiskFaults = { ...healthy };
 
-  /** True when something sent now has to wait for a write. */
+  /** Whether a message sent now has to wait for a write. */
   get blocked(): boolean {
     const { writes } = this;
     for (let i = writes.length - 1; i >= 0; i--) if ((writes[i] as Write).barrier) return true;
     return false;
   }
 
-  /** Why no sync can begin; null: one can. */
+  /** Why no sync can begin, or null if one can. */
   get refusal(): DiskRefusal | null {
     if (this.faults.failing === true) return 'failing';
     return this.faults.full ? 'full' : null;
   }
 
-  /** Mostly there is one write at a time, and a push on an empty list makes room for 17. */
+  /** Usually one write is pending, and V8 allocates 17 slots on a push to an empty array. */
   write(write: Write): void {
     if (this.writes.length === 0) this.writes = [write];
     else this.writes.push(write);
   }
 
-  /** Holds something back until every barrier write so far is durable. */
+  /** Holds a message back until every barrier write so far is durable. */
   hold(outgoing: Outgoing): void {
     let last = this.writes.length - 1;
     while (!(this.writes[last] as Write).barrier) last--;
@@ -111,7 +111,7 @@ export class Disk {
     else write.outbox.push(outgoing);
   }
 
-  /** Takes out the writes that the sync in progress covers. */
+  /** Removes and returns the writes that the current sync covers. */
   takeSynced(): Write[] {
     const { writes, syncing } = this;
     this.syncing = 0;
@@ -120,7 +120,7 @@ export class Disk {
     return writes;
   }
 
-  /** The fields are durable from now on (or the disk says so). */
+  /** Makes the fields durable, or pretends to during a `lying-fsync` fault. */
   settle(fields: object): void {
     if (this.faults.lyingFsync) {
       this.believed = fields;
@@ -130,21 +130,21 @@ export class Disk {
     }
   }
 
-  /** Makes durable what lying syncs have only promised: the cache reached the platter at last. */
+  /** Makes durable the data that faked syncs have acknowledged. */
   flush(): void {
     if (this.believed === null) return;
     this.durable = this.believed;
     this.believed = null;
   }
 
-  /** What a process reads when it starts: the machine's cache knows what the platter does not. */
+  /** What a starting process reads. This includes data that is only in the machine's cache. */
   get content(): object | null {
     return this.believed ?? this.durable;
   }
 
   /**
-   * The process is gone and its machine is not: all that was written reaches the disk, unless the
-   * disk refuses it. What waited for a write was never sent.
+   * The process has died but its machine is up, so all writes reach the disk unless the disk
+   * refuses them. Messages that waited for a write are never sent.
    */
   writeBack(isRefused = this.refusal !== null): void {
     const { writes, syncing } = this;
@@ -155,8 +155,8 @@ export class Disk {
   }
 
   /**
-   * What the disk holds after a crash; `choose` picks what a torn write or damage leaves, and
-   * `tear` is for a protocol that knows better how its writes tear.
+   * Applies a crash to the disk. `choose` picks the result of a torn write or of corruption. `tear`
+   * lets a protocol define how its writes tear.
    */
   crash(choose: (bound: number) => number, tear?: () => object | undefined): void {
     if (this.faults.tornWrite) this.durable = tear?.() ?? this.torn(choose);

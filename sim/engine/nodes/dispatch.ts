@@ -1,4 +1,4 @@
-/** From an event to the handler that it is for; and what a handler threw, as a finding. */
+/** Calls the handler for an event, and turns an exception from it into a finding. */
 import type { ClientActions } from './client-effects.ts';
 import type { NodeActions } from './effects.ts';
 import { EventKind, payloadType, type FaultAction, type PendingEvent } from '../event.ts';
@@ -31,7 +31,7 @@ export function dispatch(
   const stream = streamOf(event);
   const earlier = stream === null ? null : takeEarlier(world, event);
   if (node.status !== 'up' || node.state === null) {
-    // What arrives at a node that is down is lost, but for streams.
+    // A message to a node that is down is lost, unless it is a stream part.
     if (stream !== null) answerForProcess(world, event, stream);
     return;
   }
@@ -58,7 +58,7 @@ export function dispatch(
   } else {
     returned = actions.synced();
   }
-  // The compiler lets an async function pass for a handler; it would go on at another node's event.
+  // TypeScript accepts an async handler, but it would resume during another node's event.
   if (isPromise(returned)) throw new Error('a handler must not be async or return a promise');
   actions.settle();
 }
@@ -79,7 +79,7 @@ function isPromise(value: unknown): boolean {
   return typeof value === 'object' && value !== null && 'then' in value;
 }
 
-/** `n3 threw on AppendEntries: …`, for real processes crash as well. */
+/** `n3 threw on AppendEntries: …`. It is a violation, because a real process would crash. */
 export function threwOn(world: World, event: PendingEvent, error: unknown): Finding {
   const { actor, kind, name, payload } = event;
   const text = error instanceof Error ? error.message : String(error);

@@ -1,4 +1,6 @@
-/** The effects of nodes' handlers: one object per world, aimed at an actor before each call. */
+/**
+ * The effects of handlers. Each world has one object, which is bound to a node before each call.
+ */
 import { assert } from '../assert.ts';
 import { clone, pick } from '../clone.ts';
 import { copierOf, type Copier } from './copier.ts';
@@ -26,11 +28,11 @@ import { EndlessError } from '../steps.ts';
 export class NodeActions implements Effects<AnyMessage, string> {
   private readonly world: World;
   private node!: NodeRuntime; // `of` aims before every call.
-  /** Writes that were durable at once and whose protocol is still to be told. */
+  /** Writes that were durable immediately and still need their `onPersisted` call. */
   private written: WriteToken[] = [];
-  /** Whether the process has ended itself in the event under way. */
+  /** Whether the process has called `exit` during the current event. */
   private exits = false;
-  /** What the writes of the start() under way hold: filled when there is a state. */
+  /** The fields of writes made during start(). Filled in once start() has returned the state. */
   private first: object = {};
   private copier: Copier | null = null;
   nextPartInMs = Infinity;
@@ -47,7 +49,7 @@ export class NodeActions implements Effects<AnyMessage, string> {
     return this.world.nodeIds;
   }
 
-  /** Aims at a node. */
+  /** Binds the effects to a node. */
   of(node: NodeRuntime): this {
     this.node = node;
     this.exits = false;
@@ -63,11 +65,11 @@ export class NodeActions implements Effects<AnyMessage, string> {
     this.settle();
   }
 
-  /** The process is killed: its machine writes what was written, and speaks for it once more. */
+  /** Kills the process. Its machine completes the pending writes and runs `onKill`. */
   kill(node: NodeRuntime): void {
     node.disk.writeBack();
     this.world.protocol.onKill?.(node.state as object, this.of(node));
-    // What is in the machine's cache was accepted before the disk began to refuse.
+    // Data in the machine's cache was accepted before the disk began to refuse writes.
     node.disk.writeBack(false);
     this.written = [];
     this.exits = false;
@@ -84,7 +86,7 @@ export class NodeActions implements Effects<AnyMessage, string> {
     faults.tornWrite = false;
   }
 
-  /** The process is asked to end; false when it knows no such question. */
+  /** Sends SIGTERM. Returns false if the protocol has no `onStop`. */
   stop(node: NodeRuntime): boolean {
     const { protocol } = this.world;
     if (protocol.onStop === undefined) return false;
@@ -141,7 +143,7 @@ export class NodeActions implements Effects<AnyMessage, string> {
     const { world, node } = this;
     const least = Math.round(atLeastMs * 1000);
     const range = Math.round(atMostMs * 1000) - least;
-    // Written so that NaN, from an option that does not exist, is refused as well.
+    // The negation also rejects NaN, which a missing option produces.
     if (!(range >= 0 && least + range <= LONGEST_US)) {
       // A correct protocol gets here too, when it derives its timeouts from a huge latency.
       if (range >= 0 && least + range < Infinity) {
@@ -201,7 +203,7 @@ export class NodeActions implements Effects<AnyMessage, string> {
     this.world.log(this.node.index, event);
   }
 
-  /** Ends an event: tells the protocol of writes that were durable at once, then lets it exit. */
+  /** Ends an event: reports writes that were durable immediately, then handles `exit`. */
   settle(): void {
     const { protocol } = this.world;
     while (this.written.length > 0) {
@@ -215,8 +217,8 @@ export class NodeActions implements Effects<AnyMessage, string> {
   }
 
   /**
-   * A sync has completed: its writes are durable, and what waited for them leaves. Returns what the
-   * last handler returned.
+   * Completes a sync: its writes become durable and their waiting messages are sent. Returns the
+   * result of the last handler.
    */
   synced(): unknown {
     const { world, node } = this;

@@ -1,15 +1,15 @@
-/** Births and deaths: start, crash, kill, restart, wipe, pause, resume. Faults call these. */
+/** Crashing, killing, pausing and resuming nodes. Faults call these functions. */
 import { EventKind, type PendingEvent } from '../event.ts';
 import type { NodeRuntime } from './node.ts';
 import type { World } from '../world-interface.ts';
 
-/** The machine stops at once: volatile state, timers and unsynced writes are gone. */
+/** The machine loses power, and with it volatile state, timers and unsynced writes. */
 export function crash(world: World, index: number): boolean {
   const node = world.own(index);
   if (node.status === 'down') return false;
   resume(world, index);
   node.hasPower = false;
-  // What it had not got through a cut goes with it.
+  // Its parts that a partition holds back are lost too.
   world.heldParts = world.heldParts.filter(({ from }) => from !== index);
   const stream = world.draws.streams.actor(index);
   const choose = (bound: number) => world.draws.draw(stream, world.now, bound);
@@ -22,7 +22,7 @@ export function crash(world: World, index: number): boolean {
   return true;
 }
 
-/** The process stops at once, its machine lives on: nothing is lost that was written. */
+/** The process dies but its machine stays up, so no write is lost. */
 export function kill(world: World, index: number): boolean {
   const node = world.own(index);
   if (node.status === 'down') return false;
@@ -53,7 +53,7 @@ export function pause(world: World, index: number): boolean {
   return true;
 }
 
-/** What came due during the pause happens now, in the order in which it came due. */
+/** Events that became due during the pause happen now, in their original order. */
 export function resume(world: World, index: number): boolean {
   const node = world.own(index);
   if (node.status !== 'paused') return false;

@@ -1,20 +1,18 @@
-/**
- * The running parts of a world: nodes and clients, each copied on its first change after a fork.
- */
+/** The runtime state of nodes and clients. After a fork, each is copied on its first write. */
 import { clone } from '../clone.ts';
 import { Clock } from './clock.ts';
 import { Disk } from './disk.ts';
 import type { NodeId, Plain, Request } from '../protocol.ts';
 import type { NodeStatus, NodeView } from '../view.ts';
 
-/** A timer that was set once; `slot` is where its pending event lies, or -1. */
+/** A timer that has been set at least once. `slot` is its pending event's slot, or -1. */
 export interface TimerRecord {
   readonly name: string;
   readonly key: string;
   armed: boolean;
   /** When it fires, in microseconds. */
   deadline: number;
-  /** When the queue will look at it: at or before the deadline. */
+  /** When its queue entry is due: at or before the deadline. */
   queuedAt: number;
   slot: number;
   /** The event that set it. */
@@ -31,18 +29,18 @@ export class NodeRuntime implements NodeView {
   incarnation = -1;
   /** Which version of its program it runs. */
   version = 0;
-  /** Whether its machine runs; the process may be down all the same. */
+  /** Whether its machine is up. The process may still be down. */
   hasPower = false;
   timers: Timers = new Map();
   clock = new Clock();
   disk = new Disk();
   /** Slots of events that came due while the node was paused or without power, in order. */
   held: number[] = [];
-  /** The other instance with this identity, while it rests; see twin.ts. */
+  /** The inactive instance with this identity; see twin.ts. */
   twin: Twin | null = null;
   /** The world that may change this object; others must copy it first. */
   owner: object;
-  /** The two lanes of the state's hash, while `hashed`; see fingerprint.ts. */
+  /** The two cached lanes of the state's hash; see fingerprint.ts. */
   hashes: readonly [number, number] | null = null;
 
   constructor(id: NodeId, index: number, owner: object) {
@@ -79,7 +77,7 @@ export class ClientRuntime {
   timers: Timers = new Map();
   sequence = 0;
   open: Request | null = null;
-  /** The latest operation of which the network has repeated a request or an answer. */
+  /** The latest operation whose request or response the network has duplicated. */
   repeated = 0;
   owner: object;
 
@@ -108,18 +106,18 @@ function forkTimers(timers: Timers): Timers {
   return copy;
 }
 
-/** The name under which a timer is kept: its own, with the key if it has one. */
+/** A timer's id: its name, plus its key if it has one. */
 export function timerId(name: string, key: string): string {
   return key === '' ? name : `${name}/${key}`;
 }
 
-/** The timer will not fire; what the queue still has of it is cleared away when it comes due. */
+/** Cancels a timer. Its queue entry is removed when it becomes due. */
 export function disarm(timers: Timers, name: string, key: string): void {
   const timer = timers.get(timerId(name, key));
   if (timer !== undefined) timer.armed = false;
 }
 
-/** The instance that rests. */
+/** The inactive instance of a node. */
 export interface Twin {
   readonly state: object | null;
   readonly disk: Disk;

@@ -1,4 +1,4 @@
-/** The start of a node from its disk, and of the clients. */
+/** Starts a node from its disk, and starts the clients. */
 import { assert } from '../assert.ts';
 import type { ClientActions } from './client-effects.ts';
 import type { NodeActions } from './effects.ts';

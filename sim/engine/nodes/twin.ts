@@ -1,16 +1,15 @@
 /**
- * Two instances of one node: the same code and the same identity, states that drift apart. They
- * take turns, and what arrives reaches the one whose turn it is. Bano et al., "Twins" (OPODIS
- * 2021): a node that equivocates or forgets is two correct ones that know nothing of each other.
+ * Twins: two instances of one node, with the same code and identity but diverging states. Only the
+ * active one receives messages. A node that equivocates or forgets behaves like two correct
+ * instances that are unaware of each other (Bano et al., "Twins", OPODIS 2021).
  */
 import { EventKind } from '../event.ts';
 import { forkTwin, type RestingTimer, type Timers, type Twin } from './node.ts';
 import type { World } from '../world-interface.ts';
 
 /**
- * The other instance takes over; the first time it is a copy of the one that was there. Its timers
- * have gone on counting: those that are overdue fire at once. False when the node is not up, or in
- * the middle of a write.
+ * Activates the other instance, which starts as a copy of the first. Its overdue timers fire
+ * immediately. Returns false if the node is not up or has a pending write.
  */
 export function switchTwin(world: World, index: number): boolean {
   const node = world.own(index);

@@ -1,14 +1,14 @@
-/** The adversary of a world, made when it is first needed. */
+/** Creates a world's adversary on first use. */
 import type { World } from '../../engine/index.ts';
 import { propose } from './behaviours.ts';
 import { ByzantineAdversary, type AdversaryConfig } from './state.ts';
 
-/** For a world's configuration. */
+/** Creates an adversary for a world's configuration. */
 export function createAdversary(config: AdversaryConfig): ByzantineAdversary {
   return new ByzantineAdversary(config, propose);
 }
 
-/** The world's own; one that knows of no liar yet where there was none. */
+/** The world's adversary. If it has none, creates one without Byzantine nodes. */
 export function adversaryOf(world: World): ByzantineAdversary {
   const { adversary } = world;
   if (adversary instanceof ByzantineAdversary) return adversary;

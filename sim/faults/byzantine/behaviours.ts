@@ -1,4 +1,4 @@
-/** What byzantine nodes do, by name: how each behaviour answers to a message of the liar's. */
+/** The Byzantine behaviours by name, and how each alters an outgoing message. */
 import { contentHash, eventIdentity, mix, valueOf } from '../../engine/index.ts';
 import type { FaultAction, Payload, PendingEvent, Plain, World } from '../../engine/index.ts';
 import type { BehaviourName, LieFault, Alteration } from '../fault.ts';
@@ -12,7 +12,7 @@ import { leavesOf, typeOf, valueAt, withValue } from './structure.ts';
 export interface Behaviour {
   /** One sentence, for lists. */
   readonly title: string;
-  /** The chance in a million, for each message, where a scenario does not say. */
+  /** The default probability per message, in parts per million. */
   readonly ppm: number;
 }
 
@@ -34,7 +34,7 @@ export const behaviours: Readonly<Record<BehaviourName, Behaviour>> = {
   'partial-mac': { title: 'sends signatures that half of the others cannot verify', ppm: OFTEN },
   amnesia: { title: 'restarts with an empty disk', ppm: SELDOM },
   twins: { title: 'alternates between two instances with one identity', ppm: OFTEN },
-  collude: { title: 'shares keys and forged values with the fault's other nodes', ppm: 0 },
+  collude: { title: 'shares keys and forged values with the other listed nodes', ppm: 0 },
   'lying-view-change': { title: 'omits or invents what it has prepared', ppm: OFTEN },
   'bad-state-transfer': { title: 'sends wrong state in a state transfer', ppm: OFTEN },
   flood: { title: 'sends view or sequence numbers that are far ahead', ppm: SELDOM },
@@ -42,15 +42,15 @@ export const behaviours: Readonly<Record<BehaviourName, Behaviour>> = {
   own: { title: "sends the forged messages that the protocol defines", ppm: OFTEN },
 };
 
-/** Behaviours that show in time or at a node, not in what is said. */
+/** Behaviours that affect timing or node state, and not the content of messages. */
 const WITHOUT_CONTENT = ['silent', 'selective-silence', 'delay', 'amnesia', 'twins', 'collude'];
 
-/** The behaviours that say something else: for orders in which time means nothing. */
+/** The behaviours that change content, which an untimed search can use. */
 const withContent = (Object.keys(behaviours) as BehaviourName[]).filter(
   (name) => !WITHOUT_CONTENT.includes(name) && name !== 'forge' && name !== 'partial-mac',
 );
 
-/** What liars propose while behaviours are in force: see `Liars.sent`. Every value is a draw. */
+/** Proposes a random fault for a message that a Byzantine node has just sent. */
 export function propose(
   world: World,
   adversary: ByzantineAdversary,
@@ -75,7 +75,7 @@ type Lie = readonly [how: BehaviourName, make: (context: LieContext) => Alterati
 const lieOf = (name: BehaviourName): Lie => [name, (context) => invented(name, context)];
 const times = (length: number, one: Lie) => Array.from({ length }, () => one);
 
-/** What a search chooses from. Lies that a correct node may believe stand several times. */
+/** The lies that a search chooses from. Plausible ones are listed several times. */
 const searched: readonly Lie[] = [
   ...withContent.map(lieOf),
   ...times(4, lieOf('own')),
@@ -88,12 +88,12 @@ const searched: readonly Lie[] = [
   ...times(2, ['replay', retype]),
 ];
 
-/** So many different lies a search may choose from about one message. */
+/** The number of lies per message that a search can choose from. */
 export const liesAbout = searched.length;
 
 /**
- * Lie number `variant` (below `liesAbout`) about a message on its way. It is a function of the
- * world and the number: a search decides by choosing it. What cannot be told is silence.
+ * Lie number `variant` (below `liesAbout`) about a message in flight. It depends only on the world
+ * and the number. If the lie does not apply, the message is corrupted or else withheld.
  */
 export function lieAbout(
   world: World,
@@ -137,8 +137,8 @@ function alterationOf(
 }
 
 /**
- * All who hear the other story of one broadcast hear the same. A message about something that the
- * story has words for is told in these; else it adds to the story.
+ * Gives all targets of one broadcast the same forged message. Values that were substituted earlier
+ * are substituted again. Otherwise a new lie adds to the substitutions.
  */
 function equivocation(context: LieContext, active: ActiveBehaviours): Alteration | null {
   const { world, adversary, event } = context;
@@ -171,10 +171,10 @@ function equivocation(context: LieContext, active: ActiveBehaviours): Alteration
   return alteration;
 }
 
-/** So long a text is taken for a digest or a value, whose every occurrence means the same. */
+/** A string of this length or more is assumed to be a digest or value, and replaced everywhere. */
 const WORD = 4;
 
-/** The texts that a lie replaces, and with what; names of nodes and clients are no such words. */
+/** The strings that a lie replaces, with their replacements. Actor names are excluded. */
 function wordsOf(
   { leaves, world }: LieContext,
   { field, value, instead }: Alteration,
@@ -187,7 +187,7 @@ function wordsOf(
   });
 }
 
-/** The payload with every word of the story replaced; itself when it has none. */
+/** The payload with all substitutions applied, or the same object if none applies. */
 function substituted(substitutions: Substitutions, payload: Payload): Payload {
   let forged = payload;
   for (const { path, value } of leavesOf(payload)) {

@@ -1,4 +1,4 @@
-/** All that a lie is made from: one message, who sends it to whom, and what was seen before. */
+/** The inputs of a lie: one message, its sender and receiver, and the messages seen earlier. */
 import type { AnyMessage, Payload, PendingEvent, Plain, World } from '../../engine/index.ts';
 import { EventKind, signAs } from '../../engine/index.ts';
 import type { Alteration } from '../fault.ts';
@@ -36,12 +36,12 @@ export class LieContext {
     return leavesOf(this.payload);
   }
 
-  /** One of these, drawn; null of none. */
+  /** A random item, or null if there is none. */
   pick<T>(items: readonly T[]): T | null {
     return items.length === 0 ? null : (items[this.draw(items.length)] as T);
   }
 
-  /** Messages of this type that say something else, the oldest first; the liar's own if any. */
+  /** Earlier, different messages of this type, oldest first. Prefers the sender's own. */
   get earlier(): readonly Seen[] {
     const { payload, from } = this.event;
     const others = this.adversary.memory
@@ -62,14 +62,14 @@ export class LieContext {
     return found;
   }
 
-  /** The node ids that are not the liar's own. */
+  /** The ids of all nodes except the sender. */
   get others(): readonly string[] {
     return this.world.nodeIds.filter((id) => id !== this.self);
   }
 
   /**
-   * How much later the message has to come to be a microsecond before or behind the receiver's next
-   * timeout; null when that has no timer that it could miss.
+   * The delay that makes the message arrive one microsecond before or after the receiver's next
+   * timeout. Null if the receiver has no such timer.
    */
   timeToTimeout(): number | null {
     const { world, event } = this;
@@ -83,7 +83,7 @@ export class LieContext {
     return Math.max(1, next - event.at + (this.draw(2) === 0 ? -1 : 1));
   }
 
-  /** The protocol's own lies. */
+  /** The forged messages that the protocol defines. */
   own(): readonly AnyMessage[] {
     const { adversary, event, world, self } = this;
     if (adversary.config.own === null || event.kind !== EventKind.message) return [];

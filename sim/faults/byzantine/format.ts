@@ -1,4 +1,4 @@
-/** What byzantine nodes do, as sentences. */
+/** Sentences that describe Byzantine faults. */
 import type { FaultAction } from '../../engine/index.ts';
 import type { Fault } from '../fault.ts';
 import { list, verb } from '../format.ts';
@@ -10,7 +10,7 @@ export function byzantineText({ nodes, behaviours }: Kind<'byzantine'>): string 
   return `${list(nodes)} ${verb(nodes.length, 'lies', 'lie')} from now on ${ways}`;
 }
 
-/** Other behaviours may still be in force, so this names only the ones that end. */
+/** Other behaviours may still be active, so this names only the ones that end. */
 export function byzantineEndText({ nodes, behaviours }: Kind<'byzantine'>): string {
   const ways = behaviours.length > 4 ? `${behaviours.length} behaviours` : behaviours.join(', ');
   return `a Byzantine fault of ${list(nodes)} ends (${ways})`;

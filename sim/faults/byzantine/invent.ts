@@ -1,4 +1,4 @@
-/** Lies made up from the structure of a message. Each takes what it needs from its context. */
+/** Generic lies, derived from the structure of a message. */
 import type { Plain } from '../../engine/index.ts';
 import type { BehaviourName, Alteration } from '../fault.ts';
 import type { LieContext } from './context.ts';
@@ -12,10 +12,10 @@ const VIEW_CHANGE = /view|vote|elect|promise|ballot|epoch|leader|round/i;
 const STATE_TRANSFER = /snapshot|state|checkpoint|transfer|install|fetch/i;
 const STATE = /data|state|snapshot|checkpoint|digest|value/i;
 
-/** A flood is so far ahead, at least. */
+/** The minimum amount by which `flood` raises a number. */
 const FAR = 1000;
 
-/** Null of what a message of this shape cannot be made to say. */
+/** Null if the behaviour does not apply to this message. */
 export function invented(name: BehaviourName, context: LieContext): Alteration | null {
   return (inventions as Partial<Record<BehaviourName, Invention>>)[name]?.(context) ?? null;
 }
@@ -23,7 +23,7 @@ export function invented(name: BehaviourName, context: LieContext): Alteration |
 export const inventions = {
   equivocate: (context) => otherContent(context),
 
-  /** Refusals become consent; what is no yes or no is said in two ways. */
+  /** Turns a refusal into a grant. Without a refusal, also sends a conflicting message. */
   'double-vote'(context) {
     const refusals = context.leaves.filter(({ value }) => value === false);
     const refusal = context.pick(refusals);
@@ -101,7 +101,7 @@ export const inventions = {
     return { field: leaf.path, add: FAR * (1 + context.draw(9)), also: true };
   },
 
-  /** Besides the truth, for it takes the place of nothing that the node would say. */
+  /** Sent in addition to the original, because it replaces none of the node's messages. */
   invent(context) {
     const message = inWrongRole(context);
     return message === null ? null : { instead: message, also: true };
@@ -113,7 +113,7 @@ export const inventions = {
   },
 } satisfies Partial<Record<BehaviourName, Invention>>;
 
-/** What was said elsewhere about this place; or one field, rather not a number of a place. */
+/** Takes another message's content for this position, or changes a field other than a position. */
 function otherContent(context: LieContext): Alteration | null {
   const { payload, self } = context;
   const mixed = context.earlier
@@ -128,7 +128,7 @@ function otherContent(context: LieContext): Alteration | null {
   return leaf === null ? null : otherValue(context, leaf);
 }
 
-/** By a small step, or as another message had it. */
+/** Changes a value slightly, or takes it from another message. */
 function otherValue(context: LieContext, leaf: Field<Scalar>): Alteration | null {
   const { path, value } = leaf;
   const known = context.pick(context.valuesOf(leaf));
@@ -152,7 +152,7 @@ function nodesBut(context: LieContext, node: string): readonly string[] {
   return context.world.nodeIds.filter((id) => id !== node);
 }
 
-/** One character of a digest, or of any text, is another. */
+/** Changes the last character of a string, such as a digest. */
 function damaged(text: string): string {
   const last = text.at(-1) ?? '';
   const code = last.charCodeAt(0);

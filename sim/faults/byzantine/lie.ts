@@ -1,4 +1,4 @@
-/** One lie: what a byzantine node has sent is altered on its way, by name. */
+/** Performs one lie: finds a message in flight by its name and alters it. */
 import { contentHash, describeMessage, EventKind, eventIdentity } from '../../engine/index.ts';
 import { eventLabel, eventStem, findPending } from '../../engine/index.ts';
 import type { AnyMessage, Payload, PendingEvent, World } from '../../engine/index.ts';
@@ -12,8 +12,7 @@ import { resigned } from './signatures.ts';
 import { isAlterable, isEqual, typeOf, valueAt, withValue } from './structure.ts';
 
 /**
- * The sender counts as byzantine from now on. What is not on its way cannot be lied about, and a
- * lie that says the same is none: then nothing happens.
+ * Marks the sender as Byzantine. Does nothing if the message is not in flight or would not change.
  */
 export function performLie(world: World, fault: LieFault): Performed {
   const event = messageOf(world, fault.message);
@@ -47,7 +46,7 @@ export function performLie(world: World, fault: LieFault): Performed {
   return { done: { ...done, told, ...(type === was ? {} : { as: type }) }, undo: null };
 }
 
-/** Null when the message has no such field, or it is of another type. */
+/** The altered payload, or null if the field is missing or has the wrong type. */
 function saidInstead(
   world: World,
   adversary: ByzantineAdversary,
@@ -69,14 +68,14 @@ function say(world: World, { kind, at, actor, from }: PendingEvent, payload: Pay
   schedule.add(kind, Math.max(at, now), actor, from, payload, '', '', eventIndex);
 }
 
-/** By identity, as `lose` finds it; or by label, as scripts name events. */
+/** Finds the message by identity, as `lose` does, or by label, as schedules do. */
 function messageOf(world: World, name: string): PendingEvent | null {
   const isLabel = name.trim().split(/\s+/).length > 2;
   const event = isLabel ? findPending(world, name) : findMessage(world, name);
   return event !== null && isAlterable(event) ? event : null;
 }
 
-/** `term=3 prev=4 +2`, and so much of its hash that two that look alike are told apart. */
+/** `term=3 prev=4 +2`, plus a short hash that distinguishes similar messages. */
 function wordsOf(world: World, event: PendingEvent, payload: Payload): string {
   const hash = (contentHash(payload as object) >>> 0).toString(16).slice(0, 4);
   const { kind } = event;

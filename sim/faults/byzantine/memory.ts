@@ -1,8 +1,8 @@
-/** What an adversary has seen on the network: messages by type, and what was signed by whom. */
+/** What the adversary has seen: messages by type, and the content behind each signature. */
 import type { Payload, Plain, Signature } from '../../engine/index.ts';
 import { typeOf } from './structure.ts';
 
-/** Of each type the oldest messages and the latest are kept. */
+/** For each type, only the oldest and the latest messages are kept. */
 const OLDEST = 4;
 const LATEST = 8;
 
@@ -47,7 +47,7 @@ export class Memory {
     return [...this.byType].flatMap(([type, seen]) => (isMessage(seen) ? [type] : []));
   }
 
-  /** What was signed; undefined when nobody has made this signature. */
+  /** The signed content, or undefined if this signature was never made. */
   signedBy(signature: Signature): Plain | undefined {
     return this.signatures.get(signatureKey(signature));
   }

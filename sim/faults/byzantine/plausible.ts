@@ -1,4 +1,4 @@
-/** Lies that only a search tells: they fit what was already said, so a node may believe them. */
+/** Lies that only a search uses. They match earlier messages, so a receiver may accept them. */
 import { EventKind, type Answer, type Plain } from '../../engine/index.ts';
 import type { Alteration } from '../fault.ts';
 import type { LieContext } from './context.ts';
@@ -7,7 +7,7 @@ import { isEqual, isPosition, typeOf, valueAt, withValue } from './structure.ts'
 
 const RESULT = 'response.value';
 
-/** A node hears one of its own latest messages in the liar's name; a client, another's result. */
+/** Echoes a node's own recent message back to it. A client gets another node's result. */
 export function echo(context: LieContext): Alteration | null {
   const { event, adversary } = context;
   if (event.kind === EventKind.response) return otherResult(context);
@@ -19,7 +19,7 @@ export function echo(context: LieContext): Alteration | null {
   return model === null ? null : { instead: asOwnMessage(context, model), also: true };
 }
 
-/** The same message once more, as if another node had said it. */
+/** Sends the same message again under another node's name. */
 export function impersonate(context: LieContext): Alteration | null {
   const own = context.leaves.find(({ value }) => value === context.self);
   const receiver = context.world.nodeIds[context.event.actor];
@@ -27,7 +27,7 @@ export function impersonate(context: LieContext): Alteration | null {
   return own === undefined || other === null ? null : { field: own.path, value: other, also: true };
 }
 
-/** What another node has answered to the same request; else a result that was true before. */
+/** Another node's response to the same request, or else a result that was true earlier. */
 function otherResult(context: LieContext): Alteration | null {
   const { payload, adversary } = context;
   const truth = valueAt(payload, RESULT);
@@ -41,7 +41,7 @@ function otherResult(context: LieContext): Alteration | null {
   return { field: RESULT, value: (valueAt(model, RESULT) ?? null) as Plain };
 }
 
-/** The evidence in a message is said to be of a later view, or about the next place, throughout. */
+/** Shifts the view or position of all evidence in a message consistently. */
 export function misdate(context: LieContext): Alteration | null {
   const places = context.leaves.filter(
     ({ path, name, value }) => path.includes('.') && typeof value === 'number' && isPosition(name),

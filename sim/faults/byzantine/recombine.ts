@@ -30,7 +30,7 @@ const fieldsOf = (part: object): string[] => Object.keys(part).filter((name) => 
 const hasFields = (part: object, names: readonly string[]): boolean =>
   names.every((name) => name in part);
 
-/** One piece of evidence stands in the place of another, or of all others. */
+/** Replaces one or all other pieces of evidence with a copy of one piece. */
 export function repeatEvidence(context: LieContext): Alteration | null {
   const list = context.pick(evidenceIn(context.payload).filter(({ value }) => value.length > 1));
   if (list === null) return null;
@@ -42,7 +42,7 @@ export function repeatEvidence(context: LieContext): Alteration | null {
   return { field: path, value: value as Plain };
 }
 
-/** One piece of evidence comes from another message: of another view, place, signer or type. */
+/** Replaces a piece of evidence with one of another view, position, signer or type. */
 export function mixEvidence(context: LieContext): Alteration | null {
   const { memory } = context.adversary;
   const list = context.pick(evidenceIn(context.payload));
@@ -62,12 +62,12 @@ export function mixEvidence(context: LieContext): Alteration | null {
   );
   const part = context.pick(fitting) as Part | null;
   if (part === null) return null;
-  // Under its own type, or under the one that the receiver expects there.
+  // Keeps its own type, or takes the type that the receiver expects there.
   const said = 'type' in truth && context.draw(2) === 0 ? { ...part, type: truth['type'] } : part;
   return { instead: withValue(context.payload, `${list.path}.${place}`, said) as Plain };
 }
 
-/** A signed part of another message is passed on as a message of this type, beside the truth. */
+/** Also sends a signed part of another message, relabelled with this message's type. */
 export function retype(context: LieContext): Alteration | null {
   const { payload, event, adversary, self } = context;
   if (event.kind !== EventKind.message || !isSigned(payload)) return null;

@@ -1,7 +1,6 @@
 /**
- * Signatures in a message that was altered. A liar holds its own secret and those of its colluders,
- * so these sign the lie; all others stay as they were and do not verify, or are copies of
- * signatures that their owners have made.
+ * Re-signs an altered message. A Byzantine node holds its own secret and its colluders', so those
+ * signatures are renewed. All others are unchanged, and verify only if their content is too.
  */
 import { finish, mix, signAs, type Plain, type World } from '../../engine/index.ts';
 import type { Memory } from './memory.ts';
@@ -9,7 +8,7 @@ import { isEqual, isSeal, isSignature, valueAt } from './structure.ts';
 
 export interface Signers {
   readonly memory: Memory;
-  /** The ids of the nodes whose secrets the liar holds. */
+  /** The ids of the nodes whose secrets the sender holds. */
   readonly owned: readonly string[];
 }
 
@@ -30,7 +29,7 @@ export function resigned<T>(
     if (!isSignature(value)) {
       const part = (whole: object) => (key: string, item: unknown) =>
         renew(item, path === '' ? key : `${path}.${key}`, whole, valueAt(was, key));
-      // What is signed may hold other signatures: these are renewed first.
+      // Signed content may contain other signatures, so those are renewed first.
       const inside = withParts(value, part(value), (item) => !isSeal(item));
       return withParts(inside, part(inside), isSeal);
     }
@@ -51,7 +50,7 @@ export function resigned<T>(
   return renew(after, '', after, before) as T;
 }
 
-/** With some of its parts renewed; itself when none of them changes. */
+/** A copy with the selected parts renewed, or the same object if none changes. */
 function withParts(
   whole: object,
   renew: (key: string, item: unknown) => unknown,
@@ -67,8 +66,8 @@ function withParts(
 type Pair = readonly [before: unknown, after: unknown];
 
 /**
- * What was signed, in terms of the altered message: parts that were copied from it by value under
- * the same name, in the same order, or as a whole, are copied again.
+ * Translates signed content to the altered message. Parts that came from the original message (by
+ * name, by order or as a whole) are taken from the altered one.
  */
 function translated(payload: Plain, pairs: readonly Pair[]): Plain {
   for (const [before, after] of pairs) {
@@ -88,8 +87,8 @@ function translated(payload: Plain, pairs: readonly Pair[]): Plain {
 }
 
 /**
- * A field of the messages with this value (and this name, if one is given), as it is now. Of
- * several with one value the next behind the last that was found: lists follow their fields.
+ * The new value of the field that had this value (and this name, if given). If several fields
+ * match, takes the next one after the last match, because signed arrays follow the field order.
  */
 function counterpart(
   value: Plain,
@@ -114,10 +113,10 @@ function counterpart(
   return isNested ? translated(value, pairs) : value;
 }
 
-/** A message with hundreds of signatures is asked for once for each. */
+/** Cached, because a message with hundreds of signatures is needed once for each. */
 const withoutSignatures = new WeakMap<object, object>();
 
-/** Without the signatures directly in it. */
+/** The object without its top-level signatures. */
 function unsigned(value: unknown): unknown {
   if (!isRecord(value)) return value;
   let bare = withoutSignatures.get(value);
@@ -132,7 +131,7 @@ function isRecord(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** Nobody can guess a tag: whatever was written there is not one. */
+/** A tag cannot be guessed, so this replaces it with an invalid one. */
 function madeUp<S extends { tag: number }>(signature: S): S {
   return { ...signature, tag: finish(mix(0x666f7267, signature.tag)) };
 }

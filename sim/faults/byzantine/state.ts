@@ -1,6 +1,6 @@
 /**
- * Who may lie in a run, who colludes, and which behaviours are in force. Behaviours speak up when a
- * liar's message leaves, and what they say happens at once, as a fault of its own with a name.
+ * The adversary's state: the Byzantine nodes, their collusion and their active behaviours. When
+ * such a node sends a message, a behaviour may schedule a separate, named fault that alters it.
  */
 import { hashPlain, mix, mixString, type AnyMessage } from '../../engine/index.ts';
 import type { Adversary, FaultAction, Payload, PendingEvent } from '../../engine/index.ts';
@@ -10,45 +10,45 @@ import { shuffled } from '../nodes.ts';
 import { Memory } from './memory.ts';
 import { isAlterable } from './structure.ts';
 
-/** What a protocol's own lies may ask. */
+/** What a protocol can use to forge its own messages. */
 export interface OwnLieContext {
   readonly self: string;
   readonly nodes: readonly string[];
-  /** Signs for the liar or one who colludes with it; null for anybody else. */
+  /** Signs as the Byzantine node or a colluder. Returns null for any other signer. */
   readonly sign: (signer: string, payload: Plain) => Signature | null;
   /** Messages of a type that were sent before, the oldest first. */
   readonly seen: (type: string) => readonly AnyMessage[];
 }
 
-/** What a node of this protocol might say in place of a message: whole messages. */
+/** Returns the messages that a Byzantine node might send instead of `message`. */
 export type OwnLies = (message: AnyMessage, context: OwnLieContext) => readonly AnyMessage[];
 
 export interface AdversaryConfig {
-  /** Always byzantine; ids of nodes. */
+  /** The ids of nodes that are always Byzantine. */
   readonly named: readonly string[];
-  /** So many are drawn from the run's seed. */
+  /** The number of nodes that are chosen at random from the run's seed. */
   readonly drawn: number;
   /** Drawn nodes come on top of the named ones. Otherwise they fill up to `drawn` nodes. */
   readonly isBeyondTolerance?: boolean;
   readonly own: OwnLies | null;
 }
 
-/** Behaviours in force at some nodes, since a fault was performed. */
+/** The behaviours that one fault has activated at some nodes. */
 export interface ActiveBehaviours {
   readonly nodes: readonly number[];
   readonly fault: ByzantineFault;
-  /** The actors that hear another story than the rest. */
+  /** The actors that receive forged messages while the rest receive the originals. */
   readonly to: readonly number[];
   readonly substitutions: Substitutions;
 }
 
 /**
- * The story that half of the others hear instead: words of the truth (a digest, a value), and what
- * stands for them. Whoever lies in one fault tells the same.
+ * Maps true strings (digests, values) to the forged ones that the targets receive. All nodes of one
+ * fault use the same map.
  */
 export type Substitutions = ReadonlyMap<string, string>;
 
-/** How the sender of one broadcast has lied to the first who hears the other story. */
+/** The lie told to the first target of a broadcast, kept for the other targets. */
 export interface Broadcast {
   readonly event: number;
   readonly from: number;
@@ -57,7 +57,7 @@ export interface Broadcast {
   readonly alteration: (payload: Payload) => Alteration | null;
 }
 
-/** Proposes a fault in answer to a liar's message; see behaviours.ts. */
+/** Proposes a fault for a Byzantine node's message; see behaviours.ts. */
 export type Proposer = (
   world: World,
   adversary: ByzantineAdversary,
@@ -67,7 +67,7 @@ export type Proposer = (
 
 export class ByzantineAdversary implements Adversary {
   readonly config: AdversaryConfig;
-  /** Indices, in ascending order. Never changed in place, like the lists below. */
+  /** Node indices, ascending. Like the arrays below, it is replaced and never mutated. */
   members: readonly number[] = [];
   active: readonly ActiveBehaviours[] = [];
   broadcast: Broadcast | null = null;
@@ -95,30 +95,29 @@ export class ByzantineAdversary implements Adversary {
     return this.members.includes(node);
   }
 
-  /** The node counts as byzantine from now on. */
+  /** Marks the node as Byzantine for the rest of the run. */
   mark(node: number): void {
     if (node < 0 || this.isByzantine(node)) return;
     this.members = [...this.members, node].toSorted((a, b) => a - b);
   }
 
-  /** These share their secrets from now on. */
+  /** These nodes share their secrets from now on. */
   collude(nodes: readonly number[]): void {
     this.groups = [...this.groups, nodes];
   }
 
-  /** The nodes whose secrets a liar holds: its own and its colluders'. */
+  /** The nodes whose secrets a node holds: itself and its colluders. */
   secretsOf(node: number): readonly number[] {
     return [...new Set([node, ...this.groups.filter((group) => group.includes(node)).flat()])];
   }
 
-  /** The story of a standing fault goes on. */
   setSubstitutions(active: ActiveBehaviours, substitutions: Substitutions): void {
     this.active = this.active.map((one) => (one === active ? { ...one, substitutions } : one));
   }
 
   sent(world: World, event: PendingEvent): void {
     this.memory.saw(event.from, event.payload);
-    // In other orders a search lies, or steps that were written down do.
+    // In untimed order, only the search or a schedule injects lies.
     if (this.active.length === 0 || world.draws.strategy.order !== 'timed') return;
     if (!isAlterable(event)) return;
     for (const active of this.active) {
@@ -126,7 +125,7 @@ export class ByzantineAdversary implements Adversary {
       const fault = this.propose(world, this, active, event);
       if (fault === null) continue;
       world.scheduleFault(world.now, fault);
-      // The lie comes first, even on a link that takes no time.
+      // The lie must happen before the delivery, even on a link without latency.
       if (event.at <= world.now) delay(world, event, 1);
       return;
     }
@@ -155,7 +154,7 @@ export class ByzantineAdversary implements Adversary {
   }
 }
 
-/** Puts off an event that is on its way. */
+/** Delays an event in flight. */
 export function delay(world: World, event: PendingEvent, byUs: number): PendingEvent {
   const { kind, at, actor, from, payload, name, key, cause } = event;
   world.schedule.remove(event);

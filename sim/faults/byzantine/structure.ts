@@ -1,22 +1,22 @@
 /**
- * Messages as structure: their fields by path (`entries.0.term`), read and replaced. Lies are made
- * from what the correct code sends, so a liar needs to know nothing of its protocol.
+ * Reads and replaces the fields of a message by path (`entries.0.term`). Lies are derived from the
+ * messages of the correct code, so the adversary needs no knowledge of the protocol.
  */
 import { EventKind, isForkable, type Payload, type PendingEvent } from '../../engine/index.ts';
 
 export type Scalar = string | number | boolean | null;
 
-/** A field of a message; `name` is the last word of its path that is no position in a list. */
+/** A field of a message. `name` is the last segment of its path that is not an array index. */
 export interface Field<T> {
   readonly path: string;
   readonly name: string;
   readonly value: T;
 }
 
-/** Messages may be large (a snapshot): so many fields are looked at. */
+/** Limits the fields examined, because a message such as a snapshot may be large. */
 const MOST_FIELDS = 200;
 
-/** The numbers that say what a message is about: lies that keep them look like the truth. */
+/** Fields that give a message's position. A lie that keeps them looks plausible. */
 const POSITIONS =
   /^(?:n|seq|.*(?:view|term|sequence|number|index|slot|round|ballot|epoch|height|timestamp))$/i;
 
@@ -29,13 +29,13 @@ export function isAlterable({ kind }: PendingEvent): boolean {
   return kind === EventKind.message || kind === EventKind.response;
 }
 
-/** What kind of message it is: a message's type; of answers `ok`, or the error's code. */
+/** The type of a message, or of the response in an answer. */
 export function typeOf(payload: Payload): string {
   const { type, response } = payload as { type?: string; response?: { type: string } };
   return type ?? response?.type ?? '';
 }
 
-/** The texts, numbers, booleans and nulls in a payload, signatures left out; in its own order. */
+/** The scalar fields of a payload, in order, without signatures. */
 export function leavesOf(payload: Payload): Field<Scalar>[] {
   const found: Field<Scalar>[] = [];
   visit(payload, '', '', (path, name, value) => {
@@ -63,7 +63,7 @@ function partOf(whole: unknown, key: string): unknown {
   return has ? (whole as Record<string, unknown>)[key] : undefined;
 }
 
-/** A copy in which one field, which must be there, has another value. */
+/** A copy with a new value in one field, which must exist. */
 export function withValue<T>(root: T, path: string, value: unknown): T {
   const [key = '', ...rest] = path.split('.');
   const inner = (root as Record<string, unknown>)[key];
@@ -73,9 +73,8 @@ export function withValue<T>(root: T, path: string, value: unknown): T {
 }
 
 /**
- * The first message with the content of the second: the fields that say what it is about stay as
- * they are, and so do the sender's name and its signatures. So a proposal for position 5 proposes
- * what was proposed for position 4.
+ * The first message with the content of the second. It keeps its positions, sender and signatures.
+ * For example, a proposal for slot 5 gets the value that was proposed for slot 4.
  */
 export function withContentOf<T extends object>(message: T, other: object, self: string): T {
   const mixed: Record<string, unknown> = {};
@@ -104,7 +103,7 @@ export function isSignature(value: unknown): value is { signer: string; tag: num
   return typeof signer === 'string' && typeof tag === 'number';
 }
 
-/** A signature, or several and nothing else (an authenticator: one for each receiver). */
+/** A signature, or a collection of only signatures, such as an authenticator. */
 export function isSeal(value: unknown): boolean {
   if (isSignature(value)) return true;
   if (typeof value !== 'object' || value === null) return false;
@@ -129,7 +128,7 @@ function visit(value: unknown, path: string, name: string, visitor: Visitor): vo
   if (typeof value === 'object' && value !== null) enter(value, path, name);
 }
 
-/** What the handling of a payload depends on: its type; an answer's number and how it ended. */
+/** Fields that dispatch depends on: the type, and an answer's sequence number and status. */
 function isEnvelope(payload: Payload, path: string): boolean {
   if (path === 'type') return true;
   const isAnswer = payload !== null && 'response' in payload;

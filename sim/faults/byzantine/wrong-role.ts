@@ -1,6 +1,6 @@
 /**
- * Whole messages that a liar makes up: what another node has said, told in the liar's own name. So
- * a backup orders like a primary, and a follower appends like a leader.
+ * Forges messages that belong to another role, by copying another node's message under the sender's
+ * name. A backup can then order like a primary, and a follower can append like a leader.
  */
 import { EventKind, isForkable, signAs, type Plain, type World } from '../../engine/index.ts';
 import type { LieContext } from './context.ts';
@@ -9,9 +9,8 @@ import { resigned } from './signatures.ts';
 import { isPosition, isSignature, typeOf } from './structure.ts';
 
 /**
- * A message of a type that the liar has not sent, if there is one; else of any other type than its
- * present message. It is about what it was about, about the place of the present message, or
- * about the next place, where nobody has said anything yet.
+ * Forges a message of another type, preferably one that the node has never sent. It keeps its
+ * original position (view, sequence number), or takes the current message's or the next one.
  */
 export function inWrongRole(context: LieContext): Plain | null {
   const { world, adversary, event, payload } = context;
@@ -34,7 +33,7 @@ export function inWrongRole(context: LieContext): Plain | null {
   return resigned(world, { memory, owned }, said, forged) as Plain;
 }
 
-/** What another node has said, as the liar's own word. */
+/** Another node's message, rewritten as the sender's own. */
 export function asOwnMessage(
   { world, adversary, self }: LieContext,
   { from, payload }: Seen,
@@ -51,8 +50,8 @@ interface Renaming {
 }
 
 /**
- * With the liar's name wherever the teller's stands, and with its signature over the same content
- * in place of the teller's. What third parties have signed stays as it is.
+ * Replaces the original sender's name and signatures with the Byzantine node's. Signatures of third
+ * parties are unchanged.
  */
 function renamed(value: Plain, renaming: Renaming): Plain {
   const { world, memory, sender, self } = renaming;
@@ -72,7 +71,7 @@ function renamed(value: Plain, renaming: Renaming): Plain {
   );
 }
 
-/** The view, the sequence number and so on of a message, as far as another one has them, too. */
+/** The position fields (view, sequence number, …) that both messages have. */
 function placesIn(message: object, other: object): Record<string, number> {
   const fields = Object.entries(message).filter(([name, value]: [string, unknown]) => {
     const theirs = (other as Record<string, unknown>)[name];

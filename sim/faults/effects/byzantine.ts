@@ -1,4 +1,4 @@
-/** Byzantine nodes: what they do, begun and ended, and each of their lies. */
+/** Starts and ends Byzantine behaviours, and performs the `amnesia` and `twin` faults. */
 import { crash, switchTwin, type FaultAction, type World } from '../../engine/index.ts';
 import { adversaryOf } from '../byzantine/adversary.ts';
 import { ByzantineAdversary, type ActiveBehaviours } from '../byzantine/state.ts';
@@ -6,7 +6,7 @@ import type { ByzantineFault, Fault, ByzantineNodeFault } from '../fault.ts';
 import { drawFault, namesOf, resolve, resolveNodes, shuffled } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
 
-/** Begins behaviours; the same ones twice at one node are one. */
+/** Activates behaviours, unless the same ones are already active at these nodes. */
 export function performByzantine(world: World, fault: ByzantineFault): Performed {
   const adversary = adversaryOf(world);
   const nodes = resolveNodes(world, fault.nodes);
@@ -30,7 +30,7 @@ export function endByzantine(world: World, only: ByzantineFault | null = null): 
   return gone.map(({ fault: { nodes, behaviours } }) => `${nodes.join(' ')}: ${behaviours.join()}`);
 }
 
-/** Whether some node lies at present. */
+/** Whether any Byzantine behaviour is active. */
 export function isLying(world: World): boolean {
   return world.adversary instanceof ByzantineAdversary && world.adversary.active.length > 0;
 }
@@ -68,7 +68,7 @@ function atByzantineNodes(
   return { done, undo: null };
 }
 
-/** Half of the others, the greater one; and all clients. */
+/** A random half of the other nodes, rounded up, and all clients. */
 function drawnHalf(world: World, byzantine: readonly number[]): number[] {
   const others = world.nodes.map(({ index }) => index).filter((node) => !byzantine.includes(node));
   const order = shuffled(others.length, (bound) => drawFault(world, bound));

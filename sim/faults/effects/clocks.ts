@@ -1,4 +1,4 @@
-/** Clocks that jump, run fast or run slow. Timers that are armed already keep their time. */
+/** Clock jumps and drift. Timers that are already armed keep their deadline. */
 import type { World } from '../../engine/index.ts';
 import type { NodeFault } from '../fault.ts';
 import { namesOf, resolveNodes } from '../nodes.ts';
@@ -15,7 +15,7 @@ export function performClockStep(world: World, fault: Kind<'clock-step'>): Perfo
   return { done, undo: nodes.length === 0 ? null : undo };
 }
 
-/** The clocks show true time again, as if asked of a time server; a drift goes on. */
+/** Resets the clocks to true time, as a time server would. Any drift continues. */
 export function endClockStep(world: World, fault: Kind<'clock-step'>): void {
   for (const node of resolveNodes(world, fault.nodes)) {
     const { clock } = world.own(node);
@@ -23,7 +23,7 @@ export function endClockStep(world: World, fault: Kind<'clock-step'>): void {
   }
 }
 
-/** Its end stops the drift; the clock keeps what it gained (a heal of the clocks takes it back). */
+/** When the drift ends, the clock keeps its offset. `heal clocks` removes the offset too. */
 export function performClockDrift(world: World, fault: Kind<'clock-drift'>): Performed {
   const actors = resolveNodes(world, fault.nodes);
   for (const node of actors) world.own(node).clock.drift(world.now, fault.ppm);
@@ -32,7 +32,7 @@ export function performClockDrift(world: World, fault: Kind<'clock-drift'>): Per
   return { done: { ...fault, nodes }, undo: nodes.length === 0 ? null : steady };
 }
 
-/** Every clock shows true time again and keeps it; returns whose did not. */
+/** Removes all offsets and drift. Returns the nodes whose clocks were wrong. */
 export function setClocks(world: World): string[] {
   const wrong = world.nodes
     .filter(({ clock }) => clock.driftPpm !== 0 || clock.read(world.now) !== world.now)

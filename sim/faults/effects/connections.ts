@@ -1,4 +1,4 @@
-/** Connections that break while both ends live, as when a firewall or a balancer forgets them. */
+/** Breaks connections between running nodes, as when a firewall or load balancer drops them. */
 import {
   EventKind,
   removeParts,
@@ -11,8 +11,8 @@ import { namesOf, resolveNodes } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
 
 /**
- * What is on its way in them is lost, and either end that knows of one gets a reset. Each learns of
- * it when its reset arrives, behind a cut if need be.
+ * Drops the data in flight and sends a reset to each end that knows the connection. A partition can
+ * delay the reset.
  */
 export function performBreak(world: World, fault: ConnectionFault): Performed {
   const { ends, done } = endsHitBy(world, fault, false);
@@ -32,7 +32,7 @@ export function performBlackhole(world: World, fault: ConnectionFault): Performe
   return { done, undo: null };
 }
 
-/** `onlyEstablished`: a handshake is sent again, and a firewall takes it for a new connection. */
+/** `onlyEstablished`: a retransmitted handshake looks like a new connection to a firewall. */
 function endsHitBy(world: World, fault: ConnectionFault, onlyEstablished: boolean) {
   const named = resolveNodes(world, fault.nodes);
   const isMeant = (one: number, other: number) =>
@@ -54,7 +54,7 @@ function endsHitBy(world: World, fault: ConnectionFault, onlyEstablished: boolea
   return { ends, done: ends.length === 0 ? { ...done, skipped: 'none is open' } : done };
 }
 
-/** The connections that a node has open, as its protocol says. */
+/** The open connections that a node's protocol reports. */
 function openStreams({ nodes, protocol }: World, node: number): readonly OpenStream[] {
   const state = nodes[node]?.state ?? null;
   return state === null ? [] : (protocol.streams?.(state) ?? []);

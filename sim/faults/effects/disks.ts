@@ -1,4 +1,4 @@
-/** Disks that lie, tear, forget, rot, slow down, fill up or fail. */
+/** Disk faults: faked fsync, torn or lost writes, corruption, and slow, full or failing disks. */
 import { crash, startSync, type World } from '../../engine/index.ts';
 import { spare } from './nodes.ts';
 import type { DiskFault } from '../fault.ts';
@@ -23,7 +23,7 @@ export function performDisk(world: World, fault: DiskFault): Performed {
   return { done, undo: actors.length === 0 ? null : { kind: 'end', what: 'disk', fault: done } };
 }
 
-/** Ends one problem of some disks; null: every problem of every disk. Returns whose ended. */
+/** Ends one problem of some disks, or with null all problems. Returns the affected nodes. */
 export function endDiskProblems(world: World, only: DiskFault | null = null): string[] {
   const actors =
     only === null ? world.nodes.map(({ index }) => index) : resolveNodes(world, only.nodes);
@@ -48,7 +48,7 @@ function begin(
       disk.faults.tornWrite = true;
       break;
     case 'corrupt-entry':
-      // A running node's next write would cover the damage up: it shows when the disk is read.
+      // A running node's next write would hide the damage, so it is applied at the next crash.
       if (status === 'down') disk.damage((bound) => drawFault(world, bound));
       else disk.faults.corruptEntry = true;
       break;

@@ -1,11 +1,11 @@
-/** Faults of names: lookups that fail, a name that points elsewhere, a host with a new address. */
+/** DNS faults: lookups that fail, a name that points elsewhere, a host with a new address. */
 import { kill, pass, type Rule, type World } from '../../engine/index.ts';
 import type { DnsFault, NewAddressFault } from '../fault.ts';
 import { namesOf, resolveNodes } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
 import { LINK_RULE } from './links.ts';
 
-/** A rule of the network that passes every packet, so that `heal: messages` ends it. */
+/** It is a network rule that passes every packet, so that `heal: messages` ends it. */
 export function performDns(world: World, fault: DnsFault): Performed {
   const nodes = namesOf(world, resolveNodes(world, fault.nodes));
   const [to] = fault.to === undefined ? [] : namesOf(world, resolveNodes(world, [fault.to]));

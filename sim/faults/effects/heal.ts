@@ -10,7 +10,7 @@ import { endPartitions } from './partitions.ts';
 import type { Performed } from '../performed.ts';
 import type { Family } from '../kinds/row.ts';
 
-/** In this order: nodes start on healthy disks with true clocks, in a whole network. */
+/** Nodes come last, so that they restart with a healthy network, clock and disk. */
 const healers: readonly (readonly [Family, (world: World) => string[]])[] = [
   ['partitions', (world) => endPartitions(world)],
   ['messages', (world) => endLinkFaults(world)],
@@ -20,7 +20,7 @@ const healers: readonly (readonly [Family, (world: World) => string[]])[] = [
   ['nodes', reviveNodes],
 ];
 
-/** `done` has, for each class in which something ended, what: rules by their words, or nodes. */
+/** `done.healed` lists, by family, the rules or nodes whose faults ended. */
 export function performHeal(world: World, fault: HealFault): Performed {
   const healed: Record<string, string[]> = {};
   for (const [what, heal] of healers) {

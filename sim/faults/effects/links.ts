@@ -9,15 +9,15 @@ import type { Performed } from '../performed.ts';
 export const LINK_RULE = 'weather: ';
 const MILLION = 1_000_000;
 
-/** An old packet is this many median latencies old. */
+/** A replayed packet is delayed by this many median latencies. */
 const OLD_LEAST = 4;
 const OLD_MOST = 200;
 
 const lost: Verdict = { kind: 'drop', byChance: true };
 
 /**
- * One fault on the messages of some links. It has no memory: that an old packet comes once more is
- * decided when it is sent, so the draws of one message never depend on another's.
+ * One fault on the messages of some links. It is stateless: a replay is decided when the packet is
+ * sent, so one message's draws never depend on another's.
  */
 export class LinkRule implements Rule {
   readonly name: string;
@@ -41,7 +41,7 @@ export class LinkRule implements Rule {
     const { fault } = this;
     if (fault.kind !== 'loss' || !this.touches(packet.from, packet.to)) return pass;
     if (packet.draw(MILLION) >= fault.ppm) return pass;
-    // Where nothing passes, nothing passes when it is sent again either.
+    // With total loss, retransmissions are lost too.
     return fault.ppm >= MILLION ? drop : lost;
   }
 
@@ -76,7 +76,7 @@ export class LinkRule implements Rule {
   }
 }
 
-/** Begins a link fault, unless the same is in force. */
+/** Starts a link fault, unless an equal one is active. */
 export function performLinkFault(world: World, fault: MessageFault): Performed {
   const { between } = fault;
   const done: MessageFault =
@@ -86,7 +86,7 @@ export function performLinkFault(world: World, fault: MessageFault): Performed {
   return { done, undo: { kind: 'end', what: done.kind, fault: done } };
 }
 
-/** Ends one link fault, or all; returns what each was. What is on its way still arrives. */
+/** Ends one link fault, or all, and returns their names. Messages in flight still arrive. */
 export function endLinkFaults(world: World, only: MessageFault | null = null): string[] {
   const wanted = only === null ? null : ruleName(only);
   const gone = world.network.remove((name) =>
@@ -95,7 +95,7 @@ export function endLinkFaults(world: World, only: MessageFault | null = null): s
   return gone.map((name) => name.slice(LINK_RULE.length));
 }
 
-/** Links between nodes; with `between`, those that touch one of these; clients when named. */
+/** Selects links between nodes: all, or those of `between`. A client's links must be named. */
 function linksOf(
   world: World,
   between: readonly string[] | undefined,
@@ -111,7 +111,7 @@ function linksOf(
   };
 }
 
-/** `weather: loss 100000 ppm at n1`: who dropped a message, and the same for the same fault. */
+/** `weather: loss 100000 ppm at n1`. Equal faults have equal names. */
 function ruleName(fault: MessageFault): string {
   const where = fault.between === undefined ? '' : ` at ${fault.between.join(',')}`;
   switch (fault.kind) {

@@ -29,7 +29,7 @@ export function performKill(world: World, fault: Kind<'kill'>): Performed {
   return stopped(world, done, nodes, 'restart');
 }
 
-/** Whoever does not know the question ends at once; a paused node is not asked. */
+/** A process without `onStop` ends immediately. A paused one does not see the signal. */
 export function performStop(world: World, fault: Kind<'stop'>): Performed {
   const nodes = spare(world, resolveNodes(world, fault.nodes, isRunning), fault.limit);
   for (const node of nodes) {
@@ -82,7 +82,7 @@ export function performRestart(world: World, fault: Kind<'restart'>): Performed 
   return { done: { ...done, nodes: namesOf(world, nodes) }, undo: null };
 }
 
-/** A node that is down already loses its disk all the same. */
+/** A node that is already down loses its disk too. */
 export function performWipe(world: World, fault: Kind<'wipe'>): Performed {
   const { limit } = fault;
   const nodes = spare(world, resolveNodes(world, fault.nodes), limit);
@@ -106,7 +106,7 @@ export function performResume(world: World, fault: Kind<'resume'>): Performed {
   return { done: { ...fault, nodes: namesOf(world, nodes) }, undo: null };
 }
 
-/** Everybody runs again; returns the names of those that did not. */
+/** Restarts or resumes all nodes that are not up, and returns their names. */
 export function reviveNodes(world: World): string[] {
   const nodes = world.nodes.filter((node) => !isUp(node)).map(({ index }) => index);
   for (const node of nodes) {
@@ -115,7 +115,7 @@ export function reviveNodes(world: World): string[] {
   return namesOf(world, nodes);
 }
 
-/** Of `nodes`, as many as may stop when at most `limit` are to be stopped in all. */
+/** As many of `nodes` as can stop without more than `limit` nodes being stopped in total. */
 export function spare(world: World, nodes: readonly number[], limit = Infinity): readonly number[] {
   let stoppedAlready = world.nodes.filter((node) => !isUp(node)).length;
   return nodes.filter((index) => {

@@ -1,4 +1,4 @@
-/** What happens to one message on its way: it is lost, or a copy of it arrives as well. */
+/** Drops or duplicates one message in flight. */
 import { byAge, eventStem, keptContentHash, mayHappen, retransmit } from '../../engine/index.ts';
 import type { PendingEvent, World } from '../../engine/index.ts';
 import type { OneMessageFault } from '../fault.ts';
@@ -6,7 +6,7 @@ import type { Performed } from '../performed.ts';
 
 type Kind<K extends OneMessageFault['kind']> = Extract<OneMessageFault, { readonly kind: K }>;
 
-/** Loses the message. What is not on its way cannot be lost: then nothing happens. */
+/** Drops the message. Does nothing if it is not in flight. */
 export function performLose(world: World, fault: Kind<'lose'>): Performed {
   const event = findMessage(world, fault.message);
   if (event === null) return nothingThere(fault);
@@ -22,7 +22,7 @@ export function performRepeat(world: World, fault: Kind<'repeat'>): Performed {
   return { done: fault, undo: null };
 }
 
-/** The oldest of exactly this content, else the oldest of this receiver, sender and type. */
+/** The oldest message with this content, else the oldest with this receiver, sender and type. */
 export function findMessage(world: World, identity: string): PendingEvent | null {
   const [stem, hash] = cut(identity, '#');
   const [to, from = ''] = cut(cut(stem, ' ')[0], '<-');
@@ -39,7 +39,7 @@ export function findMessage(world: World, identity: string): PendingEvent | null
   return (like.length > 1 ? like.find(isExact) : undefined) ?? like[0] ?? null;
 }
 
-/** Before and behind the first mark; `split` takes several times as long. */
+/** Splits at the first `mark`. `String.split` takes several times as long. */
 function cut(text: string, mark: string): readonly [string, string?] {
   const at = text.indexOf(mark);
   return at < 0 ? [text] : [text.slice(0, at), text.slice(at + mark.length)];

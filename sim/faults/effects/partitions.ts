@@ -1,4 +1,4 @@
-/** Partitions: each is one rule of the network, asked before any message leaves. */
+/** Partitions. Each is a network rule that is applied when a message is sent. */
 import { drop, mix, pass, type AnyMessage } from '../../engine/index.ts';
 import type { Packet, Rule, Verdict, World } from '../../engine/index.ts';
 import { isolatedNodes } from '../reach.ts';
@@ -9,11 +9,11 @@ import { resolvePartition, seversOf, type ResolvedPartition, type Severs } from 
 
 const PREFIX = 'cut: ';
 
-/** Loses what crosses a cut, always or, when it flaps, in turns. It has no memory. */
+/** Drops messages that cross a partition: always, or periodically if it flaps. */
 export class PartitionRule implements Rule {
   readonly name: string;
   readonly severs: Severs;
-  /** When it flaps: the length of a cut, of a cut and a pause together, and when it began. */
+  /** For flapping: the downtime, the period and the start time. */
   private readonly turns: { downUs: number; periodUs: number; since: number } | null;
 
   constructor(world: World, partition: ResolvedPartition) {
@@ -40,7 +40,7 @@ export class PartitionRule implements Rule {
     return isPart || this.phase(now) >= this.turns.downUs ? pass : drop;
   }
 
-  /** A part of a stream waits for the next pause. */
+  /** A stream part waits until the link is up again. */
   shape({ from, to, now }: Packet, delays: number[]): void {
     if (this.turns === null || !this.severs(from, to)) return;
     const waitUs = Math.max(0, this.turns.downUs - this.phase(now));
@@ -61,7 +61,7 @@ export class PartitionRule implements Rule {
   }
 }
 
-/** Cuts; the same cut twice is one cut. */
+/** Starts a partition, unless an equal one is active. */
 export function performPartition(world: World, fault: PartitionFault): Performed {
   const { network } = world;
   if (fault.kind === 'random-partition' && activePartitions(world).length > 0) {
@@ -76,7 +76,7 @@ export function performPartition(world: World, fault: PartitionFault): Performed
   return { done: partition, undo: { kind: 'end', what: partition.kind, fault: partition } };
 }
 
-/** Ends one cut, or all; returns what each was. */
+/** Ends one partition, or all, and returns their names. */
 export function endPartitions(world: World, only: ResolvedPartition | null = null): string[] {
   const wanted = only === null ? null : partitionName(only);
   const gone = world.network.remove((name) =>
@@ -114,9 +114,9 @@ function sidesText(sides: readonly (readonly string[])[]): string {
   return sides.map((side) => side.join(',')).join(' | ');
 }
 
-/** The network's own view: who is outside the largest group now. */
+/** Logs the nodes that are now outside the largest connected group. */
 function logPartitions(world: World, event: 'partition_detected' | 'partition_healed'): void {
-  // Searches look at no log, and cut and heal often.
+  // Searches read no log, and partition often.
   if (world.observer?.onLog === undefined) return;
   const partitions = activePartitions(world);
   const severed: Severs = (from, to) => partitions.some((partition) => partition.severs(from, to));

@@ -1,17 +1,17 @@
-/** A client's request out of a script. */
+/** A scripted client request. */
 import { EventKind, signAs, type Request, type World } from '../../engine/index.ts';
 import type { RequestFault } from '../fault.ts';
 import { resolveNodes } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
 
-/** Who asks; there is no such client, so answers go nowhere and no history is kept. */
+/** No client has this name, so responses are discarded and no history is recorded. */
 const CLIENT = 'script';
 
 /** The request is the node's next event. */
 export function performRequest(world: World, fault: RequestFault): Performed {
   const [node] = resolveNodes(world, [fault.node]);
   if (node === undefined) return { done: { ...fault, skipped: 'no such node' }, undo: null };
-  // The number of this event: it grows from request to request.
+  // The event index serves as an increasing sequence number.
   const { eventIndex: sequence } = world;
   const { command } = fault;
   const request: Request = { client: CLIENT, sequence, command, attempt: 1 };

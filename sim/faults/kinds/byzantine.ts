@@ -1,4 +1,4 @@
-/** The kinds of byzantine faults. */
+/** Byzantine faults. */
 import { z } from 'zod';
 import { duration, formatDuration, nodeRefs, ppm, probability } from '../../values/index.ts';
 import {
@@ -29,7 +29,7 @@ const behaviour = z.enum(behaviourNames).meta({
     '(forged messages that the protocol defines).',
 });
 
-/** What stands beside `byzantine` in an entry or a step. */
+/** The keys that may accompany `byzantine` in a timeline entry or a step. */
 export const besideFields = {
   behaviours: z
     .array(behaviour)
@@ -44,7 +44,7 @@ export const besideFields = {
     ),
 };
 
-/** Everything but what would make all else impossible. */
+/** The default behaviours. `silent` would mask all the others. */
 const everything = behaviourNames.filter((name) => name !== 'silent' && name !== 'collude');
 
 export const byzantineKinds = {
@@ -146,7 +146,7 @@ export const byzantineKinds = {
   },
 } satisfies Partial<Rows>;
 
-/** What it did (`truth`, `told`) is no part of it. */
+/** Omits the results of the lie (`truth`, `told`). */
 function writeLie(fault: LieFault): object {
   const { message, how, field, add, value, instead, also, byUs, silence } = fault;
   const late = byUs === undefined ? undefined : formatDuration(byUs);

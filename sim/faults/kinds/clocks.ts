@@ -1,4 +1,4 @@
-/** The kinds of faults of clocks. */
+/** Clock faults. */
 import { z } from 'zod';
 import { formatDuration, nodeRefs, signedDuration } from '../../values/index.ts';
 import { endClockStep, performClockDrift, performClockStep } from '../effects/clocks.ts';

@@ -1,4 +1,4 @@
-/** The kinds of faults of connections, names and addresses. */
+/** Faults of connections, DNS names and addresses. */
 import { z } from 'zod';
 import { nodeRef, nodeRefs } from '../../values/index.ts';
 import { performBlackhole, performBreak } from '../effects/connections.ts';

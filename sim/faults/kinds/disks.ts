@@ -1,4 +1,4 @@
-/** The faults of disks: one kind, with its problems. */
+/** Disk faults: one kind, with several problems. */
 import { z } from 'zod';
 import { duration, formatDuration, nodeRefs } from '../../values/index.ts';
 import { endDiskProblems, performDisk } from '../effects/disks.ts';
@@ -64,7 +64,7 @@ export const diskKinds = {
   },
 } satisfies Partial<Rows>;
 
-/** A sync is so short that a random crash seldom meets it, so half of them follow a slow disk. */
+/** A random crash rarely hits a short sync, so half of these faults slow the disk first. */
 function tornWrite(aim: Aim): TimedFault[] {
   const { atUs, variant } = aim;
   const nodes = [aim.node];

@@ -1,4 +1,4 @@
-/** The kinds of link faults: what happens to a share of the messages. */
+/** Link faults, which affect a fraction of the messages. */
 import { z } from 'zod';
 import {
   duration,
@@ -18,7 +18,7 @@ const between = nodeRefs
   .describe('Limits the fault to the links of these nodes. Default: all links.');
 const share = (what: string) => probability.describe(`The probability that a message ${what}.`);
 
-/** A share of the messages, written as a bare number or with `between`. */
+/** A probability, written as a bare number or with `between`. */
 function shareOnLinks(what: string) {
   return z
     .union([share(what), z.strictObject({ probability: share(what), between })], {
@@ -114,7 +114,7 @@ export const linkKinds = {
         if (aim.variant % 3 > 0) {
           return during(aim, { ...delay, medianUs: ((aim.variant % 200) + 1) * 1000 });
         }
-        // A few messages that are so late that they outlast timeouts, and later ones overtake them.
+        // Delays a few messages beyond their timeouts, so that later ones overtake them.
         const medianUs = Math.ceil((aim.forUs * 2) / 3000) * 1000;
         return during({ ...aim, forUs: Math.min(aim.forUs, 20_000) }, { ...delay, medianUs });
       },

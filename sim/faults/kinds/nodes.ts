@@ -1,4 +1,4 @@
-/** The kinds of faults of machines, processes and their connections. */
+/** Faults of machines and processes. */
 import { z } from 'zod';
 import { LONGEST_US } from '../../engine/index.ts';
 import { duration, formatDuration, nodeRefs } from '../../values/index.ts';
@@ -14,7 +14,7 @@ import {
 } from '../effects/nodes.ts';
 import { anyNode, asVerb, form, lasting, nodesForm, ofNodes, type Rows } from './row.ts';
 
-/** What a process has to end when nobody says otherwise, as containers do it. */
+/** The default grace period after SIGTERM, as for containers. */
 const GRACE_MS = 10_000;
 
 export const nodeKinds = {

@@ -1,4 +1,4 @@
-/** The kinds of cuts in the network. */
+/** The kinds of network partitions. */
 import { z } from 'zod';
 import type { World } from '../../engine/index.ts';
 import { duration, formatDuration, nodeRef, nodeRefs } from '../../values/index.ts';
@@ -19,14 +19,14 @@ const partition = {
   family: 'partitions',
   perform: performPartition,
   end: {
-    // A cut is ended as it was performed: with its shape drawn and its names resolved.
+    // The fault to end already has its shape chosen and its names resolved.
     perform: (world: World, fault: PartitionFault) =>
       endPartitions(world, fault as ResolvedPartition),
     text: () => networkHeals,
   },
 } as const;
 
-/** What is drawn, or named by regions, is performed and told as the shape that comes of it. */
+/** Random and region partitions are described as the shape that they resolve to. */
 const performedAsAnother = () => null;
 
 export const partitionKinds = {

@@ -1,4 +1,4 @@
-/** All that is known of one kind of fault, and the parts of which rows are made. */
+/** A row defines one kind of fault. This file has its type, and helpers to build rows. */
 import type { z } from 'zod';
 import type { World } from '../../engine/index.ts';
 import { nodeRefs } from '../../values/index.ts';
@@ -9,29 +9,31 @@ import { list, verb } from '../format.ts';
 export interface Row<F extends Fault = Fault> {
   /** One sentence, for `schism list`. */
   readonly title: string;
-  /** How it ends: the last words of "… until …", or null when there is nothing to end. */
+  /** How it ends, to complete "… until …". Null if there is nothing to end. */
   readonly ends: string | null;
-  /** Null: it does no harm. */
+  /** Null if it is harmless. */
   readonly family: Family | null;
-  /** How a scenario writes it; null: only `for`, a step or a search makes it. */
+  /** Its syntax in a scenario. Null if only `for`, a step or a search creates it. */
   readonly form: FaultForm | null;
   /** As a step of a schedule: the inverse of `form`. */
   write(this: void, fault: F): WrittenStep;
-  /** Makes it happen. It never fails: what it cannot do (crash a node that is down) it leaves. */
+  /**
+   * Performs it. Never throws: it skips what it cannot do, such as crashing a node that is down.
+   */
   perform(world: World, fault: F): Performed;
-  /** Its sentence in a story, as it was performed in a cluster of so many nodes. */
+  /** Describes the performed fault for a story. `nodes` is the size of the cluster. */
   text(fault: F, nodes: number): string | null;
-  /** Undoes it, where `perform` gives a fault of the kind `end` for that. */
+  /** Undoes it, if `perform` returns an `undo` of the kind `end`. */
   readonly end?: { perform(world: World, fault: F): void; text(fault: F): string };
-  /** The kind that ends it, beside `heal` and `end`; null: nothing of it lasts. */
+  /** The kind that ends it, besides `heal` and `end`. Null if it has no lasting effect. */
   readonly endedBy?: FaultKind | null;
-  /** What it does that no order of events can: a campaign groups findings by that. */
+  /** The effect that no reordering of events can produce. A campaign groups findings by it. */
   readonly need?: Need;
-  /** Its place in random plans, and so in searches; `limit` nodes may be stopped at one time. */
+  /** Its entries in random plans. At most `limit` nodes may be stopped at once. */
   readonly random?: { readonly part: PlanPart; faults(limit: number): readonly Lasting[] };
   /**
-   * The names under which a fault model allows it, each with the way it hits one node. Left out: a
-   * row with `random` goes by its kind, and one of its random faults is aimed at the node.
+   * Its names in a fault model, each with a function that aims it at one node. Default: a row with
+   * `random` is named by its kind, and aims one of its random faults at the node.
    */
   readonly aimed?: Readonly<Record<string, (aim: Aim) => readonly TimedFault[]>>;
 }
@@ -43,7 +45,7 @@ export interface TimedFault {
   readonly fault: Fault;
 }
 
-/** Where and when a drawn fault hits. */
+/** Where and when a random fault hits. */
 export interface Aim {
   readonly node: string;
   /** All other nodes. */
@@ -56,17 +58,17 @@ export interface Aim {
   readonly forUs: number;
 }
 
-/** The fault for as long as the aim says. */
+/** A timeline with the fault at the aim's time and for its duration. */
 export function during({ atUs, forUs }: Aim, fault: Fault): TimedFault[] {
   return [{ atUs, forUs, fault }];
 }
 
 export type Rows = { readonly [K in FaultKind]: Row<Extract<Fault, { readonly kind: K }>> };
 
-/** As `heal` has them. */
+/** The families that `heal` accepts. */
 export type Family = Exclude<HealFault['what'], 'all'>;
 
-/** Words, or the fault as a mapping. */
+/** A schedule step: a string, or a fault as a mapping. */
 export type WrittenStep = string | { readonly [field: string]: unknown };
 
 /** In the order in which a finding names them. */
@@ -82,13 +84,13 @@ export const needs = [
 ] as const;
 type Need = (typeof needs)[number];
 
-/** What may go wrong in a random plan, beside partitions and lies. */
+/** The groups of faults in a random plan, besides partitions and Byzantine faults. */
 export type PlanPart =
   'crashes' | 'pauses' | 'clocks' | 'messages' | 'disks' | 'kills' | 'connections' | 'upgrades';
 
 export interface Lasting {
   readonly fault: Fault;
-  /** It lasts this long, in microseconds, drawn evenly; both 0: nothing ends it but a heal. */
+  /** The range of its uniform duration, in microseconds. If both are 0, only a heal ends it. */
   readonly leastUs: number;
   readonly mostUs: number;
 }
@@ -99,7 +101,7 @@ export function lasting(fault: Fault, leastUs: number, mostUs: number): Lasting 
 
 export const anyNode = { nodes: ['{any}'] } as const;
 
-/** The parts of an entry that stand beside its fault. */
+/** The keys of a timeline entry that accompany its fault. */
 export interface Beside {
   readonly behaviours?: readonly string[] | undefined;
   readonly probability?: number | undefined;
@@ -107,12 +109,12 @@ export interface Beside {
 
 export interface FaultForm {
   readonly schema: z.ZodType;
-  /** What the names in the value are names of; links join nodes and clients. */
+  /** What the names in the value refer to. With `links`, they may be nodes or clients. */
   readonly names: 'nodes' | 'links' | 'regions';
   make(value: unknown, beside: Beside): Fault;
 }
 
-/** A form whose maker knows the type of its value. */
+/** Builds a form, with `make` typed by the schema. */
 export function form<S extends z.ZodType>(
   schema: S,
   names: FaultForm['names'],
@@ -138,7 +140,7 @@ export function nodesForm(kind: NodesKind, description: string) {
   return form(nodeRefs.describe(description), 'nodes', (nodes) => ({ kind, nodes }));
 }
 
-/** `crash n1 n2`: a kind that is written so is a verb of schedules. */
+/** `crash n1 n2`. Schedules accept every kind that is written this way as a verb. */
 export function asVerb({ kind, nodes }: OnNodes): string {
   return `${kind} ${nodes.join(' ')}`;
 }

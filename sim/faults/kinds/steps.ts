@@ -1,4 +1,4 @@
-/** What scripts and searches do beside faults that last: heal, ask, lose or repeat one message. */
+/** Steps of schedules and searches: heal, send a request, drop or duplicate one message. */
 import { z } from 'zod';
 import { describeCommand, type FaultAction } from '../../engine/index.ts';
 import { commandValue, nodeRef } from '../../values/index.ts';
@@ -72,7 +72,7 @@ export const stepKinds = {
   },
 } satisfies Partial<Rows>;
 
-/** `healed` has, for each class in which something ended, what. */
+/** `healed` lists, by family, what has ended. */
 function healText(done: FaultAction): string | null {
   const classes = (done as { healed?: Readonly<Record<string, readonly string[]>> }).healed ?? {};
   const { partitions, messages, liars, clocks: set, disks, nodes } = classes;
@@ -93,9 +93,7 @@ function messageText(identity: string): string {
   return `the ${type} from ${from} to ${to}`;
 }
 
-/**
- * In words unless a value would be read as something else: a text of digits, or of several words.
- */
+/** Uses a mapping if a value would be misread in a string, such as digits or several words. */
 function writeRequest({ node, command }: RequestFault): WrittenStep {
   const { type, ...fields } = command;
   const values = Object.values(fields);

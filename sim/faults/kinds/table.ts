@@ -1,4 +1,4 @@
-/** The table of faults, one row for each kind, and what is looked up in it. */
+/** The table of faults, with one row per kind, and lookups in it. */
 import { assert, type FaultAction, type World } from '../../engine/index.ts';
 import type { Fault, FaultKind } from '../fault.ts';
 import { clockKinds } from './clocks.ts';
@@ -32,7 +32,7 @@ const end: Rows['end'] & { readonly form: null } = {
   endedBy: null,
 };
 
-/** In the order in which people look for them. A kind without a row does not compile. */
+/** In the order in which they are listed to users. A kind without a row does not compile. */
 export const faultKinds = {
   ...partitionKinds,
   ...linkKinds,
@@ -48,7 +48,7 @@ export const faultKinds = {
 /** The row of a kind is given only faults of that kind. */
 const rows = new Map<string, Row>(Object.entries(faultKinds as Rows));
 
-/** Undefined for a kind that a user's own `performFault` knows. */
+/** Undefined for a kind that only a user's own `performFault` knows. */
 export function rowOf(kind: string): Row | undefined {
   return rows.get(kind);
 }
@@ -68,12 +68,12 @@ export type WritableKind = {
 /** The keys of faults in a scenario. */
 export const writableKinds = kindsWith(({ form }) => form !== null) as WritableKind[];
 
-/** The kinds that a schedule writes as a verb with nodes behind it. */
+/** The kinds that a schedule writes as a verb followed by nodes. */
 export const verbKinds = kindsWith(({ write }) => write === asVerb) as NodesKind[];
 
 /**
- * Performs a fault on a world (`WorldConfig.performFault`) and returns what exactly it did. With
- * `forUs` in the action its end is scheduled so many microseconds later, if it changed anything.
+ * Implements `WorldConfig.performFault`: performs a fault and returns what it did. If the action
+ * has `forUs` and changed something, its end is scheduled that many microseconds later.
  */
 export function performFault(world: World, action: FaultAction): FaultAction {
   const row = rowOf(action.kind);
@@ -84,7 +84,7 @@ export function performFault(world: World, action: FaultAction): FaultAction {
   return done;
 }
 
-/** What a fault did, as a sentence; null when it changed nothing. `nodes` is how many there are. */
+/** Describes a performed fault, or returns null if it changed nothing. `nodes` is their number. */
 export function faultText(done: FaultAction, nodes: number): string | null {
   const fault = done as Fault;
   return isMiss(done) ? null : (rowOf(fault.kind)?.text(fault, nodes) ?? null);
@@ -96,9 +96,7 @@ export function isMiss(done: FaultAction): boolean {
   return 'skipped' in done || ('nodes' in fault && fault.nodes.length === 0);
 }
 
-/**
- * A fault as a step that means the same; `for` and `limit`, which steps do not have, are left out.
- */
+/** A fault as a schedule step. Steps have no `for` or `limit`, so these are omitted. */
 export function writeFault(fault: Fault): WrittenStep {
   return (rowOf(fault.kind) as Row).write(fault);
 }
