@@ -1,9 +1,9 @@
-/** Recovery point: what was acknowledged before a failover is there behind it. */
+/** Durability across failover: every acknowledged write survives it. */
 import { finish, hashPlain, mix } from '../sim/engine/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../sim/engine/index.ts';
 import type { Log, LogEntry } from '../protocols/common/index.ts';
 
-/** An entry of a replicated log; a null request stands for none. */
+/** An entry of a replicated log. A no-op has a null request. */
 export type LoggedEntry = LogEntry & {
   readonly request: {
     readonly client: string;
@@ -12,24 +12,24 @@ export type LoggedEntry = LogEntry & {
   } | null;
 };
 
-/** A node, as far as it matters who has acknowledged what. */
+/** The part of a node's state that concerns acknowledgements. */
 interface Replica {
   readonly epoch: number;
   /** It counts every position up to here as acknowledged. */
   readonly acknowledged: number;
-  /** It decides what clients are told: it must know all that they were told before. */
+  /** It answers clients, so it must have every write that was acknowledged earlier. */
   readonly answers: boolean;
   readonly log: Log<LoggedEntry>;
 }
 
-/** Who is what in a protocol: null for a node that is down, or has no say. */
+/** How to read a protocol's nodes. `replica` is null for a node that is down or has no role. */
 export interface Reading {
-  /** `primary`, `tail`: who answers. */
+  /** The role that answers clients: `primary`, `tail`. */
   readonly role: string;
   replica(world: WorldView, node: number): Replica | null;
 }
 
-/** The invariant of a protocol that reads its nodes so. */
+/** Creates the invariant for a protocol. */
 export function acknowledgedSurvives(
   about: Pick<Invariant, 'id' | 'title' | 'source'>,
   reading: Reading,
@@ -51,7 +51,7 @@ interface Seen {
   readonly acknowledged: number;
 }
 
-/** O(newly acknowledged) after an event; O(acknowledged) when somebody begins to answer. */
+/** O(newly acknowledged) per event, and O(acknowledged) when a node starts to answer clients. */
 class AcknowledgedSurvives implements Monitor {
   private readonly reading: Reading;
   /** By position: what was first acknowledged there. */
@@ -95,7 +95,7 @@ class AcknowledgedSurvives implements Monitor {
     return sum;
   }
 
-  /** Whoever begins to answer, against all that was acknowledged in earlier epochs. */
+  /** Checks a node that starts to answer against all writes acknowledged in earlier epochs. */
   private compare(world: WorldView, node: number, { epoch, log }: Replica): Finding | null {
     const lost = [...this.known].filter(
       ([index, { entry, epoch: of }]) => of < epoch && !isSameEntry(log.at(index), entry),
@@ -104,7 +104,7 @@ class AcknowledgedSurvives implements Monitor {
     return first === undefined ? null : this.finding(world, node, epoch, first, lost.length);
   }
 
-  /** What is acknowledged now: an old hand that goes on may contradict a newer one. */
+  /** Records new acknowledgements. Those of a deposed primary may contradict its successor. */
   private note(world: WorldView, node: number, replica: Replica, from: number): Finding | null {
     const { epoch, acknowledged, log } = replica;
     for (let index = from + 1; index <= acknowledged; index++) {
@@ -124,7 +124,7 @@ class AcknowledgedSurvives implements Monitor {
     return null;
   }
 
-  /** Who answers for a later epoch, or for this one if the one who acknowledges does not. */
+  /** The node that answers in a later epoch, or in this one if `answers` is false. */
   private latest(world: WorldView, epoch: number, answers: boolean) {
     for (let node = 0; node < world.nodes.length; node++) {
       const replica = this.reading.replica(world, node);
@@ -158,7 +158,7 @@ class AcknowledgedSurvives implements Monitor {
   }
 }
 
-/** Entries travel by reference, so the slow comparison is for errors. */
+/** Entries are shared by reference, so the slow comparison is rarely needed. */
 export function isSameEntry(one: LoggedEntry | undefined, other: LoggedEntry | undefined): boolean {
   return one === other || JSON.stringify(one) === JSON.stringify(other);
 }

@@ -1,9 +1,9 @@
-/** For a monitor that looks once for many invariants: which of them to ask about which change. */
+/** Dispatches changes to checkers, for a monitor that serves several invariants. */
 import type { Finding } from '../sim/engine/index.ts';
 
 type Method<About extends unknown[]> = (...about: About) => Finding | null;
 
-/** The checkers that have one method. Forks of the monitor share it: they have the same methods. */
+/** The checkers that have a given method. Forks of a monitor share this list. */
 export type Hook<About extends unknown[]> = readonly {
   readonly id: string;
   readonly place: number;
@@ -16,7 +16,9 @@ export type Hooks<Checker, Name extends keyof Checker> = {
   readonly [One in Name]-?: Hook<AboutOf<Checker[One]>>;
 };
 
-/** Looks the methods up once: by name, on checkers of many shapes, that costs more than a call. */
+/**
+ * Looks up the methods once. By name, on objects of many shapes, a lookup costs more than a call.
+ */
 export function hooksOf<Checker, Name extends keyof Checker>(
   invariants: readonly { readonly id: string }[],
   checkers: readonly Checker[],

@@ -1,4 +1,4 @@
-/** What the invariants of several protocols are made of. */
+/** The building blocks that the invariants of several protocols share. */
 export { acknowledgedSurvives, describeAt, isSameEntry } from './acknowledged.ts';
 export { ask, hooksOf, type Hooks } from './hooks.ts';
 export { nodeIdOf } from './nodes.ts';

@@ -1,4 +1,4 @@
-/** What monitors of any protocol ask of a node. */
+/** Node helpers for the monitors of any protocol. */
 import type { NodeId, WorldView } from '../sim/engine/index.ts';
 
 export function nodeIdOf(world: WorldView, node: number): NodeId {

@@ -1,6 +1,6 @@
-/** A table by log position that forgets from below. An array: it is asked once per new entry. */
+/** A table by log position that can forget its lowest entries. It is an array, for speed. */
 
-/** Positions farther than this above all others make the table start over there. */
+/** Setting a position this far above all others forgets everything below it. */
 const GAP = 1 << 20;
 
 export class Positions<T> {

@@ -1,26 +1,26 @@
-/** Bounded liveness of protocols with a leader: once faults are over, it decides before long. */
+/** Bounded liveness for protocols with a leader: after the last fault, it must decide in time. */
 import { finish, mix, mixNumber } from '../sim/engine/index.ts';
 import type { Fact, Finding, Monitor, WorldView } from '../sim/engine/index.ts';
 
-/** What a node leads (a term, a ballot; 0: nothing), and how far it is. */
+/** The epoch that a node leads, if any, and its last log position. */
 export interface Mark {
   readonly leads: number;
   readonly last: number;
 }
 
-/** What a protocol knows of its own progress. */
+/** How a protocol defines progress. */
 export interface Progress {
   /** How long the cluster has, in milliseconds. */
   boundMs(world: WorldView): number;
-  /** Taken when the time begins. */
+  /** Taken when the bound starts to run. */
   markOf(world: WorldView, node: number): Mark;
   /** Whether a node shows a decision that is newer than its mark. */
   isNew(world: WorldView, node: number, mark: Mark): boolean;
-  /** Whether quorums of every configuration in force are up: else nothing is promised. */
+  /** Whether every active configuration has a quorum up. Otherwise no progress is required. */
   isServed(world: WorldView): boolean;
   /**
-   * `stuck`: nobody leads who is followed and owes nothing of old. If somebody does: `idle`, nobody
-   * has asked for anything; `busy`, somebody only just has, and has a right to an answer.
+   * `stuck`: no leader has a following and is free of old undecided requests. With such a leader,
+   * `idle` means that no request is pending, and `busy` that only recent ones are.
    */
   standing(world: WorldView, marks: readonly Mark[]): 'stuck' | 'idle' | 'busy';
   /** What has not happened, as `no leader committed a new entry`. */
@@ -28,19 +28,19 @@ export interface Progress {
   describe(world: WorldView, node: number): Fact;
 }
 
-/** Faults may still come; none is left and the time runs; it has been decided. */
+/** `faulty`: faults may still come. `watching`: the bound is running. `over`: it is decided. */
 type Phase = 'faulty' | 'watching' | 'over';
 
-/** Presupposes events in the order of virtual time. */
+/** Assumes that events happen in order of virtual time. */
 export class ProgressMonitor implements Monitor {
-  /** Whether this run, since its last fault, has put the property to the test. */
+  /** Whether this run has exercised the property since its last fault. */
   judged = false;
   private readonly progress: Progress;
   private phase: Phase = 'faulty';
   private lastFaultAt = -1;
   /** Microseconds. */
   private deadline = 0;
-  /** By node, when the time began. Replaced, never changed: forks share them. */
+  /** By node, taken when the bound started. Replaced, never mutated, because forks share it. */
   private marks: readonly Mark[] = [];
 
   constructor(progress: Progress) {
@@ -63,7 +63,7 @@ export class ProgressMonitor implements Monitor {
     return world.now > this.deadline ? this.judge(world) : null;
   }
 
-  /** A run that ends before its time is up has not judged. */
+  /** A run that ends before the deadline leaves the property untested. */
   atStop(world: WorldView): Finding | null {
     return this.phase === 'watching' && world.now > this.deadline ? this.judge(world) : null;
   }

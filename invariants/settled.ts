@@ -1,12 +1,12 @@
-/** Eventual properties: what must be true once nobody has done or broken anything for a while. */
+/** Eventual properties, which must hold after a period without activity or faults. */
 import type { Finding, Monitor, WorldView } from '../sim/engine/index.ts';
 
 export interface Settling {
-  /** Differs from before when the node with this state has begun something new; O(1). */
+  /** A number that changes whenever the node starts something new. It must be O(1). */
   activity(state: object): number;
-  /** So long after the last activity and the last fault it is judged. */
+  /** The time after the last activity and the last fault at which the property must hold. */
   settleMs(options: unknown): number;
-  /** Asked once, at the end, when all nodes are up. */
+  /** Called once, at the end of the run, if all nodes are up. */
   judge(world: WorldView): Finding | null;
 }
 
@@ -14,7 +14,7 @@ export interface Settling {
 export class Settled implements Monitor {
   judged = false;
   private readonly settling: Settling;
-  /** When a node last began something, in microseconds; and each node's activity then. */
+  /** The time of the last activity, in microseconds, and each node's last `activity`. */
   private activeAt = 0;
   private seen = new Map<number, number>();
 

@@ -1,4 +1,4 @@
-/** Whether answers have the shape that the words of a workload give them (vocabulary.ts). */
+/** Checks that responses have the shape that their workload requires (vocabulary.ts). */
 import type { Command, Plain } from '../../sim/engine/index.ts';
 import { toModelOperations } from '../../sim/history/index.ts';
 import type { BankInput, ClientHistory, TransactionInput } from '../../sim/history/index.ts';
@@ -6,14 +6,14 @@ import { label } from './explain.ts';
 import { show } from './model.ts';
 import { modelOf, type OperationsKind } from './requirements.ts';
 
-/** An answer that no checker can read: a protocol that gives one breaks every promise. */
+/** A response that no checker can read. It violates every consistency model. */
 export interface MalformedAnswer {
-  /** Of the operation in the history. */
+  /** The index of the operation in the history. */
   readonly position: number;
   readonly because: string;
 }
 
-/** What is expected in place of an answer; null: it will do. */
+/** Returns what was expected instead of a response, or null if the response is valid. */
 type Shape = (input: Command, answer: Plain) => string | null;
 
 const shapes: Readonly<Record<OperationsKind, Shape>> = {
@@ -45,7 +45,7 @@ const shapes: Readonly<Record<OperationsKind, Shape>> = {
   },
 };
 
-/** The first answer of another shape; null when there is none. */
+/** The first malformed response, or null if there is none. */
 export function findMalformedAnswer(
   history: ClientHistory,
   kind: OperationsKind,
@@ -55,7 +55,7 @@ export function findMalformedAnswer(
     const expected = shapes[kind](input, output);
     if (expected === null) continue;
     const unanswered = toModelOperations(history, kind)[position];
-    // As if it were open: its answer is in no words that could be told.
+    // Describes it as open, because its response cannot be formatted.
     const asked =
       unanswered === undefined
         ? 'an operation'

@@ -1,11 +1,11 @@
 /** Typed arrays for the inner loops of the checkers, read without a test for undefined. */
 
-/** The element at an index that the caller knows to be inside. */
+/** The element at an index that is known to be in range. */
 export function at(array: Int32Array, index: number): number {
   return array[index] as number;
 }
 
-/** The item at an index that the caller knows to be inside. */
+/** The item at an index that is known to be in range. */
 export function item<T>(array: readonly T[], index: number): T {
   return array[index] as T;
 }

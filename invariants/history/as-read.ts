@@ -1,4 +1,4 @@
-/** Judges a history as its format means it: keys apart, and reads of null that may tell nothing. */
+/** Checks a history by its format's conventions: separate keys, and ambiguous reads of null. */
 import type { CheckResult } from './result.ts';
 import type { TransactionResult } from './transactions/check-list-append.ts';
 import { levels } from './transactions/levels.ts';
@@ -7,15 +7,15 @@ import type { History, Operation } from '../../sim/history/index.ts';
 
 type Judge = (history: History) => CheckResult;
 
-/** `isNullKnown`: the user has said what null means, by an initial value. */
+/** `isNullKnown`: the user has defined the meaning of null by giving an initial value. */
 export function checkAsRead(read: ReadHistory, isNullKnown: boolean, judge: Judge): CheckResult {
   const whole = read.isNullUnknown && !isNullKnown ? withUnsureReads(judge) : judge;
   return read.isKeyed ? checkKeys(read.history, whole) : whole(read.history);
 }
 
 /**
- * A read that returned null has seen that nothing was there, or nobody knows what it saw. When the
- * verdict hangs on that there is none.
+ * A read of null may mean an empty register or an unknown result. If the verdict depends on which,
+ * it is unknown.
  */
 function withUnsureReads(judge: Judge): Judge {
   return (history) => {
@@ -37,7 +37,7 @@ function isUnsure(operation: Operation | undefined): boolean {
   return type === 'read' && operation?.outcome === 'ok' && operation.output === null;
 }
 
-/** The worst result of all keys, with the operations of all. */
+/** Checks each key separately and returns the worst result. */
 function checkKeys(history: History, judge: Judge): CheckResult {
   const byKey = new Map<string, number[]>();
   for (const [index, { input }] of history.entries()) {
@@ -67,7 +67,7 @@ function named(result: CheckResult, key: string): CheckResult {
   return { ...result, counterexample: { ...counterexample, because } };
 }
 
-/** Invalid before unknown before valid, and of valid transactions those that keep least. */
+/** Invalid is worst, then unknown, then valid. Among valid results, a weaker level is worse. */
 function badness(result: CheckResult): number {
   if (result.verdict !== 'valid') return result.verdict === 'invalid' ? 3 : 2;
   const { strongest } = result as Partial<TransactionResult>;
@@ -76,7 +76,7 @@ function badness(result: CheckResult): number {
   return 1 - levels.findIndex((level) => level.name === name) / levels.length;
 }
 
-/** Judges some operations; what the result says of them is said of the whole history. */
+/** Checks some operations, and maps the result's positions back to the whole history. */
 function checkPart(history: History, indices: readonly number[], judge: Judge): CheckResult {
   const part = indices.flatMap((index) => history[index] ?? []);
   const result = judge(part);

@@ -1,4 +1,4 @@
-/** Judges a history by a model and a level of consistency: chooses the checker. */
+/** Chooses the checker for a model and a consistency level. */
 import type { History } from '../../sim/history/index.ts';
 import { checkCausal } from './causal/check.ts';
 import { checkConvergence } from './convergence.ts';
@@ -35,11 +35,11 @@ export const consistencies = [
 export interface CheckRequest extends CheckOptions {
   /** Default: linearizable, for transactions strict-serializable. */
   readonly consistency?: string;
-  /** For eventual: from when on no update was under way. */
+  /** For `eventual`: the time after which no update was in flight. */
   readonly quiescentAt?: number;
 }
 
-/** The consistency cannot be asked of that model, or its name is not known. */
+/** The consistency level is unknown, or does not apply to the model. */
 export class ConsistencyError extends Error {}
 
 /**

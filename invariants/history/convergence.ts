@@ -1,4 +1,4 @@
-/** Eventual convergence: seen from inside (replicas) and from outside (reads). */
+/** Eventual convergence, checked on replica states or on client reads. */
 import { merged } from '../../sim/engine/index.ts';
 import type { History, Value } from '../../sim/history/index.ts';
 import { evidenceOf } from './evidence.ts';
@@ -18,9 +18,9 @@ export interface Replica {
 }
 
 /**
- * White box: once nothing that can change a state is left, all live replicas are equal; and at any
- * time, equal sets of applied updates give equal states (strong convergence). O(n log n).
- * Before quiescence, replicas that differ prove nothing: unknown.
+ * White-box check. After quiescence all live replicas must be equal. At any time, equal sets of
+ * applied updates must give equal states (strong convergence). Before quiescence, other differences
+ * give `unknown`. O(n log n).
  */
 export function checkReplicas(
   replicas: readonly Replica[],
@@ -45,14 +45,14 @@ export function checkReplicas(
 }
 
 export interface ConvergenceOptions extends CheckOptions {
-  /** From this time on no update was under way anywhere. Default: unknown. */
+  /** The time after which no update was in flight. Default: unknown. */
   readonly quiescentAt?: number;
 }
 
 /**
- * Black box, for registers: reads invoked after quiescence agree per key and return a value that
- * somebody wrote there; a list is of versions side by side. O(n). Unknown when the run ended before
- * quiescence, or nobody read after.
+ * Black-box check for registers. Reads after quiescence must agree per key and return a written
+ * value, or a list of concurrent versions. The verdict is `unknown` if the run ended before
+ * quiescence or has no read after it. O(n).
  */
 export function checkConvergence(
   history: History,
@@ -111,12 +111,12 @@ function judge(history: History, model: Model, quiescentAt: number): Verdict {
   return final.size === 0 ? 'unknown' : 'valid';
 }
 
-/** What a replicated object may hold before anything is written to it, whatever its type. */
+/** Whether this may be the initial value of a replicated object of any type. */
 function isEmpty(value: Value, model: Model): boolean {
   return value === 0 || value === '' || valueKey(value) === valueKey(model.initialValue ?? null);
 }
 
-/** Somebody wrote the value; or, when versions lie side by side, every one of them. */
+/** Whether the value was written, or is a list of concurrent versions that all were. */
 function areKnown(value: Value, known: ReadonlySet<unknown>): boolean {
   if (known.has(valueKey(value))) return true;
   return Array.isArray(value) && (value as readonly Value[]).every((one) => areKnown(one, known));

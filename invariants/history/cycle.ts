@@ -1,9 +1,9 @@
-/** Orders and cycles of directed graphs, without recursion. */
+/** Topological orders and cycles of directed graphs, without recursion. */
 
-/** By node: where its edges lead. */
+/** An adjacency list. */
 export type Graph = readonly (readonly number[])[];
 
-/** Nodes such that edges lead forwards; null when there is a cycle. O(nodes + edges). */
+/** A topological order, or null if there is a cycle. O(nodes + edges). */
 export function topologicalOrder(graph: Graph): number[] | null {
   const incoming = new Int32Array(graph.length);
   for (const targets of graph) for (const to of targets) incoming[to] = (incoming[to] ?? 0) + 1;
@@ -63,8 +63,8 @@ export function componentsOf(graph: Graph): Int32Array {
 }
 
 /**
- * A shortest way from one node to another over edges that `allows`, as the nodes on it with both
- * ends; null when there is none. From a node to itself: a shortest cycle through it.
+ * A shortest path over the edges that `allows` accepts, including both ends, or null. From a node
+ * to itself, it is a shortest cycle through that node.
  */
 export function shortestPath(
   graph: Graph,

@@ -1,4 +1,4 @@
-/** Who read whose write: histories of reads and unique writes as transactions with sources. */
+/** Builds the reads-from relation of a history whose written values are unique. */
 import type { History, MicroOperation, TransactionInput, Value } from '../../sim/history/index.ts';
 import { item } from './arrays.ts';
 import { type Model, show, valueKey } from './model.ts';
@@ -6,7 +6,7 @@ import { type Model, show, valueKey } from './model.ts';
 /** The initial state of every key, as a source of reads. */
 export const initialSource = -1;
 
-/** One operation or transaction: what it read from outside itself, and what it left behind. */
+/** An operation or transaction, with its external reads and its writes. */
 export interface Node {
   /** Its index into the history. */
   readonly index: number;
@@ -21,7 +21,7 @@ export interface Node {
   readonly writes: ReadonlySet<string>;
 }
 
-/** Something wrong with one read, whatever the consistency. */
+/** An anomaly of a single read, which no consistency level allows. */
 export interface ReadAnomaly {
   readonly name:
     | 'thin-air read'
@@ -36,10 +36,10 @@ export interface ReadAnomaly {
 export type Dependencies =
   | { readonly nodes: readonly Node[]; readonly sessionCount: number }
   | { readonly anomaly: ReadAnomaly }
-  /** Not in the class: a value was written twice, or an operation hides what it saw. */
+  /** Not checkable: a value was written twice, or an operation does not report what it read. */
   | { readonly outside: string };
 
-/** What one operation did, step by step; `value` undefined for a read that told nothing. */
+/** One step of an operation. `value` is undefined for a read without a result. */
 interface Step {
   readonly key: string;
   readonly kind: 'r' | 'w';
@@ -52,16 +52,16 @@ interface Writer {
 }
 
 export interface ReadRules {
-  /** What was there before the first write; a model of one object knows its own. */
+  /** The value before the first write. Default: the model's initial value. */
   readonly initial?: Value;
   /**
-   * Whether all reads of a transaction must fit one state of the keys; if not, each may return
-   * whatever had been committed when it was made.
+   * Whether a transaction's reads of one key must agree. If not, each may return the latest
+   * committed value.
    */
   readonly isRepeatable?: boolean;
 }
 
-/** O(n). Crashed operations take part only when someone read from them. */
+/** O(n). A crashed operation is included only if another one read from it. */
 export function dependenciesOf(
   history: History,
   model: Model | null,
@@ -146,7 +146,7 @@ function resolve(known: Known, isRepeatable: boolean): Dependencies {
   return number(history, steps, sources);
 }
 
-/** Who wrote what one step read: an index into the history, or what is wrong with it. */
+/** The writer of the value that a step read, as an index into the history, or an anomaly. */
 function sourceOf(
   { history, steps, writers, initial }: Known,
   index: number,

@@ -1,4 +1,4 @@
-/** Who left what others saw: so that a counterexample shows the writer of each value read in it. */
+/** The values that operations wrote and read, so that a counterexample can include each writer. */
 import type {
   MicroOperation,
   Operation,
@@ -7,7 +7,7 @@ import type {
 } from '../../sim/history/index.ts';
 import { type Model, canonical } from './model.ts';
 
-/** Texts that are equal for the same value at the same place. */
+/** The values written (`left`) and read (`saw`), as strings that include their key. */
 interface Evidence {
   readonly left: readonly string[];
   readonly saw: readonly string[];
@@ -15,7 +15,7 @@ interface Evidence {
 
 export type EvidenceOf = (operation: Operation) => Evidence;
 
-/** For the operations of a model; null: transactions. */
+/** For the operations of a model, or for transactions if `model` is null. */
 export function evidenceOf(model: Model | null): EvidenceOf {
   return model === null ? ofTransaction : (operation) => ofOperation(operation, model);
 }

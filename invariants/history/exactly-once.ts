@@ -7,10 +7,9 @@ import type { OperationsKind } from './requirements.ts';
 type ClientOperation = ClientHistory[number];
 
 /**
- * Black box, for operations whose effects can be counted in what reads return: appended tokens
- * (each at most once in a value) and counters (never more than all that was ever asked to be
- * added).
- * Of other kinds nothing can be said. O(n log n + length of the values).
+ * A black-box check for effects that can be counted in reads: an appended token occurs at most
+ * once, and a counter never exceeds the sum of all requested adds. For other operations the verdict
+ * is `unknown`. O(n log n + length of the values).
  */
 export function checkExactlyOnce(history: ClientHistory, kind: OperationsKind): CheckResult {
   const base = { algorithm: 'counting', operations: history.length, configurations: 0 };
@@ -42,13 +41,13 @@ export function checkExactlyOnce(history: ClientHistory, kind: OperationsKind): 
 
 interface Found {
   readonly because: string;
-  /** Who wrote what is there too often, by position in the history. */
+  /** The positions of the operations whose effect was duplicated. */
   readonly writers: readonly number[];
 }
 
 type Find = (read: ClientOperation) => Found | null;
 
-/** A token or element that stands twice in something that was read. */
+/** Finds a token or element that occurs twice in a read. */
 function repeated(history: ClientHistory): Find {
   return ({ client, output }) => {
     for (const elements of listsIn(output)) {
@@ -68,9 +67,9 @@ function repeated(history: ClientHistory): Find {
   };
 }
 
-/** A sum that exceeds everything that was asked to be added before it was read. */
+/** Finds a read that exceeds the sum of all adds invoked before it returned. */
 function tooMuch(history: ClientHistory): Find {
-  /** Per key, by invocation: when, and the sum of all that was asked for up to then. */
+  /** By key, in order of invocation: the time and the running sum of the adds. */
   const asked = new Map<unknown, { readonly at: number; readonly sum: number }[]>();
   for (const { input, outcome, invokedAt } of history) {
     if (input.type !== 'add' || outcome === 'fail') continue;
@@ -94,8 +93,8 @@ function tooMuch(history: ClientHistory): Find {
 }
 
 /**
- * The lists that an answer contains: tokens of a string (each ends with `;`), elements of a
- * transaction's reads.
+ * The lists in a result: the tokens of a string (each ends with `;`), or the lists that a
+ * transaction read.
  */
 function listsIn(output: unknown): readonly (readonly unknown[])[] {
   if (typeof output === 'string') return [output.match(/[^;]+;/g) ?? []];

@@ -1,4 +1,4 @@
-/** Words for counterexamples: operations and the real-time order between them. */
+/** Describes operations and their real-time order, for counterexamples. */
 import type { MicroOperation, Operation, TransactionInput } from '../../sim/history/index.ts';
 import { type Model, show } from './model.ts';
 
@@ -7,7 +7,7 @@ export function label(operation: Operation, model?: Pick<Model, 'describe'>): st
   return `${operation.client}'s ${describeOperation(operation, model)}`;
 }
 
-/** What an operation did, in the words of its model. */
+/** Describes an operation as its model does. */
 export function describeOperation(operation: Operation, model?: Pick<Model, 'describe'>): string {
   const output = operation.outcome === 'ok' ? operation.output : undefined;
   if (isTransaction(operation)) return describeTransaction(operation);
@@ -39,7 +39,7 @@ function isTransaction({ input }: Operation): boolean {
   return typeof input === 'object' && input !== null && 'ops' in input;
 }
 
-/** A transaction's steps; of long lists only the end, which tells them apart. */
+/** A transaction's steps, with long lists abbreviated. */
 function describeTransaction({ input, output, outcome }: Operation): string {
   const ops = outcome === 'ok' ? output : (input as TransactionInput).ops;
   const steps = (ops as readonly MicroOperation[]).map(([f, key, value]) => {
@@ -50,7 +50,7 @@ function describeTransaction({ input, output, outcome }: Operation): string {
   return `{${steps.join(', ')}}`;
 }
 
-/** A value; of a long list only how many there are before the end, which tells lists apart. */
+/** Formats a value. A long list shows only its end, which is where lists differ. */
 export function showList(value: unknown): string {
   if (!Array.isArray(value) || value.length <= 6) return show(value);
   const end = (value as unknown[]).slice(-4).map(show).join(',');

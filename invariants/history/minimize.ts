@@ -1,4 +1,4 @@
-/** Makes counterexamples small, for every checker alike. */
+/** Minimizes counterexamples, for all checkers. */
 import type { History, Operation } from '../../sim/history/index.ts';
 import { item } from './arrays.ts';
 import type { EvidenceOf } from './evidence.ts';
@@ -8,18 +8,18 @@ import type { Budget, Counterexample } from './result.ts';
 export type Selection = readonly (Operation | null)[];
 
 /**
- * How one operation can be made to claim less, the boldest way first: left out (null) when it
- * only read, else `info`. Claiming less must never make a valid history invalid.
+ * The weaker versions of an operation, weakest first: removed (null) if it only read, otherwise
+ * `info`. Weakening must never make a valid history invalid.
  */
 export type Weaken = (operation: Operation) => readonly (Operation | null)[];
 
-/** The operation, as one whose outcome nobody knows. */
+/** The operation with an unknown outcome. */
 export function asInfo(operation: Operation): Operation {
   const { output: _output, ...rest } = operation;
   return { ...rest, outcome: 'info', completedAt: null };
 }
 
-/** Weakens every operation but those to keep, as far as it goes. */
+/** Weakens all operations except `keep` as far as possible. */
 export function weakenAllBut(
   history: History,
   keep: ReadonlySet<number>,
@@ -40,17 +40,17 @@ function weakest(operation: Operation, weaken: Weaken): Operation | null {
   }
 }
 
-/** What is known of an invalid history, and how to look for a smaller part of it. */
+/** An invalid history, and the functions needed to minimize it. */
 export interface Shrinking {
   readonly history: History;
   readonly weaken: Weaken;
   readonly evidenceOf: EvidenceOf;
-  /** A checker that may give up: then the part is kept as it was, and never called minimal. */
+  /** The checker. If it gives up, the candidate is rejected and the result is not minimal. */
   readonly decide: (
     history: History,
     budget: Budget,
   ) => { readonly verdict: string; readonly configurations: number };
-  /** Smaller selections that are probably invalid still; the first that is wins. */
+  /** Smaller selections that are probably still invalid. The first invalid one is used. */
   readonly starts?: (isInvalid: (history: History) => boolean) => readonly (() => Selection)[];
   readonly mayContinue: () => boolean;
 }
@@ -58,13 +58,12 @@ export interface Shrinking {
 /** How many configurations all the checks for one counterexample may explore together. */
 const mostConfigurations = 3_000_000;
 
-/** How many a single one may: rather a larger counterexample than none for a long time. */
+/** The limit for a single check. A larger counterexample is better than a long wait. */
 const mostAtOnce = 100_000;
 
 /**
- * A part of an invalid history that is invalid still: minimal, unless the steps or the time ran
- * out. Halving first, so that a conflict of k operations among n costs O(k log n) checks; then one
- * by one.
+ * Returns an invalid part of the history, which is minimal unless the budget ran out. It bisects
+ * first, so a conflict of k operations among n costs O(k log n) checks, and then tries each alone.
  */
 export function shrink(shrinking: Shrinking): Omit<Counterexample, 'because'> {
   const { history, weaken, decide, starts, mayContinue } = shrinking;
@@ -76,7 +75,7 @@ export function shrink(shrinking: Shrinking): Omit<Counterexample, 'because'> {
     const { verdict, configurations } = isOver()
       ? { verdict: 'unknown', configurations: 0 }
       : decide(candidate, budget);
-    // Every check is a step, so that those without configurations end, too.
+    // Every check costs at least 1, so that checkers without configurations also terminate.
     left -= configurations + 1;
     if (verdict === 'unknown') isMinimal = false;
     return verdict === 'invalid';
@@ -103,7 +102,7 @@ export function shrink(shrinking: Shrinking): Omit<Counterexample, 'because'> {
   };
 }
 
-/** What certainly never happened and can claim no less says nothing. */
+/** A failed operation that cannot be weakened has no effect on the verdict. */
 function isSilent(operation: Operation, weaken: Weaken): boolean {
   return operation.outcome === 'fail' && weaken(operation).length === 0;
 }
@@ -114,7 +113,7 @@ interface Steps {
   readonly isOver: () => boolean;
 }
 
-/** The operations that could still claim less. */
+/** The operations that can still be weakened. */
 function strong(selection: Selection, weaken: Weaken): number[] {
   return selection.flatMap((operation, index) =>
     operation !== null && weaken(operation).length > 0 ? [index] : [],
@@ -155,7 +154,7 @@ function weakenOneByOne(start: Selection, { weaken, isInvalid, isOver }: Steps):
   return current;
 }
 
-/** Leaves out the operations that may never have happened, as long as all others stay needed. */
+/** Removes `info` operations, as long as all other operations stay necessary. */
 function dropOptional(start: Selection, { weaken, isInvalid, isOver }: Steps): Selection {
   let current = start;
   const isMinimal = (changed: Selection): boolean =>
@@ -178,8 +177,8 @@ function dropOptional(start: Selection, { weaken, isInvalid, isOver }: Steps): S
 }
 
 /**
- * Puts back the writer of every value that an operation in conflict saw: without it the part says
- * that nobody wrote the value. As what may have happened it takes no conflict away.
+ * Restores the writer of every value that a conflicting operation read, because the value would
+ * otherwise seem unwritten. It is restored as `info`, which keeps the conflict.
  */
 function withWriters(
   core: Selection,
@@ -203,7 +202,7 @@ function withWriters(
       for (const what of left) wanted.delete(what);
       if (full[index] !== null) continue;
       full[index] = asInfo(operation);
-      // That it failed is kept where the conflict needs it.
+      // It stays failed if the conflict depends on that.
       if (wantsFailed && (isSilent(operation, weaken) || !isInvalid(compact(full)))) {
         full[index] = operation;
       }

@@ -1,4 +1,4 @@
-/** What a sequential object is: the specification a history is held against. */
+/** A model: the sequential specification against which a history is checked. */
 import type { Value } from '../../sim/history/index.ts';
 
 /**
@@ -9,38 +9,38 @@ export interface Model<State = unknown, Input = unknown, Output = unknown> {
   readonly name: string;
   readonly initial: State;
   /**
-   * The state after the operation, or null when it cannot answer `output` in this state. `output`
-   * is undefined when nobody saw the answer: then any answer will do, and null means that the
-   * operation cannot take place here at all. States are never changed in place.
+   * The state after the operation, or null if it cannot return `output` in this state. If the
+   * result is unknown, `output` is undefined, and null means that the operation cannot take place
+   * here at all. It must not mutate `state`.
    */
   step(state: State, input: Input, output: Output | undefined): State | null;
   /**
-   * Operations on different keys do not touch each other: `step` sees the operations of one key.
-   * Undefined: this one touches all, and then `step` must take the operations of all keys.
+   * The key of an operation. Keys are independent, so `step` sees the operations of one key.
+   * Undefined means that the operation affects all keys, and `step` must then handle all of them.
    */
   partitionBy?(input: Input): string | undefined;
-  /** Turns the answer to a read of all keys into reads of each key. Null: not in this history. */
+  /** Splits the result of a read of all keys into reads of each key. Null if it cannot. */
   splitReads?(
     operations: readonly Foreseen<Input, Output>[],
   ): ((output: unknown) => readonly { readonly input: Input; readonly output: Output }[]) | null;
-  /** The operation never changes any state in which it can answer so (R2 in docs/checkers.md). */
+  /** Whether it never changes a state in which it can return `output` (R2 in docs/checkers.md). */
   isPure?(input: Input, output: Output | undefined): boolean;
   /** Two states are equal exactly when their keys are. Default: their JSON. */
   keyOf?(state: State): string;
-  /** For registers: what the operation observes and produces. Null: it cannot be told. */
+  /** For registers: what the operation observes and produces. Null if that is unknown. */
   access?(input: Input, output: Output | undefined): Access | null;
-  /** The initial value of a register with `access`; the first elements of a set or a queue. */
+  /** The initial value of a register with `access`, or the initial elements of a set or queue. */
   readonly initialValue?: Value;
-  /** Further knowledge about one partition, for the search to prune with (R4, R6). */
+  /** Looks ahead in one partition, to prune the search (R4, R6). */
   foresee?(operations: readonly Foreseen<Input, Output>[]): Foresight<State> | null;
   /**
-   * For a read: about how many updates a state is away from this answer, 0 where it fits. Null for
-   * other operations. With it, reads guide the search for an order among many clients.
+   * For a read: estimates how many updates separate a state from this result, 0 if it matches. Null
+   * for other operations. It guides the search in highly concurrent histories.
    */
   distanceTo?(input: Input, output: Output): Distance<State> | null;
-  /** Decides one partition without a search, or says what contradicts what; null: search. */
+  /** Decides one partition without a search. Null means that a search is needed. */
   judge?(operations: readonly Foreseen<Input, Output>[]): Judgement | null;
-  /** The values it left and saw, for showing who wrote what was read. Default: by `access`. */
+  /** The values that it wrote (`left`) and read (`saw`), for counterexamples. Default: `access`. */
   evidence?(
     input: Input,
     output: Output | undefined,
@@ -50,8 +50,8 @@ export interface Model<State = unknown, Input = unknown, Output = unknown> {
 }
 
 /**
- * How an operation touches a register: it needs the register to hold `observes`, and leaves
- * `produces` in it. `avoids` is for a failed compare-and-swap that does not say what it saw.
+ * How an operation accesses a register: it requires the value `observes` and writes `produces`.
+ * `avoids` is for a failed compare-and-swap that does not report what it saw.
  */
 export interface Access {
   readonly observes?: Value;
@@ -65,36 +65,35 @@ type Distance<State> = { from(state: State): number }['from'];
 /** An operation of a partition as the search sees it: positions in the order of events. */
 export interface Foreseen<Input = unknown, Output = unknown> {
   readonly input: Input;
-  /** Undefined when nobody saw the answer. */
+  /** Undefined if the result is unknown. */
   readonly output: Output | undefined;
   readonly call: number;
   /** Infinity for an operation that may take effect at any later time, or never. */
   readonly return: number;
 }
 
-/** Everything fits, or these operations do not. */
+/** The result of a model's own rule. */
 export type Judgement = 'valid' | Contradiction;
 
-/** Operations that contradict each other, as places in what was judged. */
+/** Operations that contradict each other, as indices into the partition. */
 export interface Contradiction {
   readonly conflict: readonly number[];
-  /** Operations that the conflict speaks of, though it would be one without them as well. */
+  /** Further operations that the reason mentions, but that the conflict does not need. */
   readonly context?: readonly number[];
-  /** The reason, in facts; `label` gives an operation its name. Without it one is looked for. */
+  /** The reason, as sentences. `label` names an operation. Default: a generated reason. */
   readonly because?: (label: (operation: number) => string) => readonly string[];
 }
 
-/** Follows a search through one partition and says when it can go no further. */
+/** Follows the search through one partition and detects dead ends early. */
 export interface Foresight<State> {
   /** Whether a crashed operation can matter; one that cannot is left out of the search. */
   matters(operation: number): boolean;
   take(operation: number): void;
-  /** Takes back the operation taken last. */
+  /** Undoes the last `take`. */
   undo(operation: number): void;
   /**
-   * Whether nothing can save the search once `operation` is taken in `before` and leads to
-   * `after`. Asked before `take`. At the start of the search both states are the initial one and
-   * `operation` is -1.
+   * Whether taking `operation` from state `before` to `after` is a dead end. Called before `take`.
+   * At the start of the search both states are the initial one and `operation` is -1.
    */
   isDead(before: State, after: State, operation: number): boolean;
 }
@@ -105,10 +104,10 @@ export function valueKey(value: Value): string | number | bigint | boolean | nul
   return typeof value === 'object' && value !== null ? canonical(value) : value;
 }
 
-/** JSON with the names of objects in order, so that equal content gives equal text. */
+/** JSON with sorted object keys, so that equal values give equal text. */
 export function canonical(value: unknown): string {
   if (typeof value === 'bigint') return String(value);
-  // A text for each of millions of numbers would take gigabytes.
+  // A separate string for each of millions of numbers would take gigabytes.
   if (Array.isArray(value) && value.every(Number.isFinite)) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'undefined';
@@ -117,7 +116,7 @@ export function canonical(value: unknown): string {
   return `{${members.join(',')}}`;
 }
 
-/** A value in an explanation: strings bare when that is unambiguous. */
+/** Formats a value for an explanation. Strings are unquoted if that is unambiguous. */
 export function show(value: unknown): string {
   if (typeof value === 'string' && /^[\w.:/-]+$/.test(value)) return value;
   return canonical(value);

@@ -1,4 +1,4 @@
-/** History checkers as invariants of a run: what clients saw is judged when it ends. */
+/** History checkers as invariants of a run. */
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
 import { recorderOf, type Recorder, type ClientHistory } from '../../sim/history/index.ts';
 import { checkExactlyOnce } from './exactly-once.ts';
@@ -19,7 +19,7 @@ import {
 import type { CheckResult } from './result.ts';
 
 /**
- * While a history is this short it is checked at every answer, so that a run stops where it broke.
+ * A history up to this length is checked after every response, so the run stops at the violation.
  */
 const WINDOW = 40;
 
@@ -29,7 +29,7 @@ interface About {
   readonly source: string;
 }
 
-/** Makes an invariant of a check; without clients, or without a history, it is never judged. */
+/** Wraps a check as an invariant. Without a client history, the invariant stays untested. */
 function invariantOf(about: About, check: Requirement): Invariant {
   return { ...about, create: () => new HistoryMonitor(check) };
 }
@@ -127,7 +127,7 @@ export const historyInvariants: readonly Invariant[] = [
 
 class HistoryMonitor implements Monitor {
   private readonly check: Requirement;
-  /** How many answers had been recorded when it last looked. */
+  /** The number of responses at the last check. */
   private seen = 0;
   private isJudged = false;
 
@@ -183,7 +183,7 @@ class HistoryMonitor implements Monitor {
   }
 }
 
-/** A fault holds the news back as much as an update makes some. */
+/** Replicas may take the settling time after the last fault, as after the last update. */
 function settlingOf({ protocol, options, faultsPending, lastFaultAt }: WorldView): Settling {
   const settlesMs = protocol.settlesMs?.(options) ?? 0;
   if (settlesMs === 0) return { since: 0, forUs: 0 };

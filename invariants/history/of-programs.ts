@@ -1,4 +1,4 @@
-/** What ordinary programs recorded by `operation`, judged like any other history. */
+/** Checks the history that programs record with `operation`. */
 import { ModuleError } from '../../sim/engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
 import { readJsonLines, writeJsonLines } from '../../sim/history/formats/index.ts';
@@ -10,7 +10,7 @@ import { check, ConsistencyError } from './check.ts';
 import { models } from './models/index.ts';
 import { type Model, show } from './model.ts';
 
-/** As programs note it: `input` begins an operation, null ends it. */
+/** A record from a program. With an `input` it starts an operation, and with null it ends one. */
 interface Note {
   readonly id: number;
   readonly input: unknown;
@@ -22,13 +22,13 @@ interface State {
   readonly operations?: { readonly version: number; since(count: number): readonly Note[] };
 }
 
-/** Where an operation stands in the list, and which client of its node it is. */
+/** An operation's index in the history, and which of its node's clients it belongs to. */
 interface Open {
   readonly index: number;
   readonly lane: number;
 }
 
-/** Operations whose answer is no part of what was asked: nobody looks at it. */
+/** Operations whose result is ignored. */
 const silent = new Set([
   'write',
   'put',
@@ -49,7 +49,7 @@ class Recorded implements Monitor {
   /** Whether a fork has the same list. */
   private isShared = false;
   private lastAt = 0;
-  /** By node: its life, how many notes it had, and what it has open. */
+  /** By node: its incarnation, its number of records, and its open operations. */
   private seen: readonly {
     readonly incarnation: number;
     readonly count: number;
@@ -79,7 +79,7 @@ class Recorded implements Monitor {
     return null;
   }
 
-  /** A client has one operation open at a time: a program with several is several clients. */
+  /** A client has one open operation at a time, so concurrent ones get separate clients. */
   private take(world: WorldView, name: string, note: Note, open: Map<number, Open>): void {
     const { operations } = this;
     // Notes of one instant keep their order.
@@ -173,14 +173,14 @@ class Recorded implements Monitor {
 
 const typeOf = ({ input }: Operation): string => (input as { readonly type: string }).type;
 
-/** Reads alone, or adds that nobody has read, do not tell what the object is: the run was short. */
+/** Whether the history is too short to reveal its model: only reads, or only unread adds. */
 function isTooEarly(history: History): boolean {
   const isRead = (one: Operation): boolean => typeOf(one) === 'read';
   const isUnread = (one: Operation): boolean => isRead(one) && (one.output ?? null) === null;
   return history.every(isRead) || history.every((one) => typeOf(one) === 'add' || isUnread(one));
 }
 
-/** HTTP and Redis do not tell 7 from '7': an answer means the one that somebody has written. */
+/** HTTP and Redis do not distinguish 7 from '7', so a result is matched to the written form. */
 function asWritten(history: History): History {
   const textOf = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
   const values = history.flatMap((one) => {
@@ -196,7 +196,7 @@ function asWritten(history: History): History {
   });
 }
 
-/** What programs say in their own words: get and put, add 1, a swap that is true. */
+/** Normalizes the forms that programs use: get and put, `add` with a value, a boolean swap. */
 function normalized(history: History): History {
   const isText = history.some((one) => typeOf(one) === 'append');
   const isCounter = history.some((one) => typeOf(one) === 'read' && typeof one.output === 'number');
@@ -214,7 +214,7 @@ function normalized(history: History): History {
   });
 }
 
-/** What programs record is held to this level. */
+/** The invariant that the programs' history satisfies this consistency level. */
 export function recordedHistory(consistency: string): Invariant {
   return {
     id: `programs/${consistency}`,

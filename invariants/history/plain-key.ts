@@ -1,4 +1,4 @@
-/** Texts that are equal exactly for equal plain data: keys of states and of operations. */
+/** String keys for states and operations, equal exactly when the plain data is equal. */
 
 /** A key for plain data (objects, arrays, primitives); null for anything else (a Map, a class). */
 export function plainKey(value: unknown): string | null {

@@ -1,4 +1,4 @@
-/** The consistency levels of the specification, each as a check of what clients saw in a run. */
+/** The consistency levels, each as a check of a run's client history. */
 import { merged } from '../../sim/engine/index.ts';
 import { toModelOperations } from '../../sim/history/index.ts';
 import type { ClientHistory, History, OperationsConfig } from '../../sim/history/index.ts';
@@ -15,13 +15,13 @@ import { checkListAppend } from './transactions/check-list-append.ts';
 export type OperationsKind = OperationsConfig['kind'];
 
 interface RequirementOptions extends CheckOptions {
-  /** For `eventual`: what the protocol asks for before replicas have to agree. */
+  /** For `eventual`: the time that replicas get before they must agree. */
   readonly settling?: Settling;
 }
 
-/** Replicas agree `forUs` after the last update and after `since`. Microseconds of the run. */
+/** Replicas must agree `forUs` after both the last update and `since`. In microseconds. */
 export interface Settling {
-  /** The last fault; Infinity while one lasts. */
+  /** The time of the last fault, or Infinity while one is active. */
   readonly since: number;
   readonly forUs: number;
 }
@@ -33,7 +33,7 @@ export type Requirement = (
   options?: RequirementOptions,
 ) => CheckResult;
 
-/** The sequential object that a kind of operations talks to; transactions have none. */
+/** The model of each kind of operations. Transactions have none. */
 const modelNames: Readonly<Record<OperationsKind, string | null>> = {
   register: 'cas-register',
   map: 'map',
@@ -43,7 +43,7 @@ const modelNames: Readonly<Record<OperationsKind, string | null>> = {
   bank: 'bank',
 };
 
-/** A search asks at every answer. */
+/** Cached, because a search needs the model after every response. */
 const made = new Map<string, Model | null>();
 
 /** The model for operations of this kind; null for transactions. */
@@ -54,7 +54,7 @@ export function modelOf(kind: OperationsKind): Model | null {
   return made.get(name) ?? null;
 }
 
-/** Every operation seems to happen at one instant between its call and its answer. */
+/** Every operation appears to take effect at one instant between call and response. */
 export const linearizable: Requirement = (history, kind, options = {}) => {
   const words = toModelOperations(history, kind);
   const model = modelOf(kind);
@@ -62,7 +62,7 @@ export const linearizable: Requirement = (history, kind, options = {}) => {
   return checkListAppend(words, merged(options, { level: 'strict-serializable' }));
 };
 
-/** All clients' operations fit one order that keeps each client's own. */
+/** All operations fit one total order that preserves each client's order. */
 export const sequential: Requirement = (history, kind, options = {}) => {
   const words = toModelOperations(history, kind);
   const model = modelOf(kind);
@@ -71,8 +71,8 @@ export const sequential: Requirement = (history, kind, options = {}) => {
 };
 
 /**
- * Transactions keep this isolation level. Operations on one object have no weaker ones in between:
- * they have to be linearizable.
+ * Transactions must satisfy this isolation level. Operations on a single object have no weaker
+ * levels, so they must be linearizable.
  */
 export function isolation(level: string): Requirement {
   return (history, kind, options = {}) => {
@@ -83,11 +83,11 @@ export function isolation(level: string): Requirement {
   };
 }
 
-/** Whatever may have caused an operation is seen before it. */
+/** An operation is visible only after all operations that causally precede it. */
 export const causal: Requirement = (history, kind, options = {}) =>
   checkCausal(toModelOperations(history, kind), modelOf(kind), 'CM', options);
 
-/** Once nothing is written any more, and replicas have had their time, all reads of a key agree. */
+/** Once writes have stopped and propagated, all reads of a key agree. */
 export const eventual: Requirement = (history, kind, { settling, ...options } = {}) => {
   const words = toModelOperations(history, kind);
   const model = modelOf(kind);
@@ -102,13 +102,13 @@ export const eventual: Requirement = (history, kind, { settling, ...options } = 
   return checkConvergence(words, model, merged(options, { quiescentAt }));
 };
 
-/** One of the guarantees of a session, or several. */
+/** One or more session guarantees. */
 export function session(...guarantees: readonly SessionGuarantee[]): Requirement {
   return (history, kind, options = {}) =>
     checkSession(toModelOperations(history, kind), modelOf(kind), guarantees, options);
 }
 
-/** When the last operation ended that was not a mere read; null while one may be under way. */
+/** The time just after the last update ended, or null if one may still be in flight. */
 function lastUpdate(history: History<object>): number | null {
   let last = 0;
   for (const { input, outcome, completedAt } of history) {

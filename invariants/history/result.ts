@@ -1,9 +1,9 @@
-/** What every history checker answers: valid, invalid with a counterexample, or unknown. */
+/** The result of a history checker: valid, invalid with a counterexample, or unknown. */
 import type { History, Value } from '../../sim/history/index.ts';
 
 export type Verdict = 'valid' | 'invalid' | 'unknown';
 
-/** The answer of a checker. */
+/** The result of a checker. */
 export interface CheckResult {
   readonly verdict: Verdict;
   /** Which algorithm decided, in a word: `zones`, `search`, … */
@@ -12,44 +12,44 @@ export interface CheckResult {
   readonly operations: number;
   /** How many configurations the search explored; 0 for algorithms that do not search. */
   readonly configurations: number;
-  /** Present exactly when invalid and asked for. */
+  /** Present if the history is invalid, unless `counterexample: false` was passed. */
   readonly counterexample?: Counterexample;
-  /** Of transactions: anomalies found that the level forbids, by Adya's and Elle's names. */
+  /** For transactions: the forbidden anomalies that were found, by Adya's and Elle's names. */
   readonly anomalies?: readonly string[];
-  /** What was used up before an answer was found; present exactly when unknown. */
+  /** Why there is no verdict. Present exactly when it is unknown. */
   readonly exhausted?: string;
 }
 
-/** A part of the history that is already invalid, as it stands there, and the reason. */
+/** A part of the history that is invalid on its own, and the reason. */
 export interface Counterexample {
-  /** The explanation, a sentence each; all of them are facts of the history that was checked. */
+  /** The explanation, as sentences that are true of the checked history. */
   readonly because: readonly string[];
   /** The operations in conflict, and those whose effects they saw. */
   readonly history: History;
-  /** For each operation of `history`, where it stands in the history that was checked. */
+  /** The index of each operation of `history` in the checked history. */
   readonly positions: readonly number[];
   /** Those of `positions` that are in conflict. */
   readonly conflict: readonly number[];
   /**
-   * What the conflict needs of each operation of `history`: reads that do not matter are left out,
-   * and a write that need not have happened is `info`. Invalid too.
+   * `history` reduced to what the conflict needs, and still invalid: irrelevant reads are removed,
+   * and a write that need not have happened is `info`.
    */
   readonly core: History;
-  /** Whether `core` would be valid if any one of its operations claimed less. */
+  /** Whether weakening any one operation of `core` would make it valid. */
   readonly minimal: boolean;
 }
 
-/** Limits and wishes common to all checkers. */
+/** The options of all checkers. */
 export interface CheckOptions {
   /** How many configurations a search may explore before it answers unknown. Default 2,000,000. */
   readonly configurations?: number;
   /** Whether to make a counterexample when invalid. Default true. */
   readonly counterexample?: boolean;
-  /** What every key held before the first transaction; models of one object know their own. */
+  /** The value of every key before the first transaction. Other models have their own. */
   readonly initial?: Value;
   /**
-   * Asked again and again during a search, which ends when it says false: without a verdict, or
-   * with a counterexample that could be smaller. Checkers know no clock; the caller may have one.
+   * Polled during a search. If it returns false, the search ends without a verdict, or with a
+   * counterexample that may not be minimal. Use it for a time limit: checkers read no clock.
    */
   readonly mayContinue?: () => boolean;
 }
@@ -69,7 +69,7 @@ export function budgetOf({
   return { configurations, mayContinue };
 }
 
-/** What to say of a search that ended without a verdict after that many configurations. */
+/** Says why a search ended without a verdict. */
 export function exhaustedBy(budget: Budget, configurations: number): string {
   const isByCount = configurations >= budget.configurations;
   return isByCount

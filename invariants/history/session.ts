@@ -19,14 +19,14 @@ export const sessionGuarantees: readonly SessionGuarantee[] = [
 ];
 
 /**
- * Whether one order of all writes, and for each read a set of writes it had seen, explains the
- * history and keeps the guarantees: a read returns the last write it had seen to its key, and had
- * seen with
- * - read your writes: its session's earlier writes;
- * - monotonic reads: what its session's earlier reads had seen;
- * - monotonic writes: before any write, that session's earlier ones, and they are ordered so;
- * - writes follow reads: before any write, what its session had read, and they are ordered so.
- * O(n²) bits.
+ * Whether there is an order of all writes, and for each read a set of visible writes, such that
+ * each read returns the last visible write to its key. Each guarantee adds a condition:
+ * - Read your writes: a read sees its session's earlier writes.
+ * - Monotonic reads: a read sees what its session's earlier reads saw.
+ * - Monotonic writes: a write is ordered and visible after its session's earlier writes.
+ * - Writes follow reads: a write is ordered and visible after what its session has read.
+ *
+ * It needs O(n²) bits.
  */
 export function checkSession(
   history: History,
@@ -78,7 +78,7 @@ function findBroken(
   return { name, nodes: cycle, because: `${name}: no order of the writes explains what was read.` };
 }
 
-/** What each node must have seen when it read, and (for its writes) must come before it. */
+/** For each node: the writes that its reads must see, and those that must precede its writes. */
 function saturate(
   nodes: readonly Node[],
   asked: ReadonlySet<SessionGuarantee>,

@@ -29,7 +29,7 @@ export function timelineOf(history: History): Timeline {
     if (outcome !== 'fail') called += 1;
     if (outcome === 'ok') returned += 1;
   }
-  // Of their exact lengths: a view of a short typed array costs more than a short history.
+  // Allocates exact lengths, because a subarray costs more than processing a short history.
   const calls = new Int32Array(called);
   const returns = new Int32Array(returned);
   for (let index = count - 1, toCall = called, toReturn = returned; index >= 0; index -= 1) {
@@ -57,12 +57,12 @@ export function timelineOf(history: History): Timeline {
   return { order: calls, call, return: end };
 }
 
-/** How many places an entry may be moved on average before sorting by insertion is given up. */
+/** The average number of moves per entry after which insertion sort is abandoned. */
 const mostMoves = 64;
 
 /**
- * Sorts indices by time, then by index. Histories come nearly in order: an operation is overtaken
- * by those concurrent with it only, so insertion costs next to nothing.
+ * Sorts indices by time, then by index. Histories are nearly sorted, because only concurrent
+ * operations overtake each other, so insertion sort is almost free.
  */
 function sortByTime(order: Int32Array, times: readonly number[]): void {
   let left = mostMoves * order.length;

@@ -1,4 +1,4 @@
-/** How an operation can be made to claim less, for each kind of history. */
+/** The ways to weaken an operation, for minimizing counterexamples. */
 import type {
   MicroOperation,
   Operation,
@@ -8,7 +8,7 @@ import type {
 import { type Weaken, asInfo } from './minimize.ts';
 import type { Model } from './model.ts';
 
-/** Reads can be left out, everything else may never have happened. */
+/** A read can be removed, and any other operation can become `info`. */
 export function weakenFor(model: Model): Weaken {
   return (operation) => {
     if (operation.outcome !== 'ok') return [];
@@ -17,7 +17,7 @@ export function weakenFor(model: Model): Weaken {
   };
 }
 
-/** The same for transactions, which can also lose single reads. `null`: transactions. */
+/** Like `weakenFor`. With a null model, transactions can also lose single reads. */
 export function weakenReads(model: Model | null): Weaken {
   return model === null ? weakenTransaction : weakenFor(model);
 }

@@ -1,4 +1,4 @@
-/** The invariants of Raft as an entry of the catalogue lists them. */
+/** Raft's invariants, in the form that a catalogue entry needs. */
 import type { Invariant, WorldView } from '../../sim/engine/index.ts';
 import { observedLiveness } from './liveness.ts';
 import { observedProperties, type RaftSource } from './observed.ts';
@@ -17,8 +17,9 @@ const everyNode: RaftSource = {
 };
 
 /**
- * The five are checked by default where the code is known to be a Raft, and elsewhere if a scenario
- * names them. Liveness has to be named: its bound rests on assumptions about timeouts and members.
+ * The five safety properties are checked by default if the code is known to be a Raft, and
+ * otherwise if a scenario names them. Liveness must always be named, because its bound rests on
+ * assumptions about timeouts and members.
  */
 export function anyRaft(isDefault: boolean, source = everyNode): Listed {
   const five = observedProperties(source);

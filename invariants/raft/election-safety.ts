@@ -3,7 +3,7 @@ import { finish, mix, type Finding } from '../../sim/engine/index.ts';
 import { nodeIdOf } from '../nodes.ts';
 import type { Change, Checker, Implementation, Property } from './server.ts';
 
-/** Who was first seen to lead a term, and after which event. */
+/** The node first seen to lead a term, and the event after which it did. */
 interface Election {
   readonly node: number;
   readonly event: number;
@@ -19,7 +19,7 @@ export const electionSafety: Property = {
 
 class ElectionSafety implements Checker {
   private readonly raft: Implementation;
-  /** Elections by term, as far back as somebody may still be elected. */
+  /** By term, back to the lowest term in which a server can still be elected. */
   private readonly elections: Map<number, Election>;
 
   constructor(raft: Implementation, elections: Map<number, Election>) {

@@ -25,7 +25,7 @@ export const leaderAppendOnly: Property = {
 
 class LeaderAppendOnly implements Checker {
   private readonly raft: Implementation;
-  /** By server; out of date for those that do not lead. */
+  /** By server. Stale for servers that are not leaders. */
   private readonly lastSeen: (LastSeen | null)[];
 
   constructor(raft: Implementation, lastSeen: (LastSeen | null)[]) {

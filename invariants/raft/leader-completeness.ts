@@ -5,8 +5,8 @@ import { nodeIdOf } from '../nodes.ts';
 import type { Change, Checker, Entry, Implementation, Property } from './server.ts';
 
 /**
- * The longest prefix known to be committed in some term or before: its last index, and the term of
- * the entry there, which by Log Matching stands for all entries before it.
+ * The longest prefix known to be committed in or before a term. By Log Matching, its last index and
+ * that entry's term identify all entries in it.
  */
 interface Commit {
   readonly inTerm: number;
@@ -24,7 +24,7 @@ interface Leader {
   readonly log: Log<Entry>;
   readonly node: number;
   readonly event: number;
-  /** 0 until it is asked for. */
+  /** Computed on first use, and 0 until then. */
   hash: number;
 }
 
@@ -65,7 +65,7 @@ class LeaderCompleteness implements Checker {
     const { log } = state;
     // What is committed without being there cannot be compared.
     const index = Math.min(state.commitIndex, log.lastIndex);
-    // Nothing is committed yet: no fact, and none that should tell two runs apart.
+    // Nothing is committed yet. Recording that would make equal states hash differently.
     if (index === 0) return null;
     // A server that lost its term in a crash may know entries of later terms to be committed.
     const inTerm = Math.max(state.currentTerm, log.termAt(index));
@@ -99,7 +99,7 @@ class LeaderCompleteness implements Checker {
     return mix(h, sum);
   }
 
-  /** Puts a commit behind those up to `last`, and removes those that it makes superfluous. */
+  /** Inserts a commit after index `last`, and removes those that it makes redundant. */
   private insert(commit: Commit, last: number): void {
     const { commits } = this;
     const first = last >= 0 && commits[last]?.inTerm === commit.inTerm ? last : last + 1;
@@ -109,7 +109,7 @@ class LeaderCompleteness implements Checker {
     else commits.splice(first, end - first, commit);
   }
 
-  /** Forgets what can no longer meet: nobody will commit, or be elected, below this term. */
+  /** Forgets what is no longer needed, because no server can commit or win below this term. */
   private forget(belowTerm: number): void {
     const { commits, leaders } = this;
     const superfluous = Math.max(lastCommit(commits, belowTerm - 1), commits.length - REMEMBERED);
@@ -121,7 +121,7 @@ class LeaderCompleteness implements Checker {
   }
 }
 
-/** Where the last commit of this term or an earlier one stands, or -1. */
+/** The index of the last commit in this term or an earlier one, or -1. */
 function lastCommit(commits: readonly Commit[], inTerm: number): number {
   let i = commits.length - 1;
   while (i >= 0 && (commits[i] as Commit).inTerm > inTerm) i--;
@@ -136,7 +136,7 @@ function compare(
 ): Finding | null {
   const { index, inTerm } = commit;
   const { log } = leader;
-  // A compacted prefix was applied: State Machine Safety answers for it.
+  // A compacted prefix was applied, so State Machine Safety covers it.
   if (index < log.baseIndex || log.termAt(index) === commit.term) return null;
   const who = nodeIdOf(world, commit.node);
   const name = nodeIdOf(world, leader.node);

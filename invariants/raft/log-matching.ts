@@ -6,18 +6,18 @@ import { isSameData, lowestBase, NONE } from './server.ts';
 import type { Change, Checker, Entry, Implementation, Property, Server } from './server.ts';
 
 /**
- * The one entry that an index and a term may have. Its predecessor's term names the entry before it
- * in the same way, so that two logs that share an entry share, by induction, all before it.
+ * The only entry allowed at an index and term. `previousTerm` identifies the entry before it, so by
+ * induction two logs that share an entry share all earlier ones.
  */
 interface Link {
   readonly entry: Entry;
   readonly previousTerm: number;
-  /** Who was first seen with it, after which event. */
+  /** The node and the event at which it was first seen. */
   readonly node: number;
   readonly event: number;
   /** An entry of another term at the same index. */
   readonly other: Link | null;
-  /** 0 until it is asked for. */
+  /** Computed on first use, and 0 until then. */
   hash: number;
 }
 
@@ -44,10 +44,10 @@ class LogMatching implements Checker {
     return compareWithSnapshot(world, node, state);
   }
 
-  /** Reads the entries that are new since the last look. */
+  /** Checks the entries that are new since the last call. */
   onLog({ world, node, state, before }: Change): Finding | null {
     const { log } = state;
-    // A restarted server has the log of its disk: another history of changes.
+    // A restarted server has reloaded its log from disk, so all entries are checked.
     const first = before.incarnation === NONE ? log.firstIndex : log.firstChange(before);
     let previousTerm = log.termAt(first - 1);
     for (let index = first; index <= log.lastIndex; index++) {
@@ -127,7 +127,7 @@ function differ(
   };
 }
 
-/** §7: a snapshot stands for the log up to its last entry, so the log behind it continues it. */
+/** §7: a snapshot replaces the log up to its last entry, so the remaining log must continue it. */
 function compareWithSnapshot(world: WorldView, node: number, state: Server): Finding | null {
   const { snapshot, log } = state;
   if (snapshot === null) return null;

@@ -94,7 +94,7 @@ function fieldProblems(shown: Fields): string[] {
   return problems;
 }
 
-/** A log that is off by one would be accused of violations that it does not have. */
+/** A log that is off by one would cause false violations. */
 function logProblem(entries: readonly unknown[], first: number, base: number): string | null {
   if (!isCount(first) || first > base + 1) {
     const snapshot = 'snapshot: { lastIncludedIndex, lastIncludedTerm }';

@@ -3,7 +3,7 @@ import type { Finding, Invariant, WorldView } from '../../sim/engine/index.ts';
 import type { Log, LogCursor } from '../../protocols/common/index.ts';
 import { ask, type Hooks } from '../hooks.ts';
 
-/** No term and no incarnation: what monitors note for a server that they have not seen yet. */
+/** The term or incarnation of a server that a monitor has not seen yet. */
 export const NONE = -1;
 
 /** The properties read only its term, and compare the rest. */
@@ -51,7 +51,7 @@ export interface Implementation {
   describe(entry: Entry): string;
 }
 
-/** A property's memory, and its answers to changes. */
+/** A property's state, and its hooks for changes. */
 export interface Checker {
   /** The server leads a term that it did not lead before. */
   onElected?(change: Change): Finding | null;
@@ -63,7 +63,7 @@ export interface Checker {
   onCommitIndex?(change: Change): Finding | null;
   onLastApplied?(change: Change): Finding | null;
   fork(): Checker;
-  /** What the states do not show; absent when the memory mirrors them. */
+  /** A hash of any memory that the node states do not already imply. */
   hash?(place?: (node: number) => number): number;
 }
 
@@ -117,7 +117,7 @@ export function checkChange<Own extends Change>(
  */
 const REMEMBERED = 8192;
 
-/** No log that is left has anything to compare at or below this position. */
+/** The position at and below which no remaining log has entries to compare. */
 export function lowestBase(implementation: Implementation, world: WorldView): number {
   const bases = implementation.bases(world);
   const highest = Math.max(0, ...bases);

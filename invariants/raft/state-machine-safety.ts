@@ -5,13 +5,13 @@ import { Positions } from '../positions.ts';
 import { isSameData, lowestBase } from './server.ts';
 import type { Change, Checker, Entry, Implementation, Property } from './server.ts';
 
-/** What was first applied at an index; of what came in a snapshot only the term is known. */
+/** The entry first applied at an index. For a snapshot only the term is known. */
 interface Applied {
   readonly term: number;
   readonly entry: Entry | null;
   readonly node: number;
   readonly event: number;
-  /** 0 until it is asked for. */
+  /** Computed on first use, and 0 until then. */
   hash: number;
 }
 
@@ -40,14 +40,14 @@ class StateMachineSafety implements Checker {
   onLastApplied({ world, node, state, before }: Change): Finding | null {
     const { log, lastApplied } = state;
     let index = before.lastApplied + 1;
-    // Applied and compacted in one event, or installed as a snapshot: the last term stands for all.
+    // For compacted entries or an installed snapshot, only the last term can be compared.
     if (index <= log.baseIndex) {
       index = log.baseIndex;
       const finding = this.compare(world, node, index, log.baseTerm, null);
       if (finding !== null) return finding;
       index++;
     }
-    // Behind the end of the log there is nothing that could have been applied.
+    // Nothing beyond the end of the log can have been applied.
     for (const last = Math.min(lastApplied, log.lastIndex); index <= last; index++) {
       const entry = log.at(index) as Entry; // firstIndex <= index <= lastIndex
       const finding = this.compare(world, node, index, entry.term, entry);

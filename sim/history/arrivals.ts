@@ -1,12 +1,12 @@
-/** When clients begin their operations: after the last answer, or by a clock of their own. */
+/** When clients start operations: after the previous response, or at a given rate. */
 import { hashPlain } from '../engine/index.ts';
 import type { Choose } from './workloads/operations.ts';
 
 /**
- * `closed`: a client waits between an answer and its next operation. The two others are open
- * loops, spread over all clients: in all `perSecond` operations arrive, whatever the answers do.
- * An arrival belongs to one client from the outset (number k of a fixed rate to client k mod
- * clients); if that client is still busy, the arrival waits for it, and then begins at once.
+ * `closed`: a client pauses between a response and its next operation. The other two are open
+ * loops: `perSecond` operations arrive over all clients, regardless of responses. Each arrival
+ * belongs to one client (at a fixed rate, arrival k to client k mod clients) and waits while that
+ * client is busy.
  */
 export type ArrivalsConfig =
   | { readonly kind: 'closed'; readonly pauseMinMs: number; readonly pauseMaxMs: number }
@@ -20,7 +20,7 @@ export const defaultArrivals: ArrivalsConfig = Object.freeze({
 });
 
 export interface Arrivals {
-  /** Microseconds from now until the client's next operation; `done` have ended. */
+  /** Microseconds until the client's next operation. `done` counts its finished operations. */
   pauseUs(client: number, done: number, choose: Choose, nowUs: number): number;
   hash(lane: number): number;
   fork(): Arrivals;
@@ -49,7 +49,7 @@ function fixedRate(perSecond: number, clients: number): Arrivals['pauseUs'] {
   };
 }
 
-/** Independent Poisson processes, one a client: their sum is one of the whole rate. */
+/** One independent Poisson process per client. Their sum is a Poisson process of the full rate. */
 class PoissonArrivals implements Arrivals {
   private readonly clients: number;
   private readonly perSecond: number;
@@ -79,11 +79,11 @@ class PoissonArrivals implements Arrivals {
 }
 
 const UNIT = 0x100000;
-/** Reached once in e^32 draws by chance; bounds what an adversarial strategy can do. */
+/** Random draws reach it with probability e^-32. It bounds an adversarial strategy. */
 const MOST_UNITS = 32;
 
 /**
- * An exponentially distributed integer of the given mean, by comparing uniform draws only: no
+ * An exponentially distributed integer with the given mean. It compares uniform draws and needs no
  * logarithm, so it is the same on every machine (von Neumann, "Various techniques used in
  * connection with random digits", 1951).
  */

@@ -1,4 +1,4 @@
-/** What clients ask and see: workloads, and the record of their operations. */
+/** Client workloads, and the histories of their operations. */
 export type { ArrivalsConfig } from './arrivals.ts';
 export type { History, Operation } from './operation.ts';
 export { historyOf, Recorder, recorderOf, type Confirmed, type ClientHistory } from './recorder.ts';

@@ -1,6 +1,6 @@
-/** What clients saw: the shapes that recorder, checkers and viewer share. */
+/** The types of a client history, shared by the recorder, the checkers and the viewer. */
 
-/** How an operation ended. `info`: nobody knows whether it took, or will yet take, effect. */
+/** How an operation ended. `info`: it is unknown whether it has taken or will take effect. */
 type OutcomeType = 'ok' | 'fail' | 'info';
 
 /**
@@ -19,7 +19,7 @@ export interface Operation<Input = unknown, Output = unknown> {
   readonly output?: Output;
   /** When the client learned the outcome; null while it is open or unknown. */
   readonly completedAt: number | null;
-  /** Why it failed or became unknown, in a word of the retry vocabulary (`TIMEOUT`, …). */
+  /** The error code if it failed or is unknown, such as `TIMEOUT`. */
   readonly error?: string;
   /** Indices of the trace events that invoked and completed it, for pointing into a trace. */
   readonly invokeEvent?: number;

@@ -1,4 +1,4 @@
-/** Takes down what clients see, as a chain of immutable notes: copies share their past. */
+/** Records client operations in an immutable linked list, so that forks share their past. */
 import { clientName, finish, hashPlain, mix } from '../engine/index.ts';
 import type {
   Command,
@@ -21,12 +21,12 @@ interface Note {
   readonly previous: Note | null;
   readonly client: number;
   readonly sequence: number;
-  /** What the client asked, or how it ended. */
+  /** The command, or its completion. */
   readonly what: Command | Completion;
   readonly isEnd: boolean;
   readonly at: number;
   readonly event: number;
-  /** The two lanes of the hash of the chain up to here, once somebody asked. */
+  /** The two cached lanes of the hash of the list up to here. */
   lanes: readonly [number, number] | null;
 }
 
@@ -55,7 +55,7 @@ export class Recorder implements HistorySink {
     this.note(client, sequence, completion, true, at, event);
   }
 
-  /** The operation that has succeeded in this event, if that is the latest; else null. */
+  /** The operation that succeeded in this event, if that is the latest note. Otherwise null. */
   confirmedAt(event: number): Confirmed | null {
     const { last } = this;
     if (last?.event !== event || !last.isEnd || last.what.type !== 'ok') return null;
@@ -82,7 +82,7 @@ export class Recorder implements HistorySink {
     return new Recorder(this.last, this.answers);
   }
 
-  /** Who saw what, in which order; not when. O(new notes). */
+  /** Hashes the operations and their order, but not their times. O(new notes). */
   hash(lane: number): number {
     const fresh: Note[] = [];
     let note = this.last;
@@ -96,9 +96,8 @@ export class Recorder implements HistorySink {
   }
 
   /**
-   * The operations in the order of their invocation; those that are still open are `info`. Times
-   * are microseconds of virtual time, each at least one more than that of the note before, so that
-   * what happened earlier also has an earlier time when many events share one instant.
+   * The operations in order of invocation, with open ones as `info`. Times are virtual
+   * microseconds, made strictly increasing so that events in the same instant keep their order.
    */
   history(): ClientHistory {
     const notes: Note[] = [];
@@ -136,7 +135,7 @@ export function recorderOf(world: WorldView): Recorder | null {
   return history instanceof Recorder ? history : null;
 }
 
-/** What the clients of a world did and saw, if somebody took it down. */
+/** The history of a world's clients. Empty if none was recorded. */
 export function historyOf(world: WorldView): ClientHistory {
   return recorderOf(world)?.history() ?? [];
 }
@@ -158,7 +157,7 @@ function end(operation: ClientOperation, { what, at, event }: Note): void {
   operation.outcome = completion.type;
   if (completion.type === 'ok') operation.output = completion.value;
   else operation.error = completion.error;
-  // Nobody knows when an `info` operation ends, although its client has stopped waiting.
+  // An `info` operation may take effect after its client has stopped waiting.
   if (completion.type !== 'info') operation.completedAt = at;
   operation.completeEvent = event;
 }

@@ -1,6 +1,6 @@
-/** JSON with whole numbers of any size; JSON.stringify refuses those that are a bigint. */
+/** JSON with support for bigints, which JSON.stringify rejects. */
 
-/** The text of plain data. The names of objects stand in their order, or sorted. */
+/** Serializes plain data. With `isSorted`, object keys are sorted. */
 export function toJson(value: unknown, isSorted = false): string {
   if (typeof value === 'bigint') return String(value);
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null';

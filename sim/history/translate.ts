@@ -1,4 +1,4 @@
-/** From the words of the key-value store to the words of the checkers' models (vocabulary.ts). */
+/** Translates key-value commands to the operations of the checkers' models (vocabulary.ts). */
 import type { Command, Plain } from '../engine/index.ts';
 import type { History, Operation } from './operation.ts';
 import type { ClientHistory } from './recorder.ts';
@@ -26,7 +26,7 @@ const registers: Words = {
 const words: Readonly<Record<OperationsConfig['kind'], Words>> = {
   register: registers,
   map: registers,
-  /** An absent key reads '' there. */
+  /** In this model an absent key reads as ''. */
   append: {
     input: unchanged.input,
     output: ({ type }, answer) => (type === 'get' ? (answer ?? '') : answer),
@@ -40,8 +40,8 @@ const words: Readonly<Record<OperationsConfig['kind'], Words>> = {
 };
 
 /**
- * The history of a run in the words of the model that fits its kind of operations: RegisterInput
- * (register, map), AppendInput, CounterInput, TransactionInput (list-append), BankInput.
+ * Translates a run's history for the model of its workload: RegisterInput (register, map),
+ * AppendInput, CounterInput, TransactionInput (list-append) or BankInput.
  */
 export function toModelOperations(
   history: ClientHistory,
@@ -50,7 +50,7 @@ export function toModelOperations(
   const { input, output } = words[kind];
   const translate = (operation: Operation<Command, Plain>): Operation<object, Plain> => {
     const { input: command, output: answer } = operation;
-    // A spread that gains no field is a copy of memory.
+    // V8 copies a spread object directly if it gains no field.
     return answer === undefined
       ? { ...operation, input: input(command) }
       : { ...operation, input: input(command), output: output(command, answer) };

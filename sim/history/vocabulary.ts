@@ -1,4 +1,4 @@
-/** The words of client operations that recorder, workloads, readers of files and models share. */
+/** The types of client operations, shared by the recorder, workloads, file readers and models. */
 
 /**
  * A value a client writes or reads: plain data, compared by content. `null` is "nothing there". A
@@ -14,8 +14,8 @@ export type RegisterInput =
   | { readonly type: 'cas'; readonly key?: string; readonly from: Value; readonly to: Value };
 
 /**
- * A read answers the value. A write answers null. A compare-and-swap answers whether it swapped;
- * one that did not should say which value it saw, for then it counts as a read.
+ * A read returns the value, and a write returns null. A compare-and-swap returns whether it
+ * swapped. If it failed, it should report the value that it saw, so that it counts as a read.
  */
 export type RegisterOutput = Value | CasOutput;
 interface CasOutput {
@@ -28,32 +28,32 @@ export type AppendInput =
   | { readonly type: 'get'; readonly key: string }
   | { readonly type: 'put'; readonly key: string; readonly value: string }
   | { readonly type: 'append'; readonly key: string; readonly value: string };
-/** A get answers the string; put and append answer null. */
+/** A get returns the string. Put and append return null. */
 export type AppendOutput = string | null;
 
-/** A counter; `add` may answer the sum after it, or null. */
+/** A counter. `add` may return the new sum, or null. */
 export type CounterInput =
   | { readonly type: 'read'; readonly key?: string }
   | { readonly type: 'add'; readonly key?: string; readonly by: number | bigint };
 export type CounterOutput = number | bigint | null;
 
-/** A set; `add` and `remove` may answer whether they changed it, or null. */
+/** A set. `add` and `remove` may return whether they changed it, or null. */
 export type SetInput =
   | { readonly type: 'add'; readonly value: Value }
   | { readonly type: 'remove'; readonly value: Value }
   | { readonly type: 'contains'; readonly value: Value }
   | { readonly type: 'read' };
-/** `read` answers all elements, in any order. */
+/** `read` returns all elements, in any order. */
 export type SetOutput = boolean | null | readonly Value[];
 
-/** A queue, first in first out or in any order; `dequeue` answers null when it found nothing. */
+/** A FIFO or unordered queue. `dequeue` returns null if it is empty. */
 export type QueueInput =
   { readonly type: 'enqueue'; readonly value: Value } | { readonly type: 'dequeue' };
 export type QueueOutput = Value;
 
 /**
- * A lock. With an owner, only the owner may release. A fenced lock answers `acquire` with a token
- * that is greater than every token before.
+ * A lock. With an owner, only the owner may release it. A fenced lock's `acquire` returns a fencing
+ * token that is greater than all earlier ones.
  */
 export type LockInput =
   | { readonly type: 'acquire'; readonly owner?: string }
@@ -83,16 +83,16 @@ export type BankInput =
       readonly opening: number;
     }
   | { readonly type: 'balances'; readonly accounts: readonly string[]; readonly opening: number };
-/** A transfer says whether the money sufficed; `balances` answers one balance per account. */
+/** A transfer returns whether the funds sufficed. `balances` returns one per account. */
 export type BankOutput = { readonly transferred: boolean } | { readonly [account: string]: number };
 
-/** Generates an identifier. The answer tells it, and `id` again, for each is looked at alone. */
+/** Generates an identifier. `id` repeats the result, so that the history can be split by it. */
 export interface UniqueIdsInput {
   readonly type: 'generate';
   readonly id?: Value;
 }
 
-/** Accounts of which nobody knows what they held at first. */
+/** Accounts whose opening balances are unknown. */
 export type AccountsInput =
   | {
       readonly type: 'transfer';
@@ -101,5 +101,5 @@ export type AccountsInput =
       readonly amount: number | bigint;
     }
   | { readonly type: 'read' };
-/** A transfer answers null; a read the balance of each account. */
+/** A transfer returns null, and a read returns the balance of each account. */
 export type AccountsOutput = { readonly [account: string]: number | bigint | null } | null;

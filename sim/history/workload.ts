@@ -1,4 +1,4 @@
-/** A workload: what clients ask (operations) and when they ask it (arrivals). */
+/** A workload: the operations that clients issue, and when they issue them. */
 import { mix, type Command, type Completion, type Workload } from '../engine/index.ts';
 import { createArrivals, defaultArrivals, type Arrivals, type ArrivalsConfig } from './arrivals.ts';
 import { appendOperations, type AppendConfig } from './workloads/append.ts';
@@ -16,9 +16,9 @@ export type WorkloadConfig = {
   readonly clients: number;
   readonly operations: OperationsConfig;
   readonly arrivals: ArrivalsConfig;
-  /** Operations of each client; null: as many as time allows. */
+  /** The number of operations per client, or null for no limit. */
   readonly limit: number | null;
-  /** So many operations of each client may be updates, the rest are reads; null: all may be. */
+  /** Only this many first operations of a client may be updates. Null means no limit. */
   readonly updates?: number | null;
 };
 

@@ -1,7 +1,7 @@
-/** All mistakes at once: what fails is noted, and the reading goes on. */
+/** Collects usage errors, so that all of them can be reported at once. */
 import { UsageError } from './exit.ts';
 
-/** Reads something; null when it is wrong: then `problems` says why. */
+/** Returns a wrapper that runs `read`. On a usage error it adds to `problems` and returns null. */
 export function attempts(problems: string[]): <T>(read: () => T) => T | null {
   return (read) => {
     try {

@@ -1,4 +1,4 @@
-/** Reads files, and says in a sentence what is wrong with one that is read or written. */
+/** Reads files, and explains errors in reading and writing them. */
 import { closeSync, lstatSync, mkdirSync, openSync } from 'node:fs';
 import { readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -9,8 +9,8 @@ import { UsageError } from './exit.ts';
 const MOST_BYTES = 2_000_000_000;
 
 /**
- * The bytes of a file that has to exist; `-` is the standard input. `ext` serves suggestions.
- * A file of more than `atMost` bytes is refused before it is read whole.
+ * Reads a file that must exist. `-` is standard input. `ext` is used to suggest another file. A
+ * file larger than `atMost` bytes is rejected without being read in full.
  */
 export function readBytes(
   path: string,
@@ -34,8 +34,9 @@ export function readBytes(
 }
 
 /**
- * The text of a file: UTF-16 by its mark or by the zero beside its first character, else UTF-8;
- * every line ends with \n. Bytes that are no text become U+FFFD, or throw if that is `fatal`.
+ * Decodes a file and normalizes its line endings. It is UTF-16 if it has a byte-order mark or a
+ * zero byte in its first character, otherwise UTF-8. Invalid bytes become U+FFFD, or throw if
+ * `fatal` is set.
  */
 export function decodeText(bytes: Uint8Array, { fatal = false } = {}): string {
   const [first, second] = bytes;
@@ -55,7 +56,7 @@ export function peek(path: string): Uint8Array | null {
   }
 }
 
-/** A file, whole or a little more than `atMost` bytes of it. */
+/** Reads a file, but stops shortly after `atMost` bytes. */
 function readStart(path: string, atMost: number): Uint8Array {
   const file = openSync(path, 'r');
   try {
@@ -65,7 +66,7 @@ function readStart(path: string, atMost: number): Uint8Array {
   }
 }
 
-/** What is left to read of an open file or pipe; beyond `atMost` bytes the rest stays there. */
+/** Reads the rest of an open file or pipe, but stops shortly after `atMost` bytes. */
 export function readOpen(file: number, atMost: number): Uint8Array {
   const chunks: Uint8Array[] = [];
   for (let length = 0, isDone = false; !isDone && length <= atMost;) {
@@ -78,7 +79,7 @@ export function readOpen(file: number, atMost: number): Uint8Array {
   return Buffer.concat(chunks);
 }
 
-/** A pipe that does not block answers EAGAIN until its writer has written. */
+/** A non-blocking pipe returns EAGAIN until there is data. */
 function readSome(file: number, chunk: Buffer): number {
   for (;;) {
     try {
@@ -91,8 +92,8 @@ function readSome(file: number, chunk: Buffer): number {
 }
 
 /**
- * Makes a folder and those above it. Node's own `recursive` tries for ever where a file system
- * takes no folders (/proc).
+ * Creates a folder and its parents. Node's `recursive` option loops forever on a file system that
+ * allows no folders (/proc).
  */
 export function makeFolder(path: string): void {
   if (isFolder(path)) return;
@@ -101,7 +102,7 @@ export function makeFolder(path: string): void {
   try {
     mkdirSync(path);
   } catch (error) {
-    // Somebody else has made it in the meantime.
+    // Another process may have created it in the meantime.
     if (!isFolder(path)) throw error;
   }
 }
@@ -169,7 +170,7 @@ function readingProblem(path: string, ext: string, code: string): string {
   }
 }
 
-/** Whether two paths lead to one file, by whatever links; devices may be read and written. */
+/** Whether two paths lead to the same regular file. A device may be both input and output. */
 export function isSameFile(one: string, other: string): boolean {
   try {
     const [a, b] = [statSync(one, { bigint: true }), statSync(other, { bigint: true })];
@@ -180,7 +181,7 @@ export function isSameFile(one: string, other: string): boolean {
   }
 }
 
-/** The file beside it whose name is nearest, when it is near enough to be a slip. */
+/** The file in the same folder with the closest name, if the difference could be a typo. */
 function nearestFile(path: string): string | null {
   const folder = dirname(path);
   const names = filesOf(folder);

@@ -1,4 +1,4 @@
-/** Files that a command writes: what was there before stays until the new one is whole. */
+/** Writes files atomically: the old content stays until the new file is complete. */
 import { accessSync, closeSync, constants, lstatSync } from 'node:fs';
 import { openSync, realpathSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -8,25 +8,22 @@ import { codeOf, isFile, isSameFile, makeFolder, writingProblem } from './files.
 export interface Output {
   readonly path: string;
   readonly descriptor: number;
-  /** Where it will be: behind a link the file to which that leads. */
+  /** The final path, with symbolic links resolved. */
   readonly place: string;
-  /** Under which name it is written until `keep`; that of `place` for a device or a pipe. */
+  /** The temporary path until `keep`. For a device or a pipe it equals `place`. */
   readonly draft: string;
 }
 
 /** Lines are written in pieces of about this many characters. */
 const PIECE = 65_536;
 
-/** What is not whole when the process ends goes with it; only who kills it finds the beginning. */
+/** Incomplete files are deleted on exit. They remain only if the process is killed. */
 const drafts = new Set<string>();
 process.on('exit', () => {
   for (const draft of drafts) rmSync(draft, { force: true });
 });
 
-/**
- * Opens a file for writing, its folder made first. `inputs`: what the command reads, which no slip
- * of the pen may replace.
- */
+/** Creates the folder and opens a file for writing. It refuses to overwrite any of `inputs`. */
 export function openOutput(path: string, inputs: readonly string[] = []): Output {
   if (inputs.some((input) => isSameFile(path, input))) {
     throw new UsageError(`cannot write ${path}: the command reads it; name another file`);
@@ -50,13 +47,13 @@ export function writeBytes({ path, descriptor }: Output, bytes: Uint8Array): voi
   try {
     for (let at = 0; at < bytes.length; at += writeSync(descriptor, bytes, at));
   } catch (error) {
-    // A pipe that nobody reads any more ends us, as the standard output does.
+    // A broken pipe ends the process, as it does on standard output.
     if (codeOf(error) === 'EPIPE') process.exit(ExitCode.closedPipe);
     throw refusal(path, error);
   }
 }
 
-/** It is whole: it takes its place. */
+/** Closes a complete file and moves it into place. */
 export function keep({ path, descriptor, place, draft }: Output): void {
   closeSync(descriptor);
   if (!drafts.delete(draft)) return;
@@ -68,7 +65,7 @@ export function keep({ path, descriptor, place, draft }: Output): void {
   }
 }
 
-/** It comes to nothing. */
+/** Closes and deletes an incomplete file. */
 export function discard({ descriptor, draft }: Output): void {
   closeSync(descriptor);
   if (drafts.delete(draft)) rmSync(draft, { force: true });
@@ -90,7 +87,7 @@ export function writeWhole(
   keep(output);
 }
 
-/** Collects text and writes it; `end` writes the rest. The caller keeps the file. */
+/** Buffers text. `end` writes the rest, and the caller then calls `keep`. */
 export class TextOutput {
   private readonly output: Output;
   private text = '';
@@ -110,7 +107,7 @@ export class TextOutput {
   }
 }
 
-/** Whether it is a plain file, or will be one. Throws when it may not be changed. */
+/** Whether the path is or will be a regular file. Throws if it is not writable. */
 function hasDraft(path: string): boolean {
   const found = lstatSync(path, { throwIfNoEntry: false });
   if (found?.isFile() === true) accessSync(path, constants.W_OK);

@@ -1,7 +1,7 @@
-/** Seeds as people write them. */
+/** Parses and chooses seeds. */
 import { UsageError } from './exit.ts';
 
-/** One number has one name, however it is written; any word is a seed, too. */
+/** Normalizes a number to decimal. Any other word is also a valid seed. */
 export function parseSeed(text: string, source = '--seed'): string {
   const word = text.trim();
   if (word === '' || word.length > 100) {
@@ -11,16 +11,16 @@ export function parseSeed(text: string, source = '--seed'): string {
   return /^(?:\d+|0x[\da-f]+)$/i.test(word) ? BigInt(word).toString() : word;
 }
 
-/** A seed that nobody chose, short enough to be copied by hand. */
+/** A random seed, short enough to copy by hand. */
 function freshSeed(): string {
-  // Loaded only now: most starts do without it.
+  // Loaded lazily, because most commands do not need it.
   const { randomInt } = process.getBuiltinModule('node:crypto');
   return String(randomInt(0x1_0000_0000));
 }
 
 /**
- * The flag decides; else the scenario, which may mean its seed; else SCHISM_SEED, so that CI can
- * vary all the others; else chance.
+ * The first of: the flag, the scenario's own seed, SCHISM_SEED, a random seed. CI can set
+ * SCHISM_SEED to vary all scenarios that do not depend on a particular seed.
  */
 export function chooseSeed(
   flag: string | undefined,

@@ -33,7 +33,7 @@ export function plainStyle(notes: string[] = []): Style {
   };
 }
 
-/** An argument as a shell wants it; cmd.exe knows no single quotes. */
+/** Quotes an argument for the shell. cmd.exe has no single quotes. */
 export function quoted(argument: string): string {
   if (process.platform === 'win32') {
     return /^[\w./\\:+-]+$/.test(argument) ? argument : `"${argument.replaceAll('"', '""')}"`;

@@ -1,4 +1,4 @@
-/** Breadth-first search: level by level, so the first violation found is one of the shortest. */
+/** Breadth-first search. The first violation that it finds has a shortest path. */
 import { actionsOf, PropertyCheck, violationOf } from './check.ts';
 import {
   defaultMaxStates,
@@ -24,7 +24,7 @@ export class BreadthFirst<State, Action extends number | string> {
   private depth = 0;
   private frontierMax = 0;
   private broken: Property<State> | null = null;
-  /** The level that is being expanded, how far, and where it begins among all states. */
+  /** The current level, the position in it, and the number of states before it. */
   private frontier: State[] = [];
   private at = 0;
   private before = 0;
@@ -52,7 +52,7 @@ export class BreadthFirst<State, Action extends number | string> {
     return this.depth;
   }
 
-  /** Expands so many states at most; null: there are more. */
+  /** Expands at most `most` states. Returns null if the search is not finished. */
   advance(most: number): Exploration<State, Action> | null {
     const { model, enabled } = this;
     for (let left = most; left > 0; left--) {
@@ -80,12 +80,12 @@ export class BreadthFirst<State, Action extends number | string> {
     return this.isOver ? this.early() : null;
   }
 
-  /** Ends it where it is. */
+  /** Ends the search early. */
   stop(): Exploration<State, Action> {
     return this.end('interrupted');
   }
 
-  /** Files a state that was reached; true when the search is to end. */
+  /** Records a state that was reached. Returns true if the search must end. */
   private arrive(state: State, parent: number, choice: number): boolean {
     this.generated++;
     const { print, seen } = this;

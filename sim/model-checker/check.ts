@@ -1,4 +1,4 @@
-/** The properties of a model during one exploration: who is violated, who has held. */
+/** Tracks which properties of a model are violated and which have held. */
 import type { Model, Property, PropertyViolation } from './model.ts';
 
 export class PropertyCheck<State> {
@@ -29,7 +29,7 @@ export class PropertyCheck<State> {
   }
 }
 
-/** The states along a path and its actions in words. */
+/** Follows a path. Returns its last state and a description of each step. */
 function walk<State, Action extends number | string>(
   model: Model<State, Action>,
   first: State,
@@ -54,7 +54,7 @@ export function violationOf<State, Action extends number | string>(
   return { property: property.id, path, ...walk(model, first, path) };
 }
 
-/** A path of positions among the enabled actions, the first among the initial states. */
+/** Converts indices to actions. The first index selects the initial state. */
 export function actionsOf<State, Action extends number | string>(
   model: Model<State, Action>,
   choices: readonly number[],

@@ -1,6 +1,6 @@
-/** A state space as exhaustive search sees it: small models and whole worlds alike. */
+/** The interface of a state space, for both small models and whole worlds. */
 
-/** The identity of a state, in two 32-bit lanes; written into, so that none is allocated. */
+/** A state's hash, in two 32-bit lanes. It is filled in place to avoid allocation. */
 export interface Fingerprint {
   high: number;
   low: number;
@@ -16,24 +16,24 @@ export interface Property<State> {
 /** States are never changed once made; equal actions are `===`. */
 export interface Model<State, Action extends number | string> {
   readonly name: string;
-  /** What is explored, in words, for a report. */
+  /** Describes the bounds, for a report. */
   readonly bounds: string;
   initial(): readonly State[];
-  /** Appends what may happen in a state, each once, in an order that depends on the state only. */
+  /** Appends each enabled action once, in an order that depends only on the state. */
   actions(state: State, into: Action[]): void;
   /** The state after an action; null when it lies outside the bounds. */
   next(state: State, action: Action): State | null;
   /**
-   * Equal for equal states; with symmetry on, for all states that differ by a renaming only. Two
-   * different states agree with a chance of about 2^-64.
+   * Equal for equal states, and with symmetry for states that differ only by renaming. Two
+   * different states collide with probability about 2^-64.
    */
   fingerprint(state: State, into: Fingerprint): void;
   readonly properties: readonly Property<State>[];
-  /** An action in words, a line for each step. */
+  /** Describes an action, one line per step. */
   describe(state: State, action: Action): readonly string[];
 }
 
-/** Where an exploration stops by itself. */
+/** The limits of an exploration. */
 export interface ExplorationLimits {
   /** Actions from the initial state. Default: no limit. */
   readonly maxDepth?: number;
@@ -46,13 +46,13 @@ export const defaultMaxStates = 50_000_000;
 export interface PropertyViolation<State, Action> {
   readonly property: string;
   readonly path: readonly Action[];
-  /** The path in words. */
+  /** A description of the path. */
   readonly steps: readonly string[];
   /** The state in which the property does not hold. */
   readonly state: State;
 }
 
-/** What was looked at, and what was found. */
+/** The result of an exploration. */
 export interface Exploration<State, Action> {
   readonly model: string;
   readonly bounds: string;
@@ -63,9 +63,9 @@ export interface Exploration<State, Action> {
   readonly generated: number;
   /** Levels, the initial one included. */
   readonly depth: number;
-  /** States that waited at once: a measure of memory. */
+  /** The largest frontier, as a measure of memory use. */
   readonly frontierMax: number;
-  /** Actions that led out of the bounds, or that the model calls superfluous. */
+  /** Actions that left the bounds, or that the model skips as redundant. */
   readonly outside: number;
   readonly violation: PropertyViolation<State, Action> | null;
   /** The ids of `sometimes` properties that held in no state seen. */

@@ -1,6 +1,6 @@
 /**
- * Hashes of plain data in which nodes go by other names. Fields count in no order, for under other
- * names a record by node would list its fields in another one.
+ * Hashes plain data with nodes renamed. Field order is ignored, because renaming changes the order
+ * of a record that is keyed by node.
  */
 import { finish, isForkable, mix, mixNumber, mixString, type NodeId } from '../engine/index.ts';
 
@@ -8,7 +8,7 @@ export type Lane = 0 | 1;
 
 const SEEDS = [0x2545f491, 0x6c078965] as const;
 
-/** How nodes are called in one hash, and what frozen objects amount to under these names. */
+/** One renaming of nodes, with the cached hashes of frozen objects under it. */
 export class Names {
   private readonly names: ReadonlyMap<NodeId, string>;
   /** By lane. A frozen object counts as immutable all the way down. */
@@ -63,7 +63,7 @@ export class RenamedHash {
     const seed = SEEDS[lane];
     if (isForkable(value)) {
       const plain = value.toPlain();
-      // A text only describes what is too large to show, such as the memory of a compiled core.
+      // A string only describes a value that is too large to show, such as WebAssembly memory.
       const content = typeof plain === 'string' ? value.hash(lane) : 7;
       return this.of(mix(seed, content), plain, names, lane);
     }

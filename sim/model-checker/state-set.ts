@@ -1,15 +1,15 @@
 /**
- * The states seen so far: 64-bit fingerprints in an open-addressing table over typed arrays, each
- * with its parent and the action that led from there, so that a path can be found again. Collisions
- * are as likely as n² / 2^65 for n states (Stern and Dill, "Improved Probabilistic Verification by
- * Hash Compaction", 1995).
+ * The visited states: 64-bit fingerprints in an open-addressing table over typed arrays. Each has
+ * its parent and action, so that a path can be reconstructed. The probability of a collision is n²
+ * / 2^65 for n states (Stern and Dill, "Improved Probabilistic Verification by Hash Compaction",
+ * 1995).
  */
 import { assert } from '../engine/index.ts';
 
 const EMPTY = 0;
 
 export class StateSet {
-  /** How many states there are; they are numbered from 0 in the order in which they came. */
+  /** The number of states. They are numbered from 0 in order of insertion. */
   size = 0;
   private highs = new Int32Array(1024);
   private lows = new Int32Array(1024);
@@ -17,7 +17,7 @@ export class StateSet {
   private choices = new Uint16Array(1024);
   /** State number plus one, or EMPTY; the length is a power of two. */
   private table = new Int32Array(4096);
-  /** The number of the state that the last call of `add` was about. */
+  /** The number of the state that was last passed to `add`. */
   last = -1;
 
   /**
@@ -41,7 +41,7 @@ export class StateSet {
     return true;
   }
 
-  /** The choices that lead from an initial state to this one; the first tells which initial one. */
+  /** The choices that lead to this state. The first selects the initial state. */
   pathTo(state: number): readonly number[] {
     const path: number[] = [];
     for (let at = state; at >= 0; at = this.parents[at] as number) {

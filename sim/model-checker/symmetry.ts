@@ -1,8 +1,7 @@
 /**
  * Symmetry reduction: states that differ only by a renaming of interchangeable parties count as
- * one. Trying all n! renamings is dear, so the parties are first sorted by a key that no renaming
- * changes, and only ties are tried in every order (Ip and Dill, "Better Verification through
- * Symmetry", 1996; the sorting is the usual heuristic of explicit-state checkers).
+ * one. Trying all n! renamings is expensive, so the parties are sorted by a key that no renaming
+ * changes, and only ties are permuted (Ip and Dill, "Better Verification through Symmetry", 1996).
  */
 import { assert } from '../engine/index.ts';
 
@@ -22,8 +21,8 @@ export class Renamings {
   }
 
   /**
-   * The positions in `all` of the renamings that sort the parties by their keys, one for each order
-   * of those that tie. States that are renamings of one another yield the same sorted states.
+   * The indices in `all` of the renamings that sort the parties by key, one for each order of ties.
+   * Symmetric states yield the same sorted states.
    */
   sorting(keys: Int32Array): readonly number[] {
     const { parties } = this;

@@ -1,17 +1,17 @@
-/** How elections end: `leader_elections_total` of the specification. */
+/** Counts elections by result, for `leader_elections_total`. */
 import type { LogEvent } from '../engine/index.ts';
 
 export const electionResults = ['success', 'timeout', 'split_vote'] as const;
 export type ElectionResult = (typeof electionResults)[number];
 
 /**
- * An election is an epoch that somebody stood for. It is a success when somebody is elected in it;
- * when a later one begins first, it was a split vote if several had stood, else a timeout. The one
- * that is open when the run ends is not counted.
+ * An election is an epoch with at least one candidate. It succeeds if a leader is elected. If a
+ * later one begins first, it was a split vote with several candidates and otherwise a timeout. An
+ * election that is open when the run ends is not counted.
  */
 export class Elections {
   readonly counts: Record<ElectionResult, number> = { success: 0, timeout: 0, split_vote: 0 };
-  /** Who stood, by epoch; only epochs that are not decided. */
+  /** The candidates of each undecided epoch. */
   private readonly open = new Map<number, Set<number>>();
   private readonly won = new Set<number>();
 

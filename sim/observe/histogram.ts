@@ -1,9 +1,9 @@
-/** A histogram as Prometheus has it: how many values are at most each bound. */
+/** A Prometheus histogram. */
 import type { Family, Labels } from './prometheus.ts';
 
 export class Histogram {
   private readonly bounds: readonly number[];
-  /** Values up to each bound and above the one before; the last: above all of them. */
+  /** The count of each bucket, not cumulative. The last is for values above all bounds. */
   private readonly counts: number[];
   private sum = 0;
 

@@ -1,4 +1,4 @@
-/** The log of a run as JSON lines, in the schema of the specification ("Log Format"). */
+/** Writes the log of a run as JSON lines; see docs/metrics.md. */
 import { exactJson } from '../engine/index.ts';
 import type { EventRecord, LogEvent, Observer, Plain, World } from '../engine/index.ts';
 import { epochOf } from './epoch.ts';
@@ -6,20 +6,20 @@ import { epochOf } from './epoch.ts';
 /** The value of `skill` in every line. */
 const SKILL = 'distributed-systems';
 
-/** Who logs what no node sees: partitions are the network's own view of its links. */
+/** The `node_id` of events that no node sees, such as partitions. */
 const NETWORK = 'network';
 
-/** Virtual time begins here; its milliseconds are those of the Unix epoch. */
+/** The start of virtual time, in milliseconds since the Unix epoch. */
 const BEGINNING_MS = 946_684_800_000;
 
-/** One line. The fields stand in the order of the specification. */
+/** One line, with its fields in output order. */
 export interface LogLine {
   readonly level: 'INFO' | 'WARN';
   /** ISO 8601, of virtual time: a run begins at 2000-01-01T00:00:00.000Z. */
   readonly timestamp: string;
   readonly skill: typeof SKILL;
   readonly node_id: string;
-  /** The term, ballot round, view or epoch; the network says the highest that a node is in. */
+  /** The term, ballot or view. For the network, the highest of all nodes. */
   readonly term: number;
   readonly event: LogEvent['event'];
   readonly context: { readonly [field: string]: Plain | undefined };
@@ -29,7 +29,7 @@ export interface LogLine {
 export class LogWriter implements Observer {
   private readonly sink: (line: string) => void;
   private world: World | null = null;
-  /** Nodes start, and log, while the world is made. */
+  /** Events that nodes log at startup, before `begin` is called. */
   private readonly early: [number, LogEvent][] = [];
 
   constructor(sink: (line: string) => void) {
@@ -56,7 +56,7 @@ function lineOf(world: World, node: number, logged: LogEvent): LogLine {
   const { event, level = 'INFO', context = {} } = logged;
   const node_id = world.nodeIds[node] ?? NETWORK;
   const term = logged.term ?? epochOf(world, node);
-  // The specification's example says in the context who was elected, and in which term.
+  // The log format repeats the new leader and its term in the context.
   const elected = event === 'leader_elected' ? { node_id, term } : {};
   const timestamp = timestampOf(world.now);
   return {
@@ -70,7 +70,7 @@ function lineOf(world: World, node: number, logged: LogEvent): LogLine {
   };
 }
 
-/** ISO 8601 with milliseconds, of microseconds of virtual time. */
+/** Formats microseconds of virtual time as ISO 8601 with milliseconds. */
 export function timestampOf(us: number): string {
   return new Date(BEGINNING_MS + Math.floor(us / 1000)).toISOString();
 }

@@ -1,4 +1,4 @@
-/** The four metrics of the specification, of one run. */
+/** The four Prometheus metrics of a run. */
 import type { Completion, EventRecord, LogEvent, Observer } from '../engine/index.ts';
 import type { Request, SendRecord, World, WorldView } from '../engine/index.ts';
 import { Elections, electionResults } from './elections.ts';
@@ -15,7 +15,7 @@ interface OpenOperation {
   readonly since: number;
 }
 
-/** Watches a run; `text()` afterwards. Time is virtual. */
+/** Observes a run. Call `text()` afterwards. All times are virtual. */
 export class Metrics implements Observer {
   private world: World | null = null;
   private readonly elections = new Elections();

@@ -36,7 +36,7 @@ function escaped(value: string): string {
   return value.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n');
 }
 
-/** Sums of binary fractions are written without their dust: 15 digits are what a double holds. */
+/** Rounds to the 15 digits that a double holds, which hides floating-point error in sums. */
 function numberText(value: number): string {
   return Number.isFinite(value)
     ? String(Number(value.toPrecision(15)))

@@ -1,15 +1,14 @@
 /**
- * What a world looks like from afar: roles, terms and logs relative to one another, nodes without
- * names. Two worlds that look the same are probably worth as much to a search; so this is its
- * measure of novelty, made from `observe()` alone.
+ * The abstract state of a world: roles, terms and logs relative to each other, without node names.
+ * A search uses it to measure novelty. It is built from `observe()` alone.
  */
 import { finish, mix, mixString, type Observation, type World } from '../engine/index.ts';
 
-/** Epochs further apart than this look the same, and so do longer ends of logs. */
+/** Larger epoch differences are clamped, and only the last entries of a log count. */
 const MOST_APART = 3;
 const ENTRIES = 12;
 
-/** The same for worlds that differ only in who is who, or in a constant added to all epochs. */
+/** Equal for worlds that differ only by renaming nodes or by adding a constant to all epochs. */
 export function abstractState(world: World): number {
   const seen: Observation[] = [];
   let down = 0;
@@ -43,7 +42,7 @@ function looksOf(observation: Observation, lowest: number, terms: readonly numbe
   return finish(h);
 }
 
-/** The terms of all entries in sight, ascending: an entry's rank says what its term cannot. */
+/** The terms of all entries considered, ascending. Entries are hashed by their term's rank. */
 function termsOf(seen: readonly Observation[]): number[] {
   const terms: number[] = [];
   for (const { log } of seen) {

@@ -7,7 +7,7 @@ import { partitionAt, partitionCount } from './partitions.ts';
 import { ProcessFaults } from './process-faults.ts';
 import type { Scope } from './scope.ts';
 
-/** What a byzantine node may do beside lying in a message. */
+/** Byzantine faults other than altered messages. */
 const NODE_FAULTS = ['amnesia', 'twin'] as const;
 type NodeFaultKind = (typeof NODE_FAULTS)[number];
 
@@ -17,30 +17,30 @@ export class ScopedBounds implements Bounds {
   private readonly spreadsRequests: boolean;
   private readonly budgets = new Int32Array(choiceClasses);
   private inherited: Int32Array | null = null;
-  /** Whether a plain `put` is among the requests: not where clients write, nor without leaders. */
+  /** Whether requests include `put`. By default only with leaders and without clients. */
   private hasPut = true;
-  /** Nobody ever leads: requests go to anyone, and only what the protocol names. */
+  /** Without leaders, requests go to any node and are only those that the protocol lists. */
   private isLeaderless = false;
   private isPartitioned = false;
   /** The nodes that are up and may crash. */
   private up: number[] = [];
   private down: number[] = [];
   private readonly processes: ProcessFaults;
-  /** The cuts that the fault model allows, by number; null: all. */
+  /** The indices of the partitions that the fault model allows, or null for all. */
   private allowedPartitions: readonly number[] | null = null;
   private mayLose = true;
-  /** The messages that may be lost; behind them come connections that may break. */
+  /** The number of messages that may be lost. Breakable connections are listed after them. */
   private messages = 0;
   /** Byzantine nodes that are up. */
   private byzantine: number[] = [];
   private epochs: number[] = [];
-  /** The epochs that each has entered, in their order, and with which events. */
+  /** By node: the epochs that it has entered, in order, each with its event index. */
   private entered: { readonly epoch: number; readonly since: number }[][] = [];
   private leads: boolean[] = [];
-  /** How many believe to lead. */
+  /** The number of nodes that believe they lead. */
   leaders = 0;
 
-  /** `spreadsRequests`: over all nodes, and over keys, so that a write hides no lost one. */
+  /** `spreadsRequests`: spreads them over nodes and keys, so that no write hides a lost one. */
   constructor(scope: Scope, spreadsRequests = false) {
     this.spreadsRequests = spreadsRequests;
     this.scope = scope;
@@ -57,7 +57,7 @@ export class ScopedBounds implements Bounds {
     budgets[ChoiceClass.partition] = scope.partitions;
     budgets[ChoiceClass.lie] = scope.lies;
     this.applyFaultModel(world);
-    // In the middle of a run somebody may lead who did not at its start.
+    // A resumed run keeps the initial answer, because a node may have become leader since.
     if (inherited === null) this.isLeaderless = isLeaderless(world);
     else budgets.set(inherited);
     this.inherited = null;
@@ -74,7 +74,7 @@ export class ScopedBounds implements Bounds {
     return this.budgets.slice();
   }
 
-  /** The next run goes on from a copy of a world in which so much was left. */
+  /** Makes the next run start with these budgets, because it continues a forked world. */
   goOnWith(left: Int32Array): void {
     this.inherited = left;
   }
@@ -84,7 +84,7 @@ export class ScopedBounds implements Bounds {
     else if (actor < this.leads.length) this.lookAt(world, actor);
   }
 
-  /** Whether a message comes out of a later epoch to a node that believes to lead. */
+  /** Whether a message from a later epoch goes to a node that believes it leads. */
   isNewsToLeader({ from, actor, cause }: PendingEvent): boolean {
     const { leads, epochs, entered } = this;
     if (leads[actor] !== true || from < 0 || from >= epochs.length) return false;
@@ -209,7 +209,7 @@ export class ScopedBounds implements Bounds {
     }
   }
 
-  /** The message that a lie is about; null: the index means amnesia or a twin. */
+  /** The message that a lie alters, or null if the index means amnesia or a twin. */
   private lieAt(index: number, choices: Choices): PendingEvent | null {
     return choices.fromLiars()[Math.floor(index / liesAbout)] ?? null;
   }
@@ -220,12 +220,12 @@ export class ScopedBounds implements Bounds {
     return [NODE_FAULTS[place % NODE_FAULTS.length] as NodeFaultKind, node];
   }
 
-  /** A `put`, where it is one of them, and what else there is to ask. */
+  /** The number of kinds of requests, including `put` if it is one. */
   private get kinds(): number {
     return (this.hasPut ? 1 : 0) + this.scope.requests.length;
   }
 
-  /** Which leader a request goes to: all kinds for the first, then all for the next. */
+  /** Which leader a request goes to. Requests are listed by leader, then by kind. */
   private placeOf(index: number): number {
     return Math.floor(index / this.kinds);
   }
@@ -275,7 +275,7 @@ export class ScopedBounds implements Bounds {
   }
 }
 
-/** Logs have leaders, if not at every moment; who is down does not say. */
+/** A protocol with a log has leaders, even if none is elected now. Down nodes are ignored. */
 export function isLeaderless({ nodes, protocol }: World): boolean {
   const seen = nodes.flatMap(({ state }) => (state === null ? [] : protocol.observe(state)));
   return seen.length > 0 && seen.every(({ leads, log }) => !leads && log === null);

@@ -1,20 +1,20 @@
-/** Clocks that run apart, as far as a protocol that leans on them allows. */
+/** Injects clock drift, within the bound that a protocol tolerates. */
 import type { World } from '../engine/index.ts';
 import type { FaultModel } from '../faults/index.ts';
 import type { Rng } from './rng.ts';
 
-/** A world, or what it is made of. */
+/** A world or its configuration. */
 type Leaning = Pick<World, 'protocol' | 'options'>;
 
 /**
- * By how many millionths a search lets clocks run fast or slow; null: safety does not lean on
- * clocks, so nothing is to be found in them.
+ * The drift that a search may inject, in parts per million. Null if the protocol's safety does not
+ * depend on clocks.
  */
 export function driftBoundOf({ protocol, options }: Leaning): number | null {
   return protocol.driftBoundPpm?.(options) ?? null;
 }
 
-/** From now on each clock is fast or slow, by faults that have names. */
+/** Makes each clock fast or slow by the full bound, through recorded faults. */
 export function driftClocks(world: World, rng: Rng, model?: FaultModel): void {
   const bound = driftBoundOf(world) ?? 0;
   if (bound === 0) return;

@@ -1,7 +1,7 @@
 /**
- * Numbered runs, block by block, until one violates an invariant or the budget is used up. A run is
- * a function of the search and its number (an arm that learns: of its block as far as the run), so
- * the lowest failing run is the same however many workers share the blocks.
+ * Performs numbered runs, block by block, until one violates an invariant or the budget is spent. A
+ * run depends only on the search, its number and the earlier runs of its block. The lowest failing
+ * run is therefore the same for any number of workers.
  */
 import { assert, type Violation, type World } from '../engine/index.ts';
 import type { Step } from '../trace/index.ts';
@@ -19,7 +19,7 @@ export interface Search {
   readonly portfolio: Portfolio;
   readonly seed: string;
   readonly probes?: readonly Probe[];
-  /** Tells the states in which runs end apart; left out: by roles, terms and logs. */
+  /** Hashes the final state of a run, to count distinct ones. Default: `abstractState`. */
   readonly stateOf?: (world: World) => number;
   /** Adds what happened in a run to the counts of its batch. */
   readonly count?: (world: World, tally: Record<string, number>) => void;
@@ -30,7 +30,7 @@ export interface Search {
   readonly runSeedOf?: (number: number) => number;
 }
 
-/** What one arm did. */
+/** The statistics of one strategy. */
 export interface Account {
   runs: number;
   events: number;
@@ -42,14 +42,14 @@ export interface Account {
 export interface Found {
   readonly run: number;
   readonly arm: string;
-  /** What `makeWorld` was given: the same world again, for a replay. */
+  /** The seed that was passed to `makeWorld`, to recreate the world for a replay. */
   readonly worldSeed: string;
   readonly violation: Violation;
-  /** Its events by name; `followSteps` in a fresh world does the same again. */
+  /** Its events by name. `followSteps` reproduces the run in a fresh world. */
   readonly steps: readonly Step[];
-  /** A monitor saw it only when it was asked at the end of the run. */
+  /** The violation was detected only by an end-of-run check. */
   readonly atEnd: boolean;
-  /** The step from which on faults end, and then time alone goes on; absent: no such step. */
+  /** The step at which all faults end and the run continues in timed order, if there is one. */
   readonly faultFreeFrom?: number;
   /** @deprecated The same as `faultFreeFrom`. */
   readonly peaceFrom?: number;
@@ -65,14 +65,14 @@ export interface Exploration {
   readonly states: ReadonlySet<number>;
   /** For each of `states`: the number of the first run that ended in it. */
   readonly firstRuns?: ReadonlyMap<number, number>;
-  /** By id: in how many runs it was so at the end. */
+  /** By probe id: the number of runs at whose end it held. */
   readonly probes: ReadonlyMap<string, number>;
   /** What `Search.count` counted. */
   readonly tally?: Readonly<Record<string, number>>;
   readonly found: Found | null;
 }
 
-/** At least one is to be given; without `runs`, `events` decides at the end of each block. */
+/** Give at least one limit. `events` is checked at the end of each block. */
 export interface Budget {
   readonly runs?: number;
   readonly events?: number;
@@ -84,12 +84,12 @@ export interface Progress {
   readonly states: number;
 }
 
-/** Hears of each run; says whether its violation, if it has one, is what was looked for. */
+/** Called after each run. Returns whether its violation, if any, should end the search. */
 export type IsWanted = (run: number, violation: Violation | null) => boolean;
 
 /**
- * The runs from..to, `to` not included, or fewer when one fails that is wanted. `from` is the first
- * of a block, or its arm would not have learnt what it should.
+ * Performs the runs [from, to), and stops at a wanted failure. `from` must start a block, because a
+ * strategy may learn from the earlier runs of its block.
  */
 export function exploreBatch(
   search: Search,
@@ -100,15 +100,15 @@ export function exploreBatch(
   return new Batches(search).explore(from, to, isWanted);
 }
 
-/** Pauses between two runs, and is told whether to go on. */
+/** Yields between runs, and receives whether to continue. */
 type Running = Generator<void, Exploration, boolean>;
 
-/** `exploreBatch` for a caller that has to hear signals, or may have no time for all runs. */
+/** An interruptible `exploreBatch`, for callers that handle signals or have a time limit. */
 export function runBatch(search: Search, from: number, to: number, isWanted?: IsWanted): Running {
   return new Batches(search).play(from, to, isWanted);
 }
 
-/** Blocks in order until a run fails or the budget is used up. */
+/** Runs blocks in order until a run fails or the budget is spent. */
 export function explore(
   search: Search,
   budget: Budget,
@@ -127,7 +127,7 @@ export function explore(
   return all;
 }
 
-/** Two parts of one search: the lower failing run is the one that was found. */
+/** Merges two parts of one search. The failing run with the lower number wins. */
 export function merge(one: Exploration, other: Exploration): Exploration {
   const arms = new Map([...one.arms].map(([name, account]) => [name, { ...account }]));
   for (const [name, { runs, events, hits }] of other.arms) {
@@ -176,7 +176,7 @@ function accountOf(arms: Map<string, Account>, name: string): Account {
   return account;
 }
 
-/** Plays blocks. Worlds to copy are kept from one to the next; nothing else is. */
+/** Runs blocks. Only the cached initial worlds carry over from one to the next. */
 class Batches {
   private readonly search: Search;
   private readonly seed: string;
@@ -256,14 +256,14 @@ class Batches {
     return runs;
   }
 
-  /** Executes the failing run once more and takes down the names of its events. */
+  /** Repeats the failing run and records the names of its events. */
   private record(run: number, arm: SearchStrategy, outcome: Played, violation: Violation): Found {
     const { context } = this;
     const { worldSeed, tape } = outcome;
     const notes = new StepNotes();
     let again: Violation | null;
     if (tape === undefined) {
-      // It knows nothing of other runs: played alone it is the same.
+      // The run is independent of others, so it is the same when repeated alone.
       again = arm.begin(context).run(this.runSeedOf(run), (fresh) => notes.watch(fresh)).violation;
     } else {
       const world = context.make(worldSeed).fork(new TapeStrategy(tape));

@@ -1,4 +1,4 @@
-/** Searching: many runs, each another schedule, until one breaks the protocol. */
+/** The search: tries many schedules until one violates an invariant. */
 export { abstractState } from './abstract.ts';
 export {
   forever,

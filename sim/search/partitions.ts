@@ -1,10 +1,10 @@
-/** The cuts of a cluster, in an order that never changes: a search draws one by its number. */
+/** Enumerates the partitions of a cluster in a fixed order, so that a search can pick by index. */
 import type { Fault } from '../faults/index.ts';
 
-/** With more nodes than this, sides are not listed: one node alone, or one way only. */
+/** Above this size, only single nodes are cut off, instead of every split into two sides. */
 const LISTED = 8;
 
-/** How many cuts there are: two sides (the last node is on the second), then one way per node. */
+/** Counts all two-sided splits (the last node is on side two), then two one-way ones per node. */
 export function partitionCount(nodes: number): number {
   if (nodes < 2) return 0;
   return (nodes > LISTED ? nodes : (1 << (nodes - 1)) - 1) + 2 * nodes;

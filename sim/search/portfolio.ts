@@ -1,7 +1,7 @@
 /**
- * The default search: no strategy is best everywhere, so each run is of an arm that is drawn from
- * its number, and later whole blocks of runs go to arms that learn. What is drawn never depends on
- * what was found: any number of workers plays the same runs.
+ * The default search. No strategy is best everywhere, so each run's number selects one at random,
+ * and some later blocks go entirely to strategies that learn. The selection never depends on
+ * results, so any number of workers performs the same runs.
  */
 import { finish, mix, mixString } from '../engine/index.ts';
 import type { FaultModel } from '../faults/index.ts';
@@ -30,12 +30,12 @@ import { timelines } from './strategies/timelines.ts';
 /** Runs in a block: the unit of learning, and of work that is handed to a worker. */
 export const BLOCK = 1024;
 
-/** Which arm a run is of. */
+/** Assigns a strategy to each run. */
 export interface Portfolio {
   readonly name: string;
-  /** Drawn for each run of an ordinary block. */
+  /** The weighted strategies for the runs of an ordinary block. */
   readonly arms: readonly { readonly arm: SearchStrategy; readonly weight: number }[];
-  /** Arms that get whole blocks: every `every`th, from block `first` on; the first that fits. */
+  /** Strategies that get every `every`th block from block `first` on. The first match wins. */
   readonly blocks: readonly {
     readonly arm: SearchStrategy;
     readonly first: number;
@@ -97,7 +97,7 @@ export const crashPoints = untimedStrategy(
   (seed) => new CrashPoints(seed),
 );
 
-/** A timed run has twenty times as many events as another: one in 200 is one event in ten. */
+/** A timed run has 20 times as many events as others, so 1 run in 200 is a tenth of all events. */
 export const defaultPortfolio: Portfolio = {
   name: 'portfolio',
   arms: [
@@ -124,39 +124,41 @@ export const byzantineRounds = untimedStrategy(
 
 const liveness = livenessStrategy();
 
-/** What a portfolio may have to know of a world. */
+/** The properties of a world that determine its portfolio. */
 export interface AboutWorld {
   readonly mayLie: boolean;
   /** Its invariants about progress hold whatever the Byzantine nodes do. */
   readonly toleratesLies?: boolean;
-  /** Safety leans on clocks: there are leases. */
+  /** Safety depends on clocks, as with leases. */
   readonly leansOnClocks: boolean;
-  /** What is written is not durable at once. */
+  /** Writes are not durable immediately. */
   readonly writesTakeTime: boolean;
   /** Bounded liveness is among its invariants. */
   readonly promisesProgress: boolean;
-  /** Its protocol takes silence for a crash. */
+  /** Its protocol treats silence as a crash. */
   readonly assumesSynchrony: boolean;
-  /** Its nodes are ordinary programs: they read clocks, and may stand still. */
+  /** Its nodes are ordinary programs, which read clocks and may be paused. */
   readonly runsPrograms?: boolean;
-  /** They are checked as a Raft, so they show roles and terms. */
+  /** The programs are checked as a Raft, so they report roles and terms. */
   readonly runsRaft?: boolean;
   readonly hasClients?: boolean;
   /** Its scenario has faults at fixed or random times. */
   readonly hasTimeline?: boolean;
   /** Its runs last longer than those of `swarm`. */
   readonly isLong?: boolean;
-  /** The faults that the user allows; left out: the fully asynchronous model. */
+  /** The faults that the user allows. Default: the fully asynchronous model. */
   readonly faults?: FaultModel;
 }
 
 /**
- * The default search gets plans for liars where nodes may lie, mostly keeps leaders in the dark
- * where they have leases, demands progress where that is promised, and later crashes nodes at their
- * writes in every other block. Where silence is taken for a crash there is nothing but crashes.
- * A quarter of the runs of programs are timed: only those have clocks that jump, disks that fail
- * and an end. Phases need roles, which programs show only if they are a Raft. Any other
- * portfolio stays as it is.
+ * Adapts the default portfolio to a world. Any other portfolio is returned unchanged.
+ * - Byzantine nodes add the Byzantine strategies.
+ * - Leases give most runs to `stale-leader`.
+ * - A promise of progress adds liveness checks.
+ * - Slow writes give every other later block to `crash-points`.
+ * - A protocol that assumes synchrony gets only `crashes`.
+ * - For programs, a quarter of the runs are timed, because only those have clock jumps, disk faults
+ * and an end. `phases` needs roles, which programs report only as a Raft.
  */
 export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio {
   const { mayLie, leansOnClocks, writesTakeTime, promisesProgress, assumesSynchrony } = about;
@@ -204,9 +206,9 @@ export const strategiesIgnoringModel: readonly SearchStrategy[] = [
 ];
 
 /**
- * Under a fault model the timed strategies do most of the work. An untimed one can hold events
- * back only at nodes that may be paused, so it has a share only where there are any, and where no
- * timeline fixes the times of faults.
+ * Under a fault model the timed strategies do most of the work. An untimed one can delay events
+ * only at nodes that may be paused, so it is used only if there are such nodes and no timeline
+ * fixes the times of faults.
  */
 function withinModel(faults: FaultModel, about: AboutWorld): Portfolio {
   const { name } = defaultPortfolio;
@@ -226,8 +228,9 @@ function withinModel(faults: FaultModel, about: AboutWorld): Portfolio {
 }
 
 /**
- * Some random walks and phases go on with the demand, and all other runs are as they were. It takes
- * as many events as one or two walks, which counts for less beside the long runs of clients.
+ * Appends a liveness check to some random walks and phases, and leaves all other runs unchanged.
+ * The check costs as many events as one or two walks, which matters less when clients make runs
+ * long.
  */
 function withProgressChecks(ordinary: Portfolio['arms'], hasClients: boolean): Portfolio['arms'] {
   const checks = new Map([
@@ -240,7 +243,7 @@ function withProgressChecks(ordinary: Portfolio['arms'], hasClients: boolean): P
   });
 }
 
-/** A liar has to keep up one story over many messages: that takes a plan, or time. */
+/** A consistent deception spans many messages, so it needs a planned or a timed strategy. */
 function withByzantineStrategies(
   ordinary: Portfolio['arms'],
   owesProgress: boolean,
@@ -270,17 +273,17 @@ export const arms: readonly SearchStrategy[] = [
   leaderChanges,
 ];
 
-/** All runs of one arm. */
+/** A portfolio that uses one strategy for all runs. */
 export function only(arm: SearchStrategy): Portfolio {
   return { name: arm.name, arms: [{ arm, weight: 1 }], blocks: [] };
 }
 
-/** The arm of the run with this number. */
+/** The strategy of the run with this number. */
 export function strategyOf(portfolio: Portfolio, seed: string, number: number): SearchStrategy {
   return blockStrategyOf(portfolio, number) ?? randomStrategyOf(portfolio, seed, number);
 }
 
-/** The arm that has the whole block of this run, if any. */
+/** The strategy that owns this run's whole block, if any. */
 export function blockStrategyOf({ blocks }: Portfolio, number: number): SearchStrategy | undefined {
   const block = Math.floor(number / BLOCK);
   return blocks.find(({ first, every }) => block >= first && (block - first) % every === 0)?.arm;

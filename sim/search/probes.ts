@@ -1,9 +1,9 @@
-/** What should be so at the end of some run: else the search has looked elsewhere. */
+/** Coverage probes: conditions that should hold at the end of at least one run. */
 import type { Observation, World } from '../engine/index.ts';
 
 export interface Probe {
   readonly id: string;
-  /** A sentence that is sometimes true. */
+  /** The condition, as one sentence. */
   readonly title: string;
   holds(world: World): boolean;
 }

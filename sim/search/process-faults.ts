@@ -1,8 +1,8 @@
-/** What a search may do to processes and their connections, beside what it does to all nodes. */
+/** The additional faults that a search can inject into processes and their connections. */
 import type { World } from '../engine/index.ts';
 import type { Fault } from '../faults/index.ts';
 
-/** How a node may stop, beside a crash; an update starts it again. */
+/** A way to stop a node other than a crash. An upgrade also restarts it. */
 interface End {
   readonly kind: 'kill' | 'upgrade';
   readonly node: number;
@@ -12,7 +12,7 @@ export class ProcessFaults {
   ends: readonly End[] = [];
   /** The pairs of nodes that have a connection, once each. */
   private links: readonly (readonly [string, string])[] = [];
-  /** With whom each node has connections. */
+  /** By node: the peers of its connections. */
   private peers: (readonly string[])[] = [];
 
   private readonly permits: (fault: Fault) => boolean;
@@ -49,7 +49,7 @@ export class ProcessFaults {
     for (const { index } of nodes) this.lookAt(world, index);
   }
 
-  /** Connections are opened and closed by the events of their ends. */
+  /** Only an event at a node can open or close that node's connections. */
   lookAt({ nodes, nodeIds, protocol }: World, node: number): void {
     if (protocol.streams === undefined) return;
     const state = nodes[node]?.state ?? null;

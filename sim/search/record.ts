@@ -3,10 +3,10 @@ import { EventKind, eventIdentity, valueOf } from '../engine/index.ts';
 import type { FaultAction, Observer, PendingEvent, Strategy, World } from '../engine/index.ts';
 import { countOlderTwins, type Step } from '../trace/index.ts';
 
-/** Takes down each event of a world by its name. */
+/** Records the name of each event of a world. */
 export class StepNotes implements Observer {
   readonly steps: Step[] = [];
-  /** The last event is over and violated nothing: what is wrong was seen at the end of the run. */
+  /** The last event violated nothing, so any violation came from an end-of-run check. */
   isOver = false;
   private world: World | null = null;
 
@@ -37,7 +37,7 @@ export class StepNotes implements Observer {
   }
 }
 
-/** Chooses what was chosen before, then ends the run. */
+/** Replays recorded choices, then ends the run. */
 export class TapeStrategy implements Strategy {
   readonly name = 'tape';
   readonly order = 'untimed';

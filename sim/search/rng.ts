@@ -1,4 +1,4 @@
-/** A strategy's own dice: a counter, hashed under a seed. A run is a function of that seed. */
+/** A strategy's random number generator: a counter hashed with a seed. */
 import { finish, mix, valueOf } from '../engine/index.ts';
 
 export class Rng {
@@ -20,13 +20,13 @@ export class Rng {
     return finish(mix(this.seed, this.count++));
   }
 
-  /** True in `ppm` of a million cases. */
+  /** True with probability `ppm`, in parts per million. */
   happens(ppm: number): boolean {
     return this.below(1_000_000) < ppm;
   }
 }
 
-/** Which entry a ticket in [0, sum of weights) falls on. */
+/** The index that a ticket in [0, sum of weights) selects. */
 export function entryAt(weights: ArrayLike<number>, ticket: number): number {
   let rest = ticket;
   let entry = 0;

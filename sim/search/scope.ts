@@ -1,4 +1,4 @@
-/** How far a search goes: what may go wrong in one run and how often, and how long a run lasts. */
+/** The limits of one search run: its fault budgets and its length. */
 import type { FaultModel, RequestFault, TimedFault } from '../faults/index.ts';
 
 /** Budgets of one run. */
@@ -6,24 +6,24 @@ export interface Scope {
   /** Events in a run. */
   readonly horizon: number;
   readonly crashes: number;
-  /** Messages lost one by one; a message that is never delivered costs nothing. */
+  /** Individually dropped messages. A message that is merely never delivered is free. */
   readonly drops: number;
   readonly duplicates: number;
-  /** Cuts, one at a time: two sides, or all messages to or from one node. */
+  /** Partitions, one at a time: two sides, or all messages to or from one node. */
   readonly partitions: number;
-  /** What byzantine nodes say that is not so; a world without any has none. */
+  /** Byzantine faults. They occur only in a world with Byzantine nodes. */
   readonly lies: number;
-  /** From this term, ballot or view on, only who leads has timers that fire. */
+  /** From this term, ballot or view on, only the timers of leaders fire. */
   readonly maxEpoch: number;
-  /** Operations of clients; in a world without clients, requests put into a leader's hands. */
+  /** Client operations. In a world without clients, scripted requests to a leader. */
   readonly operations: number;
-  /** What else than a `put` is put into a leader's hands; each counts as an operation. */
+  /** Scripted requests other than `put`. Each counts as an operation. */
   readonly requests: readonly RequestFault['command'][];
-  /** The only faults that any strategy may inject; left out: the fully asynchronous model. */
+  /** The only faults that strategies may inject. Default: the fully asynchronous model. */
   readonly faults?: FaultModel;
-  /** For `timelines`: the faults of a run of full length, where the scenario draws them itself. */
+  /** For `timelines`: the faults of a full-length run, if the scenario generates them itself. */
   readonly faultsOf?: (worldSeed: string) => TimedFault[];
-  /** For `timelines` and `aimed`; left out: 10 seconds, and at most 100,000 events. */
+  /** For `timelines` and `aimed`. Default: 10 seconds, and at most 100,000 events. */
   readonly timed?: { readonly durationUs: number; readonly maxEvents: number };
 }
 
@@ -39,13 +39,13 @@ export const defaultScope: Scope = Object.freeze({
   requests: Object.freeze([]),
 });
 
-/** Events of a run for each node, and for all clients together. */
+/** The events that each node adds to the horizon. All clients together add the same. */
 const HORIZON_EACH = 50;
 
 /**
- * The default scope for so many nodes, with clients or without. The same story takes more messages
- * in a larger cluster: with 5 nodes, runs that show Figure 8 are 110 to 180 events long. What
- * clients ask for has to reach a leader first, and some of it only reads.
+ * The default scope for a cluster. The same bug takes more messages with more nodes: with 5, runs
+ * that reproduce Raft's Figure 8 have 110 to 180 events. Clients double the operations, because
+ * their requests must find the leader and some are only reads.
  */
 export function scopeFor(nodes: number, hasClients: boolean): Scope {
   const horizon = HORIZON_EACH * (Math.min(nodes, 9) + Number(hasClients));
@@ -56,7 +56,7 @@ export function scopeFor(nodes: number, hasClients: boolean): Scope {
   };
 }
 
-/** A world that nothing but its schedule troubles. */
+/** A scope without faults, in which only the order of events varies. */
 export const faultless: Scope = Object.freeze({
   ...defaultScope,
   crashes: 0,

@@ -1,4 +1,7 @@
-/** The arms of a search: each is a way to spend one numbered run. */
+/**
+ * The interface of search strategies, and the context that their runs share. In released names a
+ * strategy is also called an arm, as in a multi-armed bandit.
+ */
 import { Choices, finish, mix, mixString, run as runWorld, timed } from '../engine/index.ts';
 import type { Director, RunResult, Strategy, Violation, World } from '../engine/index.ts';
 import { combine, decidersOf, type TimedFault } from '../faults/index.ts';
@@ -8,9 +11,9 @@ import { driftClocks } from './clocks.ts';
 import type { Scope } from './scope.ts';
 
 /**
- * Makes the world of a run before its first event: for equal seeds equal worlds. Its monitors may
- * include bounded liveness: they do not count while `faultsPending`, and a search says that faults
- * are pending until it has ended them.
+ * Creates the initial world of a run. Equal seeds give equal worlds. Bounded-liveness monitors are
+ * safe to include: they wait while `faultsPending`, and a search reports pending faults until it
+ * has ended them.
  */
 export type MakeWorld = (seed: string, strategy: Strategy, timeline?: RunTimeline) => World;
 
@@ -20,7 +23,7 @@ export interface RunTimeline {
   readonly durationUs: number;
 }
 
-/** The timed run in which an error was thrown, with the faults that it had until then. */
+/** By error: the timed run that threw it, with the faults injected until then. */
 export const runsOfErrors = new WeakMap<object, { worldSeed: string; timeline: RunTimeline }>();
 
 export interface Played {
@@ -28,11 +31,11 @@ export interface Played {
   readonly violation: Violation | null;
   /** The world at the end. */
   readonly world: World;
-  /** What `makeWorld` was given. */
+  /** The seed that was passed to `makeWorld`. */
   readonly worldSeed: string;
-  /** The choices from the first event on, for runs that began in a copy of another run's world. */
+  /** All choices from the first event on, for a run that began in a fork of another run. */
   readonly tape?: readonly number[];
-  /** After so many events all faults ended, and time alone went on; absent: as the plan says. */
+  /** The number of events after which all faults ended and the run continued in timed order. */
   readonly faultFreeFrom?: number;
   /** @deprecated The same as `faultFreeFrom`. */
   readonly peaceFrom?: number;
@@ -50,20 +53,20 @@ export type Watch = (world: World) => void;
 
 export interface SearchStrategy {
   readonly name: string;
-  /** Paper, or what it is. */
+  /** The paper that it comes from, or a short description. */
   readonly source: string;
-  /** For a block of runs, which may learn from one another in the order of their numbers. */
+  /** Starts a block of runs. Later runs of the block may learn from earlier ones. */
   begin(context: SearchContext): Runs;
 }
 
 export interface Runs {
-  /** Equal numbers mean equal runs, after equal runs before it in the block. */
+  /** A run is determined by its number and the earlier runs of its block. */
   run(number: number, watch?: Watch): Played;
-  /** The same for runs that may be long: it yields now and then, so that it can be abandoned. */
+  /** Like `run`, but yields regularly, so that a long run can be abandoned. */
   inSlices?(number: number, watch?: Watch): Generator<void, Played, void>;
 }
 
-/** So many worlds with different draws stand ready to be copied. */
+/** The number of initial worlds, each with its own seed, that are cached for forking. */
 const VARIANTS = 8;
 
 /** The seed of a context whose runs depend on their run seeds alone. */
@@ -73,7 +76,7 @@ const FRESH_WORLDS = 8;
 
 export const forever = Number.MAX_SAFE_INTEGER;
 
-/** What all runs of a search share. Holds nothing that one run could leave to another. */
+/** What all runs of a search share. It holds no state that one run could pass to another. */
 export class SearchContext {
   readonly scope: Scope;
   readonly bounds: ScopedBounds;
@@ -105,12 +108,12 @@ export class SearchContext {
     return `${this.seed}/${isFresh ? drawn : drawn % VARIANTS}`;
   }
 
-  /** A world of its own for a timed run. */
+  /** The seed of a timed run, which always gets a new world. */
   timedSeedOf(number: number): string {
     return this.seed === SHARED_SEED ? String(number) : `${this.seed}/run ${number}`;
   }
 
-  /** A world of this seed, under search, before its first event. */
+  /** Creates an initial world into which the search may inject faults. */
   make(worldSeed: string, strategy: Strategy = timed): World {
     const world = this.makeWorld(worldSeed, strategy);
     world.director = new UnderSearch(world.director);
@@ -122,7 +125,7 @@ export class SearchContext {
     return this.makeWorld(worldSeed, timed, timeline);
   }
 
-  /** A copy of the run's world before its first event: cheaper than making one. */
+  /** Forks the run's initial world, which is cheaper than creating it. */
   copy(number: number, strategy: Strategy): World {
     const worldSeed = this.worldSeedOf(number);
     const variant = Number(worldSeed.slice(this.seed.length + 1));
@@ -132,8 +135,8 @@ export class SearchContext {
   }
 
   /**
-   * So many nodes, a majority at least, can decide without the others. Where some have no vote, not
-   * any so many.
+   * The size of a quorum, at least a majority. If some nodes have no vote, not every set of this
+   * size is a quorum.
    */
   get quorum(): number {
     if (this.decisive > 0) return this.decisive;
@@ -146,14 +149,14 @@ export class SearchContext {
     return size;
   }
 
-  /** Lets an untimed strategy run to the horizon, `done` events of which have happened. */
+  /** Runs an untimed strategy to the horizon, of which `done` events have already happened. */
   play(world: World, done = 0): RunResult {
     const maxEvents = this.scope.horizon - done;
     return runWorld(world, { untilUs: forever, maxEvents }, this.choices);
   }
 }
 
-/** An arm whose runs know nothing of one another, each from the beginning to the horizon. */
+/** Wraps an untimed `Strategy`. Its runs are independent, and each goes to the horizon. */
 export function untimedStrategy(
   name: string,
   source: string,
@@ -178,12 +181,12 @@ export function untimedStrategy(
   };
 }
 
-/** Faults may come at any time, until the search declares them over. */
+/** A director that reports pending faults until the search declares them over. */
 export class UnderSearch implements Director {
   isOver = false;
   private readonly inner: Director | null;
 
-  /** The world's own director goes on directing. */
+  /** `inner` is the world's own director, which stays active. */
   constructor(inner: Director | null) {
     this.inner = inner;
   }
@@ -192,7 +195,7 @@ export class UnderSearch implements Director {
     return (this.inner?.pending ?? 0) + (this.isOver ? 0 : 1);
   }
 
-  /** A director that knows itself when its faults are over, beside the world's own. */
+  /** Combines the world's own director with a plan that knows when its faults are over. */
   replacedBy(plan: Director): Director {
     return this.inner === null ? plan : combine(this.inner, plan);
   }

@@ -1,4 +1,4 @@
-/** Weights of the classes of choices: in a random walk they are the algorithm. */
+/** The weights of the classes of choices, which define a random walk. */
 import { ChoiceClass, choiceClasses, type Enabled } from '../engine/index.ts';
 import type { Rng } from './rng.ts';
 
@@ -6,8 +6,8 @@ import type { Rng } from './rng.ts';
 export type Weights = Int32Array;
 
 /**
- * Deliveries by far the most, for drops, timeouts and crashes, each possible at any time, would
- * crowd out all progress.
+ * Deliveries dominate. Drops, timeouts and crashes are always possible, and would otherwise prevent
+ * all progress.
  */
 export const ordinaryWeights: Weights = weightsOf({
   deliver: 70,
@@ -46,8 +46,8 @@ export function weightsOf(
 }
 
 /**
- * A choice: first a class by weight, of those that have a choice, then a member evenly; -1 when no
- * class that weighs anything has one.
+ * Picks a non-empty class by weight, then a uniform member of it. Returns -1 if all non-empty
+ * classes have weight 0.
  */
 export function weighted({ ends }: Enabled, weights: Weights, rng: Rng): number {
   let total = 0;

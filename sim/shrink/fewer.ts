@@ -1,4 +1,4 @@
-/** Lists with less in them: nothing, half, and each without one item. */
+/** Yields smaller versions of a list: empty, each half, and without each single item. */
 export function* fewer<T>(list: readonly T[]): Generator<readonly T[]> {
   if (list.length === 0) return;
   yield [];

@@ -1,4 +1,4 @@
-/** The public face of shrinking: a violating run in, the few events that matter out. */
+/** The shrinker: reduces a failing run to the few events that matter. */
 export { fewer } from './fewer.ts';
 export { resolvedFault } from './passes/world.ts';
 export { polish, type Polished } from './polish.ts';

@@ -1,4 +1,4 @@
-/** One event of a run that is being shrunk: its name taken apart, and how to find it elsewhere. */
+/** A move is an event of a run that is being shrunk, described so that other runs can match it. */
 import {
   keptContentHash,
   EventKind,
@@ -17,7 +17,7 @@ import {
 } from '../engine/index.ts';
 import { countOlderTwins, type Step } from '../trace/index.ts';
 
-/** Never changed: candidates share them. */
+/** Immutable, because candidates share moves. */
 export interface Move {
   /** `n2<-n1 AppendEntries#1a2b3c4d` */
   readonly identity: string;
@@ -28,26 +28,26 @@ export interface Move {
   readonly from: number;
   /** The last word of the stem: the type of a message, the name of a timer. */
   readonly what: string;
-  /** Null for an event without content, and for a fault that no timeline brings about. */
+  /** The payload's hash. Null without a payload, and for a fault that is not on a timeline. */
   readonly content: number | null;
   readonly payload: Payload;
   /** How many older pending events had the same identity: they differ only in when they are due. */
   readonly nth: number;
   /** How many younger pending events had the same kind, receiver, sender and type. */
   readonly younger: number;
-  /** The message that a fault loses or repeats. */
+  /** The message that a fault drops or duplicates. */
   readonly target: Move | null;
   /** The epoch (term, view) of the node afterwards; -1 where there is none. */
   readonly epoch: number;
   /** `c1/4`: the operation of a client that it belongs to, or ''. */
   readonly operation: string;
-  /** Of a fault: what exactly it did. */
+  /** For a fault: what it did. */
   readonly done: FaultAction | null;
-  /** Of a fault that may not come sooner: its virtual time, in microseconds. 0: at once. */
+  /** For a fault: its earliest virtual time, in microseconds. 0 means immediately. */
   readonly at: number;
 }
 
-/** A pending event as a move, as it stands in this world before it happens. */
+/** Describes a pending event as a move, before it happens. */
 export function moveOf(world: World, event: PendingEvent): Move {
   const { kind, actor, from, payload } = event;
   return {
@@ -79,7 +79,7 @@ export function stepOfMove({ identity, kind, nth, payload, at }: Move): Step {
   };
 }
 
-/** Whether a move happens to a node, comes from it, or is a fault of nobody else. */
+/** Whether a move happens at a node, comes from it, or is a fault of only that node. */
 export function touches({ kind, actor, from, payload }: Move, node: number): boolean {
   if (kind !== EventKind.fault) return actor === node || from === node;
   const { nodes, node: single } = payload as FaultAction;
@@ -96,15 +96,15 @@ export function isExactly(world: World, event: PendingEvent, move: Move): boolea
 }
 
 /**
- * The pending event that a move means in this world, or null. First choice is exactly that
- * identity, second the same kind, receiver, sender and type at the same place in line, counted from
- * the youngest: what is older has often been waiting since long before, and stays behind however
- * much of the run is gone. Requests and answers at last may be of any type, for a client's draws
- * change when time does. A fault can always happen: if need be it is made.
+ * The pending event that matches a move in this world, or null. In order of preference:
+ * 1. The same identity.
+ * 2. With `byLabel`, the same label. That helps in another variant of the world, where different
+ * messages are pending. Within one world, an equal label may well be another message.
+ * 3. The same kind, receiver, sender and type, at the same position counted from the newest. Older
+ * messages often stay pending however much of the run is removed.
+ * 4. For requests and responses, any type, because a client's draws change with time.
  *
- * `byLabel`: before its place in line, the same label counts. So it is in another world, where the
- * line has other members (each message twice, or those that had been lost) but says the same;
- * within one world, after something is gone, the same words may well be another message.
+ * A fault that is not pending is created.
  */
 export function findMove(world: World, move: Move, byLabel = false): PendingEvent | null {
   const isFault = move.kind === EventKind.fault;
@@ -137,7 +137,7 @@ function findLike(world: World, move: Move, byLabel = false): PendingEvent | nul
   return at(others, Math.max(0, others.length - 1 - move.younger));
 }
 
-/** A timeline's own fault when it is due to come, else one made for the purpose. */
+/** The timeline's own fault if it is pending, otherwise a newly scheduled one. */
 function findFault(
   world: World,
   { content, payload, target, at: time }: Move,
@@ -156,7 +156,7 @@ function findFault(
   return world.scheduleFault(world.now, { ...action, message: eventIdentity(world, message) });
 }
 
-/** In the order of age, number `index`. */
+/** The event at `index` in order of age. */
 function at(events: PendingEvent[], index: number): PendingEvent | null {
   return (events.length > 1 ? events.sort((a, b) => a.id - b.id) : events)[index] ?? null;
 }

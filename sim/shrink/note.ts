@@ -1,9 +1,9 @@
-/** Performs a move of the accepted run and notes what the passes want to know of it. */
+/** Performs a move of the accepted run and annotates it for the passes. */
 import { assert, EventKind, type Answer, type FaultAction } from '../engine/index.ts';
 import type { PendingEvent, Request, World } from '../engine/index.ts';
 import { findMove, moveOf, type Move } from './move.ts';
 
-/** The move with its epoch and operation, and a fault with what exactly it did, and its time. */
+/** Returns the move with its epoch and operation, and for a fault with its result and time. */
 export function performNoted(world: World, move: Move): Move {
   const event = findMove(world, move);
   assert(event !== null, 'a run that was performed can be performed again');
@@ -26,7 +26,7 @@ function epochOf(world: World, actor: number): number {
   return state === null ? -1 : world.protocol.observe(state).epoch;
 }
 
-/** `c1/4`: what a client asked, was answered, or waited for. */
+/** `c1/4`: the client operation that an event belongs to. */
 function operationOf(world: World, event: PendingEvent): string {
   const { kind, payload, actor } = event;
   const client = world.clients[actor - world.nodes.length];

@@ -1,6 +1,4 @@
-/**
- * Several violations, each shrunk by itself: the shortest is nearer to the optimum than any one.
- */
+/** Shrinks several violations separately and keeps the shortest. */
 import { shrink, type Shrunk, type ShrinkRequest } from './shrink.ts';
 
 export interface Polished {
@@ -10,9 +8,9 @@ export interface Polished {
 }
 
 /**
- * Shrinks `count` violations, found independently of one another, and keeps the shortest, of equals
- * the first. Deleting cannot leave a detour that the run took (two elections where a request would
- * have done); another run may not have taken it. `find` gives null when there are no more.
+ * Shrinks `count` independently found violations and returns the shortest, the first on a tie.
+ * Removing events cannot undo a detour, such as two elections where one request would do, but
+ * another run may not take it. `find` returns null when there are no more.
  */
 export function polish(
   count: number,

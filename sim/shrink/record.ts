@@ -9,8 +9,8 @@ export interface Recording {
 }
 
 /**
- * Performs the steps in a world of this configuration (that of the prepared scenario whose text
- * `about` has) and writes everything down.
+ * Performs the steps in a world of this configuration and records a trace. The configuration must
+ * come from the scenario text in `about`.
  */
 export function recordSteps(config: WorldConfig, steps: readonly Step[], about: About): Recording {
   const parts: Uint8Array[] = [];

@@ -1,8 +1,8 @@
-/** The moves of a run for a smaller cluster: some nodes are gone, the others have new numbers. */
+/** Rewrites a run for a smaller cluster, removing some nodes and renumbering the rest. */
 import { EventKind, nodeName, type Payload } from '../engine/index.ts';
 import { touches, type Move } from './move.ts';
 
-/** Without all that happens to the nodes that are gone (indices) or comes from them. */
+/** Removes all moves at or from the nodes in `gone`. */
 export function withoutNodes(
   moves: readonly Move[],
   nodes: number,
@@ -13,7 +13,7 @@ export function withoutNodes(
     ...gone.map((node) => [nodeName(node), null] as const),
     ...left.map((node, place) => [nodeName(node), nodeName(place)] as const),
   ]);
-  // Clients are numbered behind the nodes.
+  // Clients are numbered after the nodes.
   const place = (actor: number) => (actor < nodes ? left.indexOf(actor) : actor - gone.length);
   return moves
     .filter((move) => !gone.some((node) => touches(move, node)))
@@ -29,17 +29,17 @@ function renamed(move: Move, place: (actor: number) => number, names: Names): Mo
     actor: actor < 0 ? -1 : place(actor),
     from: from < 0 ? -1 : place(from),
     payload: renamedValue(payload, names) as Payload,
-    // Whatever has the same label will do; a fault is made anew.
+    // A message is then matched by label, and a fault is created.
     content: kind === EventKind.fault || payload === null ? null : NO_CONTENT,
     label: label.replace(/\bn\d+\b/g, (name) => names.get(name) ?? name),
     target: target === null ? null : renamed(target, place, names),
   };
 }
 
-/** No hash is negative: nothing has it. */
+/** A placeholder that is not meant to match any payload's hash. */
 const NO_CONTENT = -1;
 
-/** Names that stand alone or are keys get their new form; lists lose those that are gone. */
+/** Renames nodes in strings and keys, and drops removed nodes from arrays. */
 function renamedValue(value: unknown, names: Names): unknown {
   if (typeof value === 'string') return names.get(value) ?? value;
   if (typeof value !== 'object' || value === null) return value;

@@ -1,16 +1,18 @@
-/** The scenario of a shrunk run: the one in which it was found, without what it does not need. */
+/**
+ * Derives the scenario of a shrunk run from the original, without the parts that it does not need.
+ */
 import { editScenario, type Edit } from '../scenario/index.ts';
 import type { WrittenStep } from '../faults/index.ts';
 import type { Shrunk } from './shrink.ts';
 
-/** As much of a shrunk run as its scenario depends on. */
+/** The parts of a shrunk run that its scenario depends on. */
 interface ShrunkSummary extends Pick<Shrunk, 'variant' | 'foundIn'> {
   readonly violation: { readonly invariant: string };
 }
 
 /**
- * The text of a scenario that does what the shrunk run does and stops there. `text` is that of a
- * checked scenario, `seed` that of the world in which the run was shrunk.
+ * Returns a scenario that performs the shrunk run and stops. `text` is a validated scenario, and
+ * `seed` is the seed of the world in which the run was shrunk.
  */
 export function shrunkScenario(
   text: string,
@@ -21,7 +23,7 @@ export function shrunkScenario(
   const { nodes, clients, weather: links, instantDisk } = variant;
   const edits: Edit[] = [
     { path: ['cluster_config', 'nodes'], value: nodes },
-    // Said of a larger cluster.
+    // The tolerance applied to the larger cluster.
     ...(nodes < foundIn.nodes
       ? [{ path: ['cluster_config', 'failure_tolerance'], value: undefined }]
       : []),
@@ -29,7 +31,7 @@ export function shrunkScenario(
     ...(links === 'as configured' ? [] : gone('faults', 'random_faults')),
     ...(links === 'as configured' ? [] : calm(links === 'doubled' ? 1 : 0)),
     ...(instantDisk ? [{ path: ['disk', 'sync_ms'], value: 0 }] : []),
-    // It speaks of moments that are no more.
+    // A lesson refers to moments that no longer exist.
     ...gone('lesson', 'seed', 'schedule', 'after_schedule', 'expect'),
     { path: ['seed'], value: seed },
     { path: ['schedule'], value: schedule },
@@ -39,7 +41,7 @@ export function shrunkScenario(
   return editScenario(text, edits);
 }
 
-/** A handler that throws breaks no invariant that a scenario could name. */
+/** A scenario cannot name the built-in `protocol/` invariants. */
 function expectation(invariant: string): unknown {
   return invariant.startsWith('protocol/') ? 'violates' : { [invariant]: 'violates' };
 }
@@ -48,7 +50,7 @@ function gone(...keys: readonly string[]): Edit[] {
   return keys.map((key) => ({ path: [key], value: undefined }));
 }
 
-/** What the words of the network leave to chance. */
+/** Turns off the network's random faults. */
 function calm(duplicate: number): Edit[] {
   const network = (key: string, value: unknown) => ({ path: ['network_assumptions', key], value });
   return [network('loss', 0), network('duplicate', duplicate), network('partition_probability', 0)];

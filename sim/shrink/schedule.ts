@@ -1,4 +1,4 @@
-/** A shrunk run as the schedule of a scenario, in words that people can read and write. */
+/** Writes a shrunk run as a scenario's `schedule`. */
 import {
   byAge,
   eventIdentity,
@@ -12,9 +12,9 @@ import { writeFault, type Fault, type RequestFault, type WrittenStep } from '../
 import { findOldest, wantedOf, type Step } from '../trace/index.ts';
 
 /**
- * Performs the steps in a fresh world and names each event by the fewest words that mean it there:
- * receiver, sender and type; else the label; else the identity. Null when a step cannot be said so
- * (one of several messages that are equal, but not the oldest).
+ * Performs the steps in a fresh world and gives each event its shortest unambiguous name: the stem,
+ * else the label, else the identity. Null if a step has no such name, because it is one of several
+ * equal messages but not the oldest.
  */
 export function scheduleOf(world: World, steps: readonly Step[]): readonly WrittenStep[] | null {
   const written: WrittenStep[] = [];
@@ -27,7 +27,7 @@ export function scheduleOf(world: World, steps: readonly Step[]): readonly Writt
     if (fault !== undefined) {
       const line = faultLine(world, fault as Fault);
       if (line === null) return null;
-      // A script's request arrives at once: it is told when it arrives.
+      // A scripted request is written when it arrives, because a schedule delivers it at once.
       if (fault.kind !== 'request') written.push(line);
       world.perform(event ?? world.scheduleFault(world.now, fault));
     } else if (event === null) {
@@ -42,7 +42,7 @@ export function scheduleOf(world: World, steps: readonly Step[]): readonly Writt
   return written;
 }
 
-/** What `scheduleOf` has not told, for it has not arrived. In a run that goes on it will. */
+/** The scripted requests that `scheduleOf` omits because they have not arrived yet. */
 export function requestsInFlight(world: World): WrittenStep[] {
   const requests: PendingEvent[] = [];
   world.schedule.each((event) => {

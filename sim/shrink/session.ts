@@ -1,6 +1,6 @@
 /**
- * The state of one shrink: the shortest violating list of moves so far, with snapshots along it, so
- * that a candidate begins where it first differs and not at the beginning of the run.
+ * The state of one shrink: the shortest violating list of moves so far, with snapshots along it. A
+ * candidate starts from the snapshot before its first difference.
  */
 import { NotSimulatedError, EventKind, ModuleError, takeSteps } from '../engine/index.ts';
 import type { FaultAction, PendingEvent, Violation, World } from '../engine/index.ts';
@@ -12,28 +12,28 @@ import { Verdicts } from './verdicts.ts';
 
 export interface SessionOptions {
   readonly makeWorld: MakeWorld;
-  /** What has to be seen again. */
+  /** The violation to reproduce. */
   readonly violation: Violation;
-  /** Continues a run whose steps have all happened, for what is only seen then (liveness). */
+  /** Continues a run after its last step, for violations that appear only then (liveness). */
   readonly settle: (world: World) => Violation | null;
   readonly mustSettle?: boolean | undefined;
   readonly allows?: ((fault: FaultAction) => boolean) | undefined;
   /** Events that all candidates together may perform. */
   readonly budget: number;
-  /** The most events that were pending at a time in the run that was given. */
+  /** The most events that were pending at once in the original run. */
   readonly mostPending: number;
   readonly interrupted: () => boolean;
   /** Called after each candidate that was accepted. */
   readonly accepted: (session: Session) => void;
 }
 
-/** A run that is better than the best, and has the same first `shared` moves. */
+/** An improved run that shares its first `shared` moves with the current best. */
 export interface Better {
   readonly moves: readonly Move[];
   readonly shared: number;
 }
 
-/** Tries a candidate by its number, and changes nothing of the session but its counters. */
+/** Tries a candidate by index. It changes only the session's counters. */
 type Probe = (index: number) => Better | null;
 
 interface Snapshot {
@@ -42,25 +42,25 @@ interface Snapshot {
   readonly world: World;
 }
 
-/** How many snapshots lie along a run, and how far they lie apart at least. */
+/** The most snapshots along a run, and the least distance between two. */
 const SNAPSHOTS = 48;
 const STRIDE = 3;
 
-/** Events between two sweeps of what is pending. */
+/** The number of events between two sweeps of the event queue. */
 const SWEEP = 128;
 
 /**
- * Each move looks through all that is pending. A candidate that leaves so many more events waiting
- * than the run that was given has lost its way, and following it would take quadratic time.
+ * Each move scans all pending events. A candidate with this many more pending events than the
+ * original has diverged, and following it would take quadratic time.
  */
 const BACKLOG = 4000;
 
-/** Threads look at most so many candidates ahead. */
+/** How many candidates ahead threads may work. */
 const WINDOW = 64;
 
 /**
- * Null when a user's module can make nothing of a candidate: it was written for a world of
- * its own size and order, and the shrinker has made another.
+ * Returns null if a user's module fails on a candidate. The module may assume a cluster size or an
+ * event order that the shrinker has changed.
  */
 function ifUsable<Result>(candidate: () => Result): Result | null {
   try {
@@ -78,7 +78,7 @@ export class Session {
   violation: Violation;
   /** Candidates tried. */
   replays = 0;
-  /** Events performed, those that snapshots saved not counted. */
+  /** Events performed, excluding those that snapshots saved. */
   events = 0;
   private readonly options: SessionOptions;
   private readonly verdicts: Verdicts;
@@ -92,14 +92,14 @@ export class Session {
     this.violation = options.violation;
   }
 
-  /** True when no further candidate is tried: the budget is used up, or somebody interrupted. */
+  /** True if the budget is spent or the shrink was interrupted. */
   get isOver(): boolean {
     return this.events >= this.options.budget || this.options.interrupted();
   }
 
   /**
-   * Performs these moves from the beginning of a variant of the world. They become the best when
-   * they lead to the violation and are no more than before (or the first); else nothing changes.
+   * Performs the moves from the start of a variant of the world. They become the best if they reach
+   * the violation and are no longer than the current best.
    */
   begin(moves: readonly Move[], variant: Variant): boolean {
     return ifUsable(() => this.beginWith(moves, variant)) ?? false;
@@ -134,7 +134,7 @@ export class Session {
     return -1;
   }
 
-  /** `probe(index)`, with the help of other threads. A candidate's slot is `offset` further on. */
+  /** `probe(index)`, shared with other threads. A candidate's slot is its index plus `offset`. */
   private share(probe: Probe, index: number, to: number, offset: number): Better | null {
     const { verdicts, replays, events } = this;
     for (;;) {
@@ -150,7 +150,7 @@ export class Session {
         verdicts.publish(slot, better === null ? spent : null);
         if (isDue) return better;
       } catch (error) {
-        // The error of a later candidate counts only if the shrink comes to it.
+        // A later candidate's error counts only if the shrink reaches that candidate.
         if (isDue) throw error;
         verdicts.publish(slot, null);
       }
@@ -158,14 +158,14 @@ export class Session {
   }
 
   /**
-   * Tries a run whose first `shared` moves are those of the best. It becomes the best when it leads
-   * to the violation with fewer events; with `asLong` as many will do.
+   * Tries a run that shares its first `shared` moves with the best. It is accepted if it reaches
+   * the violation in fewer events, or with `asLong` in no more events.
    */
   tryMoves(moves: readonly Move[], shared: number, asLong = false): boolean {
     return this.tryEach(1, () => this.probe(moves, shared, asLong)) === 0;
   }
 
-  /** Like `tryMoves`, but the best stays as it is. */
+  /** Like `tryMoves`, without accepting the run. */
   probe(moves: readonly Move[], shared: number, asLong = false): Better | null {
     return ifUsable(() => {
       const { world, at } = this.resume(shared);
@@ -183,14 +183,14 @@ export class Session {
     return gone.size === 0 ? null : this.probe(rest, positions[0] as number);
   }
 
-  /** A copy of the world after the first `at` moves of the best; at most `position` of them. */
+  /** A fork of the latest snapshot at or before `position`, and its position `at`. */
   resume(position: number): { readonly world: World; readonly at: number } {
     let best: Snapshot = { at: 0, world: this.root as World }; // After `begin`.
     for (const snapshot of this.snapshots) if (snapshot.at <= position) best = snapshot;
     return { world: best.world.fork(), at: best.at };
   }
 
-  /** The violation of a run that has come to its end, if it is of the kind that is looked for. */
+  /** The violation of a finished run, if it is of the wanted kind. */
   check(world: World): Violation | null {
     if (world.violation !== null && this.options.mustSettle === true) return null;
     const { counters } = world;
@@ -200,7 +200,7 @@ export class Session {
     return violation !== null && isSameKind(violation, this.options.violation) ? violation : null;
   }
 
-  /** Performs what it can; returns what that was. `byLabel`: see `findMove`. */
+  /** Performs the moves that are possible, and returns them. `byLabel`: see `findMove`. */
   perform(world: World, moves: readonly Move[], byLabel = false): readonly Move[] {
     const before = world.counters.events;
     const performed: Move[] = [];
@@ -222,7 +222,7 @@ export class Session {
     return performed;
   }
 
-  /** Goes along the new best once more, to note what passes want to know and to take snapshots. */
+  /** Replays the new best run to annotate its moves and take snapshots. */
   private adopt(moves: readonly Move[], shared: number): void {
     this.snapshots = this.snapshots.filter(({ at }) => at <= shared);
     const { world, at } = this.resume(shared);

@@ -17,25 +17,25 @@ export interface ShrinkRequest {
   readonly steps: readonly Step[];
   readonly violation: Violation;
   /**
-   * For violations that are seen only when a run ends: continues a world whose steps have all
-   * happened and asks the monitors. It owns the world.
+   * For violations that appear only at the end of a run: continues a world after its last step and
+   * checks the monitors. It may modify the world.
    */
   readonly settle?: (world: World) => Violation | null;
   /** True: a violation during the steps does not count, only one that `settle` finds. */
   readonly mustSettle?: boolean;
-  /** Whether a candidate may have this fault; left out: it may have any. */
+  /** Whether a candidate may have this fault. Default: any fault. */
   readonly allows?: (fault: FaultAction) => boolean;
   /** Events that all candidates together may perform. Default 50 million. */
   readonly budget?: number;
   readonly onProgress?: (progress: Progress) => void;
-  /** Asked before each candidate; true ends the shrink with the best so far. */
+  /** Polled before each candidate. True ends the shrink with the best run so far. */
   readonly interrupted?: () => boolean;
-  /** Shared memory, at first zeros, through which threads with this same request split the work. */
+  /** Zeroed shared memory, through which threads with the same request split the work. */
   readonly verdicts?: Int32Array;
 }
 
 export interface Progress {
-  /** What is tried at the moment, in words. */
+  /** The name of the current pass. */
   readonly pass: string;
   readonly before: number;
   readonly now: number;
@@ -43,7 +43,7 @@ export interface Progress {
 }
 
 export interface ShrunkStep extends Step {
-  /** For people: `n2<-n1 AppendEntries term=3 prev=4 +2`. */
+  /** For display: `n2<-n1 AppendEntries term=3 prev=4 +2`. */
   readonly label: string;
   /** Why it is needed; null when the shrink ended before that was known. */
   readonly need: Need | null;
@@ -58,21 +58,21 @@ export interface Shrunk {
   readonly foundIn: Variant;
   /** True: without any single one of the steps the violation does not happen. */
   readonly isMinimal: boolean;
-  /** Events before. */
+  /** The number of events before shrinking. */
   readonly before: number;
-  /** What it took: candidates, and events performed in them. */
+  /** The cost: candidates tried, and events performed in them. */
   readonly replays: number;
   readonly events: number;
-  /** What each pass took away, in the order in which they ran; those that took nothing left out. */
+  /** The events that each pass removed, in order. Passes that removed none are omitted. */
   readonly passes: readonly { readonly name: string; readonly removed: number }[];
 }
 
 const BUDGET = 50_000_000;
 
 /**
- * The shortest run that deleting leads to, with the same invariant violated by the same kind of
- * witness; never longer than the one given. Null when the steps do not lead to the violation in a
- * world of this variant. The same request gives the same result, unless it is interrupted.
+ * Shrinks a run while the same invariant is violated with the same kind of witness. The result is
+ * never longer than the input. Null if the steps do not reach the violation in this variant of the
+ * world. It is deterministic unless interrupted.
  */
 export function shrink(request: ShrinkRequest): Shrunk | null {
   const { makeWorld, variant, steps, violation, budget = BUDGET } = request;
@@ -87,11 +87,11 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
   const options = { makeWorld, violation, settle, budget, mostPending, interrupted, accepted };
   const { allows, mustSettle } = request;
   const session = new Session({ ...options, allows, mustSettle }, variant, request.verdicts);
-  // Taken out of `given`: the moves of a long run are not held for the whole shrink.
+  // `splice` releases the original moves, which would otherwise stay in memory throughout.
   if (!begin(session, given.moves.splice(0))) return null;
   const removed = new Map<string, number>();
   let needs: readonly Need[] | null = null;
-  /** Whether it took something away. */
+  /** Returns whether the pass removed anything. */
   const perform = ({ name, run }: Pass): boolean => {
     pass = name;
     const length = session.moves.length;
@@ -101,7 +101,7 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
     return gone > 0;
   };
   do {
-    // What has to be seen at the end of a run costs a whole run each time.
+    // With `settle`, every candidate costs a whole run, so the expensive pass is skipped.
     const last = request.settle === undefined ? [lastPass] : [];
     const isShorter = passes.map(perform).includes(true) || last.some(perform);
     if (!isShorter) needs = whyNeeded(session);
@@ -125,7 +125,7 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
 
 /** Whether the run, or a part of it, leads to the violation. */
 function begin(session: Session, moves: readonly Move[]): boolean {
-  // What is drawn depends on the time. A fault may be told what it drew; else it keeps its time.
+  // Draws depend on time, so a fault may need its resolved form or its original time.
   const forms = [atOnce, (move: Move) => resolved(atOnce(move)), (move: Move) => move];
   for (const part of excerptsOf(moves)) {
     if (forms.some((form) => session.begin(part.map(form), session.variant))) return true;
@@ -134,8 +134,8 @@ function begin(session: Session, moves: readonly Move[]): boolean {
 }
 
 /**
- * Ever larger parts of a long run, at last all of it. Its start, its end and the faults between
- * them often suffice, and then no candidate needs to be as long as the run.
+ * Yields growing excerpts of a long run, and finally all of it. Its start, its end and the faults
+ * in between often suffice, and then no candidate is as long as the run.
  */
 function* excerptsOf(moves: readonly Move[]): Generator<readonly Move[]> {
   for (let kept = 500; 10 * kept < moves.length; kept *= 2) {
@@ -145,7 +145,7 @@ function* excerptsOf(moves: readonly Move[]): Generator<readonly Move[]> {
   yield moves;
 }
 
-/** The run as it goes in the world that is given: what can happen of it, each event in full. */
+/** Replays the steps in the original world, and returns those that happen as moves. */
 function follow({ makeWorld, variant, steps }: ShrinkRequest) {
   let mostPending = 0;
   const moves: Move[] = [];

@@ -1,11 +1,11 @@
-/** A shrunk run told as a story: every step, why it is needed, and the facts in conflict. */
+/** Explains a shrunk run: each step, why it is needed, and the conflicting facts. */
 import type { Shrunk, ShrunkStep } from './shrink.ts';
 import type { Need } from './why.ts';
 
 export interface StoryLine {
   /** From 1. */
   readonly number: number;
-  /** The event, for people. */
+  /** The event's label. */
   readonly label: string;
   /** What it establishes: `fact 1`, `violation`; or ''. */
   readonly mark: string;
@@ -74,7 +74,7 @@ function sentence(need: Need, steps: readonly ShrunkStep[], last: number): strin
   return `step ${first.step + 1} ${words} instead${more}`;
 }
 
-/** What of a label is new compared with what it was; the whole label when the event is another. */
+/** The words of a label that have changed, or the whole label if it is a different event. */
 function wordsOf(label: string, was: string): string {
   const [now, old] = [label.split(' '), was.split(' ')];
   const news = now.slice(2).filter((word) => !old.includes(word));

@@ -1,20 +1,20 @@
-/** Simpler worlds for the same steps: disks without delay, no chance, fewer actors. */
+/** Simpler variants of a world: no disk latency, no random link faults, fewer actors. */
 import { timed, World, type Observer, type WorldConfig } from '../engine/index.ts';
 import type { Move } from './move.ts';
 
 /**
- * `as configured`: with the timeline of faults, and messages lost or doubled by chance. The others
- * leave nothing to chance or to a timeline, and lose nothing; `doubled`: every message comes twice.
+ * `as configured` keeps the fault timeline and random loss and duplication. `calm` removes them.
+ * `doubled` removes them too, but duplicates every message.
  */
 export type LinkFaults = 'as configured' | 'doubled' | 'calm';
 
-/** What about a world may be made simpler. */
+/** The properties of a world that the shrinker can simplify. */
 export interface Variant {
   readonly nodes: number;
   readonly clients: number;
   /** The link faults; the field keeps the name under which it was released. */
   readonly weather: LinkFaults;
-  /** Writes are on disk at once: no event of a disk is needed. */
+  /** Writes are durable immediately, so there are no disk events. */
   readonly instantDisk: boolean;
 }
 
@@ -30,8 +30,8 @@ export function variantOf({ nodes, clients, network, director, disk }: WorldConf
 }
 
 /**
- * Makes the worlds of a configuration and of its variants. The number of nodes stays where it has a
- * meaning of its own: with regions or initial logs, or when `keepNodes` says so.
+ * Creates the worlds of a configuration and its variants. The number of nodes is fixed if there are
+ * regions or initial logs, or if `keepNodes` is set.
  */
 export function worldsOf(config: WorldConfig, keepNodes = false): MakeWorld {
   const isFixed = keepNodes || config.network.regions !== null || config.initialDurable !== null;
@@ -41,7 +41,7 @@ export function worldsOf(config: WorldConfig, keepNodes = false): MakeWorld {
       : new World(applyVariant(config, variant), timed, observer ?? null);
 }
 
-/** The same configuration with what the variant says. Every call brings a workload of its own. */
+/** Applies a variant to a configuration. Each call forks the workload. */
 export function applyVariant(config: WorldConfig, variant: Variant): WorldConfig {
   const { nodes, clients, instantDisk, weather: links } = variant;
   const { clients: all, director } = config;
@@ -58,7 +58,7 @@ export function applyVariant(config: WorldConfig, variant: Variant): WorldConfig
   };
 }
 
-/** Variants simpler than this one in which the same steps may do, the simplest first. */
+/** The simpler variants in which the same steps may work, simplest first. */
 export function simplerVariants(variant: Variant, moves: readonly Move[]): readonly Variant[] {
   const { nodes, clients, instantDisk, weather: links } = variant;
   const simpler: readonly LinkFaults[] =
@@ -69,7 +69,7 @@ export function simplerVariants(variant: Variant, moves: readonly Move[]): reado
     variants.push({ ...variant, instantDisk: true });
   }
   for (const fair of simpler) variants.push({ ...variant, weather: fair });
-  // Actors are numbered: only the last ones can go, when nothing happens to them.
+  // Clients are numbered, so only unused ones at the end can be removed.
   const used = moves.reduce((most, { actor, from }) => Math.max(most, actor, from), -1);
   const usedClients = Math.max(0, used + 1 - nodes);
   if (usedClients < clients) variants.push({ ...variant, clients: usedClients });
@@ -82,8 +82,5 @@ function networkIn(links: LinkFaults, network: WorldConfig['network']): WorldCon
   return { ...network, lossPpm: 0, duplicatePpm: doubles ? 1_000_000 : 0 };
 }
 
-/**
- * Makes the world of a run before its first event, each time anew and always the same; null when
- * there is no such variant of it.
- */
+/** Creates a fresh, deterministic initial world, or returns null if the variant is not possible. */
 export type MakeWorld = (variant: Variant, observer?: Observer) => World | null;

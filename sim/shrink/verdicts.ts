@@ -1,22 +1,22 @@
 /**
- * How threads share a shrink. Each does all of it, so all come to the same candidates in the same
- * order; most candidates fail, and what one thread has seen fail the others skip. Nobody waits: a
- * thread whose next candidate is being tried elsewhere tries a later one.
+ * Shares a shrink between threads. Each thread runs the whole algorithm, so all reach the same
+ * candidates in the same order. Most candidates fail, and a thread skips those that another has
+ * seen fail. No thread waits: if its next candidate is taken, it tries a later one.
  */
 
-/** What a candidate took. It is counted by those who skip it too, so all use up the same budget. */
+/** The cost of a candidate. Threads that skip it count it too, so all spend the same budget. */
 export interface Cost {
   readonly replays: number;
   readonly events: number;
 }
 
-/** `repeat`: the candidate was accepted or threw, and each thread has to see that for itself. */
+/** `repeat`: the candidate was accepted or threw, so each thread must run it itself. */
 const State = { free: 0, taken: 1, failed: 2, repeat: 3 } as const;
 
 /** State, replays, events. */
 const WIDTH = 3;
 
-/** Candidates beyond so many are tried by every thread. Untouched memory costs nothing. */
+/** Later candidates are tried by every thread. Untouched memory costs nothing. */
 const SLOTS = 2_000_000;
 
 /** For `ShrinkRequest.verdicts`. */

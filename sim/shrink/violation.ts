@@ -1,4 +1,4 @@
-/** When two violations count as the same: one invariant, one kind of witness. */
+/** Two violations are of the same kind if their invariant and kind of witness are equal. */
 import type { Plain, Violation } from '../engine/index.ts';
 
 export function isSameKind(a: Violation, b: Violation): boolean {
@@ -6,8 +6,8 @@ export function isSameKind(a: Violation, b: Violation): boolean {
 }
 
 /**
- * A word is a kind ("missing", "different"); of other values only the shape counts, for who, where
- * and when change while a run shrinks.
+ * A string is itself the kind ("missing", "different"). For other values only the shape counts,
+ * because nodes, positions and times change during shrinking.
  */
 function kindOf(witness: Plain | undefined): string {
   if (typeof witness === 'string') return witness;

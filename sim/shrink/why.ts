@@ -1,4 +1,4 @@
-/** What happens without each step of a shrunk run: the proof that it is minimal, kept as data. */
+/** Records what happens without each step of a shrunk run, which proves that it is minimal. */
 import type { Violation } from '../engine/index.ts';
 import { findMove, isExactly, moveOf, type Move } from './move.ts';
 import type { Session } from './session.ts';
@@ -7,15 +7,15 @@ import type { Session } from './session.ts';
 export interface Need {
   /** Later steps that cannot happen then. */
   readonly missing: readonly number[];
-  /** Later steps that happen with another content, and their labels then. */
+  /** Later steps whose content changes, with their new labels. */
   readonly changed: readonly { readonly step: number; readonly label: string }[];
-  /** What is violated instead; null: nothing. */
+  /** The violation that occurs instead, if any. */
   readonly instead: Pick<Violation, 'invariant' | 'message'> | null;
 }
 
 /**
- * Runs the best without each of its steps. Null when one of them was not needed after all (then
- * the best is shorter now), or when the session is over.
+ * Runs the best without each of its steps. Null if a step turns out to be unnecessary, which
+ * shortens the best, or if the session is over.
  */
 export function whyNeeded(session: Session): readonly Need[] | null {
   const needs: Need[] = [];
@@ -31,15 +31,15 @@ export function whyNeeded(session: Session): readonly Need[] | null {
 }
 
 /**
- * Without one move, and with the oldest event of its sort for each later one that is not there in
- * the same form: as `followSteps` would do it, so that the result is minimal for it as well.
+ * Removes one move, and lets later moves fall back to the oldest event of their type. That is how
+ * `followSteps` matches, so the result is minimal for it too.
  */
 function oldestAfter(moves: readonly Move[], left: number): readonly Move[] {
   const rest = moves.slice(left + 1).map((move) => ({ ...move, label: '', younger: Infinity }));
   return [...moves.slice(0, left), ...rest];
 }
 
-/** Null when the violation is still there. */
+/** Null if the violation still occurs. */
 function without(session: Session, left: number): Need | null {
   const { moves } = session;
   const { world, at } = session.resume(left);

@@ -1,4 +1,4 @@
-/** Where a worker thread begins that runs our sources: Node 20 reads TypeScript with help only. */
+/** The entry of a worker thread that runs from source. Node 20 needs a loader for TypeScript. */
 import { register as registerHooks } from 'node:module';
 import { register as registerRequire } from 'tsx/cjs/api';
 import { register } from 'tsx/esm/api';

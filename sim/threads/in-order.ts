@@ -1,39 +1,39 @@
-/** The results of a task's parts in their order, whichever thread has done them. */
+/** Yields the results of a task's parts in order, whichever thread computed them. */
 import { Pool } from './pool.ts';
 import type { Perform, Reply, Task } from './task.ts';
 
 export interface Jobs {
-  /** This one included. */
+  /** Including this thread. */
   readonly threads: number;
-  /** Workers start only when the task proves long. Otherwise at once, each with a part. */
+  /** If true, workers start only when the task proves long. Otherwise they start immediately. */
   readonly isLazy: boolean;
 }
 
 interface Options<Result> {
-  /** How many parts there are; Infinity: until the caller leaves the loop. */
+  /** The number of parts. With Infinity, they continue until the caller leaves the loop. */
   readonly count: number;
   readonly jobs: Jobs;
-  /** For this thread, if the caller has at hand what `open` would make. */
+  /** Lets this thread skip `open`, if the caller already has its result. */
   readonly perform?: Perform<Result>;
   /**
-   * Asked between parts, and while a worker is waited for. Once it is true, `perform` must return
-   * soon with whatever it has, also when it is called again for a part that a worker left undone.
+   * Polled between parts and while waiting for a worker. Once it is true, `perform` must return
+   * soon with a partial result, also when it repeats a part that a worker left unfinished.
    */
   readonly isOver?: () => boolean;
-  /** `index`: the part that the worker had taken, which this thread will repeat. */
+  /** `index` is the worker's unfinished part, which this thread will repeat. */
   readonly onDeath?: (why: string, index: number | null) => void;
 }
 
-/** About what a worker needs to load and warm up. For less work than that none is started. */
+/** Roughly the time a worker needs to load and warm up. None is started for less work. */
 const START_MS = 1000;
 
-/** Between two looks at `isOver` while there is nothing to do. */
+/** The interval at which an idle thread polls `isOver`. */
 const WAIT_MS = 50;
 
 /**
- * This thread does parts as the workers do. The error of a part is thrown when its turn has come,
- * as with one thread. Leaving the loop ends the workers. When `isOver`, the results go on up to the
- * last part that any thread has finished, and this thread fills the gaps.
+ * This thread performs parts too. A part's error is thrown in order, as with one thread. Leaving
+ * the loop ends the workers. After `isOver`, results continue up to the last part that any thread
+ * has finished, and this thread fills the gaps.
  */
 export async function* inOrder<Input, Result>(
   task: Task<Input, Result>,
@@ -65,14 +65,14 @@ export async function* inOrder<Input, Result>(
     const result = (async () => perform(index, tick))();
     ready.set(index, () => result);
     await Promise.allSettled([result]);
-    // Signals and replies are heard only between turns of the event loop.
+    // Signals and replies are handled only between ticks of the event loop.
     await new Promise((resume) => setImmediate(resume));
   };
   const wait = (resume: () => void) => {
     wake = resume;
     setTimeout(resume, WAIT_MS).unref();
   };
-  /** Does not wait for the workers' parts: a worker may still be loading, or its part be long. */
+  /** Does not wait for the workers, which may still be loading or have long parts. */
   async function* remaining(first: number): AsyncGenerator<Result, void> {
     isStopping = true;
     // Replies that were already sent arrive before this resolves.

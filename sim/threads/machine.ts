@@ -1,4 +1,4 @@
-/** What this machine offers to threads, and what one of them has used. */
+/** The default number of threads, and a thread's processor time. */
 import { readFileSync } from 'node:fs';
 import type { Jobs } from './in-order.ts';
 
@@ -9,7 +9,7 @@ const BYTES_PER_THREAD = 400_000_000;
 
 const TEST_RUNNERS = ['VITEST', 'JEST_WORKER_ID', 'NODE_TEST_CONTEXT', 'MOCHA_WORKER_ID'];
 
-/** A thread for each core, as far as the memory goes. One in a test runner, which has its own. */
+/** One thread per core, limited by memory. Only one inside a test runner, which has its own. */
 export function defaultJobs(env: NodeJS.ProcessEnv = process.env): Jobs {
   const isTest = env['NODE_ENV'] === 'test' || TEST_RUNNERS.some((name) => env[name] !== undefined);
   const { availableParallelism, totalmem } = process.getBuiltinModule('node:os');
@@ -20,7 +20,7 @@ export function defaultJobs(env: NodeJS.ProcessEnv = process.env): Jobs {
   return { threads: isTest ? 1 : Math.ceil(Math.min(MOST_JOBS, ...limits)), isLazy: true };
 }
 
-/** This thread's processor time. Where neither Node nor the system tells it, the wall clock. */
+/** This thread's processor time. Falls back to the wall clock if it is not available. */
 export function threadTimeMs(): number {
   const usage = (process as { threadCpuUsage?: () => NodeJS.CpuUsage }).threadCpuUsage?.();
   if (usage !== undefined) return (usage.user + usage.system) / 1000;
@@ -30,7 +30,7 @@ export function threadTimeMs(): number {
   return ns > 0 ? ns / 1e6 : performance.now();
 }
 
-/** None on a system that has no such file. */
+/** Empty if the file does not exist. */
 function numbersIn(path: string): number[] {
   try {
     return readFileSync(path, 'ascii').split(' ').map(Number);

@@ -4,9 +4,9 @@ import { packageRoot } from '../package/index.ts';
 import type { Reply, Task, WorkerData } from './task.ts';
 
 interface Listener<Result> {
-  /** Hears once of every part that a worker takes, even if the worker dies over it. */
+  /** Called once for every part that a worker takes, even if the worker dies during it. */
   readonly onReply: (reply: Reply<Result>) => void;
-  /** `index`: the part that it had taken; null when it had none. */
+  /** `index` is the worker's unfinished part, or null if it had none. */
   readonly onDeath?: (why: string, index: number | null) => void;
 }
 
@@ -25,12 +25,12 @@ export class Pool<Input, Result> {
     return this.workers.length;
   }
 
-  /** Parts that nobody has taken. */
+  /** The number of parts that no thread has taken. */
   get left(): number {
     return Math.max(0, this.data.count - Atomics.load(this.data.next, 0));
   }
 
-  /** The next part, which no worker will take then; null when none is left. */
+  /** Takes the next part, or returns null if none is left. */
   take(): number | null {
     const index = Atomics.add(this.data.next, 0, 1);
     return index < this.data.count ? index : null;
@@ -38,7 +38,7 @@ export class Pool<Input, Result> {
 
   /** Starts a worker. `reserved`: a part from `take` with which it begins. */
   start(reserved: number | null): void {
-    // Loaded only now: short tasks do without it.
+    // Loaded lazily, because short tasks do not need it.
     const threads = process.getBuiltinModule('node:worker_threads');
     const workerData: WorkerData = { ...this.data, taken: sharedNumber(reserved ?? -1) };
     const entry = urlOf(`sim/threads/${isBuilt() ? 'worker.ts' : 'boot.mjs'}`);
@@ -68,8 +68,8 @@ export class Pool<Input, Result> {
 }
 
 /**
- * Gives each of `count` workers one part, and leaves this thread free. Null: all have failed, or
- * `signal` has ended the wait.
+ * Gives one part to each of `count` workers and returns the first result. This thread stays free.
+ * Null if all fail or `signal` aborts.
  */
 export async function firstResult<Input, Result>(
   task: Task<Input, Result>,
@@ -98,7 +98,7 @@ function sharedNumber(value: number): Int32Array {
   return new Int32Array(new SharedArrayBuffer(4)).fill(value);
 }
 
-/** Not by this file's extension: it may be part of a bundle, in dist/ or beside the sources. */
+/** The file's extension would not tell: it may be in a bundle, in dist/ or next to the sources. */
 function isBuilt(): boolean {
   return import.meta.url.startsWith(new URL('dist/', packageRoot()).href);
 }

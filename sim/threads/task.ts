@@ -1,4 +1,4 @@
-/** What threads are given to do, and what they say to each other. */
+/** The interface of a task, and the messages between its threads. */
 
 /** Input and results are copied between threads: plain data, maps, sets and shared memory. */
 export interface Task<Input, Result> {
@@ -18,7 +18,7 @@ export interface WorkerData {
   readonly url: string;
   readonly input: unknown;
   readonly count: number;
-  /** One number for all threads: the first part that nobody has taken. */
+  /** Shared by all threads: the first part that no thread has taken. */
   readonly next: Int32Array;
   /** One number for this worker: the part that it has taken last, or -1. */
   readonly taken: Int32Array;

@@ -1,20 +1,20 @@
 /**
- * Compares an object that keeps its fields by a function compiled for them: to read a field by a
- * fixed name is many times as fast as a loop over the names of any object.
+ * Compiles a comparer for objects whose fields stay the same. Reading fields by fixed names is many
+ * times as fast as a generic loop.
  */
 import type { Comparer, Part } from './part.ts';
 
-/** After so many comparisons with the same fields, compiling is likely to pay. */
+/** After this many comparisons with the same fields, compiling is likely to pay off. */
 export const STEADY = 200;
 
-/** Objects with more fields are tables, whose keys come and go. */
+/** Objects with more fields are tables, whose keys keep changing. */
 const MOST_FIELDS = 64;
 const MOST_KEPT = 1000;
 
 const comparers = new Map<string, Comparer>();
 let mayCompile = true;
 
-/** Null: the mirror's loop has to do. */
+/** Null if the mirror must use its generic loop. */
 export function comparerOf(keys: readonly Part['key'][]): Comparer | null {
   if (!mayCompile || keys.length > MOST_FIELDS) return null;
   const name = JSON.stringify(keys);
@@ -31,7 +31,7 @@ function compile(keys: readonly Part['key'][]): Comparer | null {
       const value${i} = fields[${JSON.stringify(key)}];
       if (value${i} === undefined) return;`,
   );
-  // Left out: what is immutable and the same, an empty list that stays so, an equal version.
+  // Skips unchanged immutable values, arrays that stay empty, and unchanged forkable values.
   const steps = keys.map(
     (_, i) => `
       part = parts[${i}];

@@ -1,25 +1,25 @@
-/** The cycle of a livelock: what happened again and again while nothing came of it. */
+/** Finds the cycle of a livelock: events that repeat without progress. */
 import { isEventual } from '../engine/index.ts';
 import type { Trace, TraceEvent } from './format.ts';
 
 export interface Cycle {
-  /** The last time round. */
+  /** The events of the last repetition. */
   readonly events: readonly TraceEvent[];
-  /** How often in a row timers fired in this order, the last time included. */
+  /** How many times in a row the timers fired in this order. */
   readonly rounds: number;
-  /** From the end of the last round but one to the end of the last, in microseconds. */
+  /** The duration of the last repetition, in microseconds. */
   readonly lastUs: number;
 }
 
-/** Fewer may be chance. */
+/** Fewer repetitions may be a coincidence. */
 const FEWEST_ROUNDS = 3;
-/** Timers that fire in one round, at most. */
+/** The most timers in one repetition. */
 const LONGEST = 60;
 
 /**
- * The shortest order in which timers fired over and over from the last fault until bounded liveness
- * was violated; null: nothing else was violated by time, or there was no such order. Timers move a
- * livelock, and their order survives latencies that differ; what they caused is shown with them.
+ * The shortest sequence of timers that repeats between the last fault and a liveness violation.
+ * Null if there is no such violation or sequence. Only timers are compared, because they drive a
+ * livelock and keep their order when latencies vary.
  */
 export function cycleOf({ events, footer }: Trace): Cycle | null {
   const violation = footer?.violation;
@@ -38,14 +38,14 @@ export function cycleOf({ events, footer }: Trace): Cycle | null {
   return null;
 }
 
-/** How often the last `length` timers fired in this order, at the end. */
+/** How many times the last `length` timers repeat at the end of the list. */
 function roundsOf(timers: readonly TraceEvent[], length: number): number {
   let alike = length;
   while (alike < timers.length && stem(timers, alike) === stem(timers, alike - length)) alike++;
   return Math.floor(Math.min(alike, timers.length) / length);
 }
 
-/** Of the timer before so many others at the end. */
+/** The stem of the timer that is `before` places from the end. */
 function stem(timers: readonly TraceEvent[], before: number): string | undefined {
   return timers.at(-1 - before)?.stem;
 }

@@ -1,4 +1,4 @@
-/** Two traces side by side: where they part, and how the states differ there. */
+/** Compares two traces: the first event at which they diverge, and the states after it. */
 import { differences, type Difference } from './difference.ts';
 import { labelOf, type Trace, type TraceEvent, type TraceHeader } from './format.ts';
 import { eventLine } from './text/line.ts';
@@ -9,9 +9,9 @@ import { milliseconds, pathText, sendText, valueText } from './text/format.ts';
 export interface TraceDiff {
   /** Differences of the headers: versions, seeds, scenarios, mutants. */
   readonly header: readonly Difference[];
-  /** The first event that is not the same in both; null when all are. */
+  /** The first event that differs, or null if none does. */
   readonly index: number | null;
-  /** In what it differs. `end`: only one trace has it; `footer`: only the verdict differs. */
+  /** What differs. `end`: only one trace has the event. `footer`: only the verdict differs. */
   readonly what: 'event' | 'time' | 'sends' | 'state' | 'effects' | 'end' | 'footer' | null;
   readonly left: TraceEvent | null;
   readonly right: TraceEvent | null;
@@ -43,7 +43,7 @@ export function diffTraces(left: Trace, right: Trace): TraceDiff {
   return { header, index, what, left: null, right: null, state: [] };
 }
 
-/** The same as text, for people. */
+/** The comparison as text. */
 export function diffText(left: Trace, right: Trace): string {
   const diff = diffTraces(left, right);
   const lines = diff.header.map(

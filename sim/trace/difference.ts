@@ -3,19 +3,19 @@ import { pathText, valueText } from './text/format.ts';
 
 export interface Difference {
   readonly path: readonly (string | number)[];
-  /** Undefined: absent. */
+  /** Undefined if the path is absent. */
   readonly left: unknown;
   readonly right: unknown;
 }
 
-/** The outermost places in which the values differ: first those of the left value. */
+/** The outermost paths at which the values differ, those of the left value first. */
 export function differences(left: unknown, right: unknown): Difference[] {
   const found: Difference[] = [];
   compare(left, right, [], found);
   return found;
 }
 
-/** One line each, the first few: `log[3].term: 2 (trace) or 3 (run)`. */
+/** One line for each of the first differences: `log[3].term: 2 (trace) or 3 (run)`. */
 export function describeDifferences(
   list: readonly Difference[],
   leftName: string,

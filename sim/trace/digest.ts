@@ -1,11 +1,11 @@
-/** An observer that keeps nothing but the rolling hash: the receipt of an unrecorded run. */
+/** An observer that computes only the rolling hash, for runs that are not recorded. */
 import { contentHash, EventKind, keptContentHash } from '../engine/index.ts';
 import type { Observer, Payload, PendingEvent } from '../engine/index.ts';
 import type { EventRecord, FaultAction, SendRecord, WorldView } from '../engine/index.ts';
 import { own } from './own.ts';
 import { Rolling } from './rolling.ts';
 
-/** Give it to a world as its observer; after the run `value` is what a trace of it would say. */
+/** Use it as a world's observer. After the run, `value` is the hash that a trace would have. */
 export class Digest implements Observer {
   private readonly rolling = new Rolling();
 
@@ -29,13 +29,13 @@ export class Digest implements Observer {
   }
 }
 
-/** A message is met when it is sent and when it arrives; a frozen one is the same then. */
+/** A message is hashed when it is sent and when it arrives. A frozen one can be cached. */
 function hashOf(payload: Payload): number {
   if (payload === null) return 0;
   return Object.isFrozen(payload) ? keptContentHash(payload) : contentHash(payload);
 }
 
-/** The name of a timer with its key, as it stands in the event's stem; '' for other events. */
+/** A timer's name and key, as in the event's stem. '' for other events. */
 export function timerText({ kind, name, key }: PendingEvent): string {
   if (kind !== EventKind.timer && kind !== EventKind.clientTimer) return '';
   return key === '' ? name : `${name}/${key}`;

@@ -1,12 +1,12 @@
 /**
- * Draws in a trace. The seed alone explains the values of an ordinary run (`valueOf`); only values
- * that a searching strategy gave instead are kept, so that a replay needs no strategy at all.
+ * Random draws in a trace. In an ordinary run the seed determines them (`valueOf`). A trace stores
+ * only the values that a strategy overrode, so a replay needs no strategy.
  */
 import { valueOf, type DrawKey, type Strategy } from '../engine/index.ts';
 
 export type TracedDraw = [key: DrawKey, value: number];
 
-/** The same strategy; `note` hears of every draw that the seed does not explain. */
+/** Wraps a strategy, and calls `note` for every draw that differs from the seed's value. */
 export function watchDraws(strategy: Strategy, note: (draw: TracedDraw) => void): Strategy {
   if (strategy.draw === valueOf) return strategy;
   return {
@@ -23,7 +23,7 @@ export function watchDraws(strategy: Strategy, note: (draw: TracedDraw) => void)
   };
 }
 
-/** Gives the draws of a trace again, event by event. */
+/** Replays the draws of a trace, event by event. */
 export class ReplayStrategy implements Strategy {
   readonly name = 'replay';
   readonly order: Strategy['order'];
@@ -33,7 +33,7 @@ export class ReplayStrategy implements Strategy {
     this.order = order;
   }
 
-  /** The values to give during the next event. */
+  /** Sets the draws of the next event. */
   load(draws: readonly TracedDraw[] | undefined): void {
     this.known = new Map(draws);
   }

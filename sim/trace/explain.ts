@@ -1,4 +1,4 @@
-/** Why a violation happened: the facts in conflict, and the events they go back to. */
+/** Explains a violation: the conflicting facts, and the events that caused them. */
 import type { Trace, TracedViolation, TraceEvent } from './format.ts';
 import { eventLine } from './text/line.ts';
 import { milliseconds } from './text/format.ts';
@@ -8,8 +8,8 @@ export interface Explanation {
   /** Every event that happened before it (Lamport, 1978), itself included, in order. */
   readonly causes: readonly number[];
   /**
-   * The line of messages, timers and faults that led to the facts: each event, what made it, what
-   * made that, and so on. The shortest story that is still true.
+   * The direct causes of the facts: each event, the event that created it, and so on, plus all
+   * faults.
    */
   readonly chain: readonly number[];
 }
@@ -20,10 +20,10 @@ export function explain(trace: Trace): Explanation | null {
   if (violation === null) return null;
   const { events } = trace;
   const facts = violation.facts.flatMap(({ event }) => event ?? []);
-  // What is seen only at the end was not brought about by the last event.
+  // The last event did not cause a violation that an end-of-run check found.
   const seen = facts.length > 0 && momentOf(trace, violation) === 'end' ? [] : [violation.event];
   const roots = [...seen, ...facts].filter((index) => events[index] !== undefined);
-  // A fault acts on all at once, and not through messages: it is before whatever comes after it.
+  // A fault affects all nodes without messages, so it precedes everything after it.
   const faults = events
     .filter(({ kind, index }) => kind === 'fault' && index <= violation.event)
     .map(({ index }) => index);
@@ -32,7 +32,7 @@ export function explain(trace: Trace): Explanation | null {
   return { violation, causes, chain: [...story].sort((a, b) => a - b) };
 }
 
-/** When a violation was seen: in the first state, after an event, or when the run was over. */
+/** When a violation was detected: in the initial state, after an event, or at the end. */
 export type Moment = 'start' | 'event' | 'end';
 
 export function momentOf(
@@ -83,7 +83,7 @@ export function explainText(trace: Trace, limit = 40): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** `34 of 35 events happened before it, 18 led to it directly`: itself it did neither. */
+/** `34 of 35 events happened before it, 18 led to it directly`. Its own event is not counted. */
 export function beforeText(trace: Trace, { violation, causes, chain }: Explanation): string {
   const { events } = trace;
   const moment = momentOf(trace, violation);
@@ -96,7 +96,7 @@ export function beforeText(trace: Trace, { violation, causes, chain }: Explanati
   );
 }
 
-/** Of the event in which it was seen, or of the end of the run. */
+/** The violation in the footer, or else in the last event. */
 function violationOf({ events, footer }: Trace): TracedViolation | null {
   return footer?.violation ?? events.at(-1)?.violation ?? null;
 }
@@ -122,7 +122,7 @@ function slice(
 ): number[] {
   const open = new Set(roots);
   const reached: number[] = [];
-  // Causes come earlier, so one pass will do; the events of a long trace are read page by page.
+  // Causes come earlier, so one backward pass suffices. That also suits a paged trace.
   for (let index = events.length - 1; index >= 0 && open.size > 0; index--) {
     if (!open.delete(index)) continue;
     reached.push(index);

@@ -4,7 +4,7 @@ import type { PendingEvent, World } from '../engine/index.ts';
 import type { TraceEvent } from './format.ts';
 import { eachOnLink } from './links.ts';
 
-/** A name taken apart for a world of certain actors. */
+/** An event name, parsed for a particular world. */
 export interface Wanted {
   readonly stem: string;
   /** Null: any content will do. */
@@ -13,7 +13,7 @@ export interface Wanted {
   readonly from: number;
 }
 
-/** Takes an identity (`n2<-n1 Vote#1a2b3c4d`) apart; null when it names no actors of this world. */
+/** Parses an identity (`n2<-n1 Vote#1a2b3c4d`). Null if this world lacks its actors. */
 export function wantedOf(world: World, identity: string): Wanted | null {
   const hash = /#([0-9a-f]{8})$/.exec(identity);
   const stem = hash === null ? identity : identity.slice(0, hash.index);
@@ -27,7 +27,7 @@ export function wantedOf(world: World, identity: string): Wanted | null {
   return { stem, content, actor, from: sender };
 }
 
-/** The pending event that a trace's event was in its own run, or null when there is none here. */
+/** The pending event that corresponds exactly to a trace's event, or null. */
 export function findExact(world: World, event: TraceEvent): PendingEvent | null {
   const kind = kindNames.indexOf(event.kind);
   const { stem, actor, from = -1, content = null, nth = 0 } = event;
@@ -39,7 +39,7 @@ export function findExact(world: World, event: TraceEvent): PendingEvent | null 
   return twins.sort((a, b) => a.id - b.id)[nth] as PendingEvent;
 }
 
-/** The oldest pending event that is wanted, or, if there are so many, the one `nth` behind it. */
+/** The matching pending event at index `nth` by age, or the oldest if there are too few. */
 export function findOldest(world: World, wanted: Wanted, nth = 0): PendingEvent | null {
   if (nth > 0) {
     const twins: PendingEvent[] = [];

@@ -1,28 +1,28 @@
-/** Lenient replay: a run that follows a list of names as far as it can. Shrinking lives on it. */
+/** Lenient replay: follows a list of event names as far as possible. The shrinker builds on it. */
 import { eventIdentity, type FaultAction, type World } from '../engine/index.ts';
 import { findOldest, wantedOf } from './find.ts';
 import { identityOf, type TraceEvent } from './format.ts';
 
-/** One name to follow. A fault says also what to do, for nothing else may bring it about. */
+/** One event to perform. A fault includes its action, because it may have to be created. */
 export interface Step {
   readonly identity: string;
-  /** How many older pending events had the same identity; left out: none. */
+  /** How many older pending events had the same identity. Default: 0. */
   readonly nth?: number;
   readonly fault?: FaultAction;
-  /** Microseconds: a fault that nothing else brings about happens no sooner. */
+  /** The earliest time of a fault that has to be created, in microseconds. */
   readonly at?: number;
 }
 
 export interface Followed {
   /** The identities of the events that happened, in order. */
   readonly performed: readonly string[];
-  /** Positions in the list whose event was of the right sort but had another content. */
+  /** The positions of steps that matched an event with different content. */
   readonly inexact: readonly number[];
   /** Positions in the list for which nothing was pending. */
   readonly skipped: readonly number[];
 }
 
-/** What to follow in order to do the same as an event of a trace. */
+/** The step that reproduces an event of a trace. */
 export function stepOf(event: TraceEvent): Step {
   const { kind, nth, payload } = event;
   return {
@@ -33,8 +33,8 @@ export function stepOf(event: TraceEvent): Step {
 }
 
 /**
- * Performs for each step the pending event of exactly that identity, else the oldest of the same
- * receiver, sender and type, else nothing. Ends at the first violation.
+ * For each step, performs the pending event with that identity, or else the oldest with the same
+ * receiver, sender and type. Skips a step without a match, and stops at the first violation.
  */
 export function followSteps(world: World, steps: readonly Step[]): Followed {
   const performed: string[] = [];

@@ -1,8 +1,8 @@
-/** What a trace holds: one schema per value of the file, and the types that follow from them. */
+/** The schemas and types of the values in a trace file. */
 import { z } from 'zod';
 import { finish, hex32, kindNames, mixString } from '../engine/index.ts';
 
-/** Grows when a reader of the older format could no longer understand a file. */
+/** Increases when an older reader could no longer understand a file. */
 export const formatVersion = 2;
 
 /** A snapshot of all nodes follows after this many events. */
@@ -12,14 +12,14 @@ const count = z.int().min(0);
 const index = z.int().min(-1);
 const hash32 = z.uint32();
 const hash64 = z.string().regex(/^[0-9a-f]{16}$/, 'expected 16 hexadecimal digits');
-/** Whatever MessagePack can say; the scanner has made sure that it is plain and not too deep. */
+/** Any MessagePack value. The scanner has already checked that it is plain and not too deep. */
 const plain = z.unknown();
 /** A state may hold numbers that `z.number()` refuses. */
 const anyNumber = z.union([z.number(), z.nan(), z.literal([Infinity, -Infinity])]);
 
 /** A scenario as it was when the run was made. */
 const scenarioSchema = z.strictObject({
-  /** Its file's name without folders, so that a trace says nothing about a machine. */
+  /** The file name without folders, so that a trace reveals nothing about the machine. */
   file: z.string(),
   text: z.string(),
   /** `textHash(text)`. */
@@ -36,7 +36,7 @@ export const headerSchema = z.strictObject({
   mutants: z.array(z.string()),
   strategy: z.string(),
   order: z.enum(['timed', 'untimed']),
-  /** Actors are numbered through: the nodes from 0, then the clients. */
+  /** Actors are numbered consecutively: the nodes from 0, then the clients. */
   nodes: z.array(z.string()).min(1),
   clients: z.array(z.string()),
 });
@@ -57,7 +57,7 @@ export const snapshotSchema = z.strictObject({
 const sendSchema = z.strictObject({
   from: index,
   to: count,
-  /** The message's type, the command's, or how an answer ended (`ok` or a code). */
+  /** The type of the message or command, or the status of a response (`ok` or a code). */
   type: z.string(),
   content: hash32,
   /** The rule that dropped it. */
@@ -75,7 +75,7 @@ const logSchema = z.strictObject({
   }),
 });
 
-/** A value that a strategy gave and that the seed alone would not: `[key, value]`. */
+/** A draw that a strategy overrode: `[key, value]`. */
 const drawSchema = z.tuple([z.int(), count]);
 
 export const startSchema = z.strictObject({
@@ -84,12 +84,12 @@ export const startSchema = z.strictObject({
   draws: z.array(drawSchema).optional(),
 });
 
-/** As immer writes them, on the tree `{ status, incarnation, state }` of one node. */
+/** A patch in immer's format, on one node's `{ status, incarnation, state }`. */
 const patchSchema = z.strictObject({
   op: z.enum(['add', 'remove', 'replace']),
   path: z.array(z.union([z.string(), count])).min(1),
   value: plain.optional(),
-  /** What was there, unless it was a list or an object. */
+  /** The previous value, unless it was an array or an object. */
   before: z.union([z.string(), anyNumber, z.boolean(), z.null()]).optional(),
 });
 
@@ -125,7 +125,7 @@ export const eventSchema = z.strictObject({
   /** Microseconds of virtual time. */
   at: count,
   kind: z.enum(kindNames),
-  /** To whom it happens; -1: the world. */
+  /** The actor at which it happens, or -1 for the world. */
   actor: index,
   from: count.optional(),
   /** Receiver, sender and type: `n2<-n1 AppendEntries`. */
@@ -136,14 +136,14 @@ export const eventSchema = z.strictObject({
   content: hash32.optional(),
   /** How many older pending events had the same identity. */
   nth: z.int().min(1).optional(),
-  /** The event that made it. */
+  /** The event that created it. */
   cause: count.optional(),
-  /** The last event before it that happened to the same actor. */
+  /** The previous event at the same actor. */
   previous: count.optional(),
   payload: plain.optional(),
   /** It arrived at a node that was down. */
   lost: z.literal(true).optional(),
-  /** What a fault did, names such as {leader} resolved. */
+  /** What a fault did, with placeholders such as {leader} resolved. */
   fault: z.looseObject({ kind: z.string() }).optional(),
   sends: z.array(sendSchema).optional(),
   changes: z.array(changeSchema).optional(),
@@ -201,12 +201,12 @@ export interface Trace {
   readonly footer: TraceFooter | null;
 }
 
-/** `n2<-n1 AppendEntries#1a2b3c4d`: what the event is, whatever happens around it. */
+/** `n2<-n1 AppendEntries#1a2b3c4d`: identifies the event independently of other events. */
 export function identityOf({ stem, content }: TraceEvent): string {
   return content === undefined ? stem : `${stem}#${hex32(content)}`;
 }
 
-/** `n2<-n1 AppendEntries term=3 prev=4 +2`: the event for people. */
+/** `n2<-n1 AppendEntries term=3 prev=4 +2`: the event for display. */
 export function labelOf({ stem, words }: TraceEvent): string {
   return words === undefined ? stem : `${stem} ${words}`;
 }
@@ -216,7 +216,7 @@ export function nameOf({ nodes, clients }: TraceHeader, actor: number): string {
   return actor < 0 ? 'world' : (nodes[actor] ?? clients[actor - nodes.length] ?? `a${actor}`);
 }
 
-/** 16 hexadecimal digits that tell two texts apart; not a defence against forgery. */
+/** A non-cryptographic hash of a text, as 16 hexadecimal digits. */
 export function textHash(text: string): string {
   return hex32(finish(mixString(0x6a09e667, text))) + hex32(finish(mixString(0x3c6ef372, text)));
 }

@@ -1,4 +1,4 @@
-/** The public face of traces: record, write, read, replay, compare, explain, export. */
+/** Traces: record, write, read, replay, compare, explain and export. */
 export { cycleOf, type Cycle } from './cycle.ts';
 export { diffText, diffTraces, type TraceDiff } from './diff.ts';
 export { describeDifferences, differences, type Difference } from './difference.ts';

@@ -1,4 +1,4 @@
-/** The pending events of a world by who sends and who gets them, so that a search looks at few. */
+/** Indexes a world's pending events by sender and receiver, for fast lookup. */
 import type { PendingEvent, World } from '../engine/index.ts';
 
 const BUCKETS = 4096;
@@ -14,7 +14,7 @@ class Links {
   removed({ actor, from, id }: PendingEvent): void {
     const events = this.buckets[bucketOf(actor, from)] as PendingEvent[];
     let at = 0;
-    // By id: the schedule renews the record of a timer without a word.
+    // Compares ids, because the schedule replaces a timer's record without notifying.
     while ((events[at] as PendingEvent).id !== id) at++;
     events[at] = events[events.length - 1] as PendingEvent;
     events.pop();
@@ -26,8 +26,8 @@ function bucketOf(actor: number, from: number): number {
 }
 
 /**
- * For a world in which every event will be looked for. A schedule has room for one watcher, and a
- * search may take that: then `eachOnLink` goes through all events again.
+ * Builds the index, for a world in which every event will be looked up. A schedule has only one
+ * watcher. If a search takes it, `eachOnLink` falls back to a scan.
  */
 export function indexLinks({ schedule }: World): void {
   if (schedule.watcher !== null) return;

@@ -1,14 +1,14 @@
 /**
- * Knows a message again. One goes to many nodes, many answer alike, and each is seen when it is
- * sent and when it arrives: to compare it with the latest of its type costs far less than to hash
- * it, describe it and pack it.
+ * Caches recent messages. Broadcasts and equal replies are common, and each message is seen when it
+ * is sent and when it arrives. Comparing it with the latest of its type is much cheaper than
+ * hashing, describing and packing it.
  */
 import { contentHash, contentWords, eventStem, isForkable } from '../engine/index.ts';
 import type { AnyMessage, Payload, PendingEvent, SendRecord, World } from '../engine/index.ts';
 import type { RecordedSend } from './file/pack-event.ts';
 import { Cached } from './file/packer.ts';
 
-/** So many messages of a type are remembered, so many stems, and so many types. */
+/** The cache sizes: messages per type, stems, and types. */
 const LATEST = 4;
 const MOST_STEMS = 4096;
 const MOST_TYPES = 256;
@@ -19,7 +19,7 @@ interface Known {
   /** See `tokenize`. */
   readonly tokens: readonly unknown[];
   readonly hash: number;
-  /** Null until one arrives; `words` also when there are none. */
+  /** Null until one arrives. `words` stays null if it is empty. */
   payload: Cached<AnyMessage> | null;
   words: Cached<string> | null;
 }
@@ -73,7 +73,7 @@ export class Messages {
     return known;
   }
 
-  /** The message of this event, with payload and words. */
+  /** The cache entry for this event's message, with its payload and description. */
   arrived(world: World, event: PendingEvent): Known {
     const known = this.of(event.payload as AnyMessage);
     if (known.payload === null) {
@@ -81,7 +81,7 @@ export class Messages {
       known.words = words === '' ? null : new Cached(words);
       known.payload = new Cached(event.payload as AnyMessage);
     }
-    // The equal one that came first may have been changed by whoever kept it.
+    // A handler may have mutated the equal message that arrived first.
     known.payload.value = event.payload as AnyMessage;
     return known;
   }
@@ -99,8 +99,8 @@ export class Messages {
 const [LIST, OBJECT, END] = [{}, {}, {}];
 
 /**
- * Writes all names and values into `tokens` from `from` on, and returns where they end. Unlike the
- * message itself they stay as they are, whatever a handler does to it.
+ * Flattens all names and values into `tokens` from index `from`, and returns the end. The tokens
+ * stay valid even if a handler mutates the message.
  */
 function tokenize(value: object, tokens: unknown[], from: number): number {
   let at = from;

@@ -1,6 +1,6 @@
 /**
- * Remembers one node's state, and says by patches how it changed. It never looks into what cannot
- * have changed: a frozen object, a forkable value of the same version, or what that has handed out.
+ * Keeps a copy of one node's state and reports changes as patches. It skips what cannot have
+ * changed: frozen objects, and forkable values whose version is the same.
  */
 import { isForkable, type Forkable, type NodeView } from '../engine/index.ts';
 import { appendedNumbers } from './numeric-keys.ts';
@@ -22,7 +22,7 @@ export class Mirror {
     this.update(node);
   }
 
-  /** Catches up with the node; null when nothing changed. */
+  /** Updates the copy and returns the patches, or null if nothing changed. */
   update({ status, incarnation, state }: NodeView): Edit[] | null {
     const { groups } = this;
     this.compareInside(this.root, { status, incarnation, state }, true);
@@ -33,7 +33,7 @@ export class Mirror {
     return patches;
   }
 
-  /** Returns the patch that sets the part as a whole, if it takes one. */
+  /** Returns a patch if the part must be replaced as a whole. */
   compare(part: Part, found: unknown, mayChange: boolean): Edit | null {
     const isInPlace = part.isMutable && mayChange && found === part.value;
     if (isInPlace && this.compareInside(part, found as object, true)) return null;
@@ -65,7 +65,7 @@ export class Mirror {
     return editOf(before === undefined ? 'add' : 'replace', part, content, before);
   }
 
-  /** False where a field is named __proto__, for no path leads there. */
+  /** Returns false if a field is named __proto__, because a patch path cannot contain it. */
   private compareInside(part: Part, value: object, isMutable: boolean): boolean {
     const { groups } = this;
     const place = groups.length;
@@ -101,7 +101,7 @@ export class Mirror {
     return patches;
   }
 
-  /** Fields mostly come in the order of the last time; from the first that does not, by name. */
+  /** Matches fields by position while their order is unchanged, and then by name. */
   private compareFields(whole: Part, fields: Fields, mayChange: boolean) {
     const parts = partsOf(whole);
     let patches: Edit[] | null = null;
@@ -149,7 +149,7 @@ export class Mirror {
   }
 }
 
-/** Its fields are others now. */
+/** Discards the compiled comparer, because the fields have changed. */
 function unsettle(part: Part): void {
   part.steady = 0;
   part.comparer = null;
@@ -163,7 +163,7 @@ function isUnchanged(part: Part, value: unknown): boolean {
   return !part.isMutable && part.value === value;
 }
 
-/** How many items at the front of two lists are the very same. */
+/** The number of identical items at the start of two lists. */
 function commonLength(one: readonly unknown[], other: readonly unknown[]): number {
   const most = Math.min(one.length, other.length);
   let length = 0;
@@ -178,7 +178,7 @@ function appended(patches: Edit[] | null, patch: Edit | null): Edit[] | null {
   return patches;
 }
 
-/** Takes the parts from `first` on out of their list. */
+/** Removes and returns the parts from index `first` on. */
 function takeFrom(parts: Part[], first: number): Map<Part['key'], Part> {
   const taken = new Map<Part['key'], Part>();
   for (let i = first; i < parts.length; i++) taken.set((parts[i] as Part).key, parts[i] as Part);
@@ -186,7 +186,7 @@ function takeFrom(parts: Part[], first: number): Map<Part['key'], Part> {
   return taken;
 }
 
-/** Two lists, or two objects that are not lists: the one can become the other step by step. */
+/** Whether both are arrays or both are objects, so that one can be patched into the other. */
 function areAlike(a: unknown, b: unknown): boolean {
   return isObject(a) && isObject(b) && Array.isArray(a) === Array.isArray(b);
 }

@@ -1,21 +1,21 @@
 /**
- * A long table by numbers, such as the slots of a log, mostly grows at its end. To see that by
- * numbers is several times as fast as by a loop over names, which makes a text of each.
+ * A fast path for large objects with integer keys, such as log slots, which mostly grow at the end.
+ * Indexing by number is several times as fast as iterating over string keys.
  */
 import type { Part } from './part.ts';
 
 const LONG = 16;
-/** How far behind the last number new ones are looked for. */
+/** How far beyond the last key new ones are looked for. */
 const REACH = 64;
 
-/** The names of the new fields, if all of `parts` are unchanged before them; else null. */
+/** The keys that were appended, if all of `parts` are unchanged. Otherwise null. */
 export function appendedNumbers(
   parts: readonly Part[],
   fields: Readonly<Record<string, unknown>>,
 ): string[] | null {
   if (parts.length < LONG) return null;
   const lastKey = (parts[parts.length - 1] as Part).key;
-  // An object has integers before all other names: if the last is one, all are.
+  // Objects list integer keys first, so if the last key is an integer, all are.
   if (!/^[1-9]\d{0,8}$/.test(lastKey as string)) return null;
   for (const { key, value, isMutable } of parts) {
     if (isMutable || fields[+key] !== value) return null;

@@ -1,11 +1,11 @@
-/** Copies and comparisons of plain data, for trees that nobody but the recorder may change. */
+/** Copies and compares plain data, for trees that only the recorder may change. */
 import { isForkable, ModuleError, type Plain } from '../engine/index.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
- * A copy that stays as it is now. Frozen parts are shared: they are immutable all the way down.
- * Forkable values become plain data. Fields that are undefined count as absent.
+ * A deep copy. Frozen parts are shared, because they are deeply immutable. Forkable values become
+ * plain data, and undefined fields are dropped.
  */
 export function own(value: unknown): Plain {
   if (typeof value !== 'object' || value === null) return scalar(value ?? null);
@@ -22,13 +22,13 @@ export function own(value: unknown): Plain {
   return copy;
 }
 
-/** An assignment to __proto__ makes no field. */
+/** An assignment to __proto__ would not create a field. */
 function define(copy: object, value: Plain): void {
   const common = { writable: true, enumerable: true, configurable: true };
   Object.defineProperty(copy, '__proto__', { ...common, value });
 }
 
-/** States are looked at where they arise (see the registry's guard); this is for all else. */
+/** The registry's guard checks states. This checks all other values. */
 function scalar(value: unknown): Plain {
   const kind = typeof value;
   if (kind === 'bigint' || kind === 'function' || kind === 'symbol') {
@@ -38,7 +38,7 @@ function scalar(value: unknown): Plain {
   return value as Plain;
 }
 
-/** Whether two values say the same; an undefined field counts as absent. `b` may hold forkables. */
+/** Deep equality. An undefined field counts as absent, and `b` may contain forkable values. */
 export function same(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) {
@@ -62,7 +62,7 @@ export function same(a: unknown, b: unknown): boolean {
   return count === 0;
 }
 
-/** Not what every object inherits under names such as `constructor`. */
+/** Ignores inherited properties such as `constructor`. */
 function fieldOf(value: object, field: string): unknown {
   const content = (value as Fields)[field];
   return typeof content === 'function' || content === Object.prototype ? undefined : content;

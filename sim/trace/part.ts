@@ -1,9 +1,9 @@
-/** A node's state as a mirror remembers it: a tree of parts, as deep as it had to look. */
+/** A mirror's copy of a node's state: a tree of parts, expanded only as deep as needed. */
 import type { Forkable } from '../engine/index.ts';
 import { Cached } from './file/packer.ts';
 import type { Patch } from './format.ts';
 
-/** A patch as the recorder has it: its path may be kept. */
+/** A patch as the recorder builds it. Its path may be cached. */
 export interface Edit extends Omit<Patch, 'path'> {
   readonly path: Patch['path'] | Cached<Patch['path']>;
 }
@@ -12,30 +12,30 @@ export interface Edit extends Omit<Patch, 'path'> {
 export interface Part {
   readonly parent: Part | null;
   readonly key: string | number;
-  /** Fields stand in a trace in the order in which they first appeared. */
+  /** A trace lists fields in the order in which they first appeared. */
   readonly rank: number;
-  /** What stood here. It is immutable, or else `parts` has its content. */
+  /** The last value. If it is mutable, `parts` holds a copy of its content. */
   value: unknown;
   isMutable: boolean;
-  /** In the order in which `value` had them; null until there is a reason to look inside. */
+  /** The children, in the order of `value`. Null until they are needed. */
   parts: Part[] | null;
-  /** Whose `toPlain()` the value is, and at which version. */
+  /** The forkable value whose `toPlain()` this is, and its version. */
   source: Forkable | null;
   version: number;
-  /** For how many comparisons it has had the same fields, and the code for those. */
+  /** The number of comparisons with the same fields, and the compiled comparer for them. */
   steady: number;
   comparer: Comparer | null;
-  /** Null until the part is replaced: many are only added and removed. */
+  /** Null until the part is replaced, because many parts are only added and removed. */
   path: Cached<Patch['path']> | null;
-  /** Where it began in the last snapshot, counted from its parent's beginning; -1: nowhere. */
+  /** Its offset from its parent's start in the last snapshot, or -1. */
   offset: number;
-  /** How many bytes it took there; 0 when it has changed since. */
+  /** Its size in the last snapshot, or 0 if it has changed since. */
   size: number;
 }
 
 /**
- * Hands the fields that may have changed to the mirror, and returns the patches that it gives.
- * Undefined, with nothing done, when the object has other fields than its parts.
+ * Passes the fields that may have changed to the mirror, and returns the resulting patches. Returns
+ * undefined, without any effect, if the object's fields differ from its parts.
  */
 export type Comparer = (
   mirror: { compare(part: Part, found: unknown, mayChange: boolean): Edit | null },
@@ -48,7 +48,7 @@ let ranks = 0;
 
 /** `value` is immutable. */
 export function newPart(parent: Part | null, key: Part['key'], value: unknown): Part {
-  // What every comparison reads comes first: it lies in one line of the processor's cache.
+  // The fields that every comparison reads come first, so that they share a cache line.
   return {
     value,
     isMutable: false,
@@ -85,8 +85,8 @@ function split(whole: Part): Part[] {
 }
 
 /**
- * Notes that a part has changed, and says how. A list or an object that was there is not said
- * again: the states before the event have it.
+ * Marks a part as changed and returns its patch. An old array or object is not included, because
+ * the previous state has it.
  */
 export function editOf(op: Patch['op'], part: Part, value: unknown, old: unknown): Edit {
   let depth = -1;
@@ -103,8 +103,8 @@ function pathOf(part: Part, length: number): Patch['path'] {
 }
 
 /**
- * As an object keeps its fields: those named by integers first, then the others by rank. `parts`
- * are in the order of some object, so the first is seen to.
+ * Sorts parts as an object orders its fields: integer keys first, then by rank. `parts` come from
+ * an object, so the integer keys are already first.
  */
 export function inOrder(parts: readonly Part[]): readonly Part[] {
   for (let i = 1; i < parts.length; i++) {
@@ -114,7 +114,7 @@ export function inOrder(parts: readonly Part[]): readonly Part[] {
   return parts;
 }
 
-/** What a part stands for; immutable. */
+/** The immutable value of a part. */
 export function contentOf({ value, parts }: Part): unknown {
   if (parts === null) return value;
   return Array.isArray(value) ? parts.map(contentOf) : objectOf(parts, contentOf);

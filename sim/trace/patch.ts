@@ -1,12 +1,12 @@
-/** Applies the patches of an event, and notices one that does not fit. */
+/** Applies the patches of an event, and detects invalid ones. */
 import type { Patch, TracedNode, TraceEvent } from './format.ts';
 import { own } from './own.ts';
 
 type Fields = Record<string | number, unknown>;
 
 /**
- * Changes the nodes in place; with `copies`, only their list, and all else is copied first and
- * noted there. False when a patch does not fit, as only a damaged trace can have it.
+ * Patches the nodes in place. With `copies`, each changed object is first copied and added to that
+ * set. Returns false if a patch does not apply, which means that the trace is damaged.
  */
 export function applyChanges(
   nodes: TracedNode[],

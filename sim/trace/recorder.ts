@@ -1,4 +1,4 @@
-/** An observer that writes down a run: every event, what it sent, and how states changed. */
+/** An observer that records a run: every event, what it sent, and how states changed. */
 import { alongWords, assert, contentHash, EventKind } from '../engine/index.ts';
 import { contentWords, eventStem } from '../engine/index.ts';
 import { kindNames, type Completion, type EndReason } from '../engine/index.ts';
@@ -21,7 +21,7 @@ import { FrameWriter, type Sink } from './file/frames.ts';
 import { packEvent, plainSend, type RecordedEvent } from './file/pack-event.ts';
 import { SnapshotPacker } from './file/pack-snapshot.ts';
 
-/** What a trace says of its run beside the events. */
+/** The metadata of a trace. */
 export interface About {
   /** The version of the simulator. */
   readonly engine: string;
@@ -32,11 +32,11 @@ export interface About {
 }
 
 /**
- * Records one run: make the world with `recorder.strategy` and the recorder as its observer, call
- * `begin`, run, call `finish`. The bytes go to `sink` as they come.
+ * Records one run. Create the world with `recorder.strategy` and with the recorder as its observer,
+ * call `begin`, run it, and call `finish`. The bytes are streamed to `sink`.
  */
 export class Recorder implements Observer {
-  /** The run's strategy, watched for draws that the seed does not explain. */
+  /** The run's strategy, wrapped to record the draws that it overrides. */
   readonly strategy: Strategy;
   private readonly about: About;
   private readonly sink: Sink;
@@ -52,21 +52,21 @@ export class Recorder implements Observer {
   private listening = true;
   private isLost = false;
   private olderTwins = 0;
-  /** What comes along with the event under way. */
+  /** Describes the stream parts that are delivered with the current event. */
   private along = '';
-  /** The kind of the event under way; -1: none is. */
+  /** The kind of the current event, or -1 between events. */
   private currentKind = -1;
 
   constructor(about: About, strategy: Strategy, sink: Sink) {
     this.about = about;
     this.sink = sink;
     this.strategy = watchDraws(strategy, (draw) => {
-      // A fork of the world asks the same strategy, but between events.
+      // A fork of the world draws from the same strategy, but only between events.
       if (this.listening) (this.parts.draws ??= []).push(draw);
     });
   }
 
-  /** Writes the beginning of the trace; call it between the world's making and its first event. */
+  /** Writes the start of the trace. Call it before the world's first event. */
   begin(world: World): void {
     assert(world.eventIndex === -1, 'a recording begins with its run');
     this.world = world;
@@ -132,7 +132,7 @@ export class Recorder implements Observer {
     const { kind, actor, from, cause, payload } = event;
     const message = kind === EventKind.message ? this.messages.arrived(world, event) : null;
     const content = message?.hash ?? (payload === null ? undefined : contentHash(payload) >>> 0);
-    // It is written at once, without the fields that are undefined.
+    // It is packed immediately, and undefined fields are omitted.
     const recorded: RecordedEvent = {
       index,
       at,
@@ -163,7 +163,7 @@ export class Recorder implements Observer {
     if (writer.event(recorded, packEvent)) this.snapshot(writer);
   }
 
-  /** Ends the file; returns the rolling hash. `verdicts`: the world's invariants', and others'. */
+  /** Ends the file and returns the rolling hash. `verdicts` may include further invariants. */
   finish(reason: EndReason, verdicts: readonly Verdict[] = verdictsOf(this.world)): string {
     const { world, writer } = this;
     assert(writer !== null, 'a recording ends after it began');
@@ -199,7 +199,7 @@ export class Recorder implements Observer {
     return words === '' ? undefined : words;
   }
 
-  /** The event before at the same actor; a fault also comes before what its nodes do next. */
+  /** The previous event at the same actor. A fault counts for the nodes that it changed. */
   private previous({ actor }: PendingEvent): number | undefined {
     const at = actor < 0 ? this.last.length - 1 : actor;
     const previous = this.last[at] as number;
@@ -207,7 +207,7 @@ export class Recorder implements Observer {
     return previous < 0 ? undefined : previous;
   }
 
-  /** Only the node it happened to can have changed; after a fault, any. */
+  /** An event can change only its own node, but a fault can change any. */
   private changes({ actor, kind }: PendingEvent, index: number): RecordedEvent['changes'] {
     let changes: RecordedEvent['changes'];
     const isFault = kind === EventKind.fault;
@@ -229,7 +229,7 @@ export class Recorder implements Observer {
   }
 }
 
-/** Room for what happens during one event. */
+/** Empty fields for the effects of one event. */
 function noParts(): Pick<RecordedEvent, 'fault' | 'sends' | 'logs' | 'outcomes' | 'draws'> {
   return {
     fault: undefined,
@@ -240,13 +240,13 @@ function noParts(): Pick<RecordedEvent, 'fault' | 'sends' | 'logs' | 'outcomes' 
   };
 }
 
-/** How a world's invariants stand at its end. */
+/** The verdict on each invariant at the end of a run. */
 export function verdictsOf({ config, violation }: World): Verdict[] {
   const verdicts: Verdict[] = config.invariants.map(({ id }) => ({
     id,
     outcome: violation?.invariant === id ? 'violated' : 'holds',
   }));
   if (violation === null || verdicts.some(({ id }) => id === violation.invariant)) return verdicts;
-  // Such as a handler that threw.
+  // For example, a handler threw.
   return [...verdicts, { id: violation.invariant, outcome: 'violated' }];
 }

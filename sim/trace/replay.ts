@@ -1,4 +1,4 @@
-/** Runs a trace again, event by event, and finds the first that is not what the trace says. */
+/** Replays a trace event by event, and finds the first event that differs. */
 import { eventLabel, type FaultAction, type Observer, type World } from '../engine/index.ts';
 import type { SendRecord, Strategy, Violation } from '../engine/index.ts';
 import { describeDifferences, differences } from './difference.ts';
@@ -15,18 +15,18 @@ import { stateAt } from './state.ts';
 import { milliseconds, sendText } from './text/format.ts';
 
 /**
- * Makes the world of a trace's scenario, with its seed and mutants, before its first event. The
- * strategy is the replay's own: no other may draw.
+ * Creates the initial world of a trace's scenario, with its seed and mutants. It must use the given
+ * strategy.
  */
 export type MakeWorld = (strategy: Strategy, observer: Observer) => World;
 
-/** Where a replay was no longer the run of the trace. */
+/** The point at which a replay diverged from its trace. */
 export interface Divergence {
   /** The first event that differs; -1: the beginning; the number of events: the end of the run. */
   readonly index: number;
   /** A sentence that names both sides. */
   readonly message: string;
-  /** Labels; null where the run or the trace has no event. */
+  /** The labels of the two events, or null where there is none. */
   readonly expected: string | null;
   readonly actual: string | null;
 }
@@ -37,15 +37,15 @@ export interface ReplayReport {
   /** The rolling hash after them, 16 hexadecimal digits. */
   readonly hash: string;
   readonly violation: Violation | null;
-  /** What the trace's run has broken and nobody asked here: a rule that is a function in a test. */
+  /** A violated rule that was not checked here, because it is a function in a test. */
   readonly notAsked: string | null;
-  /** Null: the run was the same in everything the trace says. */
+  /** Null if the run matched the trace in every respect. */
   readonly divergence: Divergence | null;
 }
 
 /**
- * Performs the events of a trace by their names in a new world, and compares each one's time, what
- * it sent and what faults did with the trace, and all states at every snapshot and at the end.
+ * Performs the events of a trace by name in a new world. It compares the time, sends and fault
+ * result of each event, and all states at every snapshot and at the end.
  */
 export function replayTrace(trace: Trace, makeWorld: MakeWorld): ReplayReport {
   const watch = new Watch();
@@ -115,7 +115,7 @@ function follow(
   return compareStates(stateAt(trace, last), world, unchecked, last) ?? compareEnd(trace, world);
 }
 
-/** A step that holds an event back, perhaps while time passes: a trace has no event for either. */
+/** Detects a `hold` step. It may let time pass without an event in the trace. */
 const HOLD = /[-[,]\s*['"]?hold\s/;
 
 function perform(
@@ -136,7 +136,7 @@ function perform(
   return null;
 }
 
-/** Lets the trace's next event happen, if it can. */
+/** Performs the trace's next event, if that is possible. */
 function step(
   event: TraceEvent,
   world: World,
@@ -154,7 +154,7 @@ function step(
   strategy.load(event.draws);
   let pending = findExact(world, event);
   if (pending === null && event.kind === 'fault') {
-    // A script or a search had made it: the scenario alone does not bring it about.
+    // A schedule or a search injected it, so the scenario does not schedule it.
     const at = Math.max(world.now, event.at);
     pending = world.scheduleFault(at, event.payload as FaultAction);
   }
@@ -169,7 +169,7 @@ function step(
   return null;
 }
 
-/** Says in what an event differs whose hash does. */
+/** Describes how an event with a different hash differs. */
 function compareEvent(event: TraceEvent, trace: Trace, world: World, watch: Watch): Divergence {
   const label = labelOf(event);
   if (world.now !== event.at) {
@@ -198,7 +198,7 @@ function compareSends(
   return `sends ${run}, in the trace ${before}`;
 }
 
-/** All states; what differs came about somewhere in [from, to]. */
+/** Compares all states. A difference arose at some event in [from, to]. */
 function compareStates(
   expected: readonly TracedNode[],
   world: World,
@@ -217,7 +217,7 @@ function compareStates(
   return null;
 }
 
-/** A run that came to its end also asked the monitors that speak there: so does this world. */
+/** Runs the end-of-run checks in this world, if the recorded run did. */
 export function endLike({ events, footer }: Trace, world: World): void {
   if (footer === null || world.violation !== null) return;
   const { reason, violation, counters } = footer;
@@ -228,8 +228,8 @@ export function endLike({ events, footer }: Trace, world: World): void {
 }
 
 /**
- * The rule that the run of a trace has broken, when it is a function in a test: no scenario has it,
- * so a replay shows the run and cannot judge it. Null: there is no such rule.
+ * The violated rule, if it is a function in a test. No scenario contains it, so a replay cannot
+ * check it. Otherwise null.
  */
 function ruleElsewhere({ footer }: Trace, world: World): string | null {
   const broken = footer?.violation?.invariant ?? '';

@@ -1,12 +1,11 @@
-/** The rolling 64-bit hash over the events of a run: the receipt that two runs were the same. */
+/** The rolling 64-bit hash over the events of a run. Equal hashes mean equal runs. */
 import { contentHash, finish, hex32, kindNames } from '../engine/index.ts';
 import { mix, mixNumber, mixString } from '../engine/index.ts';
 import type { TraceEvent, TracedSend } from './format.ts';
 
 /**
- * Two lanes of 32 bits. First all that was sent since the event before, then what a fault did,
- * then the event itself. The recorder, the digest of an unrecorded run and the reader of a file
- * all count with this class.
+ * Two 32-bit lanes. For each event it adds the sends, then the fault result, then the event. The
+ * recorder, `Digest` and the trace reader all use this class.
  */
 export class Rolling {
   private high = 0x736368;
@@ -70,7 +69,7 @@ export function rollEvent(rolling: Rolling, event: TraceEvent): void {
   rolling.event(event.at, kind, event.actor, event.from ?? -1, timer, event.content ?? 0);
 }
 
-/** Adds what was sent; alone only before the first event. */
+/** Adds sends. It is called directly only for those before the first event. */
 export function rollSends(rolling: Rolling, sends: readonly Omit<TracedSend, 'type'>[] = []): void {
   for (const { from, to, content, dropped } of sends) {
     rolling.send(from, to, content, dropped ?? '');

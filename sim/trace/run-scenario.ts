@@ -1,4 +1,4 @@
-/** Runs a prepared scenario: its script, then freely; recorded or not, watched or not. */
+/** Runs a prepared scenario: first its schedule, then freely, with optional recording. */
 import { EndlessError, FINAL_CHECK, run, runPrefix, timed, World } from '../engine/index.ts';
 import type { EndReason, EventRecord, FaultAction, LogEvent, Observer } from '../engine/index.ts';
 import type { Completion, PendingEvent, PrefixFailure, SendRecord } from '../engine/index.ts';
@@ -18,12 +18,12 @@ export interface RunObserver extends Observer {
 }
 
 export interface RunOptions {
-  /** Left out: `timed`, an ordinary seeded simulation. */
+  /** Default: `timed`, an ordinary seeded simulation. */
   readonly strategy?: Strategy;
   readonly observers?: readonly RunObserver[];
-  /** Where the trace goes, part by part; left out: none is made. */
+  /** Where the trace is written. Default: no trace. */
   readonly record?: { readonly about: About; readonly sink: Sink };
-  /** Asked now and then; when true the run ends early. */
+  /** Polled regularly. If it returns true, the run ends early. */
   readonly interrupted?: () => boolean;
 }
 
@@ -41,7 +41,7 @@ export interface ScenarioRun {
   readonly script: PrefixFailure | null;
 }
 
-/** Runs to the end. A prepared scenario serves one run: its workload remembers. */
+/** Runs to the end. A prepared scenario serves only one run, because its workload has state. */
 export function runScenario(prepared: Prepared, options: RunOptions = {}): ScenarioRun {
   const slices = runInSlices(prepared, options, Infinity);
   for (;;) {
@@ -51,9 +51,9 @@ export function runScenario(prepared: Prepared, options: RunOptions = {}): Scena
 }
 
 /**
- * The same, but it pauses after each step of the script and after every so many events, so that a
- * caller can look at its event loop or paint a bar; yields the world as it is then. The strategy's
- * `begin` and `end` are called once a slice: more than one slice is for strategies without them.
+ * Like `runScenario`, but yields the world after each scripted step and every `sliceEvents` events,
+ * so that a caller can serve its event loop or show progress. The strategy's `begin` and `end` are
+ * called for each slice, so a strategy that relies on them needs a single slice.
  */
 export function* runInSlices(
   prepared: Prepared,
@@ -100,9 +100,9 @@ export function replayPrepared(
 export interface FollowedRun {
   readonly world: World;
   readonly followed: Followed;
-  /** Over the events that happened. */
+  /** The rolling hash of the events that happened. */
   readonly hash: string;
-  /** Its violation was seen only when all events had happened. */
+  /** The violation was detected only by an end-of-run check. */
   readonly atEnd: boolean;
 }
 
@@ -114,7 +114,7 @@ export function followPrepared(trace: Trace, prepared: Prepared): FollowedRun {
   const { header, start, events } = trace;
   const digest = new Digest();
   const strategy = new ReplayStrategy(header.order);
-  // A draw's key names it in the whole run, so all may be known from the beginning.
+  // A draw's key is unique within the run, so all draws can be loaded at once.
   strategy.load([...(start.draws ?? []), ...events.flatMap(({ draws }) => draws ?? [])]);
   const world = new World(prepared.world, strategy, digest);
   const followed = followSteps(world, events.map(stepOf));
@@ -162,7 +162,7 @@ function* continued(
   }
 }
 
-/** What a run has not put to the test is unknown, and of one that was cut short all is. */
+/** An invariant is unknown if the run did not exercise it or was cut short. */
 function settle(world: World, reason: EndReason): Verdict[] {
   const open = new Set(world.unjudged);
   const isShort = reason === 'interrupted' || reason === 'events';
@@ -172,7 +172,7 @@ function settle(world: World, reason: EndReason): Verdict[] {
   });
 }
 
-/** One observer that passes everything on. */
+/** Combines several observers into one. */
 function everyone(all: readonly Observer[]): Observer {
   const [only] = all;
   if (only !== undefined && all.length === 1) return only;

@@ -10,7 +10,7 @@ const UNITS: Readonly<Record<string, number>> = {
   h: 3_600_000_000,
 };
 
-/** A number with a unit; the unit is never left out. */
+/** A number with a unit, which is required. */
 export const durationPattern = /^(-?)(\d{1,9}(?:\.\d{1,6})?)(us|ms|s|m|h)$/;
 
 /** Microseconds, or null when the text is not a duration. */
@@ -31,7 +31,7 @@ export function formatDuration(us: number): string {
   return `${us}us`;
 }
 
-/** What to say of something that should have been a duration and is not. */
+/** The error message for an invalid duration. */
 export function durationAdvice(value: unknown): string {
   const found = show(value);
   const expected = `expected a duration with a unit, such as 500ms, 1.5s or 2m, found ${found}`;
@@ -44,7 +44,7 @@ export function durationAdvice(value: unknown): string {
   return durationPattern.test(meant) ? `${expected}; did you mean ${meant}?` : expected;
 }
 
-/** The unit that someone meant who wrote `sec`, `Msec` or `minutes`. */
+/** The unit meant by `sec`, `Msec` or `minutes`. */
 function guessUnit(word: string): string | undefined {
   const lower = word.toLowerCase();
   if (/^(?:us|µs|micro.*|usec.*)$/.test(lower)) return 'us';

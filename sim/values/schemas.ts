@@ -17,7 +17,7 @@ export const signedDuration = durationText
     examples: ['500ms', '-2s'],
   });
 
-/** A duration that may be nothing. */
+/** A duration of zero or more. */
 export const pause = durationText
   .refine((us) => us >= 0, { error: 'expected a duration that is not negative' })
   .refine((us) => us <= LONGEST_US, { error: 'expected a duration of at most 2h' })
@@ -27,7 +27,7 @@ export const pause = durationText
     examples: ['500ms', '1.5s', '2m'],
   });
 
-/** A duration longer than nothing. */
+/** A positive duration. */
 export const duration = pause
   .refine((us) => us > 0, { error: 'expected a duration greater than zero' })
   .meta({
@@ -42,7 +42,7 @@ export const probability = z
   .max(1)
   .meta({ id: 'Probability', description: 'A probability from 0 (never) to 1 (always).' });
 
-/** The cluster's nodes in groups that a fault is aimed at while a run is under way. */
+/** Groups of nodes that are resolved when a fault happens. */
 export const placeholders = [
   '{leader}',
   '{followers}',
@@ -53,8 +53,8 @@ export const placeholders = [
 ];
 
 /**
- * One node, or a group. Unquoted, YAML reads {leader} as a mapping: the loader turns it back into
- * text before the schema sees it, and editors are told that both are right (see json-schema.ts).
+ * One node, or a group. YAML reads an unquoted {leader} as a mapping. The loader converts it back
+ * to a string, and the JSON schema for editors accepts both (see json-schema.ts).
  */
 export const nodeRef = z
   .string({ error: 'expected a node, such as n1 or {leader}' })
@@ -68,7 +68,7 @@ export const nodeRef = z
       'chosen at random, {liars} the Byzantine nodes, {region:eu} the nodes of a region.',
   });
 
-/** One node or several: always a list afterwards. */
+/** One node or a list. It is always parsed to a list. */
 export const nodeRefs = z
   .union([nodeRef, z.array(nodeRef).min(1)], {
     error: 'expected a node or a list of nodes, such as n1 or [n1, n2]',
@@ -81,10 +81,10 @@ export const commandValue = z
   .union([z.string(), z.number()], { error: 'expected text or a number' })
   .describe('A key or a value: text or a number.');
 
-/** Text that is worth reading. */
+/** A non-empty text. */
 export const prose = z.string().min(1);
 
-/** Chances in a million, as the engine counts. */
+/** Converts a probability to parts per million, the engine's unit. */
 export function ppm(share: number): number {
   return Math.round(share * 1_000_000);
 }

@@ -1,4 +1,4 @@
-/** Values out of a file, shown in a message: short, in one line, without control characters. */
+/** Formats values from a file for messages: short, on one line, without control characters. */
 
 /** A value in a few characters. */
 export function show(value: unknown): string {

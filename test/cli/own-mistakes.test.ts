@@ -31,12 +31,12 @@ test.each([
   [
     'a timer that never fires',
     "want: (_state, effects) => effects.setTimer('want', NaN, NaN)",
-    'timer want: expected a minimum, then a maximum of at most 2 hours; found NaN to NaN ms',
+    'timer want: expected at most 2 hours, minimum first; found NaN to NaN ms',
   ],
   [
     'a timer from more to less',
     "want: (_state, effects) => effects.setTimer('want', 20, 10)",
-    'timer want: expected a minimum, then a maximum of at most 2 hours; found 20 to 10 ms',
+    'timer want: expected at most 2 hours, minimum first; found 20 to 10 ms',
   ],
   [
     'a timer that nobody handles',

@@ -49,7 +49,7 @@ test('a counter says how much had been added, not more', () => {
   expect(counterexample?.because).toEqual([
     "c4's read → 9 cannot be less than 10.",
     'The counter began at 0; before the call, 10 had been added in all, and by the time it ' +
-      'returned at most 0 taken off.',
+      'returned at most 0 subtracted.',
   ]);
   const high = inTurn(...[1, 2, 3, 4].map(count), [{ type: 'read' }, 11]);
   expect(reasonOf('counter', high)).toContain('cannot be more than 10.');
@@ -73,9 +73,9 @@ test('a bank neither makes money nor loses it', () => {
   const history = (b: number): Operation[] =>
     inTurn([transfer, { transferred: true }], [read, { a: 30, b }]);
   expect(check(history(70), modelOf('bank')).verdict).toBe('valid');
-  expect(reasonOf('bank', history(65))).toContain('comes to 95');
+  expect(reasonOf('bank', history(65))).toContain('sums to 95');
   const unopened = inTurn([{ type: 'read' }, { a: 5, b: 6 }], [{ type: 'read' }, { a: 6, b: 6 }]);
-  expect(reasonOf('accounts', unopened)).toContain('c1\'s read → {"a":6,"b":6} comes to 12.');
+  expect(reasonOf('accounts', unopened)).toContain('c1\'s read → {"a":6,"b":6} sums to 12.');
 });
 
 test('a bank of 50 clients that lost one transfer is found out at the end', () => {

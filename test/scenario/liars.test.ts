@@ -20,7 +20,7 @@ const promises: Readonly<Record<string, readonly string[]>> = {
   'byzantine/corrupt-message-with-checksum': [
     'n1 lies to n2 (corrupt)',
     'n2 becomes leader of view 1',
-    'Nobody lies any more',
+    'No node lies any more',
     'n2 leads view 1',
     'all 23 invariants hold',
   ],
@@ -99,5 +99,5 @@ faults:
   - { at: 200ms, byzantine: n2, behaviours: [corrupt], for: 100ms }`;
   const { out } = await cli(['run', '-', '--no-trace'], { input });
   expect(out).toContain('300 ms  A Byzantine fault of n2 ends (corrupt)');
-  expect(out.match(/\d+ ms +Nobody lies/g)).toEqual(['400 ms  Nobody lies']);
+  expect(out.match(/\d+ ms +No node lies/g)).toEqual(['400 ms  No node lies']);
 });

@@ -9,16 +9,16 @@ import { type CheckOptions, type CheckResult, budgetOf } from '../result.ts';
 import { weakenReads } from '../weaken.ts';
 import { type CausalLevel, findPattern } from './patterns.ts';
 
-/** A checker over who-read-from-whom: what is wrong with the nodes, or null. */
+/** A check of the reads-from relation. Returns the anomaly, or null. */
 export type Judge = (
   nodes: readonly Node[],
   sessionCount: number,
 ) => { readonly name: string; readonly nodes: readonly number[]; readonly because?: string } | null;
 
 /**
- * Causal consistency at one of three levels; CCv (causal convergence) is what a replicated store
- * that promises convergence must keep. Unique written values; `unknown` where a value is written
- * twice. `model` null: a history of transactions.
+ * Checks causal consistency at one of three levels. A replicated store that promises convergence
+ * must satisfy CCv (causal convergence). The verdict is `unknown` if a value is written twice.
+ * `model` is null for transactions.
  */
 export function checkCausal(
   history: History,
@@ -35,7 +35,7 @@ export function checkCausal(
   );
 }
 
-/** Runs a judge over a history's dependencies and makes its verdict a result. */
+/** Runs a check on a history's dependencies and builds the result. */
 export function checkDependencies(
   history: History,
   model: Model | null,

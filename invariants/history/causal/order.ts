@@ -1,4 +1,4 @@
-/** Causal order by vector clocks, and the last writers it puts before a read. */
+/** Causal order as vector clocks, and the last writers that precede a read in it. */
 import { at, firstAbove, item } from '../arrays.ts';
 import { type Graph, topologicalOrder } from '../cycle.ts';
 import { type Node, initialSource } from '../dependencies.ts';

@@ -1,11 +1,11 @@
-/** Elements of sets and queues: none is lost, and none comes from nowhere. */
+/** Checks that sets and queues neither lose nor invent elements. */
 import type { History, Operation, Value } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { label } from '../explain.ts';
 import { type Model, show, valueKey } from '../model.ts';
 import type { Finding } from './finding.ts';
 
-/** An element, and the operation by which it was first known; -1: it was there at first. */
+/** An element, and the operation that first showed it (-1 for an initial element). */
 interface Known {
   readonly value: Value;
   readonly by: number;
@@ -13,7 +13,7 @@ interface Known {
 
 const typeOf = ({ input }: Operation): string => (input as { readonly type: string }).type;
 
-/** The read that began last holds all that had been confirmed, or seen, before it began. */
+/** The last read must hold every element that was acknowledged or seen before it began. */
 export function findLostElement(history: History, model: Model): Finding {
   const other = history.map(typeOf).find((type) => type !== 'add' && type !== 'read');
   if (other !== undefined) return `the check for convergent sets does not support ${other}`;
@@ -22,7 +22,7 @@ export function findLostElement(history: History, model: Model): Finding {
   return findUnexpected(history, model) ?? findMissing(history, model, last);
 }
 
-/** Every element comes out at least once. That can be told once the queue was found empty. */
+/** Every element must be dequeued at least once. This is decidable once the queue was empty. */
 export function findUndelivered(history: History, model: Model): Finding {
   const unexpected = findUnexpected(history, model);
   if (unexpected !== null) return unexpected;
@@ -65,7 +65,7 @@ function findMissing(history: History, model: Model, last: number): Finding {
   return null;
 }
 
-/** An answer with an element that nobody put in, or only somebody who failed. */
+/** Finds a result with an element that was never added, or only by a failed operation. */
 function findUnexpected(history: History, model: Model): Finding {
   const put = history.flatMap((each) =>
     each.outcome === 'fail' ? [] : valuesOf(each, model).left,

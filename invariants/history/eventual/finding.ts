@@ -1,4 +1,4 @@
-/** What the rules for objects that converge have in common. */
+/** The types that the checks of convergent objects share. */
 import type { History } from '../../../sim/history/index.ts';
 import type { Model } from '../model.ts';
 
@@ -8,7 +8,7 @@ interface Wrong {
   readonly because: readonly string[];
 }
 
-/** What is wrong, or why nothing can be told; null when nothing is wrong. */
+/** A violation, the reason why there is no verdict, or null if the history is valid. */
 export type Finding = Wrong | string | null;
 
 export type Finder = (history: History, model: Model, quiescentAt?: number) => Finding;

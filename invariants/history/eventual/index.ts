@@ -1,4 +1,6 @@
-/** Sets, queues, counters and banks that converge: reads may be late, but nothing is lost. */
+/**
+ * Eventually consistent sets, queues, counters and banks: reads may be stale, but nothing is lost.
+ */
 import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import type { Model } from '../model.ts';
@@ -8,7 +10,7 @@ import type { Finder } from './finding.ts';
 import { findWrongSum, findWrongTotal } from './sums.ts';
 
 interface FinalValueOptions extends CheckOptions {
-  /** From this time on no update was under way anywhere; for counters. Default: unknown. */
+  /** For counters: the time after which no update was in flight. Default: unknown. */
   readonly quiescentAt?: number;
 }
 

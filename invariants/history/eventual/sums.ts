@@ -1,4 +1,4 @@
-/** Sums of counters and banks: however late a read is, nothing is made or lost. */
+/** Checks that counters and banks neither create nor lose amounts, however stale a read is. */
 import type { CounterInput, History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { label } from '../explain.ts';
@@ -9,7 +9,7 @@ import type { Finding } from './finding.ts';
 
 const mostSums = 100_000;
 
-/** Every read after the end shows all that was confirmed, and any of what may have happened. */
+/** A final read must include all acknowledged adds, and may include any unacknowledged ones. */
 export function findWrongSum(history: History, model: Model, quiescentAt?: number): Finding {
   if (quiescentAt === undefined) return 'the run ended before quiescence';
   const keys = new Set(history.map(({ input }) => (input as CounterInput).key));
@@ -22,7 +22,7 @@ export function findWrongSum(history: History, model: Model, quiescentAt?: numbe
     if (asked.type === 'read' && outcome === 'ok' && invokedAt >= quiescentAt) reads.push(index);
     if (asked.type === 'read' || outcome === 'fail') continue;
     adds.push(index);
-    // What was still under way then may be missing from a final read.
+    // An add that was still in flight may be missing from a final read.
     if ((completedAt ?? Infinity) <= quiescentAt) confirmed = plus(confirmed, asked.by);
     else open = new Set([...open].flatMap((sum) => [sum, plus(sum, asked.by)]));
     if (open.size > mostSums) return `more than ${mostSums} sums are possible`;
@@ -38,7 +38,7 @@ export function findWrongSum(history: History, model: Model, quiescentAt?: numbe
   return { positions: [...adds, wrong], because };
 }
 
-/** Reads of all accounts come to one sum, whichever transfers they show. */
+/** All reads of all accounts must have the same total, whichever transfers they include. */
 export function findWrongTotal(history: History, model: Model): Finding {
   type Balances = Readonly<Record<string, Whole>>;
   type Input = Partial<{ type: string; from: string; to: string; opening: number; accounts: [] }>;

@@ -1,22 +1,24 @@
-/** Reads of a whole object, taken apart into reads of its keys, so that keys are judged alone. */
+/**
+ * Splits reads of a whole object into reads of its keys, so that keys can be checked separately.
+ */
 import type { History, Operation } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import type { Foreseen, Model } from '../model.ts';
 
-/** Two histories between which the real one lies. */
+/** A weaker and a stronger version of a history. */
 interface Apart {
   /** Each key is read at a moment of its own. If this is invalid, the history is. */
   readonly loose: History;
   /** All keys are read at the moment of the return. If this is valid, the history is. */
   readonly tight: History;
-  /** For each of their operations, the place of the one that it is a part of. */
+  /** For each of their operations, the index of the operation that it was split from. */
   readonly origins: readonly number[];
 }
 
 /** More operations than these cost more than they are likely to save. */
 const mostParts = 300_000;
 
-/** Null when nothing reads the whole object, or the model cannot take such reads apart. */
+/** Null if nothing reads the whole object, or the model cannot split such reads. */
 export function readsApart(operations: readonly Foreseen[], model: Model): Apart | null {
   const isWhole = ({ input }: Foreseen): boolean => model.partitionBy?.(input) === undefined;
   const partsOf = operations.some(isWhole) ? model.splitReads?.(operations) : null;

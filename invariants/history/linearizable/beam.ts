@@ -1,9 +1,9 @@
-/** A beam search for an order among many clients at once. It finds orders, and refutes nothing. */
+/** A beam search for highly concurrent histories. It can find an order, but never refutes one. */
 import { item } from '../arrays.ts';
 import type { Foreseen, Model } from '../model.ts';
 
 interface Step extends Foreseen {
-  /** For reads: about how many updates a state is away from the answer. */
+  /** For reads: estimates how many updates separate a state from the result. */
   readonly distance: ((state: unknown) => number) | null;
   readonly isPure: boolean;
   readonly hash: number;
@@ -12,13 +12,13 @@ interface Step extends Foreseen {
 /** The beginning of an order that the model and real time accept. */
 interface Prefix {
   readonly state: unknown;
-  /** Not taken, and called before any of them returns: each may come next. */
+  /** The operations that may come next: not yet taken, and called before any of them returns. */
   readonly open: readonly Step[];
   /** How many operations are taken or open. */
   readonly called: number;
   /** How unlikely it is, among prefixes with as many updates. */
   readonly cost: number;
-  /** Of the operations taken. A collision can cost an order, but not fake one. */
+  /** A hash of the operations taken. A collision can miss an order, but never invent one. */
   readonly hash: number;
 }
 
@@ -37,7 +37,7 @@ interface Moment {
   readonly width: number;
 }
 
-/** Weights, in updates of distance. They change how soon an order is found, never a verdict. */
+/** Weights, in units of distance. They affect only speed, never the verdict. */
 const rewardOfRead = 3;
 const rewardOfRefusal = 0.5;
 const costOfCrashed = 1.2;
@@ -45,14 +45,14 @@ const costOfLongCrashed = 3;
 /** How many of the nearest reads guide the next update. */
 const guideCount = 4;
 const narrowest = 2;
-/** What crashed long ago seldom happens now: narrower beams do not try it. */
+/** An operation that crashed long ago rarely takes effect now, so narrower beams skip it. */
 const thorough = 16;
 const widest = 4096;
 
 /**
- * Extends the likeliest prefixes by one update at a time: those that explain most reads and come
- * nearest to another. Where all of them die it goes back, and passes there with a wider beam.
- * Yields how many prefixes it has tried since it last got further; returns whether it has an order.
+ * Extends the likeliest prefixes, those that explain the most reads and come nearest to another, by
+ * one update at a time. At a dead end it backtracks and widens the beam. Yields the number of
+ * prefixes tried since its last progress, and returns whether it found an order.
  */
 export function* beamSearch(
   operations: readonly Foreseen[],
@@ -76,7 +76,7 @@ export function* beamSearch(
       yield tried;
     }
     if (furthest > stuckAt + span / 2) width = narrowest;
-    // It never goes back as far as this.
+    // It never backtracks this far.
     if (beams.length > 20 * span) beams.splice(0, beams.length >> 1);
     if (moves.length > 0) beams.push(best(moves, width).map((next) => settle(next, steps, model)));
     else if (width === widest) return false;
@@ -125,7 +125,7 @@ function settle(prefix: Prefix, steps: readonly Step[], model: Model): Prefix {
   return { state, open, called, cost, hash };
 }
 
-/** What has to return soon is taken first. */
+/** Prefers the operations that must return soonest. */
 function movesOf(from: Prefix, model: Model, { now, span, width }: Moment): Move[] {
   const guides = from.open
     .flatMap(({ distance }) => (distance === null ? [] : { distance, far: distance(from.state) }))
@@ -157,7 +157,7 @@ function movesOf(from: Prefix, model: Model, { now, span, width }: Moment): Move
 function best(moves: Move[], width: number): Prefix[] {
   const kept = new Map<number, Prefix>();
   for (const { from, step, state, cost } of moves.sort((a, b) => a.rank - b.rank)) {
-    // What a read teaches a state depends on what came before it.
+    // A read may change the state (by fixing balances), so its position is part of the hash.
     const hash = (step.distance === null ? from.hash : Math.imul(from.hash, 31)) ^ step.hash;
     if (kept.has(hash)) continue;
     const open = from.open.filter((other) => other !== step);

@@ -6,9 +6,9 @@ import { counterexampleOf } from './counterexample.ts';
 import { decide } from './decide.ts';
 
 /**
- * Whether the history is linearizable. Registers with unique written values, queues, counters and
- * sets mostly: O(n log n). Otherwise a search: exponential in the number of concurrent operations
- * at worst, near-linear in practice.
+ * Whether the history is linearizable. Most histories of queues, counters, sets and registers with
+ * unique written values take O(n log n). Others need a search, which is near-linear in practice and
+ * at worst exponential in the number of concurrent operations.
  */
 export function checkLinearizable(
   history: History,

@@ -10,7 +10,7 @@ import { weakenFor } from '../weaken.ts';
 import { type Decision, decide } from './decide.ts';
 import type { Conflict } from './judge.ts';
 
-/** Starts from the partition to blame, cut after the moment nothing could get past. */
+/** Starts from the failing partition, truncated at the furthest point that the search reached. */
 export function counterexampleOf(
   history: History,
   model: Model,
@@ -54,7 +54,7 @@ export function counterexampleOf(
   };
 }
 
-/** The operations on the same key that failed: somebody may have read what they never wrote. */
+/** The failed operations on the same key, because a read may have returned one of their values. */
 function failedBeside(history: History, model: Model, partition: readonly number[]): number[] {
   const keyOf = (index: number): unknown => model.partitionBy?.(history[index]?.input);
   const key = keyOf(partition[0] ?? -1);
@@ -63,7 +63,7 @@ function failedBeside(history: History, model: Model, partition: readonly number
   );
 }
 
-/** A model's own rule names the operations and the reason; nothing is left to search for. */
+/** A model's own rule gives the operations and the reason, so no search is needed. */
 function fromRule(
   history: History,
   model: Model,
@@ -96,7 +96,7 @@ function fromRule(
   };
 }
 
-/** Those that failed to write what the readers saw, where nobody else wrote it. */
+/** The failed operations that are the only writers of a value that the readers saw. */
 function failedWriters(history: History, model: Model, readers: readonly number[]): number[] {
   const evidence = evidenceOf(model);
   const seen = new Set(readers.flatMap((index) => evidence(item(history, index)).saw));
@@ -107,11 +107,11 @@ function failedWriters(history: History, model: Model, readers: readonly number[
   return [...history.keys()].filter((index) => item(left, index).some((what) => seen.has(what)));
 }
 
-/** With more operations in conflict than these, nobody asks whether all of them are needed. */
+/** Larger conflicts are not tested for minimality. */
 const mostAsked = 20;
 const configurationsEach = 10_000;
 
-/** Whether it takes the whole conflict; a rule may name more, for the sake of a plain reason. */
+/** Whether all of the conflict is needed. A rule may name more, to give a simpler reason. */
 function isMinimal(
   { core, conflict }: Pick<Counterexample, 'core' | 'conflict'>,
   model: Model,
@@ -161,7 +161,7 @@ function shortestPrefix(
   return until(history, times[high] ?? Infinity, weaken);
 }
 
-/** The order that real time puts on the operations in conflict; all others may be as they like. */
+/** Explains the real-time order of the conflicting operations. */
 function because({ core, history }: Omit<Counterexample, 'because'>, model: Model): string[] {
   const certain = core.filter(({ outcome }) => outcome === 'ok');
   const [only] = certain;

@@ -1,4 +1,6 @@
-/** The verdict on linearizability: which algorithm, and which partition when. */
+/**
+ * Decides linearizability: chooses the algorithm for each partition, and schedules the searches.
+ */
 import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import type { Model } from '../model.ts';
@@ -15,13 +17,13 @@ export interface Decision {
   readonly verdict: 'valid' | 'invalid' | 'unknown';
   readonly algorithm: string;
   readonly configurations: number;
-  /** What was used up; present exactly when unknown. */
+  /** Why there is no verdict. Present exactly when it is unknown. */
   readonly exhausted?: string;
-  /** The partition that is to blame: indices into the history. */
+  /** The failing partition, as indices into the history. */
   readonly partition?: readonly number[];
   /** When it was decided without a search: the operations in conflict. */
   readonly conflict?: Conflict;
-  /** When it was decided with reads taken apart: that history, and where each part is from. */
+  /** If split reads decided it: the split history, and the origin of each operation. */
   readonly parts?: {
     readonly history: History;
     readonly decision: Decision;
@@ -34,7 +36,7 @@ export interface Decision {
 interface Open {
   readonly members: readonly number[];
   readonly search: Search;
-  /** Null for a model whose reads give no direction. */
+  /** Null if the model has no `distanceTo`. */
   readonly beam: Generator<number, boolean> | null;
 }
 
@@ -69,7 +71,7 @@ export function decide(history: History, model: Model, budget: Budget): Decision
   return { algorithm, ...searchAll(history, timeline, open, budget) };
 }
 
-/** With a read of all keys the history is one partition; often its keys decide it all the same. */
+/** A read of all keys makes the history one partition. Splitting it often decides it anyway. */
 function decideApart(
   history: History,
   model: Model,
@@ -133,10 +135,10 @@ function searchAll(
   return { verdict: 'unknown', configurations: explored, exhausted };
 }
 
-/** From so many configurations on, a search that hardly advances gets help. */
+/** After this many configurations, a search that makes little progress gets a beam search. */
 const beamFrom = 4096;
 
-/** The beam goes on while it gets further; where it is stuck it takes turns with the search. */
+/** Runs the beam while it makes progress. When it is stuck, it alternates with the search. */
 function runBeam({ search, beam }: Open, budget: Budget): { isFound: boolean; tried: number } {
   const isSlow = search.configurations >= Math.max(beamFrom, 4 * search.deepest);
   let tried = 0;
@@ -150,7 +152,7 @@ function runBeam({ search, beam }: Open, budget: Budget): { isFound: boolean; tr
   return { isFound: false, tried };
 }
 
-/** The time at which the operation returned whose return has that position. */
+/** Converts the position of a return to its time. */
 function timeOf(
   history: History,
   returns: Int32Array,

@@ -1,11 +1,11 @@
-/** What a register's accesses tell the search in advance (R4). */
+/** Prunes the search of a register by looking ahead at its reads (R4). */
 import { at } from '../arrays.ts';
 import { type Access, type Foreseen, type Foresight, type Model, valueKey } from '../model.ts';
 
 /**
- * R4: a value must not be left while a completed reader of it remains and no other producer of it
- * is called before that reader returns. O(1) a step: per value, the readers still to come are a
- * list in the order of their returns and the producers a list in the order of their calls.
+ * R4: a value must not be overwritten while a completed read of it remains, unless another write of
+ * it is called before that read returns. O(1) per step: for each value, the remaining readers are
+ * linked in order of return and the remaining writers in order of call.
  */
 export function foreseeRegister(model: Model, operations: readonly Foreseen[]): Foresight<unknown> {
   const accesses = operations.map(({ input, output }) => model.access?.(input, output) ?? {});
@@ -31,7 +31,7 @@ export function foreseeRegister(model: Model, operations: readonly Foreseen[]): 
   const matters = relevantValues(accesses, observes, produces, reads, valueIds.size);
   const held: number[] = [initial];
 
-  /** Whether the first reader of a value still to come can find it only by staying there. */
+  /** Whether no remaining write can restore this value in time for its next reader. */
   const isStranded = (value: number): boolean => {
     const reader = readers.first(value);
     if (reader < 0) return false;
@@ -61,7 +61,7 @@ export function foreseeRegister(model: Model, operations: readonly Foreseen[]): 
       }
       const to = produces[operation] ?? -1;
       if (to < 0 || to === from) return false;
-      // The operation that leaves the value may be the one that had to find it there.
+      // The operation that overwrites the value may itself be that reader.
       readers.remove(operation);
       const isDead = isStranded(from);
       readers.restore(operation);
@@ -71,10 +71,10 @@ export function foreseeRegister(model: Model, operations: readonly Foreseen[]): 
 }
 
 interface Links {
-  /** The first operation left of a value, or -1. */
+  /** The first remaining operation of a value, or -1. */
   first(value: number): number;
   remove(operation: number): void;
-  /** Undoes the removal done last. */
+  /** Undoes the last removal. */
   restore(operation: number): void;
 }
 
@@ -122,8 +122,8 @@ function linkByValue(
 }
 
 /**
- * The values worth a crashed operation: a completed operation observes them, or a crashed one that
- * leads to such a value does. With an operation that only tells what it did not see, all are.
+ * The values whose crashed writers matter: those that a completed operation observes, directly or
+ * through crashed swaps. If any operation reports only what it did not see, all values matter.
  */
 function relevantValues(
   accesses: readonly Access[],

@@ -1,4 +1,4 @@
-/** Verdicts without a search: registers by zones, other models by a rule of their own. */
+/** Verdicts without a search: registers by zones, other models by their own rule. */
 import type { History } from '../../../sim/history/index.ts';
 import { at, item } from '../arrays.ts';
 import type { Contradiction, Foreseen, Model } from '../model.ts';
@@ -8,7 +8,7 @@ import { checkZones } from './zones.ts';
 /** Operations in conflict, as indices into the history. */
 export interface Conflict {
   readonly operations: readonly number[];
-  /** Operations the reason speaks of; with the reason itself, where the model's rule gives one. */
+  /** Further operations that the reason mentions. Only a model's own rule gives a reason. */
   readonly context: readonly number[];
   readonly because: NonNullable<Contradiction['because']> | null;
 }

@@ -1,11 +1,11 @@
-/** The set of configurations a search has been in: the memo is the checker. */
+/** The set of configurations that a search has visited. */
 import { at, doubled } from '../arrays.ts';
 
 /**
- * Exact keys of integers in one growing arena, found by open addressing; full keys are compared, so
- * a collision of hashes is never a wrong verdict. Each key holds an antichain of vectors: what the
- * configuration had used up of every class of crashed operations. One that used a superset of
- * another's can do nothing the other cannot (R5, dominance).
+ * An open-addressing set of integer keys in one growing arena. Full keys are compared, so a hash
+ * collision never causes a wrong verdict. Each key has an antichain of vectors that count the
+ * crashed operations used, by class. A configuration that used a superset of another's can do
+ * nothing that the other cannot (R5, dominance).
  */
 export class Memo {
   private slots = new Int32Array(128);

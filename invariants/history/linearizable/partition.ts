@@ -72,7 +72,7 @@ export function layOut(
     const isCompleted = operation < completed.length;
     const output = isCompleted ? answer : undefined;
     pure[operation] = isPure(index, output) ? 1 : 0;
-    // Registers have foresight instead: there, finding twins costs more than it saves.
+    // Registers use foresight instead. For them, finding equal operations costs more than it saves.
     const isAlone = isCompleted && (pure[operation] === 1 || model.access !== undefined);
     classOf[operation] = isAlone
       ? transitions.ownClass(input, output)
@@ -109,7 +109,7 @@ function foresee(model: Model, operations: readonly Foreseen[]): Foresight<unkno
   return model.access === undefined ? null : foreseeRegister(model, operations);
 }
 
-/** Leaves out the crashed operations that cannot matter: nobody can tell that they happened. */
+/** Groups crashed operations by class, and omits those that no result could reveal. */
 function groupCrashed(
   classOf: Int32Array,
   from: number,

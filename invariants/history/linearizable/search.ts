@@ -6,13 +6,13 @@ import type { Partition } from './partition.ts';
 import { type Transitions, impossible } from './transitions.ts';
 import { Twins } from './twins.ts';
 
-/** How many steps the search takes between two questions whether it may go on. */
+/** The number of steps between two calls of `mayContinue`. */
 const stepsBetweenQuestions = 256;
 
 /** How many characters the keys of all states may have together. */
 const mostMemory = 100_000_000;
 
-/** What a stretch of searching came to. */
+/** The result of one stretch of the search. */
 export type Progress = 'valid' | 'invalid' | 'searching';
 
 /**
@@ -82,12 +82,12 @@ export class Search {
     else if (!this.enter()) this.leave();
   }
 
-  /** The states take more memory than a search may have: it cannot go on. */
+  /** Whether the states exceed the memory limit, so that the search cannot continue. */
   get isTooLarge(): boolean {
     return this.transitions.size > mostMemory;
   }
 
-  /** Searches on until `limit` configurations have been explored in all, or it may not go on. */
+  /** Continues until `limit` configurations have been explored in total, or it must stop. */
   run(limit: number, mayContinue: () => boolean): Progress {
     for (let step = 1; this.isOver === 'searching' && this.configurations < limit; step += 1) {
       if (step % stepsBetweenQuestions === 0 && (this.isTooLarge || !mayContinue())) break;
@@ -126,7 +126,7 @@ export class Search {
     append(this.end);
   }
 
-  /** Opens the configuration just reached; false when it was met before (or all is done). */
+  /** Enters the configuration just reached. Returns false if it was visited before. */
   private enter(): boolean {
     const frame = this.depth;
     const state = at(this.states, frame);
@@ -145,7 +145,7 @@ export class Search {
     return true;
   }
 
-  /** R2: whatever never changes a state is taken as soon as it can be. One pass suffices. */
+  /** R2: an operation that never changes the state is taken as early as possible, in one pass. */
   private takePure(state: number): void {
     const { count, next, previous, partition } = this;
     for (let entry = at(next, 0); entry <= count; entry = at(next, entry)) {
@@ -215,7 +215,7 @@ export class Search {
     this.take(operation);
   }
 
-  /** Gives up the frame on top and whatever was taken to reach it. */
+  /** Backtracks: drops the top frame and undoes the operations that led to it. */
   private leave(): void {
     const start = at(this.trailStarts, this.depth);
     while (this.trailLength > start) this.undo();

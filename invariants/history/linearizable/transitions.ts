@@ -30,7 +30,7 @@ export class Transitions {
     this.stateId(model.initial);
   }
 
-  /** A class for one operation alone: making no key costs less than sharing saves. */
+  /** A class for a single operation, where building a key would cost more than sharing saves. */
   ownClass(input: unknown, output: unknown): number {
     return this.classes.push({ input, output }) - 1;
   }

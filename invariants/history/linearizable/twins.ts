@@ -1,14 +1,14 @@
-/** Operations that do the same: which of them a search may take next (R7). */
+/** Breaks the symmetry between operations with equal effects (R7). */
 import { at } from '../arrays.ts';
 import type { Partition } from './partition.ts';
 
 /**
- * Of completed operations of one class the one that returns first is taken first: whatever order
- * takes another now and it later can exchange the two.
+ * Of the completed operations in one class, the one that returns first is taken first. Any order
+ * that takes another one first stays valid when the two are swapped.
  */
 export class Twins {
   private readonly partition: Partition;
-  /** By class: the call of the operation that returns first, as of the last look. */
+  /** By class: the call of the operation that returns first, as of the last `look`. */
   private readonly first: Int32Array;
 
   constructor(partition: Partition) {
@@ -16,7 +16,7 @@ export class Twins {
     this.first = new Int32Array(partition.transitions.classes.length);
   }
 
-  /** Looks through the calls that follow one another in `next`, up to the first return. */
+  /** Scans the calls in `next`, up to the first return. */
   look(next: Int32Array): void {
     const { first, partition } = this;
     const { completedCount, classOf } = partition;
@@ -33,7 +33,7 @@ export class Twins {
     }
   }
 
-  /** Whether the operation, as of the last look, returns before all others of its class. */
+  /** Whether the operation returns first in its class, as of the last `look`. */
   isFirst(operation: number): boolean {
     return at(this.first, at(this.partition.classOf, operation)) === operation + 1;
   }

@@ -3,7 +3,7 @@ import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { type Model, valueKey } from '../model.ts';
 
-/** Decided, with the operations in conflict (indices into the history), or outside the class. */
+/** A verdict, with any conflict as indices into the history. Null if zones do not apply. */
 export type ZoneAnswer =
   | { readonly verdict: 'valid' }
   | { readonly verdict: 'invalid'; readonly conflict: readonly number[] }
@@ -20,10 +20,10 @@ interface Access {
 
 /** Operations that must take effect next to each other, and the span they force. */
 interface Chain {
-  /** The least finish: what comes after the chain may not start before... and who sets it. */
+  /** The earliest finish in the chain, and its operation. */
   low: number;
   lowOf: number;
-  /** The greatest start, and who sets it. */
+  /** The latest start in the chain, and its operation. */
   high: number;
   highOf: number;
 }
@@ -33,9 +33,9 @@ const none = Symbol('none');
 const initialWrite = -1;
 
 /**
- * Gibbons and Korach (SIAM J. Comput. 26(4), 1997), §4: a write and its readers form a cluster
- * that no other may interrupt; here a swap joins the cluster it reads to the one it writes.
- * Null when a value is written twice or an operation hides what it saw: then search.
+ * Gibbons and Korach (SIAM J. Comput. 26(4), 1997), §4: a write and its readers form a cluster that
+ * no other may interrupt. Here a swap also joins the cluster that it reads to the one that it
+ * writes. Null if a value is written twice or an operation does not report what it read.
  */
 export function checkZones(history: History, model: Model, members: readonly number[]): ZoneAnswer {
   const accesses: Access[] = [];
@@ -172,7 +172,7 @@ function conflictOf(chains: readonly Chain[]): ZoneAnswer {
   }
   for (const backward of chains) {
     if (backward.low < backward.high) continue;
-    // The last forward zone that begins before this one; none other can contain it.
+    // Only the last forward zone that begins before this one can contain it.
     const before = countBegun(forward, backward.high) - 1;
     for (let i = before; i >= 0 && i >= before - 1; i -= 1) {
       const zone = item(forward, i);
@@ -197,7 +197,7 @@ function pair(a: Chain, b: Chain): ZoneAnswer {
   return invalid(a.lowOf, a.highOf, b.lowOf, b.highOf);
 }
 
-/** The initial write is no operation of the history. */
+/** Omits the initial write, which is not an operation of the history. */
 function invalid(...conflict: number[]): ZoneAnswer {
   return { verdict: 'invalid', conflict: [...new Set(conflict)].filter((index) => index >= 0) };
 }

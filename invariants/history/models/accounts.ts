@@ -10,18 +10,18 @@ import {
 import { findLostMoney } from '../rules/total.ts';
 import { type Whole, plus } from './whole.ts';
 
-/** An account that nobody has read yet: how far it is from its unknown opening balance. */
+/** An account that has not been read yet, relative to its unknown opening balance. */
 interface Unread {
   readonly change: Whole;
-  /** The least that `change` ever was, for no account may go below zero. */
+  /** The lowest `change` so far, because no balance may go below zero. */
   readonly least: Whole;
 }
 
 type Accounts = { readonly [account: string]: Whole | Unread };
 
 /**
- * The first read tells what the accounts held, unless `initial` does. A transfer happens only when
- * the money suffices.
+ * The first read fixes the opening balances, unless `initial` gives them. A transfer happens only
+ * if the funds suffice.
  */
 export function accounts(
   initial: Readonly<Record<string, Whole>> = {},
@@ -40,7 +40,7 @@ export function accounts(
     },
     judge: (operations) => checkTotals(operations) ?? checkBalances(operations, initial),
     distanceTo: ({ type }, output) => (type === 'read' ? distanceToBalances(output ?? {}) : null),
-    // A read that was answered may be the first, which fixes the balances.
+    // A completed read is not pure, because the first one fixes the balances.
     isPure: ({ type }, output) => type === 'read' && output === undefined,
     keyOf: canonical,
     describe(input, output) {
@@ -77,7 +77,7 @@ function read(state: Accounts, reported: NonNullable<AccountsOutput>): Accounts 
   return Object.entries(state).some(isMissing) ? null : (learned ?? state);
 }
 
-/** Reads that name every account ever named come to the same sum; null when they do. */
+/** All reads that cover every account must have the same total. Null if they do. */
 function checkTotals(
   operations: readonly Foreseen<AccountsInput, AccountsOutput>[],
 ): Judgement | null {
@@ -98,7 +98,7 @@ function checkTotals(
   return findLostMoney(totals);
 }
 
-/** Null as well when a number is no whole one, or too large to be added. */
+/** Also returns null if an amount is not an integer or is too large to add exactly. */
 function checkBalances(
   operations: readonly Foreseen<AccountsInput, AccountsOutput>[],
   initial: Readonly<Record<string, Whole>>,
@@ -125,7 +125,7 @@ function checkBalances(
   return findWrongBalance(transfers, statements);
 }
 
-/** Millions of such numbers have an exact sum. */
+/** Millions of such numbers can be added exactly. */
 function isSmall(amount: Whole | null): amount is number {
   return typeof amount === 'number' && Number.isInteger(amount) && Math.abs(amount) < 4_294_967_296;
 }

@@ -7,7 +7,7 @@ type ForeseenAppend = Foreseen<AppendInput, AppendOutput>;
 /** How many pending reads are compared with each new state; more prune little and cost time. */
 const readsAhead = 6;
 
-/** A string per key, '' at first. Every read tells the order of the appends before it (R6). */
+/** A string per key, initially ''. Every read reveals the order of the appends before it (R6). */
 export function appendString(initial = ''): Model<string, AppendInput, AppendOutput> {
   return {
     name: 'append-string',
@@ -29,9 +29,8 @@ export function appendString(initial = ''): Model<string, AppendInput, AppendOut
 }
 
 /**
- * R6: a read still to come returns `text`. Unless a put whose value begins `text` is still to come
- * before it, the string can only grow into `text`: a state that does not begin `text` is dead. So
- * the observed successor of a version that cannot recur is forced.
+ * R6: suppose a remaining read returns `text`. Unless a remaining put can start `text`, the string
+ * can reach it only by appends, so a state that is not a prefix of `text` is a dead end.
  */
 function foreseeReads(operations: readonly ForeseenAppend[]): Foresight<string> {
   const reads = operations
@@ -41,7 +40,7 @@ function foreseeReads(operations: readonly ForeseenAppend[]): Foresight<string> 
     })
     .toSorted((a, b) => a.return - b.return);
   const rankOf = new Map(reads.map((read, rank) => [read.index, rank]));
-  // The reads still to come are a list linked by rank, in the order of their returns.
+  // The remaining reads form a linked list, in order of return.
   const next = Int32Array.from({ length: reads.length + 1 }, (_, rank) => rank + 1);
   const previous = Int32Array.from({ length: reads.length + 2 }, (_, rank) => rank - 1);
   let first = 0;

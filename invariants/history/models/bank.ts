@@ -39,7 +39,7 @@ export function bank(): Model<Balances, BankInput, BankOutput> {
   };
 }
 
-/** What needs no search: the sum of all accounts, and each of them alone. */
+/** The checks that need no search: the total, and each account on its own. */
 function checkBank(operations: readonly Foreseen<BankInput, BankOutput>[]): Judgement | null {
   const accounts = new Set(
     operations.flatMap(({ input }) =>
@@ -61,7 +61,7 @@ function checkBank(operations: readonly Foreseen<BankInput, BankOutput>[]): Judg
   return checkBalances(operations, first);
 }
 
-/** Null as well when an amount is no whole number. */
+/** Also returns null if an amount is not an integer. */
 function checkBalances(
   operations: readonly Foreseen<BankInput, BankOutput>[],
   first: Balances,

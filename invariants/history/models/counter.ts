@@ -5,9 +5,9 @@ import { checkCounter } from '../rules/counter.ts';
 import { foreseeCounter } from '../rules/foresee-counter.ts';
 import { type Whole, plus } from './whole.ts';
 
-/** A sum per key; an add may answer the sum after it. */
+/** A sum per key. An add may return the new sum. */
 export function counter(initial?: number): Model<number, CounterInput, CounterOutput>;
-/** Sums that no number holds exactly are bigints. */
+/** Sums beyond 2^53 are bigints. */
 export function counter(initial?: Whole): Model<Whole, CounterInput, CounterOutput>;
 export function counter(initial: Whole = 0): Model<Whole, CounterInput, CounterOutput> {
   return {

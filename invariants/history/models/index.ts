@@ -13,7 +13,7 @@ import { uniqueIds } from './unique-ids.ts';
 import { unorderedQueue } from './unordered-queue.ts';
 import type { Whole } from './whole.ts';
 
-/** Each builds its model from an initial value; undefined means the model's own. */
+/** Each builds its model from an initial value. Undefined selects the model's default. */
 export const models: Readonly<Record<string, (initial?: Value) => Model>> = {
   register: (initial) => register(initial),
   'cas-register': (initial) => casRegister(initial),

@@ -5,7 +5,7 @@ import { type Whole, plus } from './whole.ts';
 
 interface LockState {
   readonly isHeld: boolean;
-  /** Null when whoever acquired it did not say who he was. */
+  /** Null if the acquire named no owner. */
   readonly owner: string | null;
   /** The greatest fencing token handed out. */
   readonly token: Whole;
@@ -19,8 +19,8 @@ export function mutex(): LockModel {
 }
 
 /**
- * A lock whose `acquire` answers an integer token greater than all before. An acquire whose answer
- * nobody saw has used up at least one token (Kleppmann, "How to do distributed locking", 2016).
+ * A lock whose `acquire` returns a fencing token greater than all earlier ones. An acquire with an
+ * unknown result uses up at least one token (Kleppmann, "How to do distributed locking", 2016).
  */
 export function fencedLock(): LockModel {
   return lock('fenced-lock', (token, output) => {

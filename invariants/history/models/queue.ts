@@ -3,7 +3,7 @@ import type { QueueInput, QueueOutput, Value } from '../../../sim/history/index.
 import { type Model, canonical, show } from '../model.ts';
 import { checkQueue } from '../rules/queue.ts';
 
-/** A queue; `dequeue` answers null exactly when it is empty, so null cannot be enqueued. */
+/** A FIFO queue. `dequeue` returns null exactly when it is empty, so null cannot be enqueued. */
 export function queue(
   initial: readonly Value[] = [],
 ): Model<readonly Value[], QueueInput, QueueOutput> {
@@ -23,7 +23,7 @@ export function queue(
   };
 }
 
-/** What the operations of any queue show, and how they are told. */
+/** The `evidence` and `describe` of all queue models. */
 export const queueWords: Pick<Model<unknown, QueueInput, QueueOutput>, 'evidence' | 'describe'> = {
   evidence(input, output) {
     if (input.type === 'enqueue') return { left: [input.value] };

@@ -2,7 +2,7 @@
 import type { RegisterInput, RegisterOutput, Value } from '../../../sim/history/index.ts';
 import { type Access, type Model, canonical, show, valueKey } from '../model.ts';
 
-/** What a register holds; in a box, since null is a value too. */
+/** A register's value. It is boxed, because null is a valid value. */
 interface Held {
   readonly value: Value;
 }
@@ -10,9 +10,9 @@ interface Held {
 export type RegisterModel = Model<Held, RegisterInput, RegisterOutput>;
 
 /**
- * One register with read, write and compare-and-swap; a swap that failed must have seen another
- * value than it expected. Checked in O(n log n) when written values are unique and failed swaps say
- * what they saw, else by search.
+ * One register with read, write and compare-and-swap. A failed swap must have seen a value other
+ * than the expected one. The check takes O(n log n) if written values are unique and failed swaps
+ * report what they saw. Otherwise it needs a search.
  */
 export function casRegister(initial: Value = null): RegisterModel {
   return { ...operations('cas-register', initial), partitionBy: () => '' };
@@ -23,7 +23,7 @@ export function register(initial: Value = null): RegisterModel {
   return { ...casRegister(initial), name: 'register' };
 }
 
-/** A register per key; keys are checked apart, for linearizability is local. */
+/** One register per key. Keys are checked separately, because linearizability is local. */
 export function map(initial: Value = null): RegisterModel {
   return { ...operations('map', initial), partitionBy: (input) => input.key ?? '' };
 }

@@ -7,7 +7,7 @@ import { checkGrowingSet } from '../rules/set.ts';
 /** The elements as sorted canonical texts. */
 type Elements = readonly string[];
 
-/** A set. Without reads of the whole set, every element is checked apart. */
+/** A set. Without reads of the whole set, each element is checked separately. */
 export function set(initial: readonly Value[] = []): Model<Elements, SetInput, SetOutput> {
   return {
     name: 'set',

@@ -1,8 +1,8 @@
-/** A generator of identifiers, none of which may come twice. */
+/** A generator of unique identifiers. */
 import type { UniqueIdsInput, Value } from '../../../sim/history/index.ts';
 import { type Model, canonical, show } from '../model.ts';
 
-/** Each identifier is looked at alone: whether it has been handed out. */
+/** Each identifier is checked separately. Its state is whether it has been issued. */
 export function uniqueIds(): Model<boolean, UniqueIdsInput, Value> {
   return {
     name: 'unique-ids',

@@ -1,19 +1,19 @@
-/** A queue that gives back what was put in, in any order. */
+/** A queue that returns its elements in any order. */
 import type { QueueInput, QueueOutput, Value } from '../../../sim/history/index.ts';
 import { type Foreseen, type Foresight, type Model, canonical } from '../model.ts';
 import { checkUnorderedQueue } from '../rules/queue.ts';
 import { queueWords } from './queue.ts';
 
 interface Waiting {
-  /** The elements put in and not seen to come out, as sorted texts. */
+  /** The elements not known to be dequeued, as sorted strings. */
   readonly elements: readonly string[];
-  /** How many of them somebody took who never told which. */
+  /** How many of them were taken by dequeues with an unknown result. */
   readonly taken: number;
 }
 
 type UnorderedQueue = Model<Waiting, QueueInput, QueueOutput>;
 
-/** `dequeue` answers null exactly when the queue is empty, so null cannot be enqueued. */
+/** `dequeue` returns null exactly when the queue is empty, so null cannot be enqueued. */
 export function unorderedQueue(initial: readonly Value[] = []): UnorderedQueue {
   return {
     name: 'unordered-queue',
@@ -40,7 +40,7 @@ export function unorderedQueue(initial: readonly Value[] = []): UnorderedQueue {
   };
 }
 
-/** Whether a crashed operation took place shows only in an element that was seen or missed. */
+/** A crashed enqueue matters only if its element was seen, a dequeue only if the queue emptied. */
 function foresee(operations: readonly Foreseen<QueueInput, QueueOutput>[]): Foresight<Waiting> {
   const seen = new Set<string>();
   let isEverEmpty = false;
@@ -60,7 +60,7 @@ function foresee(operations: readonly Foreseen<QueueInput, QueueOutput>[]): Fore
   };
 }
 
-/** Where the text stands among sorted ones, or would. */
+/** The index of the string in a sorted array, or where it would be inserted. */
 function placeOf(sorted: readonly string[], text: string): number {
   let [low, high] = [0, sorted.length];
   while (low < high) {

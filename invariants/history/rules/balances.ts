@@ -13,7 +13,7 @@ export interface Transfer {
   readonly end: number;
 }
 
-/** What somebody saw of the accounts; an operation of -1 stands for what they held at first. */
+/** The balances that a read saw. An `operation` of -1 stands for the opening balances. */
 export interface Statement {
   readonly operation: number;
   readonly balances: Readonly<Record<string, number>>;
@@ -21,7 +21,7 @@ export interface Statement {
   readonly end: number;
 }
 
-/** A balance, and what the account can have held at first if it is right. */
+/** An observed balance, and the range of opening balances that it implies. */
 interface Sighting {
   readonly statement: Statement;
   readonly balance: number;
@@ -30,9 +30,9 @@ interface Sighting {
 }
 
 /**
- * Each balance says between which bounds its account began, for the transfers before it are known
- * and those beside it are few. Two balances whose bounds have nothing in common contradict each
- * other. The amounts are whole numbers, so that sums are exact.
+ * Each observed balance bounds the account's opening balance, because earlier transfers are known
+ * and concurrent ones are few. Two balances with disjoint bounds contradict each other. Amounts are
+ * integers, so sums are exact.
  */
 export function findWrongBalance(
   transfers: readonly Transfer[],
@@ -78,7 +78,7 @@ function changesOf(account: string, transfers: readonly Transfer[]): Change[] {
   });
 }
 
-/** `high` shows too much for `low` to be right, whatever happened between them. */
+/** Explains why `high` is too large for `low` to be right, whatever happened between them. */
 function contradiction(
   account: string,
   changes: readonly Change[],
@@ -87,7 +87,7 @@ function contradiction(
 ): Contradiction {
   const gap = high.least - low.most;
   const [more, less] = [high.statement, low.statement];
-  // Money that certainly came in after the one, or left after the other: the largest will do.
+  // The transfers that certainly happened between the two reads. The largest ones suffice.
   const certain = changes.filter(({ by, call, end }) =>
     by > 0 ? call > more.end && end < less.call : call > less.end && end < more.call,
   );
@@ -119,7 +119,7 @@ function contradiction(
   };
 }
 
-/** Grows with the accounts that are off, and by how much. One whose balance is unknown fits. */
+/** Increases with the number and size of the differences. An unknown balance matches. */
 export function distanceToBalances(
   reported: Readonly<Record<string, unknown>>,
   opening?: number,

@@ -1,13 +1,13 @@
-/** Counters: what the sums that were read can be at all, and equal steps without a search. */
+/** Counters: bounds on the sums that reads can return, and a decision for equal increments. */
 import type { CounterInput, CounterOutput } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import type { Contradiction, Foreseen, Judgement } from '../model.ts';
 import { type Change, boundsOf } from './sums.ts';
 
-/** One operation in numbers: a read adds nothing. */
+/** An operation as numbers. A read adds 0. */
 interface Count {
   readonly by: number;
-  /** The sum it answered. */
+  /** The sum that it returned. */
   readonly reported: number | undefined;
   readonly call: number;
   readonly return: number;
@@ -30,7 +30,7 @@ export function countsOf(
   return most < Number.MAX_SAFE_INTEGER / 4 ? counts : null;
 }
 
-/** An answer, without what the operation added itself. */
+/** A returned sum, minus what the operation itself added. */
 interface Reading {
   readonly operation: number;
   readonly call: number;
@@ -40,8 +40,8 @@ interface Reading {
 }
 
 /**
- * First each sum alone: it lies between what had certainly been added and what may have been. When
- * all add the same, that and the order of events decide (O(n log n)); other steps are searched.
+ * First checks that each sum lies between the certain and the possible adds. If all adds are equal,
+ * a greedy pass then decides in O(n log n). Otherwise a search is needed.
  */
 export function checkCounter(
   history: readonly Foreseen<CounterInput, CounterOutput>[],
@@ -65,7 +65,7 @@ export function checkCounter(
   return late === null ? 'valid' : { conflict: [late] };
 }
 
-/** The first sum that is below the least or above the greatest that was possible by then. */
+/** The first sum outside the range that was possible at its time. */
 function outOfBounds(
   operations: Operations,
   readings: readonly Reading[],
@@ -86,7 +86,7 @@ function outOfBounds(
   return null;
 }
 
-/** The largest of what had certainly happened, as far as it is needed against the sum. */
+/** Explains a sum that is out of range, with as few of the largest certain adds as needed. */
 function tooFar(
   { operation, call, end, sum, own }: Reading,
   adds: readonly Change[],
@@ -121,9 +121,9 @@ function tooFar(
 }
 
 /**
- * Adds that do the same may be exchanged: the one that returns first is taken first, and none
- * before an answer or its own return needs it. So the sum is the least possible at every moment;
- * a reading that it has passed before the call cannot be had. Null, or the first such reading.
+ * Equal adds are interchangeable, so the one that returns first is taken first, and only when a
+ * read or its own return requires it. The sum is then always the lowest possible, so a read of a
+ * lower sum is impossible. Returns the first such read, or null.
  */
 function inEqualSteps(
   operations: Operations,
@@ -132,7 +132,7 @@ function inEqualSteps(
   step: number,
 ): number | null {
   const counts = new Map(readings.map(({ operation, sum }) => [operation, (sum - initial) / step]));
-  /** When the adds return that have been invoked and not taken, in order. */
+  /** The return times of the adds that have been invoked but not taken, in order. */
   const open: number[] = [];
   const placeOf = (end: number): number => {
     const place = open.findLastIndex((other) => other < end);

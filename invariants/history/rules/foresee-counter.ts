@@ -1,12 +1,12 @@
-/** What the sums still to be read tell the search of a counter that only grows. */
+/** Prunes the search of a counter that only grows, by looking ahead at its reads. */
 import type { CounterInput, CounterOutput } from '../../../sim/history/index.ts';
 import { at } from '../arrays.ts';
 import type { Foreseen, Foresight } from '../model.ts';
 import { countsOf } from './counter.ts';
 
 /**
- * Once the sum is above one that was read, that read can no longer be placed. O(1) a step: the
- * readings still to come are a list in the order of their sums. Null where something is taken off.
+ * Once the sum exceeds that of a remaining read, that read can no longer be placed. O(1) per step:
+ * the remaining reads are linked in order of their sums. Null if any add is negative.
  */
 export function foreseeCounter(
   operations: readonly Foreseen<CounterInput, CounterOutput>[],

@@ -5,15 +5,15 @@ import { type Contradiction, type Foreseen, type Judgement, show, valueKey } fro
 
 type Operations = readonly Foreseen<QueueInput, QueueOutput>[];
 
-/** An element's way through the queue; times are positions in the order of events. */
+/** An element's passage through the queue. Times are positions in the order of events. */
 interface Element {
   readonly value: Value;
-  /** Who put it there; -1: it was there from the beginning. */
+  /** Its enqueue, or -1 for an initial element. */
   readonly enqueue: number;
-  /** When that was invoked, and had certainly happened. */
+  /** When the enqueue was invoked, and when it returned. */
   readonly called: number;
   readonly entered: number;
-  /** Who took it, or -1; when that was invoked (Infinity: nobody did) and had happened. */
+  /** Its dequeue or -1, and when that was invoked and returned (Infinity if there is none). */
   dequeue: number;
   leaves: number;
   left: number;
@@ -24,17 +24,19 @@ interface Queue {
   readonly elements: readonly Element[];
   /** Dequeues that found nothing. */
   readonly empties: readonly number[];
-  /** When each dequeue was invoked of which nobody knows what it took, if anything. */
+  /** The invocation times of the dequeues with an unknown result. */
   readonly unanswered: readonly number[];
 }
 
 /**
  * Henzinger, Sezgin and Vafeiadis (Aspect-oriented linearizability proofs, CONCUR 2013): a history
- * with unique elements is linearizable unless a dequeue returns what was never or not yet enqueued,
- * or what another returned; an element overtakes an earlier one; or a dequeue finds nothing though
- * there was something at every moment. A dequeue without an answer may have taken one element, at
- * any time after its call: the earliest of them go to the elements that had to be gone first.
- * Null: an element is enqueued twice.
+ * with unique elements is linearizable unless one of these happens:
+ * - A dequeue returns an element that is not yet enqueued or is dequeued twice.
+ * - An element overtakes an earlier one.
+ * - A dequeue finds nothing although the queue is never empty while it runs.
+ *
+ * A dequeue with an unknown result may take one element at any time after its call. The earliest
+ * ones get the elements that must be gone first. Null if an element is enqueued twice.
  */
 export function checkQueue(operations: Operations, initial: readonly Value[]): Judgement | null {
   const queue = followElements(operations, initial);
@@ -42,7 +44,7 @@ export function checkQueue(operations: Operations, initial: readonly Value[]): J
   return findOvertaking(queue) ?? findFalseEmpty(queue, true);
 }
 
-/** The same of a queue without an order: nothing overtakes, and none has to wait for another. */
+/** Like `checkQueue` for an unordered queue, in which overtaking is allowed. */
 export function checkUnorderedQueue(
   operations: Operations,
   initial: readonly Value[],
@@ -84,7 +86,7 @@ function followElements(
       Object.assign(element, { dequeue, leaves: call, left });
     }
   }
-  // What was perhaps never enqueued, and nobody took, need not have been there.
+  // An element that may never have been enqueued, and was never dequeued, can be ignored.
   const there = [...elements.values()].filter(
     ({ entered, dequeue }) => entered < Infinity || dequeue >= 0,
   );
@@ -117,7 +119,7 @@ function misfit(dequeue: number, left: number, element?: Element): Contradiction
   };
 }
 
-/** An element that entered after another one had, and was gone before the other was taken. */
+/** Finds an element that was enqueued after another but dequeued before it. */
 function findOvertaking({ elements, unanswered }: Queue): Contradiction | null {
   const byEntry = elements.toSorted((a, b) => a.entered - b.entered);
   let next = 0;
@@ -125,7 +127,7 @@ function findOvertaking({ elements, unanswered }: Queue): Contradiction | null {
   for (const later of elements.toSorted((a, b) => a.called - b.called)) {
     for (; (byEntry[next]?.entered ?? Infinity) < later.called; next += 1) {
       const earlier = item(byEntry, next);
-      // Where somebody may have taken it unseen, see below.
+      // A dequeue with an unknown result may have taken it. `findFalseEmpty` checks that.
       if (earlier.dequeue < 0 && unanswered.length > 0) continue;
       if (last === null || earlier.leaves > last.leaves) last = earlier;
     }
@@ -159,8 +161,8 @@ function overtaking(earlier: Element, later: Element): Contradiction {
 }
 
 /**
- * For every dequeue that found nothing, the first moment at which nothing need have been there;
- * then whether the dequeues without an answer suffice for all that had to be gone by some time.
+ * For each empty dequeue, finds the first moment at which the queue can be empty. Then checks that
+ * the dequeues with unknown results suffice for all elements that must be gone by then.
  */
 function findFalseEmpty(queue: Queue, isOrdered: boolean): Judgement {
   const { operations, elements, empties, unanswered } = queue;
@@ -187,8 +189,8 @@ function findFalseEmpty(queue: Queue, isOrdered: boolean): Judgement {
 }
 
 /**
- * By position of an event: the first one from there on after which the queue may be empty. Each
- * element that nobody is known to have taken needs a dequeue without an answer that had begun.
+ * By event position: the first position from there on after which the queue may be empty. Each
+ * element without a known dequeue needs one with an unknown result that has already begun.
  */
 function emptyMoments(
   { operations, unanswered }: Queue,
@@ -204,7 +206,7 @@ function emptyMoments(
     counts[place] = at(counts, place) + by;
   };
   for (const { entered, leaves } of taken) {
-    // One that was put there unseen, or taken at once, is not certainly there at any moment.
+    // If its enqueue overlaps its dequeue, there is no moment at which it is certainly present.
     if (entered >= leaves) continue;
     add(change, entered, 1);
     add(change, leaves, -1);
@@ -228,11 +230,11 @@ interface Deadline {
   readonly element: Element;
   /** Before this it must have been taken. */
   readonly time: number;
-  /** The element that could not leave before; null: a dequeue found nothing. */
+  /** The element that must leave after it. Null if an empty dequeue sets the deadline. */
   readonly by: Element | null;
 }
 
-/** Elements nobody is known to have taken, though they had to be gone; the most urgent first. */
+/** The elements that must be gone but have no known dequeue, earliest deadline first. */
 function deadlinesOf(
   taken: readonly Element[],
   untaken: readonly Element[],
@@ -260,7 +262,7 @@ function deadlinesOf(
   return deadlines.sort((a, b) => a.time - b.time);
 }
 
-/** Elements that follow one another in the queue, as few as fill the time of the dequeue. */
+/** Explains an empty dequeue by the fewest elements that together cover its duration. */
 function falseEmpty({ operations, elements }: Queue, empty: number): Contradiction {
   const { call, return: end } = item(operations, empty);
   const chain: Element[] = [];

@@ -1,4 +1,4 @@
-/** Sets that only grow: linearizability in the size of the reads, without a search. */
+/** Grow-only sets: linearizability in time linear in the size of the reads, without a search. */
 import type { SetInput, SetOutput, Value } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { type Contradiction, type Foreseen, type Judgement, show, valueKey } from '../model.ts';
@@ -19,7 +19,7 @@ interface Element extends Span {
   readonly value: Value;
   /** The add that was invoked first. */
   add: number;
-  /** Whether it certainly entered: else only if a read says so. */
+  /** Whether it was certainly added. Otherwise it was added only if a read saw it. */
   isThere: boolean;
   /** The group of reads that found it first, or -1. */
   group: number;
@@ -30,10 +30,10 @@ interface Read extends Span {
 }
 
 /**
- * Without removals each element enters once, and every read of the whole set comes after all it
- * found and before all else. So reads are ordered by size, elements between them; it remains to
- * find a moment for each in turn. Null when something is removed, or an add says whether it did
- * anything.
+ * Without removals each element enters once, and a read of the whole set comes after all elements
+ * that it found and before all others. Reads are therefore ordered by size, with the elements
+ * between them, and each needs a moment in that order. Null if the history has a removal, or an add
+ * that reports whether it changed the set.
  */
 export function checkGrowingSet(
   operations: Operations,
@@ -75,13 +75,13 @@ function enter(
     elements.set(key, { value, add: index, isThere, group: -1, ...span });
     return;
   }
-  // Adds of one value: the one invoked first can have entered it, whichever returned first.
+  // With several adds of one value, it enters between the earliest call and the earliest return.
   if (call < element.from) Object.assign(element, { from: call, fromOf: index, add: index });
   if (end < element.to) Object.assign(element, { to: end, toOf: index });
   element.isThere ||= isThere;
 }
 
-/** What single looks at an element say of the moment at which it entered. */
+/** Narrows the moment at which each element entered, from the results of `contains`. */
 function lookInside(
   elements: ReadonlyMap<unknown, Element>,
   operations: Operations,
@@ -101,7 +101,7 @@ function lookInside(
   return null;
 }
 
-/** Numbers the groups of equal reads; each must hold all that the smaller ones do. */
+/** Groups equal reads. Each group must contain all elements of the smaller ones. */
 function groupReads(
   reads: readonly Read[],
   elements: ReadonlyMap<unknown, Element>,
@@ -159,7 +159,7 @@ function addsOf(keys: Iterable<unknown>, elements: ReadonlyMap<unknown, Element>
   });
 }
 
-/** Blocks of elements and reads, in the order that the reads force; a block has no order inside. */
+/** Blocks of elements and reads, in the order that the reads force. A block itself is unordered. */
 function* blocksOf(
   reads: readonly Read[],
   elements: ReadonlyMap<unknown, Element>,
@@ -179,7 +179,7 @@ function* blocksOf(
   yield [...elements.values()].filter(({ group, isThere }) => group < 0 && isThere);
 }
 
-/** Whether each can have a moment after those of the blocks before it. */
+/** Checks that each item can take effect after all items of the earlier blocks. */
 function findMoments(reads: readonly Read[], elements: ReadonlyMap<unknown, Element>): Judgement {
   let latest: Element | Read | null = null;
   for (const block of blocksOf(reads, elements)) {
@@ -204,13 +204,13 @@ function tooLate(
   const both = earlier === later ? [earlier] : [earlier, later];
   const shown = both.filter(isRead);
   const about = both.filter((one): one is Element => !isRead(one));
-  // Between two elements stands a read that found only the first.
+  // Two elements are ordered by a read that found only the first.
   const [first, second] = about;
   if (first !== undefined && second !== undefined) {
     shown.push(...reads.filter((read) => read.elements.size === first.group).slice(0, 1));
   }
   if (about.length === 0) {
-    // Of two reads the later one lacks something that the other had found.
+    // The later of two reads lacks an element that the earlier one found.
     const [small, large] = shown;
     const key = [...(large?.elements ?? [])].find((one) => small?.elements.has(one) === false);
     about.push(...[elements.get(key)].filter((element) => element !== undefined));

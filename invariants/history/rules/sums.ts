@@ -1,7 +1,7 @@
-/** What a sum can have come to, when some of what changes it is open. */
+/** Bounds on a sum, when some of the operations that change it are concurrent. */
 import { item } from '../arrays.ts';
 
-/** One operation that adds to a sum, or takes off; times are positions in the order of events. */
+/** An operation that changes a sum. Times are positions in the order of events. */
 export interface Change {
   readonly operation: number;
   readonly by: number;
@@ -16,8 +16,8 @@ interface Bounds {
 }
 
 /**
- * By how much the sum can have changed for somebody who looked at it between two moments: what had
- * returned before counts in any case, and what was invoked by the end may.
+ * The range of the total change that a read between `call` and `end` can see. Changes that returned
+ * before `call` must count, and those invoked before `end` may.
  */
 export function boundsOf(changes: readonly Change[]): (call: number, end: number) => Bounds {
   const ups = changes.filter(({ by }) => by > 0);
@@ -30,7 +30,7 @@ export function boundsOf(changes: readonly Change[]): (call: number, end: number
   });
 }
 
-/** The sum of all whose call, or end, comes before a position. */
+/** The sum of all changes whose call, or end, comes before a position. */
 function totalsBy(changes: readonly Change[], moment: 'call' | 'end'): (at: number) => number {
   const order = changes.toSorted((a, b) => a[moment] - b[moment] || a.operation - b.operation);
   const sums = [0];

@@ -1,9 +1,9 @@
-/** Money is neither made nor lost: what all accounts hold together never changes. */
+/** Checks that the total of all accounts never changes. */
 import type { Contradiction } from '../model.ts';
 
-/** What one read saw of all accounts together. */
+/** The total that one read saw. */
 export interface Total {
-  /** -1: what the accounts held at first. */
+  /** -1 stands for the opening balances. */
   readonly operation: number;
   readonly sum: number | bigint;
 }

@@ -17,9 +17,9 @@ import { weakenFor } from '../weaken.ts';
 import { SequentialSearch } from './search.ts';
 
 /**
- * Whether one order of all operations, respecting each client's own, explains every answer
- * (Lamport 1979). Not local: keys are never checked apart. NP-complete (Gibbons and Korach 1997);
- * the search is exponential in the number of clients at worst.
+ * Whether one total order that preserves each client's order explains every result (Lamport 1979).
+ * The property is not local, so keys are checked together. It is NP-complete (Gibbons and Korach
+ * 1997), and the search is at worst exponential in the number of clients.
  */
 export function checkSequential(
   history: History,
@@ -57,7 +57,7 @@ interface Decision {
 
 function search(history: History, model: Model, budget: Budget): Decision {
   const { order, return: end } = timelineOf(history);
-  // Real time does not count: everything could be called at once and returns after.
+  // Real time does not matter, so all operations are treated as concurrent.
   const timeline: Timeline = {
     order,
     call: new Int32Array(history.length),
@@ -71,8 +71,8 @@ function search(history: History, model: Model, budget: Budget): Decision {
 }
 
 /**
- * A partitioned model as one object: the state of each key that was touched. A model with an
- * operation on all keys is that already; one with a single key needs nothing.
+ * Turns a partitioned model into one object that holds the state of each key. That is not needed
+ * for a single key, or if the model has an operation on all keys.
  */
 function wholeOf(model: Model, history: History): Model {
   if (model.partitionBy === undefined) return model;

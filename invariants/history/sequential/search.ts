@@ -1,4 +1,4 @@
-/** The search for a sequentially consistent order: only the order within each client binds. */
+/** Searches for a sequentially consistent order, constrained only by each client's own order. */
 import type { History } from '../../../sim/history/index.ts';
 import { at, item } from '../arrays.ts';
 import { Memo } from '../linearizable/memo.ts';
@@ -60,7 +60,7 @@ export class SequentialSearch {
     this.key = new Int32Array(queues.length + 1);
   }
 
-  /** Whether some order explains the history; null when the budget did not suffice to tell. */
+  /** Whether some order explains the history, or null if the budget ran out. */
   run({ configurations: limit, mayContinue }: Budget): boolean | null {
     const { foresight, transitions } = this.partition;
     const initial = transitions.states[0];
@@ -99,7 +99,7 @@ export class SequentialSearch {
     return list;
   }
 
-  /** Opens a configuration; gives it up at once when the memo knows it. */
+  /** Enters a configuration, and leaves it immediately if it was visited before. */
   private enter(state: number): void {
     const trailStart = this.trail.length;
     this.takePure(state);

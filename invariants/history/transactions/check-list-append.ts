@@ -1,4 +1,4 @@
-/** Isolation of transactions over lists: which level holds, and what breaks the one asked for. */
+/** Checks the isolation of list-append transactions, and finds the strongest level that holds. */
 import type { History, Value } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { evidenceOf } from '../evidence.ts';
@@ -11,11 +11,11 @@ import { type Level, edgeKinds, isAcyclic, isWeaker, levelOf, levels } from './l
 import { type Inference, inferListAppend } from './list-append.ts';
 import { canOrderUnread } from './unread.ts';
 
-/** What a check of transactions tells beyond the verdict. */
+/** The result of a check of transactions. */
 export interface TransactionResult extends CheckResult {
   /** The anomalies found that the level forbids, by Adya's and Elle's names. */
   readonly anomalies: readonly string[];
-  /** The strongest level that holds: in itself, with session order, with real time; or null. */
+  /** The strongest level that holds without any order, with session order and with real time. */
   readonly strongest: {
     readonly plain: string | null;
     readonly session: string | null;
@@ -24,14 +24,14 @@ export interface TransactionResult extends CheckResult {
 }
 
 export interface ListAppendOptions extends CheckOptions {
-  /** The level to hold; default strict-serializable. */
+  /** The level to check. Default: strict-serializable. */
   readonly level?: string;
 }
 
 /**
- * Elle (Kingsbury and Alvaro, VLDB 2020) over lists: versions are told by the reads, so every level
- * is the absence of certain cycles. Linear in the size of the history, real-time edges times the
- * number of clients. Complete too: unobserved appends are ordered by nobody.
+ * Elle's list-append check (Kingsbury and Alvaro, VLDB 2020). Reads reveal the version order, so
+ * each level is the absence of certain cycles. It is linear in the size of the history, times the
+ * number of clients for real-time edges. It is complete, because unread appends may have any order.
  */
 export function checkListAppend(
   history: History,
@@ -80,7 +80,7 @@ function listOf(initial: Value | undefined): readonly Value[] {
   return Array.isArray(initial) ? (initial as readonly Value[]) : [];
 }
 
-/** What forbids most is tried first: correct histories need no other look. */
+/** Tries the strongest level first, because a correct history then needs no other check. */
 function answerAll(
   inference: Inference,
   mayContinue: () => boolean,

@@ -36,16 +36,16 @@ interface Decision {
   readonly exhausted?: string;
 }
 
-/** What was asked: a level, of registers that began with a value. */
+/** The level to check, and the initial value of the registers. */
 interface Question {
   readonly level: Level;
   readonly initial: Value;
 }
 
 /**
- * Unique written values: a polygraph, NP-complete in theory, quick in practice. Values that recur:
- * a search over the frontiers of the sessions (serializable levels only), exponential in their
- * number (Biswas and Enea, OOPSLA 2019).
+ * With unique written values it solves a polygraph, which is NP-complete but fast in practice. With
+ * repeated values it searches over the frontiers of the sessions, which works only for serializable
+ * levels and is exponential in their number (Biswas and Enea, OOPSLA 2019).
  */
 export function checkRwRegister(history: History, options: RwRegisterOptions = {}): CheckResult {
   const level = levelOf(options.level ?? 'strict-serializable');
@@ -85,7 +85,7 @@ function dependenciesAt(history: History, { level, initial }: Question): Depende
 
 function byPolygraph(history: History, question: Question, budget: Budget): Decision {
   const { level } = question;
-  // Dirty reads are allowed: then nothing binds but an order of the writes, and there is one.
+  // If dirty reads are allowed, only the writes need an order, and one always exists.
   if ((level.kinds & edgeKinds.wr) === 0) return { verdict: 'valid', configurations: 0 };
   const dependencies = dependenciesAt(history, question);
   if ('outside' in dependencies) return { verdict: 'unknown', configurations: 0 };
@@ -114,7 +114,7 @@ function because(found: Omit<Counterexample, 'because'>, question: Question): st
   return [...(reasons ?? facts), `No order of these is ${level.name}.`];
 }
 
-/** One transaction at a time, by search: sessions as clients, real time as it was. */
+/** Searches for a serial order, with sessions as clients. */
 function byFrontier(history: History, { level, initial }: Question, budget: Budget): Decision {
   if (level.toleratesWriteSkew || (level.kinds & edgeKinds.rw) === 0) {
     const exhausted = 'a value is written twice to one key';

@@ -4,20 +4,20 @@ import { item } from '../arrays.ts';
 import { show } from '../model.ts';
 import { type Finding, type Versions, nextWriters } from './versions.ts';
 
-/** Why one transaction comes before another, between nodes of which each belongs to one. */
+/** A dependency between two nodes, each of which is a transaction or a part of one. */
 export interface Step {
   readonly from: string;
   readonly to: string;
   readonly why: string;
-  /** At most one of these may be in a cycle for the level to be broken. */
+  /** A forbidden cycle contains at most one such step. */
   readonly isSingle?: boolean;
 }
 
 export type Shape = (history: History, versions: Versions) => Step[];
 
-/** A cycle of these steps, at most one of them single, breaks the level. */
+/** By level: the steps whose cycles it forbids. */
 export const shapes: Readonly<Record<string, Shape>> = {
-  /** G-cursor: all steps are about one list, so each transaction counts once a list. */
+  /** G-cursor: all steps concern one list, so each transaction has one node per list. */
   'cursor-stability': (history, versions) => [
     ...writeOrder(versions, (writer, key) => `${writer} ${key}`),
     ...cursorReads(history, versions).flatMap((read) =>
@@ -31,7 +31,7 @@ export const shapes: Readonly<Record<string, Shape>> = {
     const missed = singleMisses(versions, ({ finder }) => `${finder}`);
     return [...dependencies(versions), ...rivals(versions), ...missed];
   },
-  /** G-monotonic: what a transaction has seen of another, its later reads do not miss. */
+  /** G-monotonic: once a transaction has seen another, its later reads see all of it. */
   'monotonic-view': (history, versions) => {
     const isSeen = [...dependencies(versions), ...stepsOf(history, versions)];
     return [...isSeen, ...singleMisses(versions, stepName)];
@@ -42,7 +42,7 @@ export const shapes: Readonly<Record<string, Shape>> = {
     ...stepsOf(history, versions),
     ...versions.reads.flatMap((read) => misses(versions, read, stepName(read), String)),
   ],
-  /** G-update: serializable, if only one of the transactions that merely read is looked at. */
+  /** G-update: the updating transactions are serializable with any single read-only one. */
   'update-serializable': (history, versions) => {
     const isReader = (index: number): boolean =>
       (item(history, index).input as TransactionInput).ops.every(([f]) => f === 'r');
@@ -70,7 +70,7 @@ export const anomalies: Readonly<Record<string, string>> = {
 
 const stepName = ({ finder, step }: Finding): string => `${finder} step ${step}`;
 
-/** Who appended after whom. */
+/** Write-write dependencies. */
 function writeOrder(
   { lists }: Versions,
   name: (writer: number, key: string) => string,
@@ -90,7 +90,7 @@ function writeOrder(
   return steps;
 }
 
-/** Who appended after whom, and who read what whom appended. */
+/** Write-write and write-read dependencies. */
 function dependencies(versions: Versions): readonly Step[] {
   const reads = versions.reads.flatMap((read) => found(versions, read, `${read.finder}`));
   return [...writeOrder(versions, String), ...reads];
@@ -121,14 +121,14 @@ function singleMisses(versions: Versions, name: (read: Finding) => string): Step
   );
 }
 
-/** Who appended without having seen another's append, which nobody read, came before it. */
+/** A transaction that appends without having seen another's unread append precedes it. */
 function rivals(versions: Versions): Step[] {
   return versions.reads
     .filter((read) => nextWriters(versions, read).includes(read.finder))
     .flatMap((read) => misses(versions, read, `${read.finder}`, String));
 }
 
-/** The steps of transactions in their order: what each read or append found, and the end. */
+/** Links the steps of each transaction in order, each with the append that it saw. */
 function stepsOf(history: History, versions: Versions): Step[] {
   const steps: Step[] = [];
   const last = new Map<number, string>();
@@ -157,7 +157,10 @@ function cursorReads(history: History, { reads }: Versions): Finding[] {
   return [...last.values()];
 }
 
-/** Who has seen an append misses no other of its transaction; `isFromThenOn`: in later reads. */
+/**
+ * Fractured reads: a transaction sees only some appends of another. `isFromThenOn`: only later
+ * reads count.
+ */
 function fractures(versions: Versions, isFromThenOn: boolean): Step[] {
   const { lists, reads } = versions;
   const byFinder = new Map<number, Finding[]>();

@@ -42,10 +42,10 @@ export function findCycle(nodeCount: number, edges: Edges, level: Level): Cycle 
   );
 }
 
-/** Without an order between transactions, with that of each client, and with real time as well. */
+/** The orders between transactions: none, session order, and real time as well. */
 const orders: readonly number[] = [0, session, session | realtime];
 
-/** G-single: one rw edge, and a way back without any. Only edges inside a component can close. */
+/** G-single: one rw edge and a path back without any. A cycle lies within one component. */
 function singleAntiDependency(
   nodeCount: number,
   edges: Edges,
@@ -73,7 +73,7 @@ function singleAntiDependency(
   return null;
 }
 
-/** The plainest edge between each node of a cycle and the next, of the kinds allowed there. */
+/** The simplest allowed edge from each node of a cycle to the next. */
 function steps(
   nodes: readonly number[],
   edges: Edges,
@@ -107,8 +107,8 @@ function named(
 }
 
 /**
- * Adya's and Elle's names. A rival edge stands for a ww edge; were it none, the other transaction
- * would have written first without being seen, which is a cycle with a single rw edge as well.
+ * Adya's and Elle's name for a cycle. A rival edge stands for a ww edge. Otherwise the other
+ * transaction wrote first without being seen, which is also a cycle with a single rw edge.
  */
 function anomalyOf(kinds: readonly number[]): string {
   const antiCount = kinds.filter((kind) => kind === rw).length;

@@ -1,4 +1,4 @@
-/** The reason why transactions over lists break a level, in facts of their history. */
+/** Explains why list-append transactions violate a level. */
 import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { label } from '../explain.ts';
@@ -10,7 +10,7 @@ import type { Inference } from './list-append.ts';
 import type { Edge } from './polygraph.ts';
 import { ordersOfUnread } from './unread.ts';
 
-/** What the reason is told of: `shown` are the operations that the inference was made from. */
+/** The inputs of an explanation. `shown` holds the operations that the inference came from. */
 export interface Evidence {
   readonly inference: Inference;
   readonly shown: History;

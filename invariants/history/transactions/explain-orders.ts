@@ -1,8 +1,8 @@
-/** Why no order of some transactions will do, where it is open which of two wrote first. */
+/** Explains why no order of some transactions is valid, when the order of writes is unknown. */
 import { shortestPath } from '../cycle.ts';
 import type { Choice, Edge, Polygraph } from './polygraph.ts';
 
-/** Words for the parts of a polygraph. */
+/** Describes the parts of a polygraph. */
 export interface Words {
   /** `a comes before b: …`, for an edge. */
   edge(edge: Edge): string;
@@ -11,9 +11,9 @@ export interface Words {
 }
 
 /**
- * The way to the contradiction, a sentence a step: what is known goes round in a circle, or it does
- * whichever of two transactions wrote first. Null when more than one choice at a time has to be
- * made to see it. For small polygraphs: every choice is tried at every step.
+ * Derives the contradiction step by step: the known edges form a cycle, or both sides of a choice
+ * do. Null if it takes more than one assumption at a time. Meant for small polygraphs, because
+ * every choice is tried at every step.
  */
 export function explainOrders(polygraph: Polygraph, words: Words): string[] | null {
   const edges = [...polygraph.known];

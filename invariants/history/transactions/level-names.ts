@@ -1,8 +1,7 @@
-/** Other names of consistency models: Adya's, and those that Elle takes for the same. */
+/** Aliases of consistency models, from Adya and Elle. */
 
 /**
- * On lists and registers every read is of an item and none of a predicate: there repeatable read
- * (PL-2.99) is serializable.
+ * Lists and registers have no predicate reads, so repeatable read (PL-2.99) equals serializable.
  */
 const byModel: Readonly<Record<string, readonly string[]>> = {
   'read-uncommitted': ['PL-1'],
@@ -26,19 +25,19 @@ const others = new Map(
   Object.entries(byModel).flatMap(([model, names]) => names.map((name) => [name, model] as const)),
 );
 
-/** The name by which we know a level of transactions; a keyword without its colon. */
+/** The canonical name of an isolation level. A keyword loses its colon. */
 export function levelNamed(name: string): string {
   const bare = name.replace(/^:/, '');
   return others.get(bare) ?? bare;
 }
 
-/** The same of operations on one object, each a transaction of its own. */
+/** The equivalent levels for operations on a single object. */
 const ofObjects: Readonly<Record<string, string>> = {
   'strict-serializable': 'linearizable',
   'strong-session-serializable': 'sequential',
 };
 
-/** The name by which we know a level of single operations; an unknown name as it is. */
+/** The canonical name of a level for single operations. An unknown name is returned unchanged. */
 export function consistencyNamed(name: string): string {
   return ofObjects[levelNamed(name)] ?? name.replace(/^:/, '');
 }

@@ -14,10 +14,10 @@ import { type TransactionResult, checkListAppend } from './check-list-append.ts'
 import { type Shape, type Step, anomalies, shapes } from './cycle-shapes.ts';
 import { versionsOf } from './versions.ts';
 
-/** The names of these levels. A forward consistent view differs only in times nobody can see. */
+/** The names of these levels. Forward consistent view differs only in unobservable times. */
 export const levelsBetween: readonly string[] = [...Object.keys(shapes), 'forward-consistent-view'];
 
-/** Throws for other names. Linear but for cycles, which cost their size squared. */
+/** Throws for other names. Linear, except that a cycle costs the square of its size. */
 export function checkLevelBetween(
   history: History,
   name: string,
@@ -63,7 +63,7 @@ export function checkLevelBetween(
   return { ...result, counterexample: { ...found, because: [circleOf, ...because] } };
 }
 
-/** Steps that lead back to where they began, with at most one single; null when there are none. */
+/** A cycle with at most one `isSingle` step, or null if there is none. */
 function findStepCycle(history: History, shape: Shape): Step[] | null {
   const steps = shape(history, versionsOf(history)).filter(({ from, to }) => from !== to);
   const numbers = new Map<string, number>();
@@ -103,7 +103,7 @@ function singleCycle(
   return null;
 }
 
-/** A node is a transaction, or a part of it behind a blank. */
+/** A node's name starts with the index of its transaction. */
 function transactionOf(node: string): number {
   return Number.parseInt(node, 10);
 }

@@ -1,4 +1,4 @@
-/** Levels without a checker of their own, judged by a stronger level and by weaker ones. */
+/** Levels without their own checker, bounded by a stronger level and by weaker ones. */
 import type { CheckResult } from '../result.ts';
 
 /** By level: one that implies it, and those that it implies. */

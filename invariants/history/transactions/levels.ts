@@ -17,7 +17,7 @@ export interface Edges {
 
 export interface Level {
   readonly name: string;
-  /** How strong it is in itself, and what order it binds: none, sessions, real time. */
+  /** The rank of its base level, and of the order that it adds: none, sessions or real time. */
   readonly strength: readonly [base: number, order: number];
   /** Kinds of edges that must not form a cycle. */
   readonly kinds: number;
@@ -72,7 +72,7 @@ export const levels: readonly Level[] = [
   }),
 ];
 
-/** Whether the stronger level forbids all that the weaker, another one, does. */
+/** Whether `stronger` is a different level that forbids everything that `weaker` does. */
 export function isWeaker(weaker: Level, stronger: Level): boolean {
   const [base, order] = weaker.strength;
   return weaker !== stronger && base <= stronger.strength[0] && order <= stronger.strength[1];
@@ -90,8 +90,8 @@ export function isAcyclic(nodeCount: number, edges: Edges, level: Level): boolea
 }
 
 /**
- * The graph whose cycles a level forbids. For snapshot isolation each node comes twice, as reached
- * by an rw edge (upper half) or by another: no second rw edge leads on from the upper half.
+ * The graph whose cycles a level forbids. For snapshot isolation each node appears twice: rw edges
+ * lead to the upper copy, and no rw edge leaves it.
  */
 export function levelGraph(nodeCount: number, edges: Edges, level: Level): number[][] {
   const isDoubled = level.toleratesWriteSkew;

@@ -1,4 +1,4 @@
-/** Infers who came before whom from transactions that append to lists and read them. */
+/** Infers the dependencies between transactions that append to lists and read them. */
 import type {
   History,
   TransactionInput,
@@ -11,7 +11,7 @@ import { type Edges, edgeKinds } from './levels.ts';
 import { addEdge, addRealtimeEdges, addSessionEdges } from './order-edges.ts';
 import type { Unread } from './unread.ts';
 
-/** Something wrong that needs no cycle to show it. */
+/** An anomaly that is not a cycle. */
 interface Anomaly {
   readonly name: string;
   /** Indices into the history. */
@@ -26,13 +26,13 @@ export interface Inference {
   /** Per edge between transactions: the key it is about ('' for session and real time). */
   readonly keys: readonly string[];
   readonly anomalies: readonly Anomaly[];
-  /** By key: the nodes whose appends nobody read, so that nothing tells their order. */
+  /** By key: the nodes whose appends were never read, so that their order is unknown. */
   readonly unread: readonly Unread[];
   /** By key: the transaction with the longest read, which shows the order of the versions. */
   readonly longestReader: ReadonlyMap<string, number>;
 }
 
-/** A list as one transaction found it, without what it had appended itself. */
+/** A list as one transaction read it, without its own appends. */
 interface ExternalRead {
   readonly index: number;
   readonly key: string;
@@ -41,17 +41,17 @@ interface ExternalRead {
 
 interface Append {
   readonly index: number;
-  /** Whether the same transaction did not append to the key once more. */
+  /** Whether it is the transaction's last append to the key. */
   isLast: boolean;
-  /** What the same transaction had appended to the key just before; undefined: nothing. */
+  /** The transaction's previous append to the key, if any. */
   readonly before: unknown;
 }
 
 type Appends = Map<string, Map<unknown, Append>>;
 
 /**
- * Null when an element is appended twice: then nothing can be inferred. `initial` is what every
- * list holds at first. Linear.
+ * Null if an element is appended twice, which prevents inference. `initial` is the initial content
+ * of every list. Linear time.
  */
 export function inferListAppend(
   history: History,
@@ -81,7 +81,7 @@ export function inferListAppend(
   }
   for (const read of reads) {
     const top = longest.get(read.key);
-    // What begins the longest read holds nothing new.
+    // A prefix of the longest read holds nothing new.
     if (top === undefined || (top !== read && isPrefix(read.list, top.list))) continue;
     for (const element of read.list) {
       const writer = appends.get(read.key)?.get(valueKey(element));
@@ -139,8 +139,8 @@ function appendsOf(history: History, initial: readonly Value[]): Appends | null 
 }
 
 /**
- * What a transaction read of others. Reads that contradict what it did itself are `internal`; one
- * of its own later appends is a `future-read`.
+ * A transaction's reads of other transactions' appends. A read that contradicts its own steps is an
+ * `internal` anomaly, and a read of its own later append is a `future-read`.
  */
 function externalReads(
   output: TransactionOutput,
@@ -205,8 +205,9 @@ interface KeyFacts {
 }
 
 /**
- * The versions of one key: the longest read tells their order, every other must begin it. Returns
- * the transactions with appends that nobody read: indices into the history, some perhaps twice.
+ * Infers the edges of one key. The longest read gives the version order, and all other reads must
+ * be prefixes of it. Returns the history indices of transactions with unread appends, possibly with
+ * duplicates.
  */
 function inferKey(
   { history, key, order: longest, appends }: KeyFacts,

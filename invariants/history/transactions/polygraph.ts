@@ -25,10 +25,10 @@ export interface Solution {
 }
 
 /**
- * Whether the choices can be made so that no cycle arises (Papadimitriou 1979; pruning as in Cobra,
- * OSDI 2020, and PolySI, VLDB 2023): sides that contradict what is reachable fall away until
- * nothing changes; what is left is decided and taken back. NP-complete; in practice pruning decides
- * all but a few choices. Needs n² bits.
+ * Whether the choices can be made without a cycle (Papadimitriou 1979). As in Cobra (OSDI 2020) and
+ * PolySI (VLDB 2023), sides that contradict reachability are pruned to a fixed point, and the rest
+ * is solved by backtracking. It is NP-complete, but in practice pruning decides almost all choices.
+ * It needs n² bits.
  */
 export function solve(
   polygraph: Polygraph,
@@ -57,7 +57,7 @@ function extend(
     const rank = new Int32Array(graph.length);
     for (const [place, node] of order.entries()) rank[node] = place;
     const isForward = ([from, to]: Edge): boolean => (rank[from] ?? 0) < (rank[to] ?? 0);
-    // Edges that all lead forward close no cycle: then this order is a solution.
+    // Forward edges form no cycle, so if each choice has a forward side this order is a solution.
     const undecided = open.filter(
       ({ either, or }) => !either.every(isForward) && !or.every(isForward),
     );
@@ -83,7 +83,7 @@ function extend(
     if (grew) continue;
     const pending = new Set(undecided);
     const first = left.find((choice) => pending.has(choice));
-    // What pruning has just settled may have been all that this order did not satisfy.
+    // Pruning may have settled all the choices that this order did not satisfy.
     if (first === undefined) continue;
     const rest = left.filter((choice) => choice !== first);
     const backwards = (side: readonly Edge[]): number =>
@@ -100,8 +100,8 @@ function extend(
 }
 
 /**
- * A topological order close to the order of the numbers:
- * databases mostly commit in the order of invocation, so it is mostly a solution at once.
+ * A topological order close to the numeric one. Databases mostly commit in order of invocation, so
+ * it is often a solution already.
  */
 function closestOrder(graph: readonly (readonly number[])[]): number[] | null {
   if (topologicalOrder(graph) === null) return null;

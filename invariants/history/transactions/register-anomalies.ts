@@ -1,4 +1,4 @@
-/** The names of Adya and Elle for what went wrong between a few transactions over registers. */
+/** Names the anomaly between a few register transactions, as Adya and Elle do. */
 import type { History } from '../../../sim/history/index.ts';
 import { type Dependencies, type ReadAnomaly, initialSource } from '../dependencies.ts';
 import { findCycle } from './cycles.ts';
@@ -13,7 +13,7 @@ const namesOfReads: Readonly<Record<ReadAnomaly['name'], string>> = {
   'internal inconsistency': 'internal',
 };
 
-/** Empty where the name would depend on an order of writes that no read tells. Quadratic. */
+/** Empty if the name would depend on a write order that no read reveals. Quadratic. */
 export function registerAnomalies(core: History, found: Dependencies, level: Level): string[] {
   if ('outside' in found) return [];
   if ('anomaly' in found) return [namesOfReads[found.anomaly.name]];

@@ -79,8 +79,8 @@ export function checkRegisterLevel(
 }
 
 /**
- * Who has read from a transaction sees all its writes, or later ones (Biswas and Enea 2019).
- * `isFromThenOn`: only the reads that follow have to.
+ * A transaction that reads from another must see all its writes, or later ones (Biswas and Enea
+ * 2019). `isFromThenOn`: this applies only to its later reads.
  */
 function atomicOrders(nodes: readonly Node[], isFromThenOn: boolean): Polygraph {
   const start = nodes.length;
@@ -99,8 +99,8 @@ function atomicOrders(nodes: readonly Node[], isFromThenOn: boolean): Polygraph 
 }
 
 /**
- * Adya's G-cursor: between what a transaction read of a key and what it wrote there comes nobody
- * else. That binds the writers of each key among themselves: they are there once more for it.
+ * Adya's G-cursor: no other write of a key lies between a transaction's read and write of it. This
+ * orders only the writers of one key, so each gets an extra node per key.
  */
 function cursorOrders(nodes: readonly Node[]): Polygraph {
   const known: Edge[] = [];

@@ -1,4 +1,4 @@
-/** The orders that are open between transactions over registers, as a polygraph. */
+/** The possible orders of register transactions, as a polygraph. */
 import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { type Node, initialSource } from '../dependencies.ts';
@@ -10,12 +10,12 @@ import { addRealtimeEdges, addSessionEdges } from './order-edges.ts';
 import type { Choice, Edge, Polygraph } from './polygraph.ts';
 import { depends as dependsTwice, misses as missesTwice } from './unread.ts';
 
-/** Told of each edge as it is made: which kind it is, and the key it is about. */
+/** Called for each new edge, with its kind and its key. */
 type Note = (edges: readonly Edge[], kind: number, key: string) => void;
 
 /**
- * Who read whose write is known; of two that write one key, either comes first. Under snapshot
- * isolation transaction n is there twice, as 2n and 2n + 1 (see `depends`).
+ * The reads-from edges are known, and two writers of one key may have either order. Under snapshot
+ * isolation transaction n has two nodes, 2n and 2n + 1 (see `depends`).
  */
 export function registerOrders(
   history: History,
@@ -53,7 +53,7 @@ export function registerOrders(
     }
   }
   const nodeCount = isSnapshot ? 2 * nodes.length : nodes.length;
-  // Without anti-dependencies any order of the writes does that extends what is known.
+  // Without anti-dependencies, any write order that extends the known edges is valid.
   if (!bindsAntiDependencies) return { nodeCount, known, choices: [] };
   const choices: Choice[] = [];
   for (const [key, list] of writers) {
@@ -79,7 +79,7 @@ function append(lists: Map<string, number[]>, name: string, node: number): void 
   else list.push(node);
 }
 
-/** What the level binds of sessions and of real time. */
+/** The session and real-time edges that the level requires. */
 export function orderEdges(history: History, nodes: readonly Node[], level: Level): Edges {
   const edges: Edges = { from: [], to: [], kind: [] };
   const indices = nodes.map(({ index }) => index);
@@ -89,8 +89,8 @@ export function orderEdges(history: History, nodes: readonly Node[], level: Leve
 }
 
 /**
- * Why no order of these transactions will do; null when it takes more than one guess at a time to
- * see. `core` is what the nodes were made from, `shown` the same operations in full.
+ * Explains why no order of these transactions is valid. Null if it takes more than one assumption
+ * at a time. The nodes come from `core`, and `shown` has the same operations in full.
  */
 export function explainRegisters(
   core: History,

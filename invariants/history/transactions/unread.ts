@@ -3,7 +3,7 @@ import { componentsOf } from '../cycle.ts';
 import { type Edges, type Level, edgeKinds, levelGraph } from './levels.ts';
 import { type Choice, type Edge, type Polygraph, solve } from './polygraph.ts';
 
-/** Transactions whose appends to a key nobody read, as nodes. */
+/** The nodes of the transactions whose appends to a key were never read. */
 export interface Unread {
   readonly key: string;
   readonly nodes: readonly number[];
@@ -26,7 +26,7 @@ export function canOrderUnread(
   return verdict === 'unknown' ? null : verdict === 'valid';
 }
 
-/** The orders still open: transaction n of `nodes` is there twice, as 2n and 2n + 1. */
+/** The undecided orders. Transaction n of `nodes` has two polygraph nodes, 2n and 2n + 1. */
 export interface OpenOrders {
   readonly polygraph: Polygraph;
   readonly nodes: readonly number[];
@@ -37,10 +37,10 @@ export interface OpenOrders {
 }
 
 /**
- * Of two transactions that append to one list, one commits before the other begins, also when no
- * read tells which. Other levels are served by any order that extends what is known. Here only
- * pairs inside a strongly connected component can do harm: between components their order serves.
- * Null when no order is open.
+ * Under snapshot isolation, of two transactions that append to one list, one commits before the
+ * other begins, even if no read shows which. Only pairs within a strongly connected component can
+ * form a cycle. Other levels accept any order that extends the known edges. Null if no order is
+ * undecided.
  */
 export function ordersOfUnread(
   nodeCount: number,
@@ -75,7 +75,7 @@ export function ordersOfUnread(
   return { polygraph, nodes, sources, keys: pairs.map(({ key }) => key) };
 }
 
-/** As in `levelGraph`, but side by side: odd is a transaction reached by an anti-dependency. */
+/** As in `levelGraph`, but interleaved: the odd node is reached by an anti-dependency. */
 export function depends(from: number, to: number): Edge[] {
   return [
     [2 * from, 2 * to],
@@ -83,12 +83,12 @@ export function depends(from: number, to: number): Edge[] {
   ];
 }
 
-/** An anti-dependency: no second one leads on. */
+/** An anti-dependency. A second one cannot follow it. */
 export function misses(from: number, to: number): Edge[] {
   return [[2 * from, 2 * to + 1]];
 }
 
-/** The level with every edge in one graph: what is not on a cycle here is on none. */
+/** The level with all edges in one graph. A node on no cycle here is on none in `levelGraph`. */
 function allEdges(level: Level): Level {
   return { ...level, toleratesWriteSkew: false };
 }

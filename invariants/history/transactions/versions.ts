@@ -1,4 +1,4 @@
-/** The versions of lists and which of them each read saw, step by step of a transaction. */
+/** The versions of each list, and the version that each step of a transaction saw. */
 import type {
   History,
   MicroOperation,
@@ -7,7 +7,7 @@ import type {
 } from '../../../sim/history/index.ts';
 import { valueKey } from '../model.ts';
 
-/** A step that found a list as others had left it, with `length` elements. */
+/** A step that saw `length` elements from other transactions in a list. */
 export interface Finding {
   /** The transaction: its index into the history. */
   readonly finder: number;
@@ -21,9 +21,9 @@ export interface Finding {
 
 /** The appends to one list: indices of transactions. */
 interface ListVersions {
-  /** Who appended each element that was read, oldest first. */
+  /** The writer of each element that was read, oldest first. */
   readonly writers: readonly number[];
-  /** Whose appends nobody read: they come after all others. */
+  /** The writers of appends that were never read. They come after all others. */
   readonly unread: readonly number[];
 }
 
@@ -88,7 +88,7 @@ export function versionsOf(history: History): Versions {
   return { lists, reads, appends: found };
 }
 
-/** Who made the version after the one that was found; several when nobody read which. */
+/** The writer of the next version, or all candidates if no read shows which is next. */
 export function nextWriters({ lists }: Versions, { key, length }: Finding): readonly number[] {
   const list = lists.get(key);
   const next = list?.writers[length];

@@ -149,13 +149,11 @@ export class NodeActions implements Effects<AnyMessage, string> {
       if (range >= 0 && least + range < Infinity) {
         throw new EndlessError(
           `timer ${timer}: expected at most 2 hours, the limit of the simulator; found ` +
-            `${(least + range) / 1000} ms: lower the timeout, or the latency that it is derived from`,
+            `${(least + range) / 1000} ms: lower the timeout, or the latency that determines it`,
         );
       }
       const found = `${atLeastMs} to ${atMostMs} ms`;
-      throw new Error(
-        `timer ${timer}: expected a minimum, then a maximum of at most 2 hours; found ${found}`,
-      );
+      throw new Error(`timer ${timer}: expected at most 2 hours, minimum first; found ${found}`);
     }
     const local = range === 0 ? least : least + this.choose(range + 1);
     const deadline = world.now + node.clock.duration(local);

@@ -39,7 +39,7 @@ export const behaviours: Readonly<Record<BehaviourName, Behaviour>> = {
   'bad-state-transfer': { title: 'sends wrong state in a state transfer', ppm: OFTEN },
   flood: { title: 'sends view or sequence numbers that are far ahead', ppm: SELDOM },
   invent: { title: 'sends messages that only another role may send', ppm: OFTEN },
-  own: { title: "sends the forged messages that the protocol defines", ppm: OFTEN },
+  own: { title: 'sends the forged messages that the protocol defines', ppm: OFTEN },
 };
 
 /** Behaviours that affect timing or node state, and not the content of messages. */

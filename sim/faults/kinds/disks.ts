@@ -25,9 +25,9 @@ export const diskKinds = {
               'failing',
             ])
             .describe(
-              'lying-fsync: fsync reports success, but a crash loses the data; torn-write: the next ' +
+              'lying-fsync: fsync succeeds, but a crash loses the data; torn-write: the next ' +
                 'crash leaves the last unsynced write half done; lose-unsynced: crash now, with ' +
-                'whatever is unsynced; corrupt-entry: the stored log loses or corrupts an entry; ' +
+                'unsynced writes lost; corrupt-entry: the stored log loses or corrupts an entry; ' +
                 'slow: every sync takes longer; full: no sync completes, programs get ENOSPC; ' +
                 'failing: the same with EIO.',
             ),

@@ -1,12 +1,13 @@
-/** A drain of a queue is as many dequeues, and one more that finds nothing. */
+/** Expands a queue's `drain` into one dequeue per element, plus one that finds nothing. */
 import { toJson } from '../index.ts';
 import type { LogEvent } from './pairing.ts';
 import type { Problem } from './problem.ts';
 import { elementsOf } from './values.ts';
 
 /**
- * When nothing else happens during a drain, its dequeues follow each other. Else, and in a set,
- * they overlap: nobody knows which came when. One that never ended may have taken any element.
+ * The dequeues are sequential if nothing else happens during the drain and it returns a list.
+ * Otherwise their order is unknown, so they overlap. An unfinished drain may have taken any
+ * element.
  */
 export function withoutDrains(events: readonly LogEvent[], problems: Problem[]): LogEvent[] {
   if (events.every(({ f }) => f !== 'drain')) return [...events];

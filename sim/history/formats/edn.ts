@@ -14,11 +14,11 @@ export class EdnError extends Error {
 }
 
 /**
- * Calls back with each value and the line that it starts on, until `visit` says false. When the
- * text is one vector or list, these are its members.
+ * Calls `visit` with each value and its first line, until it returns false. If the text is one
+ * vector or list, the values are its members.
  *
- * Keywords keep their colon. What JSON has no word for is an object of one field, so that it equals
- * nothing else: `{ '#set': […] }` with the elements in order, `{ '#inst': … }` for a tagged value.
+ * Keywords keep their colon. A value that JSON lacks becomes an object with one field, so that it
+ * equals nothing else: `{ '#set': […] }` with sorted elements, `{ '#inst': … }` for a tagged value.
  */
 export function eachEdn(text: string, visit: (line: number, value: Value) => boolean): void {
   const reader = new Reader(text);
@@ -136,7 +136,7 @@ class Reader {
     return map;
   }
 
-  /** Equal sets are written in different orders: the elements are put into one. */
+  /** Sorts the elements, because equal sets may be written in different orders. */
   private set(): Value {
     const elements = new Map(this.sequence('{').map((each) => [toJson(each, true), each]));
     const order = [...elements].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
@@ -208,12 +208,12 @@ function qualified(namespace: string, map: Readonly<Record<string, Value>>): Val
   return Object.fromEntries(fields);
 }
 
-/** An own field like any other, also under the one name that is not. */
+/** Defines `__proto__` as an ordinary own property. */
 const ordinary = { configurable: true, enumerable: true, writable: true };
 
 const tokenPattern = /[^\s,()[\]{}";]*/y;
 
-/** Whether the backslashes before a quote are odd in number. */
+/** Whether an odd number of backslashes precedes the quote. */
 function isEscaped(text: string, quote: number): boolean {
   let from = quote;
   while (text[from - 1] === '\\') from -= 1;

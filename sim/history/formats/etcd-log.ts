@@ -11,8 +11,8 @@ const argument = /^(?:nil|-?\d+|\[\s*(?:nil|-?\d+)\s+(?:nil|-?\d+)\s*\])$/;
 const model = 'cas-register';
 
 /**
- * The traps of this format: a failed `:cas` is a definite answer (the register held another value);
- * a `:read` that failed or timed out tells nothing; whatever else timed out may have happened.
+ * In this format a failed `:cas` is a definite result: the register held another value. A failed or
+ * timed-out `:read` carries no information. Any other timed-out operation may have happened.
  */
 const reading = (interpret: Interpret): Interpret => {
   return (invoked, completed, expect) => {
@@ -39,7 +39,7 @@ export function readEtcdLog(text: string): ReadHistory {
   if (events.length === 0 && problems.length === 0) {
     problems.push({ line: 1, message: `no operation found: ${unreadable}` });
   }
-  // With lines missing, what the others lack would only be noise.
+  // With lines missing, pairing errors would only be noise.
   if (problems.length > 0) return unusable('etcd-log', problems);
   const { interpret } = objectInterpreter(model, objectOperations[model] ?? {});
   const history = pair(events, reading(interpret), problems);

@@ -1,4 +1,4 @@
-/** From the events of a log, whatever its notation, to a history in our vocabulary. */
+/** Converts the events of a log, in any notation, to a history in the types of vocabulary.ts. */
 import { withoutDrains } from './drains.ts';
 import { isKeyed, withKeys } from './keys.ts';
 import { areTransactions, guessModel, otherNames } from './models.ts';
@@ -8,17 +8,17 @@ import { type FormatName, type Problem, type ReadHistory, unusable } from './pro
 import { transactionInterpreter } from './transactions.ts';
 import { objectOperations } from './object-operations.ts';
 
-/** Where reads of registers may return null because nobody knows what they returned (Knossos). */
+/** Models in which a read of null may mean that the result is unknown, as in Knossos. */
 const registers: readonly string[] = ['register', 'cas-register', 'map'];
 
-/** `asked` names the model, and overrules what the operations suggest. */
+/** `asked` names the model, and overrides the one detected from the operations. */
 export function readEvents(
   format: FormatName,
   all: readonly LogEvent[],
   problems: Problem[],
   asked?: string,
 ): ReadHistory {
-  // What no client ever invokes was done to the system, not asked of it.
+  // An `info` event of a function that no client invokes is a fault, not an operation.
   const invoked = new Set(all.filter(({ type }) => type === 'invoke').map(({ f }) => f));
   const clients = all.filter(
     ({ type, f }) => type !== 'info' || invoked.size === 0 || invoked.has(f),
@@ -33,20 +33,20 @@ export function readEvents(
   const object = model === null ? null : objectOf(model);
   if (model === null || object === null) {
     const found = [...new Set(events.map(({ f }) => f))].join(', ');
-    const message = `the operations (${found}) match no model, or more than one: name one with --model`;
+    const message = `the operations (${found}) match no single model: name one with --model`;
     return unusable(format, [{ line: events[0]?.line ?? 1, message }]);
   }
   const history = historyOf(events, model, object, problems);
   problems.sort((a, b) => a.line - b.line);
   const isNullUnknown = registers.includes(object);
-  // The time of an event is its place.
+  // An event's position serves as its time.
   const final = events.findIndex(({ isFinal }) => isFinal === true);
   const quiescentAt = final < 0 ? null : final;
   const known = { model, object, isKeyed: hasKeys, isNullUnknown, quiescentAt };
   return { ...known, format, history, problems };
 }
 
-/** The object that judges a model in a log; null for a model that no log can speak of. */
+/** The object that checks a model, or null if logs cannot express the model. */
 function objectOf(model: string): string | null {
   const object = model === 'bank' ? 'accounts' : (otherNames[model] ?? model);
   const isKnown =
@@ -54,7 +54,7 @@ function objectOf(model: string): string | null {
   return isKnown ? object : null;
 }
 
-/** Each key has a register of its own: together they are no map. */
+/** Each key is a separate object, so keys must not make the model a map. */
 function guessKeyed(events: readonly LogEvent[]): string | null {
   return guessModel(events.map((event) => ({ ...event, key: undefined })));
 }

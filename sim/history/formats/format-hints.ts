@@ -1,4 +1,4 @@
-/** Why a text that looks like a history is none: what editors and spreadsheets do to one. */
+/** Hints for histories that an editor or a spreadsheet has damaged. */
 
 const textHints = [
   [/^\s*$/, 'it is empty'],
@@ -7,7 +7,7 @@ const textHints = [
   [/^\s*"[[{]|^.*[,;"]:?invoke[,;"]/, 'a spreadsheet has saved it as CSV; save it as plain text'],
 ] as const;
 
-/** What is wrong only outside of strings. */
+/** Characters and words that are invalid outside JSON strings. */
 const jsonHints = [
   [/[“”„‘’]/, 'found a smart quote, write a straight one (")'],
   [/[\u00a0\u3000\u200b]/, 'found a non-breaking or invisible space'],
@@ -17,7 +17,7 @@ const jsonHints = [
 
 const LOOKED_AT = 1000;
 
-/** The cause, to be put behind a message; '' when none is known. */
+/** A hint to append to an error message, or '' if none applies. */
 export function formatHint(text: string): string {
   const start = text.slice(0, LOOKED_AT);
   const bare = start.replaceAll(/"(?:[^"\\]|\\.)*"/g, '""');

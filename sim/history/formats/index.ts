@@ -1,4 +1,4 @@
-/** The table of history formats: guesses which one a text is in, and reads it. */
+/** The history formats: detects the format of a text and reads it. */
 import { readEtcdLog } from './etcd-log.ts';
 import { readEdn, readJepsenJson } from './jepsen.ts';
 import { operationStart, readJepsenLog } from './jepsen-log.ts';
@@ -26,14 +26,14 @@ export const formats: Readonly<Record<FormatName, Reader>> = {
 const event = String.raw`\S+\s+:(?:invoke|ok|fail|info)\s+`;
 const ofEtcd: readonly string[] = ['cas-register', 'lin-kv', 'map'];
 const oldLog = /jepsen\.util - /;
-/** What the logs of etcd have not: other functions, keys, texts, or an error behind the value. */
+/** Matches what etcd logs never have: other functions, keys, strings, an error after the value. */
 const notOfEtcd = new RegExp(
   String.raw`jepsen\.util - (?!:nemesis)${event}:(?:(?:txn|add|remove|contains|enqueue|dequeue` +
     String.raw`|drain|acquire|release|transfer|get|put|append|generate|broadcast)\b` +
     String.raw`|(?:read|write)\s+[[{#"]|\w+\s+(?:nil|-?\d+|\[[^\]\n]*\])[ \t]+\S)`,
 );
 
-/** The format of a text by how it begins; null when nothing fits. */
+/** Detects the format from the start of a text. Null if none matches. */
 function guessFormat(text: string): FormatName | null {
   const start = text.slice(0, 4000).trimStart();
   if (/^(\[\s*)?\{\s*"/.test(start)) {
@@ -47,10 +47,10 @@ function guessFormat(text: string): FormatName | null {
   return operationStart.test(text) ? 'jepsen-log' : null;
 }
 
-/** Reads a history; `format` and `model` overrule what the text suggests. Never throws. */
+/** Reads a history. `format` and `model` override detection. Never throws. */
 export function readHistory(text: string, format?: FormatName, model?: string): ReadHistory {
   const guessed = format ?? guessFormat(text);
-  // The logs of etcd have one model; with another they are logs of Jepsen like any.
+  // etcd logs have one model. With any other, they are read as ordinary Jepsen logs.
   const isOther = guessed === 'etcd-log' && model !== undefined && !ofEtcd.includes(model);
   const found = isOther ? 'jepsen-log' : guessed;
   if (found !== null) return formats[found](text, model);

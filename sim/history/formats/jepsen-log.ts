@@ -1,6 +1,6 @@
 /**
- * Reads the texts that Jepsen leaves beside `history.edn`: `history.txt`, an operation a line as
- * process, type, function, value and error, and `jepsen.log`, with the same behind its logger.
+ * Reads the text files that Jepsen writes next to `history.edn`. `history.txt` has one operation
+ * per line: process, type, function, value and error. `jepsen.log` prefixes each with its logger.
  */
 import { EdnError, firstEdn } from './edn.ts';
 import { readEvents } from './events.ts';
@@ -9,22 +9,22 @@ import type { LogEvent } from './pairing.ts';
 import { type Problem, type ReadHistory, isFull } from './problem.ts';
 import { valueName } from './values.ts';
 
-/** The logger of operations, old or new, as the console names it and as the file does. */
+/** The old and new names of the operation logger, in console and file form. */
 const logger = String.raw`\bjepsen\.(?:util|print)(?::| -)? `;
 
-/** `0	:invoke	:write	3`, in a log behind the logger. */
+/** `0 :invoke :write 3`, optionally after the logger. */
 export const operationStart = new RegExp(
   String.raw`^(?:.*${logger})?(\S+)\s+:(invoke|ok|fail|info)\s+(?=:|nil)`,
   'm',
 );
-/** Something that should have been an operation. */
+/** A line that was probably meant to be an operation. */
 const looksLikeOne = new RegExp(String.raw`${logger}\S+\s+:`);
 
 export function readJepsenLog(text: string, model?: string): ReadHistory {
   const problems: Problem[] = [];
   const events: LogEvent[] = [];
   const hasLogger = new RegExp(logger).test(text);
-  // An error, or what the nemesis reports, may go on for several lines.
+  // An error or a report of the nemesis may span several lines.
   let isInError = false;
   for (const [index, line] of text.split('\n').entries()) {
     if (isFull(problems)) break;

@@ -7,7 +7,7 @@ import type { LogEvent } from './pairing.ts';
 import { type Problem, type ReadHistory, isFull } from './problem.ts';
 import { isNil, valueName } from './values.ts';
 
-/** EDN: one vector or list of maps, or a map a line. `model` overrules what the maps suggest. */
+/** EDN: one vector or list of maps, or one map per line. `model` overrides detection. */
 export function readEdn(text: string, model?: string): ReadHistory {
   const problems: Problem[] = [];
   const events: LogEvent[] = [];
@@ -24,7 +24,7 @@ export function readEdn(text: string, model?: string): ReadHistory {
   return readEvents('edn', events, problems, model);
 }
 
-/** JSON: one array of objects, or an object a line. */
+/** JSON: one array of objects, or one object per line. */
 export function readJepsenJson(text: string, model?: string): ReadHistory {
   const problems: Problem[] = [];
   const events: LogEvent[] = [];
@@ -45,7 +45,7 @@ function withoutTag(value: Value): Value {
 
 const types: readonly string[] = ['invoke', 'ok', 'fail', 'info'];
 
-/** Null for events that are no client's, and for those that are wrong. */
+/** Null for nemesis events and for invalid ones. */
 function toEvent(line: number, form: Value, problems: Problem[]): LogEvent | null {
   if (typeof form !== 'object' || form === null || Array.isArray(form)) {
     problems.push({ line, message: 'expected a map with :process, :type, :f and :value' });

@@ -1,4 +1,4 @@
-/** Our own format: one operation a line, as JSON. */
+/** Schism's own format: one JSON operation per line. */
 import { toJson, type History, type Operation, type Value } from '../index.ts';
 import { eachJson } from './json.ts';
 import { wrongOperation } from './own-schema.ts';
@@ -11,7 +11,7 @@ export function writeJsonLines(history: History): string {
   return history.map((operation) => `${toJson(operation)}\n`).join('');
 }
 
-/** Objects that look at keys themselves; each key of another is an object of its own. */
+/** Models that handle keys themselves. For the others, each key is a separate object. */
 const withKeys: readonly string[] = ['map', 'append-string', 'counter', 'register', 'cas-register'];
 
 /** Reads a history and reports every line that is not an operation. */
@@ -23,7 +23,7 @@ export function readJsonLines(text: string, asked?: string): ReadHistory {
     problems.push(...wrong.map((message) => ({ line, message })));
     if (wrong.length === 0) found.push({ line, operation: complete(value as Operation) });
   });
-  // Recorders write a line when an operation ends, or one client after the other.
+  // Recorders may write lines in order of completion, or client by client.
   found.sort(({ operation: a }, { operation: b }) =>
     a.invokedAt < b.invokedAt ? -1 : Number(a.invokedAt > b.invokedAt),
   );
@@ -39,7 +39,7 @@ export function readJsonLines(text: string, asked?: string): ReadHistory {
   }
   const model = asked ?? guessOwn(history);
   if (model === null && problems.length === 0) {
-    const message = 'the operations match no model, or more than one: name one with --model';
+    const message = 'the operations match no single model: name one with --model';
     problems.push({ line: 1, message });
   }
   const object = model === 'bank' && !knowsOpening(history) ? 'accounts' : model;
@@ -55,7 +55,7 @@ export function readJsonLines(text: string, asked?: string): ReadHistory {
   return { format: 'json-lines', history, model, object: known, ...rest };
 }
 
-/** Fills in what goes without saying. The time at which a client gave up bounds nothing. */
+/** Fills in defaults. The time at which a client gave up does not bound when the effect happens. */
 function complete(operation: Operation): Operation {
   const { input, outcome, output, completedAt } = operation;
   if (outcome === 'info') return { ...operation, completedAt: null };
@@ -64,7 +64,7 @@ function complete(operation: Operation): Operation {
   return isId ? { ...operation, input: { ...(input as object), id: output } } : operation;
 }
 
-/** Our queue is first in, first out (vocabulary.ts). */
+/** In this format a queue is FIFO (vocabulary.ts). */
 function guessOwn(history: History): string | null {
   const model = guessModel(history.map(asEvent));
   return model === 'unordered-queue' ? 'queue' : model;
@@ -74,7 +74,7 @@ function knowsOpening(history: History): boolean {
   return history.some(({ input }) => 'opening' in (input as object));
 }
 
-/** Times beyond 2^53, such as nanoseconds since 1970, as those since the first one. */
+/** Makes times beyond 2^53, such as nanoseconds since 1970, relative to the first one. */
 function inSafeTime(history: readonly Operation[]): Operation[] {
   type Time = number | bigint | null;
   const timesOf = ({ invokedAt, completedAt }: Operation): Time[] => [invokedAt, completedAt];

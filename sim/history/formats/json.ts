@@ -1,4 +1,4 @@
-/** Reads JSON value by value, with the lines they stand on and with numbers as they are written. */
+/** Reads JSON values with their line numbers, and without rounding numbers. */
 import type { Value } from '../index.ts';
 import { exactNumber } from './numbers.ts';
 import { DEEPEST, type Problem, isFull } from './problem.ts';
@@ -7,8 +7,8 @@ import { formatHint } from './format-hints.ts';
 type Visit = (line: number, value: unknown) => void;
 
 /**
- * Calls back with each member of the one array that a text holds, or with the value of each line,
- * until there are too many problems.
+ * Calls `visit` with each member of a top-level array, or else with the value of each line. Stops
+ * when there are too many problems.
  */
 export function eachJson(text: string, problems: Problem[], visit: Visit): void {
   if (/^\s*\[/.test(text)) {
@@ -41,7 +41,7 @@ function read(text: string, line: number, problems: Problem[], visit: Visit): vo
   visit(line, value);
 }
 
-/** A comma behind the last member, or behind a line, means nothing. */
+/** Accepts trailing commas. */
 function parseLeniently(text: string): unknown {
   try {
     return parseExactly(text);
@@ -101,7 +101,7 @@ function endOfString(text: string, start: number): number {
   return text.length;
 }
 
-/** Counts brackets before anything is parsed, for a parser's stack may be too short. */
+/** Counts brackets before parsing, because deep nesting could overflow the parser's stack. */
 function isTooDeep(text: string): boolean {
   if (text.length <= DEEPEST) return false;
   let depth = 0;
@@ -119,7 +119,7 @@ function isTooDeep(text: string): boolean {
 
 const tokens = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/gs;
 
-/** JSON.parse, but for numbers that a double would round: they are put aside meanwhile. */
+/** Like JSON.parse, but keeps the exact value of numbers that a double would round. */
 export function parseExactly(text: string): unknown {
   if (!/[\d.]{16}|\d[eE][+-]?\d/.test(text)) return JSON.parse(text);
   let mark = '#exact';

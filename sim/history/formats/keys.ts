@@ -1,4 +1,4 @@
-/** Tests of many objects: `jepsen.independent` writes each `:value` as `[key value]`. */
+/** Histories of many objects: `jepsen.independent` writes each `:value` as `[key value]`. */
 import type { Value } from '../index.ts';
 import type { LogEvent } from './pairing.ts';
 import { type Problem, isFull } from './problem.ts';
@@ -6,15 +6,15 @@ import { isNil, microOperations, valueName } from './values.ts';
 
 type Pair = readonly [Value, Value];
 
-/** Operations whose own value is a text or a map. */
+/** Operations whose own value is a string or a map. */
 const neverPairs: readonly string[] = ['put', 'append', 'transfer'];
 
 const isPair = (value: unknown): value is Pair => Array.isArray(value) && value.length === 2;
 
 /**
- * Whether values are pairs of key and value, and not values that are pairs: each operation is
- * invoked with one, also those that have nothing to give (`[7 nil]`), or that give a pair or a
- * transaction themselves (`[7 [1 2]]`).
+ * Whether the values are key-value pairs, and not values that happen to be pairs. Every invocation
+ * must have one, including those without an argument (`[7 nil]`) and those whose argument is itself
+ * a pair or a transaction (`[7 [1 2]]`).
  */
 export function isKeyed(events: readonly LogEvent[]): boolean {
   const invoked = events.filter(({ type }) => type === 'invoke');
@@ -28,7 +28,7 @@ export function isKeyed(events: readonly LogEvent[]): boolean {
   });
 }
 
-/** Takes the keys out of the values. Completions name the key that they were invoked with. */
+/** Moves the key from each value to the event. */
 export function withKeys(events: readonly LogEvent[], problems: Problem[]): LogEvent[] {
   return events.map((event) => {
     const { line, type, f, value } = event;

@@ -1,8 +1,8 @@
-/** Which model a log speaks of, by its own words or by the name that another tool has for it. */
+/** Detects the model of a log, and maps other tools' model names to Schism's. */
 import type { LogEvent } from './pairing.ts';
 import { elementsOf, isNil, microOperations } from './values.ts';
 
-/** Names of Knossos, Jepsen and Maelstrom, and the object that each stands for here. */
+/** Model names of Knossos, Jepsen and Maelstrom, and the object that each stands for. */
 export const otherNames: Readonly<Record<string, string>> = {
   'set-full': 'set',
   'g-set': 'set',
@@ -19,7 +19,7 @@ export const otherNames: Readonly<Record<string, string>> = {
   'txn-rw-register': 'rw-register',
 };
 
-/** What these names promise, where it is not the most that the object could. */
+/** The default consistency of these names, where it is weaker than the object's strongest. */
 export const promises: Readonly<Record<string, string>> = {
   'long-fork': 'snapshot-isolation',
   'total-queue': 'eventual',
@@ -30,7 +30,7 @@ export const promises: Readonly<Record<string, string>> = {
   'pn-counter': 'eventual',
 };
 
-/** Whether all that clients asked for are lists of steps, whatever `:f` says. */
+/** Whether all client operations are lists of steps, regardless of `:f`. */
 export function areTransactions(events: readonly LogEvent[]): boolean {
   const given = events.filter(({ type, value }) => type !== 'info' && !isNil(value));
   const isOne = ({ f, value }: LogEvent): boolean =>
@@ -38,13 +38,13 @@ export function areTransactions(events: readonly LogEvent[]): boolean {
   return events.some(({ f }) => f === 'txn') || (given.length > 0 && given.every(isOne));
 }
 
-/** The model that a log speaks of, judged by its operations; null when it could be several. */
+/** Detects the model from the operations. Null if it is ambiguous. */
 export function guessModel(events: readonly LogEvent[]): string | null {
   if (areTransactions(events)) return guessTransactions(events);
   const names = new Set(events.map(({ f }) => f));
   const has = (...all: string[]): boolean => all.some((name) => names.has(name));
   if (has('get', 'put', 'append')) return 'append-string';
-  // Who takes elements out tells in which order he meant them only by naming the model.
+  // FIFO order is required only if the user names that model.
   if (has('enqueue', 'dequeue', 'drain')) return 'unordered-queue';
   if (has('acquire', 'release')) return 'mutex';
   if (has('transfer', 'balances')) return 'bank';
@@ -59,12 +59,12 @@ export function guessModel(events: readonly LogEvent[]): string | null {
     return elementsOf(read.value ?? null) === null ? 'counter' : 'set';
   }
   if (!has('read') || has('add')) return null;
-  // Before the first update only the answers tell what is read.
+  // Without updates, only the results of reads reveal the model.
   if (typeof read?.value !== 'object') return 'cas-register';
   return elementsOf(read.value) === null ? 'bank' : 'set';
 }
 
-/** Lists, unless something is written, or read that is no list. */
+/** Assumes lists, unless there is a write or a read of something other than a list. */
 function guessTransactions(events: readonly LogEvent[]): string {
   const steps = events.flatMap(({ value }) => microOperations(value) ?? []);
   if (steps.some(([f]) => f === 'append')) return 'list-append';
@@ -75,7 +75,7 @@ function guessTransactions(events: readonly LogEvent[]): string {
   return events.some(isOfKnossos) ? 'multi-register' : 'rw-register';
 }
 
-/** Knossos spells its steps out, and there a read of nil tells nothing. */
+/** Knossos writes `read` and `write` in full. There, a read of nil carries no information. */
 function isOfKnossos({ value }: LogEvent): boolean {
   if (microOperations(value) === null) return false;
   const [[name] = []] = value as readonly (readonly unknown[])[];

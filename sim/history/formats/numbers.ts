@@ -1,13 +1,13 @@
-/** Numbers as histories write them, none of them rounded: what differs there stays different. */
+/** Parses numbers without rounding, so that different numbers in a history stay different. */
 import type { Value } from '../index.ts';
 
 const shape = /^([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d+))?$/;
-/** A double has no more digits before its point, and nobody writes longer numbers. */
+/** More digits than the integer part of any double has. */
 const mostDigits = 400;
 
 /**
- * What a text such as `-12` or `1.5e3` stands for: a bigint for a whole number beyond 2^53, and for
- * what no double tells exactly an object with the digits. Null: the text is no number.
+ * Parses a text such as `-12` or `1.5e3`. An integer beyond 2^53 becomes a bigint, and any other
+ * number that a double would round becomes an object with its digits. Null if it is not a number.
  */
 export function exactNumber(text: string): Value {
   if (!shape.test(text)) return null;
@@ -24,7 +24,7 @@ export function exactNumber(text: string): Value {
   return { '#decimal': `${sign}${digits}e${exponent}` };
 }
 
-/** The digits without zeros at their ends, and the power of ten that the last one counts. */
+/** The digits without leading and trailing zeros, and the power of ten of the last digit. */
 function normalForm(text: string): { sign: string; digits: string; exponent: number } {
   const [, sign, whole = '', fraction = '', power = '0'] = shape.exec(text) ?? [];
   const all = `${whole}${fraction}`.replace(/^0+/, '');

@@ -1,18 +1,18 @@
-/** How each kind of object is spoken of in a log (`:f :cas, :value [1 2]`), in our vocabulary. */
+/** Maps each object's operations in a log (`:f :cas, :value [1 2]`) to vocabulary.ts. */
 import { toJson, type Value } from '../index.ts';
 import { elementsOf } from './values.ts';
 
-/** What is wrong with a value, as an expectation; null when all is well. */
+/** Returns what was expected instead of a value, or null if the value is valid. */
 type Expected = (value: Value) => string | null;
 
 /** One operation of an object. */
 interface OperationFormat {
-  /** What the client gives with it; a missing value is told when the operation completes. */
+  /** Validates the argument. A missing one may be reported on completion. */
   readonly argument?: Expected;
-  /** What the client learns from it. */
+  /** Validates the result. */
   readonly answer?: Expected;
   input(value: Value, key: { readonly key?: string }, answer: Value | undefined): object;
-  /** Our word for the answer; null when nothing is told. */
+  /** Converts the result. Null if it carries no information. */
   output?(answer: Value): Value;
 }
 
@@ -109,7 +109,7 @@ const bank: ObjectOperations = {
   },
 };
 
-/** The words of each object that is no transaction, by its name among the models. */
+/** The operations of each non-transactional object, by model name. */
 export const objectOperations: Readonly<Record<string, ObjectOperations>> = {
   register,
   'cas-register': casRegister,

@@ -1,4 +1,4 @@
-/** Reads the operations of single objects, by the words of each. */
+/** Interprets the operations of non-transactional objects. */
 import { toJson, type Value } from '../index.ts';
 import type { LogEvent, Interpret } from './pairing.ts';
 import type { Problem } from './problem.ts';
@@ -7,16 +7,16 @@ import type { ObjectOperations } from './object-operations.ts';
 
 type Expect = Parameters<Interpret>[2];
 
-/** What clients gave only when they were done. */
+/** Tracks arguments that clients reported only on completion. */
 interface Later {
   isReported: boolean;
-  /** Operations without a value that never ended well. */
+  /** Operations that have no argument and no definite result. */
   readonly unreported: LogEvent[];
 }
 
 /**
- * `done` is for when all operations are told: when some clients learned only at the end what they
- * had done, nobody knows what one did that never ended.
+ * Call `done` after the last operation. If the log reports arguments only on completion, it flags
+ * unfinished operations, because their arguments are unknown.
  */
 export function objectInterpreter(
   object: string,
@@ -63,7 +63,7 @@ export function objectInterpreter(
   return { interpret, done };
 }
 
-/** What an operation was given, at its beginning or at its end; both have to agree. */
+/** An operation's argument, from its invocation or its completion. The two must agree. */
 function givenValue(
   invoked: LogEvent,
   completed: LogEvent | null,
@@ -78,7 +78,7 @@ function givenValue(
     if (!isDone && completed?.type !== 'fail') later.unreported.push(invoked);
     return reported;
   }
-  // An add may end with whether it changed anything.
+  // An add may complete with a boolean that says whether it changed anything.
   const isAnswer = typeof reported === 'boolean' && typeof given !== 'boolean';
   if (isDone && !isNil(reported) && !isAnswer && !isSame(given, reported)) {
     const found = toJson(reported);
@@ -88,7 +88,7 @@ function givenValue(
   return given;
 }
 
-/** `[7 nil]`: what a read under a key is invoked with. */
+/** `[7 nil]`: the invocation value of a keyed read. */
 function isKeyAlone(value: Value | undefined): boolean {
   return Array.isArray(value) && value.length === 2 && value[1] === null;
 }

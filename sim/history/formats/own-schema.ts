@@ -1,4 +1,4 @@
-/** What the inputs of our own format must hold, by object and type (vocabulary.ts). */
+/** The required fields of operations in Schism's own format, by object and type (vocabulary.ts). */
 import type { Operation } from '../index.ts';
 import { agree } from './transactions.ts';
 import { microOperations } from './values.ts';
@@ -34,7 +34,7 @@ const inputs: Readonly<Record<string, Fields>> = {
 const isNumber = (value: unknown): boolean =>
   typeof value === 'number' || typeof value === 'bigint';
 
-/** Fields that take no value of any kind. */
+/** Fields that require a particular type. */
 const kinds: Readonly<Record<string, Kind>> = {
   by: [isNumber, 'a number'],
   amount: [isNumber, 'a number'],
@@ -55,7 +55,7 @@ const flag = (name: string): Kind => [
   `{"${name}":true} or {"${name}":false}`,
 ];
 
-/** Answers by type, or by object and type: one of another shape would be judged as a wrong one. */
+/** Result shapes by type, or by object and type. A malformed result would look like a violation. */
 const answers: Readonly<Record<string, Kind>> = {
   read: anything,
   get: anything,
@@ -73,7 +73,7 @@ const answers: Readonly<Record<string, Kind>> = {
   ],
 };
 
-/** What is wrong with an operation on an object; null when all is well. */
+/** What is wrong with an operation on an object, or null if it is valid. */
 export function wrongOperation(
   object: string,
   { input, output, outcome }: Operation,

@@ -13,16 +13,16 @@ export interface LogEvent {
   readonly value: Value | undefined;
   readonly key: string | undefined;
   readonly error?: string;
-  /** Maelstrom marks the reads at the end, when nothing has been done for a while. */
+  /** Maelstrom marks the final reads, which follow a quiet period. */
   readonly isFinal?: boolean;
 }
 
-/** What an operation was and what became of it; null: it tells nothing and is dropped. */
+/** An operation and its result, or null if it carries no information and is dropped. */
 type Interpreted = Pick<Operation, 'input' | 'outcome' | 'output'> | null;
 
 /**
- * How a format reads an operation; `completed` is null for one that never ended. What is wrong is
- * told as an expectation of the event that it is about.
+ * How a format reads an operation. `completed` is null if it never ended. Problems are reported
+ * through `expect`, with the event that they concern.
  */
 export type Interpret = (
   invoked: LogEvent,
@@ -31,8 +31,8 @@ export type Interpret = (
 ) => Interpreted;
 
 /**
- * Pairs invocations with completions by process; the order of the lines is the time. A log of
- * completions alone says nothing about real time: then all operations overlap.
+ * Pairs invocations with completions by process. Line order serves as time. A log with only
+ * completions has no real-time order, so all its operations overlap.
  */
 export function pair(
   events: readonly LogEvent[],
@@ -73,7 +73,7 @@ export function pair(
     else if (event.type === 'invoke') open.set(event.process, { event, at: time });
     else if (started !== undefined) {
       open.delete(event.process);
-      // The key, too, may be told only at the end.
+      // The key may also be reported only on completion.
       add({ ...started.event, key: started.event.key ?? event.key }, started.at, event, time);
     }
   }
@@ -81,7 +81,7 @@ export function pair(
   return operations.sort((a, b) => a.invokedAt - b.invokedAt).map(({ operation }) => operation);
 }
 
-/** A process has one operation open at a time. Null: so it is. */
+/** Checks that a process has at most one open operation. Returns the problem, or null. */
 function whatIsOpen(
   { process, type, f, key }: LogEvent,
   open: LogEvent | undefined,

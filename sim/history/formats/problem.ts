@@ -1,17 +1,17 @@
-/** What readers of history files answer: a history, or what is wrong with the text. */
+/** The result of reading a history file: a history, or a list of problems. */
 import type { History } from '../index.ts';
 
-/** One thing that is wrong: where, and what was expected instead. */
+/** One problem: its line, and what was expected there. */
 export interface Problem {
   /** Counted from 1. */
   readonly line: number;
   readonly message: string;
 }
 
-/** Values may stand so deep inside of one another; those of histories stand about five deep. */
+/** The maximum nesting of values. Real histories are about five levels deep. */
 export const DEEPEST = 500;
 
-/** Reading ends with so many problems: a file that is wrong in each line is so for one reason. */
+/** Reading stops after this many problems, which then usually have one common cause. */
 export const mostProblems = 100;
 
 export function isFull(problems: readonly Problem[]): boolean {
@@ -24,21 +24,21 @@ export type FormatName = 'etcd-log' | 'jepsen-log' | 'edn' | 'jepsen-json' | 'js
 export interface ReadHistory {
   readonly format: FormatName;
   readonly history: History;
-  /** The model that the operations speak of; null when they do not tell. */
+  /** The model of the operations, or null if it cannot be detected. */
   readonly model: string | null;
-  /** Which object judges it, where the model is known by several names; null with the model. */
+  /** The object that checks the model, which may have several names. Null if `model` is. */
   readonly object: string | null;
-  /** Each key of the inputs names an object of its own, to be judged alone. */
+  /** Each key is a separate object and is checked separately. */
   readonly isKeyed: boolean;
-  /** A register's read of null may mean that nobody knows what it returned. */
+  /** A register's read of null may mean that the result is unknown. */
   readonly isNullUnknown: boolean;
-  /** When the final reads began, after which no update was under way; null when none is marked. */
+  /** When the final reads began, with no update in flight. Null if none is marked. */
   readonly quiescentAt: number | null;
-  /** When not empty, the history is not to be used. At most `mostProblems`, more or less. */
+  /** If not empty, the history is unusable. Limited to about `mostProblems`. */
   readonly problems: readonly Problem[];
 }
 
-/** The answer for a text of which nothing can be used. */
+/** The result for an unusable text. */
 export function unusable(format: FormatName, problems: readonly Problem[]): ReadHistory {
   const nothing = { history: [], model: null, object: null, quiescentAt: null };
   return { ...nothing, isKeyed: false, isNullUnknown: false, format, problems };

@@ -9,7 +9,7 @@ const stepsOf: Readonly<Record<string, { readonly may: string; readonly what: st
   'rw-register': { may: 'w r', what: '[:w key value] and [:r key value]' },
 };
 
-/** `isNilUnknown`: a read of nil tells nothing and is left out. */
+/** `isNilUnknown`: a read of nil carries no information and is dropped. */
 export function transactionInterpreter(object: string, isNilUnknown: boolean): Interpret {
   const { may = '', what = '' } = stepsOf[object] ?? {};
   const opsOf = (event: LogEvent, expect: Parameters<Interpret>[2]): MicroOperation[] | null => {
@@ -41,13 +41,13 @@ export function transactionInterpreter(object: string, isNilUnknown: boolean): I
   };
 }
 
-/** What a client knows when it begins. */
+/** The transaction as it was invoked, without the results of its reads. */
 function inputOf({ key }: LogEvent, ops: readonly MicroOperation[]): object {
   const asked = ops.map((step) => (step[0] === 'r' ? ['r', step[1], null] : step));
   return { type: 'txn', ...(key === undefined ? {} : { key }), ops: asked };
 }
 
-/** Reads learn their value, and so may writes that were invoked without one. */
+/** Whether the steps match. Reads may gain a value, and so may writes invoked without one. */
 export function agree(
   ops: readonly MicroOperation[],
   reported: readonly MicroOperation[],

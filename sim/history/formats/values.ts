@@ -1,4 +1,4 @@
-/** What kind of thing a value of a log is. */
+/** Classifies and compares the values in a log. */
 import { toJson, type MicroOperation, type Value } from '../index.ts';
 
 export const isNil = (value: unknown): value is null | undefined =>
@@ -9,7 +9,7 @@ export function isSame(a: Value, b: Value): boolean {
   return typeof a === 'object' && typeof b === 'object' && toJson(a, true) === toJson(b, true);
 }
 
-/** The name of a thing in our vocabulary: strings as they are, anything else as JSON. */
+/** A value as a name: strings unchanged, anything else as JSON. */
 export function valueName(value: Value): string {
   return typeof value === 'string' ? value : toJson(value, true);
 }
@@ -21,7 +21,7 @@ export function elementsOf(value: Value): readonly Value[] | null {
   return value['#set'] as readonly Value[];
 }
 
-/** Elle's words for the steps of a transaction, and those of Knossos. */
+/** Elle's and Knossos's names for the steps of a transaction. */
 const steps: Readonly<Record<string, MicroOperation[0]>> = {
   append: 'append',
   r: 'r',

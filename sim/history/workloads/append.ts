@@ -1,11 +1,11 @@
-/** Strings that grow: every read tells the order of all appends before it. */
+/** Appends to strings. Every read reveals the order of all appends before it. */
 import type { Command } from '../../engine/index.ts';
 import { withProbability, chooseKey, type KeyChoice, type Operations } from './operations.ts';
 
 export type AppendConfig = KeyChoice & {
   readonly kind: 'append';
   readonly readPercent: number;
-  /** Of those that are not reads: a put starts the string afresh. */
+  /** The percentage of updates that are puts, which replace the string. */
   readonly putPercent: number;
 };
 

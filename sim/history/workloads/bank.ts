@@ -7,9 +7,9 @@ export type BankConfig = {
   readonly accounts: number;
   /** What each account holds at first. */
   readonly opening: number;
-  /** A transfer moves 1 to this much. */
+  /** The largest amount of a transfer. The smallest is 1. */
   readonly maxAmount: number;
-  /** Reads ask all balances at once. */
+  /** A read returns all balances at once. */
   readonly readPercent: number;
 };
 
@@ -21,7 +21,7 @@ export const defaultBank: BankConfig = Object.freeze({
   readPercent: 50,
 });
 
-/** Accounts are a1, a2, …; a transfer never has one account on both sides when there are two. */
+/** Accounts are a1, a2, … A transfer's two accounts differ, unless there is only one. */
 export function bankOperations(config: BankConfig): Operations {
   const { opening, maxAmount, readPercent } = config;
   const accounts = Array.from({ length: config.accounts }, (_, i) => `a${i + 1}`);

@@ -5,7 +5,7 @@ import { withProbability, chooseKey, type KeyChoice, type Operations } from './o
 export type CounterConfig = KeyChoice & {
   readonly kind: 'counter';
   readonly readPercent: number;
-  /** Additions are of 1 to this. */
+  /** The largest addition. The smallest is 1. */
   readonly maxStep: number;
 };
 

@@ -11,9 +11,9 @@ export type ListAppendConfig = {
   readonly keys: number;
   /** A transaction has 1 to this many steps. */
   readonly maxSteps: number;
-  /** Of the steps. */
+  /** The percentage of steps that are reads. */
   readonly readPercent: number;
-  /** After so many transactions a client turns to new lists, so that they stay short. */
+  /** A client switches to new lists after this many transactions, to keep them short. */
   readonly renewAfter: number;
 };
 

@@ -1,18 +1,18 @@
-/** What a mix of operations is, and the drawing of keys and values that the mixes share. */
+/** The interface of an operation mix, and shared helpers that choose keys and values. */
 import type { Command, Completion } from '../../engine/index.ts';
 
 /** A uniform draw from [0, bound). */
 export type Choose = (bound: number) => number;
 
-/** Decides what clients ask, one operation after the other. */
+/** Generates the operations of clients. */
 export interface Operations {
   /** `client` counts from 0, `sequence` from 1. */
   next(client: number, sequence: number, choose: Choose): Command;
-  /** For mixes that react to answers. */
+  /** For mixes that react to results. */
   ended?(client: number, command: Command, completion: Completion): void;
-  /** A 32-bit hash of the memory, if there is one. */
+  /** A 32-bit hash of its state, if it has any. */
   hash?(lane: number): number;
-  /** Mixes without a memory return themselves. */
+  /** Stateless mixes return themselves. */
   fork(): Operations;
 }
 
@@ -35,12 +35,12 @@ export function keyName(index: number): string {
   return `k${index + 1}`;
 }
 
-/** True in `percent` of a hundred cases; certain cases draw nothing. */
+/** True with the given probability. At 0 and 100 it makes no draw. */
 export function withProbability(percent: number, choose: Choose): boolean {
   return percent > 0 && (percent >= 100 || choose(100) < percent);
 }
 
-/** An integer from 1 on that no other client and no other operation gets. */
+/** A positive integer that is unique to this client and operation. */
 export function uniqueNumber(clients: number, client: number, sequence: number): number {
   return (sequence - 1) * clients + client + 1;
 }

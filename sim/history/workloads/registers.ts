@@ -5,13 +5,13 @@ import { withProbability, chooseKey, oneKey, uniqueNumber } from './operations.t
 import type { Choose, KeyChoice, Operations } from './operations.ts';
 
 type Mix = {
-  /** Of all operations. */
+  /** The percentage of all operations. */
   readonly readPercent: number;
-  /** Of those that are not reads. */
+  /** The percentage of the operations that are not reads. */
   readonly casPercent: number;
   /**
-   * Null: every write writes a value of its own, which makes histories cheap to check and errors
-   * plain to see. Else values are drawn from 1 to this.
+   * Values are random, from 1 to this number. With null every write has a unique value, which makes
+   * histories cheap to check and bugs easy to see.
    */
   readonly distinctValues: number | null;
 };
@@ -21,7 +21,7 @@ export type RegisterConfig = Mix & { readonly kind: 'register' };
 export type MapConfig = Mix &
   KeyChoice & {
     readonly kind: 'map';
-    /** Of those that are neither reads nor compare-and-swaps. */
+    /** The percentage of the operations that are neither reads nor compare-and-swaps. */
     readonly deletePercent: number;
   };
 
@@ -42,8 +42,8 @@ export const defaultMap: MapConfig = Object.freeze({
 });
 
 /**
- * A compare-and-swap expects what its client last saw under the key, as a program does that reads
- * and then writes back; so it succeeds unless another client was faster.
+ * A compare-and-swap expects the value that its client last saw, as in a read-modify-write. It
+ * succeeds unless another client wrote in between.
  */
 export class Registers implements Operations {
   private readonly config: MapConfig;
@@ -94,7 +94,7 @@ export class Registers implements Operations {
   }
 }
 
-/** What the register held right after an operation that was answered so. */
+/** The register's value right after an operation with this result. */
 function valueAfter(command: Command, answer: Plain): Plain {
   switch (command.type) {
     case 'get':

@@ -1,11 +1,11 @@
-/** The actions of a world model: integers for speed, the lines of a script for people. */
+/** The actions of a world model, encoded as integers and displayed as schedule steps. */
 import { contentHash, describeCommand, eventLabel, eventStem, hex32 } from '../../engine/index.ts';
 import type { Command, PendingEvent, World } from '../../engine/index.ts';
 import type { MessagePart } from './parts.ts';
 
 /** An action is operand * 8 + kind. */
 export const ActionKind = {
-  /** A message arrives; the operand is its part. */
+  /** A message arrives. The operand is its id. */
   deliver: 0,
   /** A timer fires; the operand is its number. */
   fire: 1,
@@ -15,7 +15,7 @@ export const ActionKind = {
   request: 3,
   crash: 4,
   restart: 5,
-  /** A message arrives, and a copy of it stays on its way. */
+  /** A message arrives, and a duplicate stays in flight. */
   repeat: 6,
 } as const;
 
@@ -34,8 +34,8 @@ export function operandOf(action: number): number {
 }
 
 /**
- * `n2<-n1 AppendEntries term=1 …`: a name by which `findPending` finds this message and no other.
- * `others`: what else is on its way. Messages with the same label are told apart by their content.
+ * `n2<-n1 AppendEntries term=1 …`: a name that `findPending` resolves to exactly this message. If
+ * one of the `others` in flight has the same label, the content hash is used.
  */
 export function messageName(
   world: World,
@@ -56,7 +56,7 @@ export function requestStep(node: string, command: Command): string {
   return `request ${node} ${describeCommand(command)}`;
 }
 
-/** The message as the engine's naming wants it. */
+/** Wraps a message as an event, for the engine's naming functions. */
 export function eventOf({ kind, to, from, payload }: MessagePart): PendingEvent {
   const nowhere = { at: 0, name: '', key: '', cause: -1, id: 0, slot: 0 };
   return { kind, actor: to, from, payload, ...nowhere };

@@ -1,4 +1,4 @@
-/** Checks the claim that some messages can do nothing any more against all that was explored. */
+/** Checks a protocol's `inert` predicate against all explored states. */
 import { eventLabel, type AnyMessage } from '../../engine/index.ts';
 import { eventOf } from './actions.ts';
 import type { WorldBounds } from './bounds.ts';
@@ -6,8 +6,8 @@ import type { NodeStates, NodeStatesTable } from './node-states.ts';
 import type { MessagePart, NodePart } from './parts.ts';
 
 /**
- * Null when every message that was taken for inert at some node really does nothing there, nor in
- * any state that the node came to afterwards; else a message that is not inert, in words.
+ * Checks that each message declared inert at a node has no effect there, in that state or any later
+ * one. Returns a description of the first exception, or null.
  */
 export function auditInert(table: NodeStatesTable, inert: WorldBounds['inert']): string | null {
   if (inert === undefined) return null;
@@ -59,7 +59,7 @@ function inertAt(
   return new Set(own.filter(({ payload }) => inert(payload as AnyMessage, state)));
 }
 
-/** What is gone in one part is gone in all that come after it. */
+/** A message that is inert in one state must be inert in all later ones. */
 function spread(
   gone: ReadonlyMap<NodePart, Set<MessagePart>>,
   later: ReadonlyMap<NodePart, ReadonlySet<NodePart>>,

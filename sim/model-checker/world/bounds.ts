@@ -5,22 +5,22 @@ import type { AnyMessage, Command } from '../../engine/index.ts';
 export interface WorldBounds {
   /** No node goes beyond this term, ballot or view (`Observation.epoch`). */
   readonly maxEpoch: number;
-  /** Each comes to some node once, in this order, or not at all. */
+  /** Each is sent to some node at most once, in this order. */
   readonly requests: readonly Command[];
   /** A node that crashed may restart at any time. */
   readonly crashes: number;
-  /** Messages that arrive once more. */
+  /** The number of duplicated messages. */
   readonly repeats: number;
-  /** How often timers of these names fire, over all nodes; others as often as the rest allows. */
+  /** The total number of times that timers of each name may fire. Others are unlimited. */
   readonly timers: Readonly<Record<string, number>>;
   /**
-   * Nodes are interchangeable: the protocol knows others by their ids only, as whole strings, and
-   * neither compares nor orders them. Requests then name no node: a change of membership does.
+   * Nodes are interchangeable: the protocol uses ids only as opaque strings and never orders them.
+   * Requests must then name no node, which excludes membership changes.
    */
   readonly symmetric: boolean;
   /**
-   * True for a message that can do nothing to a node in this state, nor in any later one: it then
-   * counts as gone, which joins many states. A claim about the protocol that `auditInert` checks.
+   * True if a message can have no effect on a node in this state or any later one. It is then
+   * dropped, which merges many states. `auditInert` checks this claim.
    */
   readonly inert?: (message: AnyMessage, receiver: object) => boolean;
 }

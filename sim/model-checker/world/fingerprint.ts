@@ -1,4 +1,4 @@
-/** Fingerprints of the states of a world: the same for all states that a renaming makes equal. */
+/** Fingerprints of world states, equal for states that differ only by renaming. */
 import { finish, mix } from '../../engine/index.ts';
 import type { Fingerprint } from '../model.ts';
 import type { NodeStates, NodeStatesTable } from './node-states.ts';
@@ -65,7 +65,7 @@ export class WorldPrint {
     return sum;
   }
 
-  /** A number for each node that no renaming changes: by what it is, gets and has sent. */
+  /** A key per node that no renaming changes, from its state and its messages in flight. */
   private keysOf(state: readonly number[], states: NodeStates): Int32Array {
     const { keys, parts } = this;
     for (let i = 0; i < keys.length; i++) keys[i] = states.nodes[i]?.invariant ?? 0;

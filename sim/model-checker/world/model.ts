@@ -1,6 +1,6 @@
 /**
- * A world as a model: any message on its way, any armed timer, any sync and, within budgets, any
- * request, crash, restart or repetition may be next. Time stands still and every draw is the least.
+ * A world as a model. The next event may be any message in flight, armed timer or disk sync, or,
+ * within budgets, any request, crash, restart or duplication. Time is frozen and every draw is 0.
  */
 import {
   assert,
@@ -24,7 +24,7 @@ const CLIENT = 'script';
 
 interface Timer {
   readonly node: number;
-  /** As `timerId` has it. */
+  /** See `timerId`. */
   readonly id: string;
   /** The position of its counter in a state, or 0 when it has no limit. */
   readonly counter: number;
@@ -32,8 +32,8 @@ interface Timer {
 }
 
 /**
- * Deliveries that change nothing and send nothing are left out: whatever can happen afterwards can
- * happen without them, for a message may as well stay on its way for ever.
+ * Deliveries that change nothing and send nothing are skipped. That loses no behaviour, because a
+ * message may stay in flight forever.
  */
 export class WorldModel implements Model<WorldState, number> {
   readonly name: string;
@@ -48,13 +48,13 @@ export class WorldModel implements Model<WorldState, number> {
   private readonly base: number;
   private readonly timers: Timer[] = [];
   private readonly timerNumbers = new Map<string, number>();
-  /** What nodes can do by themselves, by the id of their states. */
+  /** The actions that need no message, cached by the id of the node states. */
   private readonly ownActions: (readonly number[])[] = [];
   private readonly print: WorldPrint;
-  /** By node part and message, as far as it was asked; see `isInert`. */
+  /** Caches `isInert` by node part and message. */
   private readonly inertness = new Map<number, boolean>();
 
-  /** The world begins without clients and without faults of its own: the bounds say what comes. */
+  /** The world's own clients and faults are ignored. The bounds define requests and faults. */
   constructor(config: WorldConfig, bounds: WorldBounds) {
     assert(!config.network.fifo, 'exhaustive search lets links reorder');
     assert(config.nodes <= 7, 'exhaustive search is for at most seven nodes');
@@ -76,12 +76,12 @@ export class WorldModel implements Model<WorldState, number> {
     ];
   }
 
-  /** What the monitors have to say about a state. */
+  /** The violation in a state, if any. */
   violationIn(state: WorldState): Violation | null {
     return this.statesOf(state).violation;
   }
 
-  /** A message that was wrongly taken for inert so far, in words; null when there is none. */
+  /** Describes a message that was wrongly declared inert, or returns null. */
   auditInert(): string | null {
     return auditInert(this.table, this.limits.inert);
   }
@@ -126,7 +126,7 @@ export class WorldModel implements Model<WorldState, number> {
   next(state: WorldState, action: number): WorldState | null {
     const states = this.statesOf(state);
     const kind = kindOf(action);
-    // A message that stays on its way arrives like any other.
+    // A duplicate has the same effect on the nodes as an ordinary delivery.
     const key = kind === ActionKind.repeat ? action - ActionKind.repeat : action;
     let transition = states.transitions.get(key);
     if (transition === undefined) {
@@ -173,7 +173,7 @@ export class WorldModel implements Model<WorldState, number> {
     }
   }
 
-  /** Takes the inert messages out of a state in the making. */
+  /** Removes the inert messages from a state that is being built. */
   private forgetInert(state: number[], states: NodeStates): void {
     let end = this.base;
     for (let i = end; i < state.length; i++) {
@@ -295,7 +295,7 @@ export class WorldModel implements Model<WorldState, number> {
   }
 }
 
-/** Whether a command speaks of a node, alone or in a list of names. */
+/** Whether a command mentions a node, alone or in a list of names. */
 function namesAny(request: Command, nodeIds: readonly NodeId[]): boolean {
   const words = Object.values(request).flatMap((field) =>
     typeof field === 'string' ? field.split(/[\s,]+/) : [],

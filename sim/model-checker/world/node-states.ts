@@ -1,7 +1,7 @@
 /**
- * The nodes' states, with disks, timers and monitors: all of a world but its messages. Most states
- * of an exploration differ in their messages only, so each event of the same nodes is executed once
- * by the engine and remembered.
+ * A world without its messages: node states, disks, timers and monitors. Most explored states
+ * differ only in their messages, so the engine executes each event once per combination of node
+ * states, and the result is cached.
  */
 import {
   assert,
@@ -32,9 +32,9 @@ export interface NodeStates {
   readonly nodes: readonly NodePart[];
   readonly watchers: readonly Watcher[];
   readonly violation: Violation | null;
-  /** The highest of its nodes. */
+  /** The highest epoch of its nodes. */
   readonly epoch: number;
-  /** What each event leads to, as far as it has been executed. */
+  /** The cached result of each event. */
   readonly transitions: Map<number, Transition>;
   /** By renaming; see `NodeStatesTable.low`. */
   readonly lows: (number | undefined)[];
@@ -47,7 +47,7 @@ export interface Transition {
   readonly sent: readonly number[];
 }
 
-/** Time stands still at zero and every draw is the least: what is explored is order and faults. */
+/** Time stays at zero and every draw is 0, so only order and faults are explored. */
 const stillness: Strategy = {
   name: 'exhaustive',
   order: 'untimed',
@@ -68,7 +68,7 @@ export class NodeStatesTable {
   constructor(config: WorldConfig, symmetric: boolean) {
     const { network } = config;
     const calm = { ...network, lossPpm: 0, duplicatePpm: 0 };
-    // Parts share what they hold, so nobody may change a message.
+    // Parts share their contents, so handlers must not mutate messages.
     this.world = new World({ ...config, network: calm, careful: true }, stillness);
     this.parts = new Parts(this.world.nodeIds, symmetric);
     this.start = this.transition([]);
@@ -122,7 +122,7 @@ export class NodeStatesTable {
     return (states.highs[renaming] ??= this.sum(states, renaming, 1));
   }
 
-  /** Lets something happen in the world whose nodes are in these states. */
+  /** Loads these node states into the world and performs an event. */
   private execute(states: NodeStates, happen: (world: World) => void): Transition {
     const { world } = this;
     world.token = {};
@@ -136,12 +136,12 @@ export class NodeStatesTable {
     return this.transition(states.nodes);
   }
 
-  /** What the world is now, as states and messages. `before`: parts of nodes as they were. */
+  /** Captures the world as node states and messages. `before` holds the previous node parts. */
   private transition(before: readonly NodePart[]): Transition {
     const { world, parts } = this;
     const sent: number[] = [];
     world.schedule.each((event: PendingEvent) => {
-      // Timers and syncs are to be seen at the nodes.
+      // Timers and syncs are part of the node states.
       if (isTimer(event) || event.kind === EventKind.disk) return;
       const { kind, actor, from, payload } = event;
       sent.push(parts.message(kind, actor, from, payload).id);
@@ -163,7 +163,7 @@ export class NodeStatesTable {
     if (states === undefined) {
       const transitions = new Map<number, Transition>();
       const id = this.all.length;
-      // Those of the parts: equal nodes are kept once, in however many combinations they are.
+      // Uses the parts' runtimes, so that equal nodes are stored once across all combinations.
       const runtimes = nodes.map(({ runtime }) => runtime);
       const epoch = Math.max(...runtimes.map((runtime) => this.epochOf(runtime)));
       states = {
@@ -201,7 +201,7 @@ export class NodeStatesTable {
   }
 }
 
-/** The node, ready to act; its timers are in no queue, for the world's is new. */
+/** The node, ready for writing. Its timers are in no queue, because the world's queue is new. */
 function own(world: World, index: number): NodeRuntime {
   const node = world.own(index);
   for (const timer of node.timers.values()) {
@@ -211,7 +211,7 @@ function own(world: World, index: number): NodeRuntime {
   return node;
 }
 
-/** The timers that could fire and whether a sync could complete, for a node that is up. */
+/** The ids of a node's armed timers, sorted. */
 export function armedTimers({ runtime }: NodePart): readonly string[] {
   const armed: string[] = [];
   for (const { armed: isArmed, name, key } of runtime.timers.values()) {

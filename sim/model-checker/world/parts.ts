@@ -1,7 +1,6 @@
 /**
- * The parts that states of a world are made of, each kept once however many states have it: nodes
- * and messages, with their hashes under every renaming of nodes. (The COLLAPSE compression of Spin:
- * Holzmann, "State Compression in SPIN", 1997.)
+ * Interns the nodes and messages of world states, with their hashes under every renaming. This is
+ * Spin's COLLAPSE compression (Holzmann, "State Compression in SPIN", 1997).
  */
 import { finish, mix, mixString } from '../../engine/index.ts';
 import type { EventKind, NodeId, NodeRuntime, Payload, Write } from '../../engine/index.ts';
@@ -11,11 +10,11 @@ import { Renamings } from '../symmetry.ts';
 const SEEDS = [0x2545f491, 0x6c078965] as const;
 const INVARIANT_SEED = 0x1b873593;
 
-/** Two 32-bit lanes for each renaming, computed when first asked for. */
+/** Two 32-bit lanes for each renaming, computed on first use. */
 interface Hashes {
   readonly lows: (number | undefined)[];
   readonly highs: (number | undefined)[];
-  /** The same under every renaming: other nodes have no names in it. */
+  /** The same under every renaming, because other nodes are anonymous in it. */
   readonly invariant: number;
 }
 
@@ -123,7 +122,7 @@ export class Parts {
     );
   }
 
-  /** Which of the other nodes is meant is left out, so that no renaming changes it. */
+  /** Treats all other nodes as one, so that no renaming changes the hash. */
   private invariantOfNode(runtime: NodeRuntime): number {
     const own = runtime.index;
     const names = this.toItself[own] as Names;
@@ -131,7 +130,7 @@ export class Parts {
     return finish(this.contentOfNode(INVARIANT_SEED, runtime, names, 0, place));
   }
 
-  /** Everything about a node that can make a difference later. */
+  /** Hashes everything about a node that can affect later events. */
   private contentOfNode(
     seed: number,
     runtime: NodeRuntime,
@@ -189,7 +188,7 @@ export class Parts {
   }
 }
 
-/** 53 of the 64 bits: what a number holds exactly. */
+/** 53 of the 64 bits, which is what a number holds exactly. */
 function keyOf(high: number, low: number): number {
   return (high >>> 11) * 0x1_0000_0000 + (low >>> 0);
 }

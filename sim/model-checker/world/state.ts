@@ -1,9 +1,9 @@
-/** A state of a world model: the nodes' states, the budgets used, and what is on its way. */
+/** A state of a world model: the node states, the budgets used and the messages in flight. */
 
-/** The id of the nodes' states, counters, then the ids of messages on their way, ascending. */
+/** The id of the node states, the counters, then the ids of messages in flight, ascending. */
 export type WorldState = readonly number[];
 
-/** Where each counter stands. */
+/** The index of each counter. */
 export const REQUESTS = 1;
 export const CRASHES = 2;
 export const REPEATS = 3;

@@ -1,17 +1,17 @@
-/** What sets a quiet cluster in motion again. Each returns a choice, or -1 when it has none. */
+/** Actions for a quiet cluster. Each returns a choice, or -1 if none is possible. */
 import { ChoiceClass, EventKind, mix, mixString, valueOf } from '../../engine/index.ts';
 import type { Observation, PendingEvent, World } from '../../engine/index.ts';
 import { liesAbout } from '../../faults/index.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import type { Chooser } from './chooser.ts';
 
-/** Each name of a timer and each kind of request is taken so often in a run, in percent. */
+/** Each timer name and request kind gets one of these probabilities per run, in percent. */
 const SHARES = [4, 25, 100, 100];
-/** One burst in so many is of one timer alone, which fires up to so many times. */
+/** One burst in `LONE_BURSTS` fires a single timer repeatedly, up to `LONGEST_BURST` times. */
 const LONE_BURSTS = 16;
 const LONGEST_BURST = 32;
 
-/** A client begins an operation, or a request is handed to a node: to this one, if one is given. */
+/** Starts a client operation, or sends a scripted request: to `node`, unless that is -1. */
 export function operation(
   chooser: Chooser,
   world: World,
@@ -22,7 +22,7 @@ export function operation(
   const toAnyone = chooser.percent(lacksLeader ? 50 : settings.misdirected);
   const one = valueOf(salt, world.nodes.length);
   const focus = chooser.percent(settings.focus) && isPeer(observationOf(world, one)) ? one : -1;
-  // The requests for one node stand side by side, kind by kind.
+  // The requests for one node are adjacent, ordered by kind.
   let [last, kind] = [-1, 0];
   return chooser.pick(ChoiceClass.client, (i) => {
     const event = choices.at(i);
@@ -46,7 +46,7 @@ export function clientTimer(chooser: Chooser): number {
   const isTimer = (i: number) => chooser.choices.at(i)?.kind === EventKind.clientTimer;
   const choice = chooser.pick(ChoiceClass.client, isTimer);
   if (choice < 0) return -1;
-  // A timeout sends nothing: the timer of the retry does.
+  // A timeout sends nothing itself. The retry timer that follows does.
   const { choices, planned } = chooser;
   const [client, deliveries] = [choices.actor(choice), choices.startOf(ChoiceClass.client)];
   planned.push(() =>
@@ -57,7 +57,7 @@ export function clientTimer(chooser: Chooser): number {
   return choice;
 }
 
-/** The last timer of a node that is not isolated: what gives a leader up waits longest. */
+/** Fires the latest timer of a node that is not isolated. It is usually the election timeout. */
 export function suspicion(chooser: Chooser, isolated: readonly number[]): number {
   const { choices } = chooser;
   let last = chooser.pick(ChoiceClass.timer, (i) => !isolated.includes(choices.actor(i)));
@@ -69,13 +69,13 @@ export function suspicion(chooser: Chooser, isolated: readonly number[]): number
   return last;
 }
 
-/** A timer of a name that no node has had before. */
+/** Fires a timer whose name is new in this run. */
 export function novelTimer(chooser: Chooser): number {
   const isNovel = (i: number) => chooser.isNovel((chooser.choices.at(i) as PendingEvent).name);
   return chooser.settings.novelty === 0 ? -1 : chooser.pick(ChoiceClass.timer, isNovel);
 }
 
-/** Any timer, but seldom a follower's. A change of view takes the same timeout at several. */
+/** Fires any timer, but rarely a follower's. A view change needs one timeout at several nodes. */
 export function timer(chooser: Chooser, world: World): number {
   const { choices, settings, salt, planned } = chooser;
   const timerAt = (i: number) => choices.at(i) as PendingEvent;
@@ -104,7 +104,7 @@ export function settle(chooser: Chooser, world: World): void {
   }
 }
 
-/** Twins and amnesia stand behind the lies about messages. */
+/** Twin and amnesia faults are listed after the lies about messages. */
 export function twin(chooser: Chooser): number {
   const { choices } = chooser;
   const start = choices.startOf(ChoiceClass.lie);

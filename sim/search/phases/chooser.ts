@@ -1,17 +1,17 @@
-/** What the parts of one run of phases share: its dice, its settings, and the choices to come. */
+/** The shared state of a `phases` run: its random numbers, settings and planned choices. */
 import type { ChoiceClass, Choices } from '../../engine/index.ts';
 import { Rng, entryAt } from '../rng.ts';
 import { drawSettings, type Settings } from './settings.ts';
 
-/** Finds a choice when its turn has come; -1 when it is not possible then. */
+/** Returns a choice when its turn comes, or -1 if it is not possible then. */
 export type Move = () => number;
 
 export class Chooser extends Rng {
   readonly choices: Choices;
   readonly settings: Settings = drawSettings(this);
-  /** For what stays the same throughout the run. */
+  /** Seeds the decisions that stay fixed for the whole run. */
   readonly salt = this.bits();
-  /** These come before anything else. */
+  /** Planned moves take precedence over all other choices. */
   readonly planned: Move[] = [];
   private readonly known = new Set<string>();
 
@@ -31,14 +31,14 @@ export class Chooser extends Rng {
     return share > 0 && this.below(100) < share;
   }
 
-  /** True at most once for a name. What a run meets seldom, tests have met seldom too. */
+  /** True at most once per name. What is rare in a run has also rarely been tested. */
   isNovel(name: string): boolean {
     if (this.known.has(name)) return false;
     this.known.add(name);
     return this.percent(this.settings.novelty);
   }
 
-  /** A choice of this class, by weight; -1: none weighs anything. */
+  /** A weighted random choice of this class, or -1 if all weights are 0. */
   pick(choiceClass: ChoiceClass, weightOf: (choice: number) => number | boolean = () => 1): number {
     const start = this.choices.startOf(choiceClass);
     const weights: number[] = [];

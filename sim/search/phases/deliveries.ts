@@ -1,20 +1,20 @@
-/** The messages and writes of a run of phases: which arrives next, and when a held one does. */
+/** Orders the messages and writes of a `phases` run, and releases those that were held back. */
 import { ChoiceClass, EventKind, type PendingEvent, type World } from '../../engine/index.ts';
 import { liesAbout } from '../../faults/index.ts';
 import type { Chooser } from './chooser.ts';
 import { lieFor, typeOf, type Filter } from './filter.ts';
 
-/** Half of all releases are of one of the latest so many messages. */
+/** Half of all releases choose among this many latest messages. */
 const LATEST = 4;
 const LONGEST_BACKLOG = 8;
 
 export class Deliveries {
   private readonly chooser: Chooser;
   private readonly world: World;
-  /** What the filter has yet to see. All else that is on its way is held. */
+  /** Messages that the filter has not seen yet. All other messages in flight are held. */
   private readonly fresh: PendingEvent[] = [];
   private readonly slowWrites: PendingEvent[] = [];
-  /** A type of message that first arrives after this event is not of the normal case. */
+  /** A message type that first arrives after this event counts as rare. */
   private readonly usualUntil: number;
   /** The id of the newest delivery so far. */
   private newest = -1;
@@ -25,7 +25,7 @@ export class Deliveries {
     this.usualUntil = world.eventIndex + 2 * world.nodes.length ** 2;
   }
 
-  /** Takes note of what the last event has sent and written. */
+  /** Collects what the last event has sent and written. */
   collect(): void {
     const { chooser } = this;
     for (const event of this.arrivals()) {
@@ -38,7 +38,7 @@ export class Deliveries {
     return this.slowWrites.some(({ actor }) => actor === node);
   }
 
-  /** -1: the network is quiet. */
+  /** The next delivery, or -1 if the network is quiet. */
   next(filter: Filter): number {
     const { chooser, fresh, slowWrites } = this;
     const { order } = chooser.settings;
@@ -64,14 +64,14 @@ export class Deliveries {
     return -1;
   }
 
-  /** One of these messages, held or not; -1: there is none. */
+  /** A random matching message, held or not, or -1 if there is none. */
   release(isMeant: (event: PendingEvent) => boolean): number {
     const { chooser } = this;
     const found = this.latest(chooser.percent(50) ? LATEST : Infinity, isMeant);
     return this.indexOf(found[chooser.below(found.length)]);
   }
 
-  /** Any message; at times the latest others of its receiver and type come behind it. */
+  /** Releases any message, sometimes followed by the latest others of its receiver and type. */
   releaseSome(): number {
     const { chooser } = this;
     const choice = this.release(() => true);
@@ -84,7 +84,7 @@ export class Deliveries {
     return choice;
   }
 
-  /** The lie arrives at once, and behind it the truth if that is told too. */
+  /** The forged message arrives immediately, followed by the original if that is also sent. */
   private lieAbout(event: PendingEvent, isRare: boolean): number | null {
     const { choices, settings, salt, planned } = this.chooser;
     const start = choices.startOf(ChoiceClass.lie);
@@ -99,7 +99,7 @@ export class Deliveries {
     return start + place * liesAbout + lie;
   }
 
-  /** An old answer is most easily believed at the moment when an answer is expected. */
+  /** A stale response is most likely to be accepted when a response is expected. */
   private olderLike(event: PendingEvent): number | null {
     const { chooser } = this;
     if (!chooser.percent(chooser.settings.swap)) return null;
@@ -109,7 +109,7 @@ export class Deliveries {
     return choice;
   }
 
-  /** Or as soon as the question is out, before that has had any effect. */
+  /** Delivers a stale response right after the request is sent, before the request arrives. */
   private crossing(event: PendingEvent): number | null {
     const { chooser } = this;
     if (!chooser.percent(chooser.settings.crossing)) return null;
@@ -119,7 +119,7 @@ export class Deliveries {
     return choice;
   }
 
-  /** What the sender has given up for lost arrives after all, in order, just before the remedy. */
+  /** Messages that the sender considers lost arrive in order, just before its recovery message. */
   private backlogBefore(event: PendingEvent): number | null {
     const { chooser } = this;
     if (!chooser.percent(chooser.settings.backlog)) return null;
@@ -131,7 +131,7 @@ export class Deliveries {
     return this.indexOf(first);
   }
 
-  /** The copy is fresh, and the original is held. */
+  /** The duplicate goes through the filter, and the original is held. */
   private duplicateOf(event: PendingEvent): number | null {
     const { chooser } = this;
     const { choices, settings } = chooser;
@@ -142,7 +142,7 @@ export class Deliveries {
     return choice < 0 ? null : choice;
   }
 
-  /** What is new since the last call, the oldest first. */
+  /** The deliveries that are new since the last call, oldest first. */
   private arrivals(): PendingEvent[] {
     const { choices } = this.chooser;
     const found: PendingEvent[] = [];

@@ -1,4 +1,4 @@
-/** Which messages a phase holds back, and in which ones liars lie: by type, sender and receiver. */
+/** Selects, by type, sender and receiver, which messages a phase holds back or forges. */
 import { EventKind, finish, kindNames, mix, mixString, valueOf } from '../../engine/index.ts';
 import type { AnyMessage, PendingEvent } from '../../engine/index.ts';
 import { liesAbout } from '../../faults/index.ts';
@@ -6,7 +6,7 @@ import type { Settings } from './settings.ts';
 
 export class Filter {
   readonly isolated: readonly number[];
-  /** For the time being only isolation counts. */
+  /** While set, only isolation holds messages back. */
   isLenient = false;
   private readonly settings: Settings;
   private readonly nodes: number;
@@ -35,8 +35,8 @@ export class Filter {
 }
 
 /**
- * The number of the lie about a liar's message, or -1. One salt means one kind of lie for a type of
- * message, told to all receivers or always to the same half.
+ * The index of the lie for a Byzantine node's message, or -1. For a given salt, each message type
+ * gets one kind of lie, sent to all receivers or always to the same half.
  */
 export function lieFor({ lying }: Settings, salt: number, event: PendingEvent): number {
   const rule = ruleFor(salt, event);
@@ -46,7 +46,7 @@ export function lieFor({ lying }: Settings, salt: number, event: PendingEvent): 
   return hears ? valueOf(mix(rule, -2), liesAbout) : -1;
 }
 
-/** Requests, answers and writes to disks are a type each. */
+/** Requests, responses and disk writes each count as one type. */
 export function typeOf({ kind, payload }: PendingEvent): string {
   return kind === EventKind.message ? (payload as AnyMessage).type : (kindNames[kind] as string);
 }

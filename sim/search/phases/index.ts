@@ -1,4 +1,4 @@
-/** The arms that play phases: long runs for safety, and short ones that end in a demand. */
+/** The `phases` strategies: long runs for safety, and short ones that end in a liveness check. */
 import { Choices, endingIn, EventKind, eventIdentity, run, streamOf } from '../../engine/index.ts';
 import type { World } from '../../engine/index.ts';
 import {
@@ -47,7 +47,7 @@ export const phasesLiveness: SearchStrategy = {
   },
 };
 
-/** A cluster that makes progress uses up operations, and a liar keeps to one story throughout. */
+/** Raises the budgets: progress uses up operations, and a consistent deception takes many lies. */
 function widened(scope: Scope): Scope {
   const { operations, crashes, lies } = scope;
   return {
@@ -67,7 +67,7 @@ function runnerOf(context: SearchContext) {
     const before = world.counters.events;
     watch?.(world);
     driftClocks(world, new Rng(~seed), context.scope.faults);
-    // Faults up to the last moment of a scenario would leave no time for what must hold in the end.
+    // Longer runs would leave no time after their faults for end-of-run invariants.
     const longest = endingIn(world).length > 0 ? 100 : Infinity;
     const maxEvents = Math.ceil((horizon * Math.min(chooser.settings.length, longest)) / 100);
     run(world, { untilUs: forever, maxEvents }, choices);
@@ -75,7 +75,7 @@ function runnerOf(context: SearchContext) {
   };
 }
 
-/** What was held back would arrive now, and mend what the protocol has to mend by itself. */
+/** Held messages would arrive now and repair what the protocol must recover from by itself. */
 function loseMessages(world: World): number {
   const messages: string[] = [];
   world.schedule.each((event) => {

@@ -1,9 +1,9 @@
-/** Who leads a cluster and how far it is, so a run spends few events on what cannot succeed. */
+/** Summarizes leadership and progress, so that a run wastes few events on hopeless actions. */
 import type { World } from '../../engine/index.ts';
 import { observationOf } from '../strategies/liveness.ts';
 
 export interface Leadership {
-  /** Who leads the latest epoch that has a leader; -1: nobody. */
+  /** The leader of the latest epoch that has one, or -1. */
   readonly leader: number;
   /** The nodes that are not isolated need a leader and have none. */
   readonly lacksLeader: boolean;

@@ -1,8 +1,8 @@
 /**
- * Phases: the network delivers everything but what the filter of the phase holds back, and when it
- * is quiet one action follows. So few events are wasted, and a run reaches checkpoints, transfers
- * of state and third epochs. What was held back arrives phases later or never. Phases also end, and
- * nodes crash, at the moment at which a node's role, epoch, decisions or voters change.
+ * Runs in phases. The network delivers everything that the phase's filter does not hold back, and
+ * one action follows whenever it is quiet. Few events are wasted, so a run reaches checkpoints,
+ * state transfers and third epochs. Held messages arrive phases later or never. A change of a
+ * node's role, epoch, decisions or voters may also end a phase or crash that node.
  */
 import { ChoiceClass, EventKind, mix, mixString, valueOf } from '../../engine/index.ts';
 import type { PendingEvent, Strategy, World } from '../../engine/index.ts';
@@ -26,11 +26,11 @@ import { leadershipOf } from './leadership.ts';
 /** The weights of actions that are the same in all runs. */
 const RESTART = 20;
 const TIMELINE = 5;
-/** A node that changes while an earlier write is not on its disk crashes so often, in percent. */
+/** The crash probability, in percent, of a node that changes while a write is unsynced. */
 const UNSYNCED_CRASH = 30;
-/** After so many actions that were not possible, any choice will do. */
+/** After this many impossible actions, any choice is taken. */
 const TRIES = 24;
-/** Timeouts that double would soon lie further from a held message than the event queue allows. */
+/** Exponential backoff would soon exceed the time span that the event queue can hold. */
 const LONGEST_US = 1_200_000_000;
 
 export class Phases implements Strategy {
@@ -42,7 +42,7 @@ export class Phases implements Strategy {
   private readonly deliveries: Deliveries;
   private readonly actions: readonly Move[];
   private readonly weights: readonly number[];
-  /** The others can decide without so many nodes. */
+  /** The number of nodes that a quorum can do without. */
   private readonly spare: number;
   private readonly untilUs: number;
   /** By node: see `markOf`. */
@@ -55,7 +55,7 @@ export class Phases implements Strategy {
   /** Actions of this phase since the last progress. */
   private fruitless = 0;
 
-  /** The run has to take its choices from the chooser's. */
+  /** The run must use the chooser's `choices`. */
   constructor(chooser: Chooser, quorum: number, makeWorld: (strategy: Strategy) => World) {
     const world = makeWorld(this);
     const { settings } = chooser;
@@ -99,7 +99,7 @@ export class Phases implements Strategy {
     return choice;
   }
 
-  /** May begin another phase. Mostly elects a leader where one is missing; -1: any action. */
+  /** May start a new phase. Usually starts an election if there is no leader. -1: any action. */
   private whenQuiet(): number {
     const { chooser, world } = this;
     const { turn, patience, election } = chooser.settings;
@@ -129,7 +129,7 @@ export class Phases implements Strategy {
     return (this.actions[this.chooser.byWeight(this.weights)] as Move)();
   }
 
-  /** One, or several that are in flight together. */
+  /** Starts one operation, or several concurrent ones. */
   private operations(node = -1): number {
     const { chooser, world } = this;
     const choice = operation(chooser, world, node, this.lacksLeader);
@@ -137,12 +137,12 @@ export class Phases implements Strategy {
     const { choices, settings, planned } = chooser;
     if (chooser.percent(settings.pipeline)) planned.unshift(() => this.operations(node));
     this.settles = chooser.percent(settings.settle);
-    // A request that is handed over arrives before anything else happens.
+    // A scripted request arrives before anything else happens.
     if (choices.at(choice) === null) planned.unshift(() => choices.startOf(ChoiceClass.client) - 1);
     return choice;
   }
 
-  /** The node that the last event has changed, or whose answer has ended an operation; or -1. */
+  /** The node that the last event changed, or whose response completed an operation. Else -1. */
   private changed(): number {
     const { marks, last, chooser, world } = this;
     if (last === null) return -1;
@@ -156,7 +156,7 @@ export class Phases implements Strategy {
     return marks[actor] === before || marks[actor] === 0 ? -1 : actor;
   }
 
-  /** A hash of what this run watches in a node; 0: nothing at present. */
+  /** A hash of the node state that this run watches, or 0 if nothing is watched. */
   private markOf(node: number): number {
     const { watches } = this.chooser.settings;
     const seen = observationOf(this.world, node);
@@ -166,12 +166,12 @@ export class Phases implements Strategy {
     return electorates.reduce((hash, voters) => mix(hash, voters.length), mark);
   }
 
-  /** What follows when a node has changed. */
+  /** Reacts to a change at a node. */
   private strike(node: number): void {
     const { chooser, deliveries } = this;
     const { choices, settings, planned } = chooser;
     this.filter.isLenient = false;
-    // Leaders change more seldom than all nodes together.
+    // Leaders change less often than all nodes together.
     const follows = (share: number) =>
       chooser.percent(share * (settings.watches === 'all' ? 1 : 3));
     const isBusy = planned.length > 0;
@@ -188,13 +188,13 @@ export class Phases implements Strategy {
       planned.push(release, release, release);
     }
     if (crashes && chooser.percent(60)) {
-      // A rival stands for election before it has heard what the node has forgotten.
+      // A rival starts an election before it learns what the crashed node has forgotten.
       planned.push(() => suspicion(chooser, []), release);
     }
     if (follows(settings.actionAtChange)) planned.push(() => this.action());
   }
 
-  /** The victim is among the isolated nodes, if there are any. */
+  /** If the phase isolates nodes, `victim` is one of them. */
   private drawFilter(victim = -1): Filter {
     const { chooser, spare } = this;
     const nodes = this.world.nodes.length;

@@ -1,47 +1,47 @@
-/** What is drawn once for a run of phases. Runs that differ much reach more than average ones. */
+/** The random settings of a `phases` run. Diverse runs cover more than average ones do. */
 import type { Rng } from '../rng.ts';
 
-/** Chances are in percent; a value that stands twice is drawn twice as often. */
+/** Probabilities are in percent. A value that is listed twice is chosen twice as often. */
 const VALUES = {
-  /** Of the run, in percent of the horizon. */
+  /** The length of the run, in percent of the horizon. */
   length: [50, 100, 100, 200, 400],
   order: ['oldest', 'newest', 'any'],
   /** A phase isolates a minority. */
   isolation: [0, 60, 95, 95],
   /** A phase holds back a type of message, from or to some of the nodes. */
   byType: [0, 15, 30],
-  /** Any one message is held back. */
+  /** A single message is held back. */
   stray: [0, 0, 4, 15],
   /** Another phase begins when the network is quiet. */
   turn: [4, 15, 40],
-  /** Or after so many actions without a new leader or decision. */
+  /** A new phase also begins after this many actions without a new leader or decision. */
   patience: [3, 6, 16],
   /** While the leader is isolated, the next action is a timeout among the others. */
   election: [30, 75],
-  /** A follower's timer that is drawn fires. */
+  /** A follower's timer fires when it is picked. */
   unrest: [5, 25, 100],
   /**
-   * Which changes count: those of role, epoch, voters and decisions, at all nodes or at leaders;
-   * the same without decisions; or that a node's answer has ended an operation.
+   * Which changes count: role, epoch, voters and decisions at `all` nodes or at `leaders`; the same
+   * without decisions (`new leaders`); or responses that complete an operation (`answers`).
    */
   watches: ['all', 'leaders', 'new leaders', 'answers', 'answers'],
   /** Another phase begins right after such a change. */
   turnAtChange: [0, 10, 30, 30],
-  /** That node crashes then. */
+  /** The changed node crashes. */
   crashAtChange: [0, 0, 0, 4, 15],
-  /** Or it gets what was held back from it. */
+  /** The changed node receives its held messages. */
   releaseAtChange: [0, 0, 25],
-  /** Or it gets a request. */
+  /** The changed node receives a request. */
   operationAtChange: [0, 10, 30],
-  /** Or an action follows at once. */
+  /** An action immediately follows the change. */
   actionAtChange: [0, 0, 20],
-  /** In place of a message arrives one of its type that was held back. */
+  /** A held message of the same type arrives instead of the new one. */
   swap: [0, 15, 60],
-  /** A node that has sent a message first gets one that was held back on the way back. */
+  /** A node that sends a message first receives a held one from that receiver. */
   crossing: [0, 0, 60],
   /** A type of message or timer that is new to the run gets special attention. */
   novelty: [0, 70],
-  /** Before a message arrives what was held back on its link. */
+  /** The held messages of a link arrive just before a new one. */
   backlog: [0, 0, 50],
   /** Another operation follows an operation at once. */
   pipeline: [0, 20, 60],
@@ -55,7 +55,7 @@ const VALUES = {
   settle: [0, 90],
   /** An action does not wait until the network is quiet. */
   haste: [0, 0, 3, 12],
-  /** A timer fires at other nodes too, or at the same one again and again. */
+  /** A timer fires at other nodes too, or repeatedly at the same one. */
   burst: [0, 0, 40],
   /** The weights of the actions. */
   operation: [20, 60, 150],
@@ -64,11 +64,11 @@ const VALUES = {
   release: [0, 8, 30],
   crash: [0, 0, 4],
   twin: [0, 0, 0, 15],
-  /** A liar begins a phase as its twin, or without its memory. */
+  /** A Byzantine node starts a phase as its twin or with amnesia. */
   twinAtTurn: [0, 0, 90],
   /** A copy of a message is held back. */
   duplicate: [0, 0, 5],
-  /** Liars lie in a type of message. */
+  /** Byzantine nodes forge a type of message. */
   lying: [0, 20, 40, 70],
 } as const;
 

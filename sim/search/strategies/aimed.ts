@@ -1,10 +1,10 @@
 /**
- * Timed runs whose faults are aimed at events: a fault begins one microsecond before or after an
- * event, at a node that takes part in it. That reaches windows which a random time almost never
- * meets: between a request and its answer, inside a handshake, between two writes, just before a
- * timer. Every kind of event gets about the same share, so heartbeats do not crowd out what happens
- * once. After a fault all kinds count as new, which aims the next fault at the recovery.
- * The moment at which a `sometimes` rule becomes true gets a fault in every other run.
+ * Timed runs whose faults begin one microsecond before or after an event, at a node involved in it.
+ * That hits windows which a random time almost never does: between a request and its response,
+ * inside a handshake, between two writes, just before a timer. Every kind of event gets about the
+ * same share, so heartbeats do not crowd out rare events. After a fault all kinds count as new,
+ * which aims the next fault at the recovery. In every other run, a fault also hits the moment at
+ * which a `sometimes` rule becomes true.
  */
 import { EventKind, mix, mixString, payloadType, takeSteps } from '../../engine/index.ts';
 import type { PendingEvent, World } from '../../engine/index.ts';
@@ -39,7 +39,7 @@ export const aimed = timedStrategy(
     while (world.counters.events < setting.maxEvents && aimer.aim(world)) yield;
     world.director = own;
     if (aimer.hasStruck) {
-      // From here on the run knows that no more faults will come, as a timeline would tell it.
+      // An empty timeline tells liveness monitors that no more faults will come.
       const rest = new Timeline([]);
       rest.begin(world);
       world.director = new UnderSearch(own).replacedBy(rest);
@@ -59,9 +59,9 @@ export const aimed = timedStrategy(
   },
 );
 
-/** At most this many faults. Each is one more attempt, and a run costs the same with many. */
+/** The maximum faults of a run. Each is another attempt, and adds little to the run's cost. */
 const COUNTS = [1, 2, 4, 8, 24, 24];
-/** The first event of a kind is chosen once in this many times; the nth one n times less often. */
+/** The nth event of a kind is chosen with probability 1 / (n × odds). */
 const ODDS = [3, 6, 12, 24];
 /** Without a rule about the end, faults may come almost until then. */
 const LATE_SHARE = 0.95;
@@ -76,13 +76,13 @@ class Aimer {
   private readonly kinds: readonly FaultName[];
   private left: number;
   private readonly odds: number;
-  /** Some windows lie far from any event, so this many faults in four come at a random time. */
+  /** How many faults in four come at a random time, for windows far from any event. */
   private readonly unaimedOfFour: number;
   private isUnaimed = false;
   /** No fault is aimed at an earlier event. */
   private fromUs = 0;
   private lastEndUs = 0;
-  /** By kind of moment: how often it has come since the last fault. */
+  /** By kind of moment: how often it has occurred since the last fault. */
   private readonly seen = new Map<number, number>();
   /** The last event, with its kind of moment; null once that moment was considered. */
   private last: { readonly event: PendingEvent; readonly kind: number } | null = null;
@@ -102,7 +102,7 @@ class Aimer {
     this.fromUs = draw(3) === 0 ? 0 : this.upTo(this.windowUs / pick(draw, [1, 2, 4]));
   }
 
-  /** Performs some events and injects faults between them. False: no more faults will come. */
+  /** Performs some events and injects faults between them. Returns false after the last fault. */
   aim(world: World): boolean {
     let count = 0;
     let goesOn = true;
@@ -162,7 +162,7 @@ class Aimer {
     return this.draw(this.odds * times) === 0 && this.strike(world, event, atUs);
   }
 
-  /** Injects a fault, mostly at a node that takes part in the event. False: none may be hit. */
+  /** Injects a fault, usually at a node involved in the event. False if no node may be hit. */
   private strike(world: World, event: PendingEvent | null, atUs: number): boolean {
     const { draw, windowUs } = this;
     const kind = pick(draw, this.kinds);
@@ -175,7 +175,7 @@ class Aimer {
     const replicas = replicasOf(node, targets);
     const isAlone = hitsOneNode(kind) || draw(3) > 0;
     let endUs = this.inject(world, kind, isAlone ? [node] : replicas, atUs);
-    // Two faults at once: the node loses more, or its replicas lose what only they knew.
+    // A second, simultaneous fault hits the same node or its replicas.
     const otherKinds = this.kinds.filter((one) => one !== kind);
     const ending = otherKinds.filter(endsProcess);
     if (otherKinds.length > 0 && draw(2) === 0) {
@@ -201,7 +201,7 @@ class Aimer {
     const { model, nodes } = this.setting;
     const forUs = this.lengthOf(kind, this.windowUs - atUs);
     const draft = { kind, who: this.draw(0x10_0000), atUs, forUs };
-    // What would have to begin in the past only prepares a fault at a random time.
+    // Drops preparatory entries, such as a slow disk, that would start in the past.
     const entries = entriesAt(draft, hit, model[kind] ?? [], nodes).filter(
       (one) => one.atUs >= atUs,
     );
@@ -213,7 +213,7 @@ class Aimer {
     return endUs;
   }
 
-  /** Some are long. The others spread evenly over the orders of magnitude from 1 ms. */
+  /** A fault's duration. Some are long, and the rest are log-uniform from 1 ms. */
   private lengthOf(kind: FaultName, restUs: number): number {
     const { draw } = this;
     const restMs = Math.max(1, Math.floor(restUs / 1000));

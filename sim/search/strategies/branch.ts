@@ -1,8 +1,8 @@
 /**
- * Snapshot and branch: worlds that look new at the end of a round are kept, and later runs begin in
- * copies of them, those first that were visited least for what they brought. Ecoffet et al., "First
- * return, then explore" (Go-Explore, Nature 2021), with cells at the boundaries of rounds, where
- * worlds are calm enough to be compared.
+ * Snapshot and branch. Worlds with a new abstract state at the end of a round are saved, and later
+ * runs start from forks of them, preferring those with the fewest visits per discovery. After
+ * Ecoffet et al., "First return, then explore" (Go-Explore, Nature 2021). Cells lie at round
+ * boundaries, where worlds are quiet enough to compare.
  */
 import { valueOf, type RunInfo, type Strategy, type World } from '../../engine/index.ts';
 import type { Enabled } from '../../engine/index.ts';
@@ -22,11 +22,11 @@ interface Cell {
   found: number;
 }
 
-/** Rounds that a run goes beyond the cell in which it begins, at most. */
+/** The most rounds that a run adds to its starting cell. */
 const ROUNDS = 4;
-/** So many cells compete to be the next one. */
+/** The number of cells in the tournament that picks the next one. */
 const TOURNAMENT = 6;
-/** One run in so many begins at the very beginning. */
+/** One run in this many starts from the initial state. */
 const FRESH = 8;
 
 export const branch: SearchStrategy = {
@@ -62,7 +62,7 @@ class Branching implements Runs {
       left = context.bounds.left;
       if (reason !== 'events' || before.length + strategy.tape.length >= context.scope.horizon)
         break;
-      // One world in a run is kept at most: the next ones are near it.
+      // A run saves at most one world, because its later ones are similar.
       if (!isKept) isKept = this.keep(world, worldSeed, left, [...before, ...strategy.tape], cell);
     }
     if (world.violation === null) world.finish();
@@ -71,7 +71,7 @@ class Branching implements Runs {
     return { events: strategy.tape.length, violation, world, worldSeed, tape };
   }
 
-  /** The least visited for what it brought, of some drawn; null: the beginning. */
+  /** The best of a few random cells, or null for the initial state. */
   private pick(rng: Rng): Cell | null {
     const { cells } = this;
     if (cells.length === 0 || rng.below(FRESH) === 0) return null;
@@ -104,7 +104,7 @@ function worth({ visits, found }: Cell): number {
   return visits / (1 + found);
 }
 
-/** One round after another, and what was chosen. */
+/** Runs one round at a time and records the choices. */
 class Taped implements Strategy {
   readonly name = 'branch';
   readonly order = 'untimed';

@@ -1,8 +1,8 @@
 /**
- * Byzantine round plans: of the first r rounds, d have a network fault and c a process fault; all
- * others are fair. A process fault is one lie told to some of the receivers. So d + c small numbers
- * are all there is to draw. Winter et al., "Randomized testing of Byzantine fault tolerant
- * algorithms" (ByzzFuzz, OOPSLA 2023).
+ * Byzantine round plans. Of the first r rounds, d have a network fault and c a process fault, which
+ * is one lie sent to some receivers. All other rounds are fault-free, so a plan is only d + c small
+ * random numbers. Winter et al., "Randomized testing of Byzantine fault tolerant algorithms"
+ * (ByzzFuzz, OOPSLA 2023).
  */
 import { ChoiceClass, valueOf, type Enabled, type RunInfo } from '../../engine/index.ts';
 import type { PendingEvent, Strategy } from '../../engine/index.ts';
@@ -10,12 +10,12 @@ import { liesAbout } from '../../faults/index.ts';
 import { Rng } from '../rng.ts';
 import { weighted, weightsOf } from '../weights.ts';
 
-/** What begins a round; the rest of it is deliveries. */
+/** The weights of the action that starts a round. The rest of a round is deliveries. */
 const actions = weightsOf({ client: 60, timer: 30, restart: 10, timeline: 20 });
 
 const MOST_PARTITIONS = 2;
 const MOST_LIES = 3;
-/** Faults lie in the first so many rounds, at least and at most. */
+/** The range of r, the number of rounds that may have faults. */
 const LEAST_ROUNDS = 3;
 const MOST_ROUNDS = 12;
 
@@ -25,13 +25,13 @@ export class ByzantineRounds implements Strategy {
   readonly draw = valueOf;
   /** Rounds that have begun. */
   begun = 0;
-  /** By round: its two sides, a bit a node; 0: it is whole. */
+  /** By round: the side of each node, one bit per node. 0 means no partition. */
   readonly cuts: Int32Array;
   /** By round: the number of its lie, or -1. */
   readonly lies: Int32Array;
   private readonly rng: Rng;
   private nodes = 0;
-  /** In the present round: to whom the lie is still to be told, a bit an actor. */
+  /** The actors that have yet to receive this round's lie, one bit each. */
   private receivers = 0;
 
   constructor(seed: number) {
@@ -63,13 +63,13 @@ export class ByzantineRounds implements Strategy {
     return action < 0 ? this.rng.below(enabled.count) : action;
   }
 
-  /** The lie of this round, told to the next who is to hear it; -1: nobody is left. */
+  /** This round's lie for its next receiver, or -1 if none is left. */
   private nextLie(enabled: Enabled): number {
     const variant = this.lies[this.begun - 1] ?? -1;
     if (variant < 0 || this.receivers === 0) return -1;
     const start = enabled.ends[ChoiceClass.lie - 1] as number;
     const end = enabled.ends[ChoiceClass.lie] as number;
-    // Behind the lies about messages come amnesia and twins, fewer than lies about one message.
+    // Amnesia and twin faults come last. They are fewer than the lies about one message.
     for (let at = start + variant; at < end; at += liesAbout) {
       const bit = 1 << (enabled.actor(at) & 31);
       if ((this.receivers & bit) === 0) continue;
@@ -79,7 +79,7 @@ export class ByzantineRounds implements Strategy {
     return -1;
   }
 
-  /** The oldest delivery that the cut of this round lets through; -1: there is none. */
+  /** The oldest delivery that this round's partition allows, or -1. */
   private nextDelivery(enabled: Enabled): number {
     const count = enabled.ends[ChoiceClass.deliver] as number;
     for (let at = 0; at < count; at++) if (this.passes(enabled.delivery(at))) return at;

@@ -1,8 +1,8 @@
 /**
- * Coverage-guided mutation: runs that reached new abstract states are kept, changed (a part left
- * out, doubled, moved; the tail drawn anew) and followed again by name as far as they go. Gulcan et
- * al., "Model-guided fuzzing of distributed systems" (ModelFuzz, OOPSLA 2025); the states of its
- * TLA+ model are here abstract states of the world itself.
+ * Coverage-guided fuzzing. Runs that reach new abstract states are saved, mutated (a slice is
+ * deleted, duplicated or moved, or the tail is cut) and replayed as far as possible. After Gulcan
+ * et al., "Model-guided fuzzing of distributed systems" (ModelFuzz, OOPSLA 2025), with the world's
+ * abstract states in place of a TLA+ model's.
  */
 import { payloadType, valueOf } from '../../engine/index.ts';
 import type { ChoiceClass, Enabled, PendingEvent, Strategy } from '../../engine/index.ts';
@@ -11,7 +11,7 @@ import type { SearchStrategy, SearchContext, Played, Runs, Watch } from '../sear
 import { Rng } from '../rng.ts';
 import { RandomWalk } from './random-walk.ts';
 
-/** What was chosen, by what it was: enough to find its like in another run. */
+/** A choice, with enough detail to find a similar one in another run. */
 interface RecordedChoice {
   readonly choiceClass: ChoiceClass;
   readonly actor: number;
@@ -27,10 +27,10 @@ interface CorpusEntry {
   readonly energy: number;
 }
 
-/** States are looked at after every so many events. */
+/** The number of events between two samples of the abstract state. */
 const STRIDE = 4;
 const TOURNAMENT = 4;
-/** One run in so many is a fresh random walk. */
+/** One run in this many is a fresh random walk. */
 const FRESH = 4;
 const MUTATIONS = 3;
 
@@ -109,7 +109,7 @@ function mutate(recorded: readonly RecordedChoice[], rng: Rng): readonly Recorde
   return result;
 }
 
-/** Follows deeds as far as it can find their like, then walks at random. */
+/** Replays recorded choices where a similar one exists, then continues with a random walk. */
 class Following implements Strategy {
   readonly name = 'coverage-guided';
   readonly order = 'untimed';

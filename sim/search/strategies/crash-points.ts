@@ -1,8 +1,7 @@
 /**
- * Crashes between writes: who crashes is mostly a node that has something on its way to its disk,
- * and it is soon up again, without it. Only where memory and disk differ does a crash show what a
- * protocol has forgotten to wait for. After Alagappan et al., "Correlated crash vulnerabilities"
- * (PACE, OSDI 2016), which crashes replicas at their updates of files.
+ * Crashes a node while it has an unsynced write, and restarts it soon. Only then can a crash reveal
+ * that the protocol did not wait for its disk. After Alagappan et al., "Correlated crash
+ * vulnerabilities" (PACE, OSDI 2016), which crashes replicas at their file updates.
  */
 import {
   ChoiceClass,
@@ -15,9 +14,9 @@ import { Rng } from '../rng.ts';
 import { Follow } from './follow.ts';
 import { weighted, weightsOf } from '../weights.ts';
 
-/** While something is being written, a crash happens this often, in a million; drawn for a run. */
+/** The crash probability per step during a write, in parts per million. One is picked per run. */
 const CRASH_PPM = [20_000, 50_000, 100_000] as const;
-/** While a node is down, it restarts this often. */
+/** The restart probability per step while a node is down. */
 const RESTART_PPM = 300_000;
 
 const restartsOnly = weightsOf({ restart: 1 });
@@ -47,7 +46,7 @@ export class CrashPoints implements Strategy {
     return restart >= 0 ? restart : follow.choose(enabled);
   }
 
-  /** The crash of a node whose disk is writing; -1: there is none, or no crash is left. */
+  /** The crash of a node with a pending write, or -1 if there is none or the budget is spent. */
   private crashOfWriter(enabled: Enabled): number {
     const { ends } = enabled;
     const writers: number[] = [];

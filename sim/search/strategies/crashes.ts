@@ -1,12 +1,12 @@
 /**
- * For protocols that take silence for a crash: all messages arrive in time, and nodes do crash, one
- * at a time, at any event. Afterwards nothing more goes wrong, and bounded promises have to hold.
+ * For protocols that treat silence as a crash. All messages arrive on time, and nodes crash one at
+ * a time, at any event. A fault-free phase follows, in which bounded liveness must hold.
  */
 import { run as runWorld, timed, type FaultAction, type World } from '../../engine/index.ts';
 import { faultFreeAfter, UnderSearch, type SearchStrategy } from '../search-strategy.ts';
 import { Rng } from '../rng.ts';
 
-/** Between two faults. */
+/** The most events between two faults. */
 const MOST_EVENTS = 40;
 
 export const crashes: SearchStrategy = {
@@ -38,7 +38,7 @@ export const crashes: SearchStrategy = {
 };
 
 function pass(world: World, maxEvents: number): void {
-  // Without an end: where nothing is left to happen, time stands still until the next crash.
+  // There is no time limit, so that time does not advance when no event is left.
   if (world.violation === null) runWorld(world, { untilUs: Infinity, maxEvents });
 }
 

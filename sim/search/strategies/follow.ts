@@ -1,12 +1,12 @@
 /**
- * Causal follow: with a probability drawn for the run, the newest message is delivered, so that a
- * conversation goes on to its end while the rest of the network stands still.
+ * Causal follow: prefers the newest message, with a probability chosen per run. One exchange then
+ * runs to completion while the rest of the network waits.
  */
 import { ChoiceClass, valueOf, type Enabled, type Strategy } from '../../engine/index.ts';
 import { Rng } from '../rng.ts';
 import { ordinaryWeights, weighted } from '../weights.ts';
 
-/** The most that the newest message is preferred, in a million. */
+/** The highest such probability, in parts per million. */
 const MOST_PPM = 900_000;
 
 export class Follow implements Strategy {

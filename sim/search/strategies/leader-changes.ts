@@ -55,7 +55,7 @@ class Plan {
     this.left = pick(draw, MESSAGES);
   }
 
-  /** Performs some events. False: no more faults will come. */
+  /** Performs some events. Returns false after the last fault. */
   advance(world: World): boolean {
     let count = 0;
     let goesOn = true;

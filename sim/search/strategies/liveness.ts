@@ -1,7 +1,7 @@
 /**
- * Liveness: after any safety prefix faults end, a core of the cluster is made whole, and then, in
- * the order of virtual time, it has to make progress before long. The second phase of TigerBeetle's
- * VOPR; a bounded stand-in for "eventually", so what it finds is a suspicion with a number.
+ * Liveness checks. After any prefix, all faults end for a quorum (the core), which must then make
+ * progress in timed order within a bound. This is the second phase of TigerBeetle's VOPR. The bound
+ * only approximates "eventually", so a violation is evidence and not proof.
  */
 import { isEventual, run as runWorld, timed } from '../../engine/index.ts';
 import type { FaultAction, NodeView, Observation, Violation, World } from '../../engine/index.ts';
@@ -20,11 +20,11 @@ import { driftBoundOf } from '../clocks.ts';
 import { RandomWalk } from './random-walk.ts';
 
 export interface LivenessOptions {
-  /** How long the core has, and then again for new requests, in microseconds of virtual time. */
+  /** The time to recover, and again to decide new requests, in virtual microseconds. */
   readonly boundUs: number;
-  /** A fresh request is put into a leader's hands so often within the bound. */
+  /** The number of requests that the leader receives within the bound. */
   readonly requests: number;
-  /** The index of a node whose clock runs fast all the while. */
+  /** The index of a node whose clock runs fast throughout. */
   readonly fastNode?: number;
 }
 
@@ -35,21 +35,21 @@ export const defaultLiveness: LivenessOptions = Object.freeze({
 
 /** Far more than a small cluster has in the bound. */
 const MOST_EVENTS = 100_000;
-/** After so many events a look whether it is known already. */
+/** The number of events between two checks for progress. */
 const STRIDE = 32;
 
 /**
- * Replicas that only have to settle are judged when the run stops, so their demand takes all of its
- * time. One in so many has the whole bound, and the others this part of it.
+ * Convergence is checked only when a run stops, so such a check always uses all its time. One run
+ * in this many gets the whole bound, and the others get that fraction of it.
  */
 const SHORT_CHECKS = 5;
 
-/** An election must not depend on the luck that the right node times out first. */
+/** One fast clock tests that an election succeeds whichever node times out first. */
 const FAST_PPM = 500_000;
 
 export { PROGRESS };
 
-/** Random walks, each followed by the demand. */
+/** Random walks, each followed by a liveness check. */
 export function livenessStrategy(options: LivenessOptions = defaultLiveness): SearchStrategy {
   return {
     name: 'liveness',
@@ -66,7 +66,7 @@ export function livenessStrategy(options: LivenessOptions = defaultLiveness): Se
   };
 }
 
-/** The run with this number, which has had so many events in `prefix`, goes on with the demand. */
+/** Continues run `number` with a liveness check. `prefix` is its world after `events` events. */
 export function withProgressCheck(
   context: SearchContext,
   number: number,
@@ -92,10 +92,9 @@ export function withProgressCheck(
 }
 
 /**
- * Ends all faults, leaves only the nodes of `core` up (a quorum, by index), and lets time pass:
- * after one of some requests that a leader gets, a position has to be decided that was not before
- * it. The world must draw in timed order; it is used up. Bounded liveness monitors of the world
- * have their say first; no more time passes than it takes to know.
+ * Ends all faults, leaves only the quorum `core` up, and lets time pass. The leader then gets
+ * several requests, and a new position must be decided after one of them. The world's own liveness
+ * monitors are checked first. The world must use timed order, and is modified.
  */
 export function demandProgress(
   world: World,
@@ -108,7 +107,7 @@ export function demandProgress(
   if (fast !== undefined && world.violation === null) {
     perform(world, { kind: 'clock-drift', nodes: [fast], ppm: FAST_PPM });
   }
-  // Without a log only the world's own monitors know what progress is.
+  // Without a log, only the world's own monitors can define progress.
   const isKnown = () => hasSeenProgress(world);
   pass(world, world.now + boundUs, isKnown);
   if (!hasLog(world) || world.protocol.takesPuts === false) return world.finish();
@@ -121,29 +120,26 @@ export function demandProgress(
     pass(world, since + Math.round((boundUs * i) / requests), isMade);
     if (world.violation === null && isMade()) return world.finish();
   }
-  // A change of members that was on its way may have left the core without a quorum.
+  // A pending membership change may have left the core without a quorum.
   if (!decidersOf(world)(core)) return world.violation ?? world.finish();
   const { eventIndex: event, now: at, violation } = world;
   return violation ?? { invariant: PROGRESS, event, at, node: null, ...noProgress(world, boundUs) };
 }
 
-/** Until then, or until it is so; that is looked at now and then. */
+/** Runs until `untilUs`, or until `isSo`, which is polled, returns true. */
 function pass(world: World, untilUs: number, isSo: () => boolean): void {
   for (let events = 0; events < MOST_EVENTS && !isSo(); events += STRIDE) {
     if (runWorld(world, { untilUs, maxEvents: STRIDE }).reason !== 'events') return;
   }
 }
 
-/** Whether all invariants about progress have seen it; where there are none, nobody ever has. */
+/** Whether all liveness invariants have seen progress. False if there are none. */
 function hasSeenProgress({ config, unjudged }: World): boolean {
   const promised = config.invariants.filter((one) => isEventual(one) && one.id !== PROGRESS);
   return promised.length > 0 && !promised.some(({ id }) => unjudged.includes(id));
 }
 
-/**
- * Nodes that can decide by themselves, drawn: whoever is not among them is not needed. Where there
- * is no log and no quorum, what replicas owe each other is owed by all.
- */
+/** A random quorum. For a protocol without a log or quorums, all nodes. */
 export function drawCore(world: World, rng: Rng): number[] {
   const decides = decidersOf(world);
   const all = world.nodes.map(({ index }) => index);
@@ -158,7 +154,7 @@ export function drawCore(world: World, rng: Rng): number[] {
 function heal(world: World, core: readonly number[]): void {
   const named = (nodes: readonly number[]) => nodes.map((node) => world.nodeIds[node] as string);
   const others = world.nodes.map(({ index }) => index).filter((node) => !core.includes(node));
-  // To set a clock right is a jump, which a protocol that leans on clocks need not survive.
+  // Correcting a clock is a jump, which a protocol that depends on clocks need not survive.
   const clocks = driftBoundOf(world) === null ? ['clocks'] : [];
   const faults: readonly FaultAction[] = [
     ...(['partitions', 'messages', ...clocks, 'disks'] as const).map((what) => {

@@ -1,20 +1,20 @@
 /**
- * PCT: random priorities and d - 1 points at which the highest is lowered below all others. It
- * finds a bug of depth d with a probability that is polynomial in the length of a run. Burckhardt
- * et al., "A randomized scheduler with probabilistic guarantees of finding bugs" (ASPLOS 2010); for
- * messages instead of threads in chains, as Ozkan et al., "Randomized testing of distributed
- * systems with probabilistic guarantees" (PCTCP, OOPSLA 2018). Our chains are simpler than theirs:
- * the first message that an event sends continues the event's chain, every other begins one.
+ * PCT: random priorities, and d - 1 points at which the highest drops below all others. It finds a
+ * bug of depth d with a probability that is polynomial in the length of a run. Burckhardt et al.,
+ * "A randomized scheduler with probabilistic guarantees of finding bugs" (ASPLOS 2010). Chains of
+ * messages replace threads, as in Ozkan et al., "Randomized testing of distributed systems with
+ * probabilistic guarantees" (PCTCP, OOPSLA 2018). The chains here are simpler: an event's first
+ * message continues its chain, and every other message starts a new one.
  */
 import type { Enabled } from '../../engine/index.ts';
 import { Prioritized } from './prioritized.ts';
 
-/** The depths from which one is drawn for each run. */
+/** Each run picks one of these depths. */
 const DEPTHS: readonly number[] = [2, 3, 4, 5];
 
 export class Pct extends Prioritized {
   readonly name = 'pct';
-  /** The bug's depth that this run is made for. */
+  /** The bug depth that this run targets. */
   readonly depth: number;
   /** How often a priority was lowered. */
   changes = 0;
@@ -40,7 +40,7 @@ export class Pct extends Prioritized {
     const best = this.highest(enabled);
     if (best < 0) return;
     this.changes++;
-    // Below every priority that is drawn, and above those that were lowered before.
+    // Below all random priorities, and above those that were lowered before.
     this.set(enabled.delivery(best), this.changes - this.depth - 1);
   }
 }

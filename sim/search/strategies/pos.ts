@@ -1,8 +1,8 @@
 /**
- * POS: every event has a random priority of its own, and those that race with the one that happens
- * draw anew. It samples each partial order with a probability exponentially better than a random
- * walk's. Yuan, Yang and Gu, "Partial order aware concurrency sampling" (CAV 2018). Two events race
- * when they happen to the same actor.
+ * POS: every event has a random priority, and those that race with the chosen event get a new one.
+ * Two events race if they happen to the same actor. POS samples each partial order with an
+ * exponentially higher probability than a random walk does. Yuan, Yang and Gu, "Partial order aware
+ * concurrency sampling" (CAV 2018).
  */
 import { ChoiceClass, type Enabled } from '../../engine/index.ts';
 import { Prioritized } from './prioritized.ts';

@@ -1,17 +1,17 @@
 /**
- * What strategies by priority share: of all that is on its way, the event of the highest priority
- * is next. Timers stand outside, or one that re-arms itself would starve all others: they fire at a
- * rate drawn for the run, or when nothing is on its way. Faults happen at steps drawn beforehand.
+ * The base of PCT and POS: delivers the pending message with the highest priority. Timers have no
+ * priority, because one that re-arms itself would starve everything else. They fire at a rate
+ * chosen per run, or when nothing is in flight. Faults happen at steps chosen in advance.
  */
 import { ChoiceClass, valueOf } from '../../engine/index.ts';
 import type { Enabled, PendingEvent, Strategy } from '../../engine/index.ts';
 import { Rng } from '../rng.ts';
 import { faultWeights, weighted, weightsOf, type Weights } from '../weights.ts';
 
-/** In one step out of so many a timer or a client acts; one of these is drawn for each run. */
+/** A timer or a client acts once in this many steps. Each run picks one value. */
 const STEPS_PER_TIMER: readonly number[] = [6, 12, 24, 48];
 
-/** On average one fault or request in so many steps, at most. */
+/** At most one fault or request in this many steps, on average. */
 const STEPS_PER_INTERVENTION = 8;
 
 const interventions: Weights = faultWeights.slice();
@@ -24,9 +24,9 @@ export abstract class Prioritized implements Strategy {
   readonly order = 'untimed';
   readonly draw = valueOf;
   protected readonly rng: Rng;
-  /** By id of the pending event, from the first of the run on; in [0, 2^32), lower when lowered. */
+  /** By event id, offset by `firstId`. In [0, 2^32), or negative once lowered. */
   private readonly priorities: number[] = [];
-  /** The priority and the actor of what was chosen last; -1: nothing, or a fault. */
+  /** The priority and the actor of the last choice. -1 if there is none. */
   protected current = -1;
   protected lastActor = -1;
   private readonly stepsPerTimer: number;
@@ -74,7 +74,7 @@ export abstract class Prioritized implements Strategy {
   /** The priority that a new event gets. */
   protected abstract priorityOf(event: PendingEvent): number;
 
-  /** The moment to change priorities. */
+  /** Lets a subclass change priorities before each choice. */
   protected abstract beforeChoice(enabled: Enabled, step: number): void;
 
   protected at(event: PendingEvent): number {
@@ -85,7 +85,7 @@ export abstract class Prioritized implements Strategy {
     this.priorities[event.id - this.firstId] = priority;
   }
 
-  /** The delivery of the highest priority; -1 when nothing is on its way. */
+  /** The delivery with the highest priority, or -1 if nothing is in flight. */
   protected highest(enabled: Enabled): number {
     const deliveries = enabled.ends[ChoiceClass.deliver] as number;
     let best = -1;
@@ -104,7 +104,7 @@ export abstract class Prioritized implements Strategy {
     return weighted(enabled, timers, this.rng);
   }
 
-  /** Gives the new deliveries, the last of the list, their priorities in the order of creation. */
+  /** Assigns priorities to the new deliveries at the end of the list, in order of creation. */
   private assign(enabled: Enabled): void {
     const deliveries = enabled.ends[ChoiceClass.deliver] as number;
     if (deliveries === 0) return;

@@ -1,8 +1,8 @@
 /**
- * Quorums: at any time as many nodes as can decide, drawn at random, talk among themselves and the
- * others stand still. Whatever is decided is decided by a quorum, and errors of consensus lie where
- * one takes over from another. Ours; after the lossy rounds of Drăgoi et al., "Testing
- * consensus implementations using communication closure" (OOPSLA 2020).
+ * Only the nodes of one random quorum communicate at a time, while the others wait. Every decision
+ * is made by a quorum, so consensus bugs tend to occur where one takes over from another. Inspired
+ * by the lossy rounds of Drăgoi et al., "Testing consensus implementations using communication
+ * closure" (OOPSLA 2020).
  */
 import { ChoiceClass, valueOf } from '../../engine/index.ts';
 import type { Enabled, PendingEvent, RunInfo, Strategy } from '../../engine/index.ts';
@@ -10,9 +10,9 @@ import { shuffled } from '../../faults/index.ts';
 import { Rng } from '../rng.ts';
 import { ordinaryWeights, weighted } from '../weights.ts';
 
-/** So often another quorum takes over, in a million steps; drawn for the run. */
+/** The probability per step of a new quorum, in parts per million. Each run picks one. */
 const TURNS_PPM = [100_000, 200_000, 350_000, 500_000] as const;
-/** So often, at least and at most, the newest message is preferred, in a million. */
+/** The range of the probability that the newest message is preferred. */
 const LEAST_PPM = 300_000;
 const MOST_PPM = 900_000;
 
@@ -27,7 +27,7 @@ export class Quorums implements Strategy {
   private readonly turnPpm: number;
   private readonly newestPpm: number;
 
-  /** So many nodes are active at a time, two at least where there are two. */
+  /** `quorum` is the number of nodes that are active at a time. */
   constructor(seed: number, quorum: number) {
     this.quorum = quorum;
     this.rng = new Rng(seed);
@@ -43,7 +43,7 @@ export class Quorums implements Strategy {
   choose(enabled: Enabled): number {
     const { rng } = this;
     for (;;) {
-      // A quorum that has nothing to do is followed by another, sooner or later.
+      // An idle quorum is eventually replaced, so the loop ends.
       if (rng.happens(this.turnPpm)) this.turn();
       if (rng.happens(this.newestPpm)) {
         const newest = this.newestDelivery(enabled);
@@ -56,7 +56,7 @@ export class Quorums implements Strategy {
     }
   }
 
-  /** Another quorum, drawn. */
+  /** Activates a new random quorum. */
   private turn(): void {
     const { active, rng } = this;
     const order = shuffled(active.length, (bound) => rng.below(bound));

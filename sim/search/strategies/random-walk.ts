@@ -1,7 +1,7 @@
 /**
- * Random walk over what is enabled, weighted by class: Thomson, Donaldson and Betts, "Concurrency
- * testing using controlled schedulers" (TOPC 2016), find it hard to beat. Drawn evenly over all
- * choices it drowns in faults; the weights mend that.
+ * A random walk over the enabled choices, weighted by class, because a uniform walk would be
+ * dominated by faults. Thomson, Donaldson and Betts, "Concurrency testing using controlled
+ * schedulers" (TOPC 2016), find random walks hard to beat.
  */
 import { ChoiceClass, valueOf, type Enabled, type Strategy } from '../../engine/index.ts';
 import { Rng } from '../rng.ts';
@@ -31,18 +31,18 @@ export class RandomWalk implements Strategy {
 /** 10^(-0.6), 10^(-0.4), …, 10^(0.6), in thousandths. */
 const SCALES: readonly number[] = [251, 398, 631, 1000, 1585, 2512, 3981];
 
-/** A class of faults is left out of a run so often, in a million. */
+/** The probability that a run omits a class of faults, in parts per million. */
 const OMITTED_PPM = 250_000;
 
 /**
- * A random walk whose weights are drawn for the run: some faults are left out altogether, for what
- * never happens leaves room for the rest. Groce et al., "Swarm testing" (ISSTA 2012).
+ * A random walk with its own weights for each run. Omitting some kinds of faults leaves more room
+ * for the others. Groce et al., "Swarm testing" (ISSTA 2012).
  */
 export function swarmWalk(seed: number): RandomWalk {
   return new RandomWalk(seed, swarmWeights(ordinaryWeights, new Rng(~seed)), 'swarm-walk');
 }
 
-/** Weights for one run, near the given ones; classes of faults may be left out. */
+/** Random weights for one run, near the given ones. Classes of faults may be omitted. */
 export function swarmWeights(weights: Weights, rng: Rng): Weights {
   return weights.map((weight, choiceClass) => {
     const isOmitted = rng.happens(OMITTED_PPM) && choiceClass >= ChoiceClass.crash;

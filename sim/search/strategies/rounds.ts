@@ -1,15 +1,15 @@
 /**
- * Rounds: one action, then messages over the links that a mask leaves open, until none is left or a
- * quota is used up; what the mask holds back stays on its way. Bugs that lie 30 messages deep lie
- * few rounds deep. After the rounds of Bano et al., "Twins" (OPODIS 2021), and Winter et al.,
- * "Randomized testing of Byzantine fault tolerant algorithms" (ByzzFuzz, OOPSLA 2023).
+ * Each round is one action, then deliveries over the links that a mask leaves open, until none is
+ * left or a quota is reached. Masked messages stay in flight. A bug that is 30 messages deep is
+ * only a few rounds deep. After Bano et al., "Twins" (OPODIS 2021), and Winter et al., "Randomized
+ * testing of Byzantine fault tolerant algorithms" (ByzzFuzz, OOPSLA 2023).
  */
 import { ChoiceClass, valueOf } from '../../engine/index.ts';
 import type { Enabled, PendingEvent, RunInfo, Strategy } from '../../engine/index.ts';
 import { Rng } from '../rng.ts';
 import { weighted, weightsOf } from '../weights.ts';
 
-/** What begins a round. */
+/** The weights of the action that starts a round. */
 const actions = weightsOf({
   client: 25,
   timer: 45,
@@ -23,10 +23,10 @@ const actions = weightsOf({
   lie: 4,
 });
 
-/** So often a round's mask has two sides, or single links open, in a million; else all are open. */
+/** The probabilities that a mask has two sides, or random links. Otherwise all links are open. */
 const SIDES_PPM = 350_000;
 const LINKS_PPM = 250_000;
-/** So often a round ends after a quota below this, however much is on its way. */
+/** The probability that a round has a quota of deliveries, which is below `QUOTA`. */
 const QUOTA_PPM = 750_000;
 const QUOTA = 7;
 
@@ -47,7 +47,7 @@ export class Rounds implements Strategy {
   private nodes = 0;
   /** By from * nodes + to: 1 while the link is open. */
   private open = new Uint8Array(0);
-  /** Deliveries that this round still has. */
+  /** The deliveries left in this round. */
   private quota = 0;
 
   /** The run ends after `most` rounds. */
@@ -90,7 +90,7 @@ export class Rounds implements Strategy {
     return -1;
   }
 
-  /** Writes and what clients send and get are no matter of links between nodes. */
+  /** Masks do not apply to disk writes or client traffic. */
   private passes({ from, actor }: PendingEvent): boolean {
     const { nodes } = this;
     if (from < 0 || from >= nodes || actor >= nodes) return true;
@@ -107,7 +107,7 @@ export class Rounds implements Strategy {
     const sides = rng.bits();
     for (let from = 0; from < nodes; from++) {
       for (let to = 0; to < nodes; to++) {
-        // From 32 nodes on, sides repeat: all the same two sides.
+        // Beyond 32 nodes the bits repeat, which still gives two sides.
         const together = (((sides >> (from & 31)) ^ (sides >> (to & 31))) & 1) === 0;
         open[from * nodes + to] = ticket < SIDES_PPM ? Number(together) : rng.below(2);
       }

@@ -1,9 +1,9 @@
 /**
- * The leader is the last to know: what is due first happens first, but news of a later epoch does
- * not reach who leads, and then clients turn to everyone who believes to lead. Timers keep their
- * distances, which errors of time need (a lease that outlives its leader) and a random order
- * destroys. Alquraan et al., "An analysis of network-partitioning failures in cloud systems" (OSDI
- * 2018), found that isolating one node is enough for most of them.
+ * Keeps a deposed leader unaware. Events happen in the order in which they are due, but messages
+ * from a later epoch do not reach a leader, and clients then contact every node that believes it
+ * leads. Timers keep their spacing, which lease bugs need and a random order destroys. Alquraan et
+ * al., "An analysis of network-partitioning failures in cloud systems" (OSDI 2018), found that
+ * isolating one node triggers most such failures.
  */
 import { ChoiceClass, EventKind, mix, valueOf } from '../../engine/index.ts';
 import type { Enabled, PendingEvent, RunInfo, Strategy } from '../../engine/index.ts';
@@ -12,7 +12,7 @@ import { swarmWeights } from './random-walk.ts';
 import type { ScopedBounds } from '../bounds.ts';
 import { weighted, weightsOf, type Weights } from '../weights.ts';
 
-/** What does not wait until it is due. A timer that fires early lets that much time pass. */
+/** Actions that may happen out of turn. Firing a timer early advances time to its deadline. */
 const actions = weightsOf({
   client: 30,
   timer: 30,
@@ -26,26 +26,26 @@ const actions = weightsOf({
   lie: 4,
 });
 
-/** Drawn for each run, in a million: how often an action comes in between, … */
+/** Each run picks one probability from each list, in parts per million. An action intervenes: */
 const ACTIONS_PPM = [50_000, 100_000, 200_000, 400_000] as const;
-/** … how much of the news is held back, … */
+/** A message from a later epoch is withheld from a leader: */
 const HELD_PPM = [1_000_000, 1_000_000, 900_000, 500_000] as const;
-/** … and how many other messages are late. */
+/** Any other message is late: */
 const LATE_PPM = [0, 50_000, 100_000, 200_000] as const;
-/** In so many runs one node hears whoever leads no longer, and so stands for election early. */
+/** The probability that one node stops hearing leaders, and so starts an election early. */
 const DEAF_PPM = 500_000;
-/** It begins with one of so many events: later, its log would do for a leader. */
+/** That begins within this many events. Later, its log would be current enough to win. */
 const DEAF_FROM = 50;
-/** At most, in microseconds. */
+/** The longest delay of a late message, in microseconds. */
 const LATEST = 100_000;
-/** While several believe to lead, so often a client begins an operation. */
+/** With several leaders: the probability that a client starts an operation. */
 const ASK_PPM = 600_000;
-/** And so often another action comes in between: most of them would end it. */
+/** With several leaders: the probability of another action. Most actions would end the split. */
 const SPLIT_PPM = 20_000;
-/** An operation that might begin before there are two leaders does so this often. */
+/** The probability that an operation is allowed before there are two leaders. */
 const EARLY_PPM = 150_000;
 
-/** Who has crashed is soon up again, before a lease is over. */
+/** A crashed node restarts quickly, before its lease expires. */
 const REBOOT_PPM = 400_000;
 
 const clientsOnly = weightsOf({ client: 1 });
@@ -62,11 +62,11 @@ export class StaleLeader implements Strategy {
   private readonly actionsPpm: number;
   private readonly heldPpm: number;
   private readonly latePpm: number;
-  /** Who hears no leader; -1: everybody does. */
+  /** The node that hears no leader, or -1. */
   private deaf = -1;
   private deafFrom = 0;
 
-  /** `bounds` know who leads. */
+  /** `bounds` tracks the leaders. */
   constructor(seed: number, bounds: ScopedBounds) {
     this.seed = seed;
     this.bounds = bounds;
@@ -82,7 +82,7 @@ export class StaleLeader implements Strategy {
     if (!this.rng.happens(DEAF_PPM)) return;
     this.deaf = this.rng.below(nodes);
     this.deafFrom = this.rng.below(DEAF_FROM);
-    // It stands for election in time, while who hears the leader still believes in it.
+    // Timers fire on time, so it starts an election while the others still follow the leader.
     this.weights[ChoiceClass.timer] = 0;
   }
 
@@ -107,20 +107,20 @@ export class StaleLeader implements Strategy {
     return action < 0 ? rng.below(enabled.count) : action;
   }
 
-  /** Clients save their few operations, and their patience. */
+  /** Clients save their few operations for later, and do not time out early. */
   private isTimely(event: PendingEvent | null): boolean {
     if (event?.kind === EventKind.invoke) return this.rng.happens(EARLY_PPM);
     return event?.kind !== EventKind.clientTimer;
   }
 
-  /** Of messages and timers; -1: there is none. */
+  /** The message or timer that is due first, or -1. */
   private firstDue(enabled: Enabled): number {
     const deliveries = enabled.ends[ChoiceClass.deliver] as number;
     const timers = enabled.ends[ChoiceClass.timer] as number;
     let [first, earliest] = [-1, Infinity];
     for (let i = 0; i < timers; i++) {
       const event = i < deliveries ? enabled.delivery(i) : enabled.at(i);
-      // Operations begin when a client is told to.
+      // Operations start only as actions.
       if (event === null || event.at >= earliest || event.kind === EventKind.invoke) continue;
       const at = i < deliveries ? event.at + this.delayOf(event) : event.at;
       if (at < earliest) [first, earliest] = [i, at];
@@ -128,7 +128,7 @@ export class StaleLeader implements Strategy {
     return first;
   }
 
-  /** Always the same for one message, in microseconds; Infinity: until there is nothing else. */
+  /** A message's fixed extra delay, in microseconds. Infinity withholds it. */
   private delayOf(event: PendingEvent): number {
     const fate = new Rng(mix(this.seed, event.id));
     if (fate.happens(this.heldPpm) && this.bounds.isNewsToLeader(event)) return Infinity;

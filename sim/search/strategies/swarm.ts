@@ -1,8 +1,7 @@
 /**
- * Timed simulation under swarm fault plans: each run turns a random subset of the kinds of faults
- * on, then events happen in the order of virtual time. Groce et al., "Swarm testing" (ISSTA 2012);
- * the way of FoundationDB's and TigerBeetle's simulators. It sees what only time can show, and is
- * slow to find what lies in the order of events.
+ * Timed simulation with swarm fault plans: each run enables a random subset of the kinds of faults.
+ * Groce et al., "Swarm testing" (ISSTA 2012), as in FoundationDB's and TigerBeetle's simulators. It
+ * finds timing bugs, and is slow to find ordering bugs.
  */
 import { endingIn, run, timed } from '../../engine/index.ts';
 import {
@@ -20,10 +19,10 @@ import { driftBoundOf } from '../clocks.ts';
 
 /** When all faults of a run are over. */
 export const HEAL_AT_US = 4_000_000;
-/** Long enough after the last fault for bounded liveness to be judged; else the run's own time. */
+/** Leaves time to check bounded liveness after the last fault. End-of-run checks may extend it. */
 export const SWARM_US = 9_000_000;
 const MOST_EVENTS = 20_000;
-/** One fault of each kind in at most so many seconds. */
+/** The longest mean interval between faults of one kind, in seconds. */
 const SLOWEST = 4;
 
 export const swarm: SearchStrategy = {
@@ -57,7 +56,7 @@ function makesNoCopies({ fault }: PlannedFault): boolean {
   return fault.kind !== 'duplicate' && fault.kind !== 'replay-old';
 }
 
-/** Leaves out what clocks may not do. */
+/** Removes clock jumps and limits drift, if the protocol has a drift bound. */
 function withinDriftBound(
   faults: readonly PlannedFault[],
   bound: number | null,
@@ -71,7 +70,7 @@ function withinDriftBound(
   });
 }
 
-/** Files that were not synced may be left in part by a crash. */
+/** A crash may leave unsynced files partly written. */
 const tornWrites: PlannedFault = {
   fault: { kind: 'disk', nodes: ['{any}'], problem: 'torn-write' },
   perSecondPpm: 1_000_000,
@@ -79,7 +78,7 @@ const tornWrites: PlannedFault = {
   mostUs: HEAL_AT_US,
 };
 
-/** Which kinds of faults, and how often. */
+/** Chooses the kinds of faults of a run, and their rates. */
 export function swarmPlan(
   nodes: number,
   seed: number,
@@ -88,7 +87,7 @@ export function swarmPlan(
 ): PlanConfig {
   const rng = new Rng(seed);
   const parts = planParts.filter(() => rng.below(2) === 0);
-  // Processes have no majority that would have to be spared: a single server crashes, too.
+  // Programs need no surviving majority, so even a single server may crash.
   const limit = isProcess ? nodes : undefined;
   const faults = ordinaryFaults(nodes, parts, 1 + rng.below(SLOWEST), limit);
   const cuts = rng.below(2) === 0 ? [] : [randomPartitions((1 + rng.below(5)) / 10)];

@@ -34,7 +34,7 @@ export interface Setting {
   readonly maxEvents: number;
   /** Something must come true after the faults, so every run needs its full duration. */
   readonly needsEnd: boolean;
-  /** Requests for a leader, where no client makes any. */
+  /** Generates scripted requests, for a world without clients. */
   drawRequests(withinUs: number, draw: Draw): TimedFault[];
 }
 
@@ -44,14 +44,14 @@ export interface TimedRun {
   readonly worldSeed: string;
   readonly draw: Draw;
   readonly watch: Watch | undefined;
-  /** The faults of the run: the strategy adds each when it draws it. */
+  /** The faults of the run. The strategy appends each as it generates it. */
   readonly faults: TimedFault[];
 }
 
 /** Events between two chances to abandon a run. */
 export const SLICE = 512;
 
-/** What the fully asynchronous model has, beside the clocks and disks that `swarm` disturbs. */
+/** The faults of the fully asynchronous model. Only `swarm` adds clock and disk faults. */
 const ofProtocols: readonly FaultName[] = ['crash', 'pause'];
 const ofLinks: readonly FaultName[] = ['partition', 'one-way', 'loss', 'delay'];
 
@@ -101,8 +101,8 @@ export function* runUntil(world: World, untilUs: number, maxEvents: number): Gen
 }
 
 /**
- * Lets a run that is over go on for as long as a monitor waits for the same thing, such as a call
- * that may hang. Returns the duration with which a timeline repeats the run.
+ * Extends a finished run while a monitor keeps waiting for the same thing, such as a call that may
+ * hang. Returns the duration with which a timeline reproduces the run.
  */
 export function* overtime(
   world: World,

@@ -1,8 +1,8 @@
-/** Timed runs with one to five faults at random times, drawn before the run begins. */
+/** Timed runs with one to five faults at random times, chosen before the run begins. */
 import { drawTimeline, FAULTY_SHARE } from '../../faults/index.ts';
 import { inOrder, overtime, runUntil, timedStrategy } from './timed.ts';
 
-/** Three runs of four have their faults within this share of the usual time, and cost less. */
+/** To save time, three runs in four have their faults within this fraction of the usual window. */
 const QUICK = 0.3;
 
 export const timelines = timedStrategy(

@@ -1,9 +1,9 @@
-/** A smaller cluster: with fewer servers a majority is smaller, and a story shorter. */
+/** Tries smaller clusters, which have smaller majorities and so shorter runs. */
 import { touches } from '../move.ts';
 import { withoutNodes } from '../rename.ts';
 import type { Session } from '../session.ts';
 
-/** Leaves out the nodes to which least happens; tries the smallest cluster first. */
+/** Removes the nodes with the fewest events, and tries the smallest cluster first. */
 export function fewerNodes(session: Session): void {
   const { moves, variant } = session;
   const { nodes } = variant;

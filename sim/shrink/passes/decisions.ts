@@ -1,20 +1,20 @@
 /**
- * Decisions: timers and faults. A run over streams is told anew with a few of them, while messages
- * arrive by themselves, at once and in order. So a program may say something else than before when
- * part of its past is gone (who comes first has to connect), which leaving out events cannot do.
+ * Rebuilds a run over streams from a few decisions (timers and faults), with all messages delivered
+ * immediately and in order. A program may send different messages once part of its past is gone,
+ * such as a new handshake, and removing events alone cannot produce those.
  */
 import { EventKind, finish, mix, nodeName, streamOf, valueOf } from '../../engine/index.ts';
 import type { FaultAction, PendingEvent, World } from '../../engine/index.ts';
 import { findMove, moveOf, type Move } from '../move.ts';
 import type { Session } from '../session.ts';
 
-/** Tellings that may fail in a row. Each costs fewer events than the run has. */
+/** The pass ends after this many failed attempts in a row. Each is shorter than the run. */
 const MOST_FAILURES = 400;
-/** Longer stories are not drawn from words: too few of them would lead anywhere. */
+/** Longer random sequences would rarely reproduce the violation. */
 const MOST_DECISIONS = 8;
 
 type Draw = (bound: number) => number;
-/** What belongs together: a timer, or a fault with its end. */
+/** A timer, or a fault together with its end. */
 type Decision = readonly Move[];
 
 export function rebuildFromDecisions(session: Session): void {
@@ -29,7 +29,7 @@ export function rebuildFromDecisions(session: Session): void {
   }
 }
 
-/** The decisions of the run without some; now and then a timer fires twice in their place. */
+/** A random subset of the run's decisions, in which some timers fire twice. */
 function fewerOf(moves: readonly Move[], draw: Draw): readonly Move[] {
   const keep = 1 + draw(7);
   return moves.flatMap((move) => {
@@ -44,7 +44,7 @@ function randomDecisions(session: Session, draw: Draw): readonly Move[] {
   return Array.from({ length }, () => pool[draw(pool.length)] ?? []).flat();
 }
 
-/** Each timer of the run; and of each way in which a node ended there, the same for every node. */
+/** Each timer of the run, and each kind of crash in the run applied to every node. */
 function decisionsOf({ moves, variant }: Session): readonly Decision[] {
   const timers = new Map<string, Move>();
   const ends = new Map<string, Move>();
@@ -68,7 +68,7 @@ function faultOf(payload: FaultAction) {
   return { payload, content: null, at: 0, done: null };
 }
 
-/** In every other telling some pairs of nodes say nothing to each other. */
+/** In every other attempt, some pairs of nodes exchange no messages. */
 function silences({ variant }: Session, draw: Draw): ReadonlySet<string> {
   const silent = new Set<string>();
   if (draw(2) === 0) return silent;
@@ -78,7 +78,7 @@ function silences({ variant }: Session, draw: Draw): ReadonlySet<string> {
   return silent;
 }
 
-/** The telling becomes the best when it leads to the violation in fewer events. */
+/** Accepts the attempt if it reaches the violation in fewer events. */
 function tryDecisions(
   session: Session,
   decisions: readonly Move[],
@@ -113,7 +113,7 @@ function nextArrival(world: World, silent: ReadonlySet<string>): PendingEvent | 
   return oldest;
 }
 
-/** Messages and completed writes happen by themselves. */
+/** Messages and disk completions need no decision. */
 function arrives({ kind }: Pick<PendingEvent, 'kind'>): boolean {
   return kind === EventKind.message || kind === EventKind.disk;
 }

@@ -1,15 +1,15 @@
 /**
- * Detours: a run may do by an election what a heartbeat would have done. Leaving out cannot mend
- * that, for the heartbeat is not there; so some part goes and one timer fires in its place.
+ * Replaces part of a run with one timer. A run may reach through an election what a heartbeat would
+ * have done, and removing events cannot add the missing heartbeat.
  */
 import { EventKind, mayHappen, type World } from '../../engine/index.ts';
 import { moveOf, type Move } from '../move.ts';
 import type { Better, Session } from '../session.ts';
 
-/** Longer runs have too many parts. */
+/** Longer runs have too many slices to try. */
 const LONGEST = 64;
 
-/** What is left has to be possible without the timer, but for so many events that it may bring. */
+/** The remaining events must be possible without the timer, except for this many. */
 const BROUGHT = 1;
 
 export function replaceDetours(session: Session): void {
@@ -26,7 +26,7 @@ function replaceFrom(session: Session, start: number): boolean {
   return session.tryEach(last - start - 1, (i) => replacePart(session, start, last - i)) >= 0;
 }
 
-/** Tries the run without start..end, `end` not included, and with one timer more behind it. */
+/** Tries the run without [start, end), and with one extra timer at some later point. */
 function replacePart(session: Session, start: number, end: number): Better | null {
   const { moves } = session;
   const { world, at } = session.resume(start);

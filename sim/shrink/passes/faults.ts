@@ -1,4 +1,4 @@
-/** What went wrong first: faults, and pairs of one that begins and one that ends something. */
+/** Removes single faults, and faults together with their ends. */
 import { EventKind, type FaultAction } from '../../engine/index.ts';
 import type { Move } from '../move.ts';
 import { rowOf } from '../../faults/index.ts';
@@ -10,12 +10,12 @@ export function eachFault(moves: readonly Move[]): readonly Unit[] {
 }
 
 /**
- * A crash with the restart that follows it, a pause with its resume, a cut or a link fault with its
- * end: either alone often cannot go, for what comes later needs the node or the link.
+ * Pairs a crash with its restart, a pause with its resume, and a network fault with its end. Often
+ * neither can be removed alone, because later events need the node or the link.
  */
 export function faultPairs(moves: readonly Move[]): readonly Unit[] {
   const units: Unit[] = [];
-  /** By kind: where the next fault of it stands. */
+  /** By kind: the position of the next such fault. */
   const next = new Map<string, number>();
   for (let i = moves.length - 1; i >= 0; i--) {
     const kind = actionOf(moves[i] as Move)?.kind;

@@ -1,4 +1,4 @@
-/** The passes, in the order in which they run: from what takes away most to what takes least. */
+/** The passes in the order in which they run. Those that remove the most come first. */
 import type { Session } from '../session.ts';
 import { fewerNodes } from './cluster.ts';
 import { rebuildFromDecisions } from './decisions.ts';
@@ -14,7 +14,7 @@ import { simplifyValues } from './values.ts';
 import { simplifyWorld } from './world.ts';
 
 export interface Pass {
-  /** What it looks at, for progress and reports. */
+  /** Its name in progress output and reports. */
   readonly name: string;
   readonly run: (session: Session) => void;
 }
@@ -35,7 +35,7 @@ export const passes: readonly Pass[] = [
   { name: 'pairs of events', run: removePairs },
 ];
 
-/** For runs of which nothing more can be left out: it costs more than all others. */
+/** Runs only when nothing more can be removed, because it costs more than all other passes. */
 export const lastPass: Pass = { name: 'detours', run: replaceDetours };
 
 function units(name: string, split: Splitter): Pass {

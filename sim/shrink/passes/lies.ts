@@ -1,18 +1,18 @@
-/** Lies nearer to the truth: one field in place of a message, wrong by one in place of much. */
+/** Simplifies lies: one field instead of a whole message, and off by one instead of by more. */
 import { EventKind, type FaultAction } from '../../engine/index.ts';
 import { leavesOf, valueAt } from '../../faults/index.ts';
 import type { Move } from '../move.ts';
 import type { Session } from '../session.ts';
 import { tryFault } from './values.ts';
 
-/** Tries, for each lie, smaller ones until none will do: the event stays, its content shrinks. */
+/** Simplifies each lie for as long as the violation remains. No event is removed. */
 export function smallerLies(session: Session): void {
   for (let i = 0; i < session.moves.length; i++) {
     while (smaller(session.moves[i]).some((next) => tryFault(session, i, next))) continue;
   }
 }
 
-/** The same lie with less in it, the least first; none when it is as small as can be. */
+/** Simpler versions of a lie, simplest first. */
 function smaller(move: Move | undefined): FaultAction[] {
   if (move?.kind !== EventKind.fault) return [];
   const lie = move.payload as FaultAction;
@@ -40,7 +40,7 @@ function smaller(move: Move | undefined): FaultAction[] {
   return [...only, ...(isFar ? [{ ...lie, add: Math.sign(add) }] : [])];
 }
 
-/** The step of one towards what was said; none where it is no number. */
+/** 1 or -1, towards the forged value. Empty if the values are not numbers. */
 function byOne(was: unknown, said: unknown): number[] {
   if (typeof was !== 'number' || typeof said !== 'number' || was === said) return [];
   return [Math.sign(said - was)];

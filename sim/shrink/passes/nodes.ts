@@ -1,4 +1,4 @@
-/** Whole nodes: all that happens to one of them or comes from it. */
+/** Removes all events at or from one node. */
 import { touches, type Move } from '../move.ts';
 import type { Unit } from './units.ts';
 

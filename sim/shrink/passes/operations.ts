@@ -1,4 +1,4 @@
-/** Clients: all that one of them does, and all that belongs to one operation. */
+/** Removes all events of one client, or of one operation. */
 import type { Move } from '../move.ts';
 import { unitsBy, type Unit } from './units.ts';
 
@@ -9,7 +9,7 @@ export function eachClient(moves: readonly Move[], nodes: number): readonly Unit
   });
 }
 
-/** An operation: its invocation, its attempts, the answers to them. */
+/** An operation consists of its invocation, its attempts and their responses. */
 export function eachOperation(moves: readonly Move[]): readonly Unit[] {
   return unitsBy(moves, ({ operation }) => operation);
 }

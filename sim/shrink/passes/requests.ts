@@ -1,14 +1,12 @@
-/**
- * Requests in place of clients: what nodes are asked stays, that somebody waits and retries goes.
- */
+/** Replaces clients with scripted requests, which removes their waits and retries. */
 import { EventKind, type Command, type FaultAction, type Request } from '../../engine/index.ts';
 import type { Move } from '../move.ts';
 import type { Variant } from '../variant.ts';
 
 /**
- * A client's request needs its invocation, perhaps timeouts, retries and refusals by other nodes
- * before it; a request out of a script needs nothing. Violations of what clients see do not survive
- * this, and then the clients stay. Null when there are no clients.
+ * A client's request needs its invocation, and often timeouts, retries and refusals. A scripted
+ * request needs none of these. If the violation is in the clients' history, the candidate fails and
+ * the clients stay. Null if there are no clients.
  */
 export function plainRequests(moves: readonly Move[], variant: Variant): readonly Move[] | null {
   if (variant.clients === 0) return null;
@@ -24,7 +22,7 @@ function replaced(move: Move, nodes: number): readonly Move[] {
   return actor >= nodes ? [] : [move];
 }
 
-/** The fault that puts the request into the node's hands, and its arrival there. */
+/** The fault that creates the request, and the request's arrival. */
 function requestMoves(move: Move, command: Command): readonly Move[] {
   const payload: FaultAction = { kind: 'request', node: `n${move.actor + 1}`, command };
   const fault = { kind: EventKind.fault, actor: -1, from: -1, what: 'request', content: null };
@@ -34,7 +32,7 @@ function requestMoves(move: Move, command: Command): readonly Move[] {
   ];
 }
 
-/** What a script can write. */
+/** Whether a schedule can express the command. */
 function isScalar(command: Command): boolean {
   return Object.values(command).every(
     (value) => typeof value === 'string' || typeof value === 'number',

@@ -1,4 +1,4 @@
-/** Whole terms (views, ballots): all that happens to nodes while they are in one of them. */
+/** Removes all events that happen to nodes in one term (view, ballot). */
 import type { Move } from '../move.ts';
 import { unitsBy, type Unit } from './units.ts';
 

@@ -6,14 +6,14 @@ import { simplifyWorld } from './world.ts';
 /** Positions that belong together, ascending. */
 export type Unit = readonly number[];
 
-/** How a pass cuts a run into units. They may overlap and need not cover the run. */
+/** Splits a run into units. They may overlap and need not cover the run. */
 export type Splitter = (moves: readonly Move[], nodes: number) => readonly Unit[];
 
 /**
- * Removes runs of neighbouring units: first half of them at once, then a quarter, at last each
- * alone. It goes from the back: what lies before a candidate stays as it is, with its snapshots.
- * (Other orders end in runs of the same length: measured.) Whenever much is gone it looks whether a
- * simpler world will do by now, for in a simpler world more can go.
+ * Removes ranges of adjacent units: half of them at once, then a quarter, and finally each alone.
+ * It works backwards, so the snapshots before a candidate stay valid. (In measurements, other
+ * orders gave runs of the same length.) After each large reduction it tries a simpler world, in
+ * which more can be removed.
  */
 export function removeUnits(session: Session, split: Splitter): void {
   let units = splitNow(session, split);

@@ -1,11 +1,11 @@
-/** Simpler values in what is left: faults with fewer nodes and smaller numbers, oldest messages. */
+/** Simplifies the remaining events: faults with fewer nodes and smaller numbers, older messages. */
 import { EventKind, type FaultAction } from '../../engine/index.ts';
 import type { Move } from '../move.ts';
 import type { Session } from '../session.ts';
 
 type Value = FaultAction[string];
 
-/** What a fault can do without. */
+/** The optional fields of a fault. */
 const OPTIONAL: readonly string[] = ['forUs', 'limit', 'between'];
 
 export function simplifyValues(session: Session): void {
@@ -20,24 +20,24 @@ export function simplifyValues(session: Session): void {
   }
 }
 
-/** Of several equal messages the oldest: then the name of the event says it all. */
+/** Prefers the oldest of several equal messages, because its name alone identifies it. */
 function preferOldest(session: Session, at: number): void {
   const { moves } = session;
   const move = moves[at] as Move;
   if (move.nth > 0) session.tryMoves(moves.with(at, { ...move, nth: 0 }), at, true);
 }
 
-/** The run with another fault in one place; it may be as long as before. */
+/** Tries the run with one fault replaced. It need not get shorter. */
 export function tryFault(session: Session, at: number, action: FaultAction): boolean {
   const { moves } = session;
   const move = moves[at] as Move;
   if (JSON.stringify(action) === JSON.stringify(move.payload)) return false;
-  // No pending fault is meant by it: it is made.
+  // Without `content` it matches no pending fault, so it is created.
   const replaced: Move = { ...move, payload: action, content: null };
   return session.tryMoves(moves.with(at, replaced), at, true);
 }
 
-/** The same fault with one thing less, or one number smaller. */
+/** Versions of the fault with one part removed or one number reduced. */
 function simpler(action: FaultAction): FaultAction[] {
   const found: FaultAction[] = [];
   for (const field of OPTIONAL) {

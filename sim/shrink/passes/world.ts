@@ -1,4 +1,4 @@
-/** A simpler world for the same steps: no disk delays, no chance, no clients that wait. */
+/** Tries the same steps in a simpler world: no disk latency, no random link faults, no clients. */
 import { EventKind, type FaultAction } from '../../engine/index.ts';
 import type { Move } from '../move.ts';
 import type { Session } from '../session.ts';
@@ -6,9 +6,9 @@ import { simplerVariants } from '../variant.ts';
 import { plainRequests } from './requests.ts';
 
 /**
- * Tries everything at once first: what clients draw depends on the time, what is lost or doubled on
- * both, and in a long run each small difference becomes a large one. Costs nothing when the world
- * is as simple as it can be.
+ * Tries all simplifications together first. Client draws depend on time, random loss and
+ * duplication depend on both, and small differences grow in a long run. Costs nothing if the world
+ * is already as simple as possible.
  */
 export function simplifyWorld(session: Session): void {
   const { moves, variant } = session;
@@ -37,12 +37,12 @@ function isSame(session: Session, moves: readonly Move[], world: Session['varian
   return moves.every((move, i) => move === session.moves[i]);
 }
 
-/** The fault comes as soon as it may. */
+/** Makes a fault happen as early as possible. */
 export function atOnce(move: Move): Move {
   return move.at === 0 ? move : { ...move, at: 0 };
 }
 
-/** The fault as it was performed, in its own fields: names for {any}, shapes that were drawn. */
+/** Replaces a fault's placeholders and random shapes with what they resolved to. */
 export function resolved(move: Move): Move {
   const { done, kind } = move;
   if (kind !== EventKind.fault || done === null || 'skipped' in done) return move;
@@ -57,8 +57,8 @@ export function resolvedFault(action: FaultAction, done: FaultAction): FaultActi
 }
 
 /**
- * Link faults that hit every message, or none: else what they hit changes with everything that is
- * left out. Untimed, a message that is late or never comes needs no fault: it is not delivered.
+ * Makes link faults hit every message or none, because otherwise their victims change with each
+ * removal. In untimed order a late or lost message needs no fault: it is simply not delivered.
  */
 function withoutRandomness(move: Move): readonly Move[] {
   if (move.kind !== EventKind.fault) return [move];
@@ -78,7 +78,7 @@ function withoutRandomness(move: Move): readonly Move[] {
 
 const CERTAIN = 1_000_000;
 
-/** No pending fault is meant by it any more: it is made. */
+/** Without `content` it matches no pending fault, so it is created. */
 function withAction(move: Move, payload: FaultAction): Move {
   return { ...move, payload, content: null };
 }

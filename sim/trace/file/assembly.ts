@@ -1,4 +1,4 @@
-/** Puts a trace together from its frames, and lets nothing in that contradicts what is there. */
+/** Assembles a trace from its frames, and rejects any frame that is inconsistent. */
 import { z } from 'zod';
 import { FrameType } from './container.ts';
 import { eventSchema, snapshotEvery, textHash } from '../format.ts';
@@ -10,7 +10,7 @@ import { rollEvent, Rolling, rollSends } from '../rolling.ts';
 import { applyChanges } from '../patch.ts';
 import { FrameList } from './paged.ts';
 
-/** From so many events on it pays to compile their schema, where a page does not forbid it. */
+/** From this many events on, compiling their schema pays off, if the page's CSP allows it. */
 const COMPILED_FROM = 2000;
 let compiled: typeof eventSchema | undefined;
 
@@ -21,16 +21,16 @@ export class Assembly {
   private readonly snapshots: FrameList<Snapshot>;
   private readonly list: FrameList<TraceEvent>;
   private readonly rolling = new Rolling();
-  /** The states after the last event; they share nothing with the trace, and change in place. */
+  /** The states after the last event. They share nothing with the trace, and change in place. */
   private state: TracedNode[] = [];
 
-  /** `isPaged`: events and snapshots are not kept, but decoded again when they are asked for. */
+  /** `isPaged`: events and snapshots are not kept in memory, but decoded on demand. */
   constructor(isPaged: boolean) {
     this.snapshots = new FrameList(1, isPaged);
     this.list = new FrameList(snapshotEvery, isPaged);
   }
 
-  /** What has come so far; null until there is a beginning. */
+  /** The trace so far. Null until the first snapshot has been read. */
   get trace(): Trace | null {
     const { head, begin, snapshots } = this;
     if (head === null || begin === null || snapshots.length === 0) return null;
@@ -47,7 +47,7 @@ export class Assembly {
     return this.foot !== null;
   }
 
-  /** How much can be used, for the end of a sentence. */
+  /** Says how much of the trace is usable, to end an error message. */
   get usable(): string {
     if (this.trace === null) return 'nothing before it can be used';
     const { length } = this.list;
@@ -60,7 +60,7 @@ export class Assembly {
     if (this.head === null) return type === FrameType.header;
     if (this.begin === null) return type === FrameType.start;
     if (this.snapshots.length === 0) return type === FrameType.snapshot;
-    // A snapshot follows a full frame of events, and nothing else does.
+    // A snapshot must follow each full frame of events.
     const isDue = this.list.length > (this.snapshots.length - 1) * snapshotEvery;
     const isFull = isDue && this.list.length % snapshotEvery === 0;
     if (isFull) return type === FrameType.snapshot;
@@ -93,7 +93,7 @@ export class Assembly {
     return null;
   }
 
-  /** Takes events up to the first that does not fit. */
+  /** Adds events up to the first invalid one. */
   events(value: unknown, payload: Uint8Array): string | null {
     if (!Array.isArray(value) || value.length === 0) return 'events: expected a list of events';
     for (const item of value as unknown[]) {
@@ -101,7 +101,7 @@ export class Assembly {
       const schema = expected < COMPILED_FROM ? eventSchema : (compiled ??= z.compile(eventSchema));
       const parsed = schema.safeParse(item);
       if (!parsed.success) return issueText(`event ${expected}`, parsed.error);
-      // Not zod's copy, which has its fields in another order.
+      // Uses the original, because zod's copy reorders the fields.
       const problem = this.event(item as TraceEvent);
       if (problem !== null) return `event ${expected}: ${problem}`;
       this.list.push(item as TraceEvent, payload);

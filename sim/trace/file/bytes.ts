@@ -1,29 +1,29 @@
-/** A buffer that grows, and the pieces of MessagePack: heads, numbers and plain texts. */
+/** A growable buffer with MessagePack primitives: headers, numbers and ASCII strings. */
 
 export const MAP = 0x80;
 export const LIST = 0x90;
 
-/** Bytes to be written again and again, eight to a float: that is faster than a call to copy. */
+/** Bytes that are written repeatedly. Writing them as float64 words is faster than copying. */
 export interface Packed {
   readonly words: readonly number[];
   readonly length: number;
 }
 
 export class Bytes {
-  /** How many were written; to lower it takes the rest back. */
+  /** The number of bytes written. Lowering it discards the rest. */
   end = 0;
   private bytes = new Uint8Array(4096);
   private view = new DataView(this.bytes.buffer);
   private room = this.bytes.length;
 
-  /** All that was written, valid until the next write; begins anew. */
+  /** Returns the bytes, valid until the next write, and resets the buffer. */
   take(): Uint8Array {
     const bytes = this.bytes.subarray(0, this.end);
     this.end = 0;
     return bytes;
   }
 
-  /** The bytes from `start` on, for `repeat`. Null if some read as NaN, whose bits get lost. */
+  /** The bytes from `start` on, for `repeat`. Null if a word is NaN, which may lose its bits. */
   since(start: number): Packed | null {
     this.reserve(8);
     const { view, end } = this;
@@ -63,13 +63,13 @@ export class Bytes {
     else this.tagged(wideTag(kind, width), count, width);
   }
 
-  /** Begins one whose size is not; returns its start, for `close`. */
+  /** Begins a list or a map of unknown size. Returns its start, for `close`. */
   open(): number {
     this.byte(0);
     return this.end - 1;
   }
 
-  /** For a head of more than one byte the content moves. */
+  /** Writes the size. If the header needs more than one byte, the content is moved. */
   close(start: number, kind: number, count: number): void {
     if (count < 16) {
       this.bytes[start] = kind + count;

@@ -1,14 +1,14 @@
 /**
- * MessagePack as traces have it. The library turns half an emoji in a long text into another sign,
- * drops a byte-order mark, and refuses a field named __proto__: lists and objects with such parts
- * are written as an extension, which gives them back.
+ * MessagePack for traces. The library replaces a lone surrogate in a long string, drops a
+ * byte-order mark, and rejects a field named __proto__. Arrays and objects with such parts are
+ * therefore written as an extension type that preserves them.
  */
 import { Decoder, Encoder, ExtData } from '@msgpack/msgpack';
 import { maxDepth, ODD } from './scan.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Texts of at most so many code units come back whatever they are. */
+/** The library preserves any string of at most this many code units. */
 const PIECE = 50;
 
 const extensionCodec = { tryToEncode, decode: decodeUnsafe };
@@ -21,7 +21,7 @@ export function traceDecoder(): Decoder {
   return new Decoder({ extensionCodec });
 }
 
-/** Null for nearly everything: the library writes it. */
+/** Returns null for ordinary values, which the library writes. */
 function tryToEncode(value: unknown): ExtData | null {
   if (typeof value !== 'object' || value === null || !hasUnsafeText(value)) return null;
   const list = Array.isArray(value) ? (value as readonly unknown[]).map(encodePart) : null;
@@ -39,13 +39,13 @@ function hasUnsafeText(value: object): boolean {
   return false;
 }
 
-/** Whether this is a text that the library would change. */
+/** Whether this is a string that the library would change. */
 export function isUnsafeText(value: unknown): boolean {
   if (typeof value !== 'string' || value.length <= PIECE) return false;
   return value.charCodeAt(0) === 0xfeff || /\p{Surrogate}/u.test(value);
 }
 
-/** An odd text as its pieces, two at least; any other value as the only one of a list. */
+/** Splits an unsafe string into two or more pieces. Wraps any other value in an array of one. */
 function encodePart(value: unknown): readonly unknown[] {
   return isUnsafeText(value) ? pieces(value as string) : [value];
 }
@@ -58,7 +58,7 @@ function pieces(text: string): string[] {
 function decodeUnsafe(data: Uint8Array): unknown {
   const [isList, parts] = traceDecoder().decode(data) as EncodedParts;
   if (isList) return parts.map(decodePart);
-  // Unlike an assignment this makes a field of __proto__, too.
+  // Unlike an assignment, this also creates a field named __proto__.
   return Object.fromEntries(parts.map(([field, content]) => [field.join(''), decodePart(content)]));
 }
 

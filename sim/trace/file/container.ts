@@ -1,7 +1,7 @@
 /** The container of a trace: a magic number, then frames, each with its length and its checksum. */
 import { crc32 } from './crc.ts';
 
-/** As PNG does: a byte above 127, a name, and line ends that a careless copy would convert. */
+/** As in PNG: a byte above 127, a name, and line endings that a text-mode copy would change. */
 export const magic = Uint8Array.of(0x89, 0x53, 0x43, 0x48, 0x0d, 0x0a, 0x1a, 0x0a);
 
 export const FrameType = { header: 1, start: 2, snapshot: 3, events: 4, footer: 5 } as const;

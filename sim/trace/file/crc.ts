@@ -1,14 +1,14 @@
 /** The CRC-32 of zlib and PNG: reflected, polynomial 0xedb88320. */
 
-/** Goes on from the checksum of the bytes before these; 0 when there are none. */
+/** Continues from the checksum of the preceding bytes, or from 0. */
 type Crc32 = (bytes: Uint8Array, before: number) => number;
 
-/** The part of Node that is asked for. A browser has no `process`. */
+/** The Node API that is used. A browser has no `process`. */
 interface Host {
   readonly process?: { getBuiltinModule?(name: 'node:zlib'): { crc32?: Crc32 } };
 }
 
-/** Below so many bytes zlib is not worth the time that it takes to load. */
+/** For fewer bytes, zlib is not worth its load time. */
 const NATIVE_FROM = 65_536;
 
 export const crc32: Crc32 = (bytes, before) => {
@@ -34,7 +34,7 @@ function ofWord(word: number, zeros: number): number {
   return low ^ ofByte(word >>> 16, zeros + 1) ^ ofByte(word >>> 24, zeros);
 }
 
-/** The remainder of a byte that so many zero bytes follow. */
+/** The remainder of a byte that is followed by `zeros` zero bytes. */
 function ofByte(byte: number, zeros: number): number {
   return table[(zeros << 8) | (byte & 0xff)] as number;
 }

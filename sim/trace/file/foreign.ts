@@ -1,4 +1,4 @@
-/** Says what a file is that is not a trace, as far as its first bytes tell. */
+/** Describes a file that is not a trace, from its first bytes. */
 import { magic } from './container.ts';
 
 /** Null when the bytes begin like a trace. */

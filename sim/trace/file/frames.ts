@@ -1,16 +1,16 @@
-/** Writes a trace frame by frame, so that a long run needs no memory for what is behind it. */
+/** Writes a trace frame by frame, so that a long run needs no memory for past events. */
 import { snapshotEvery, type TraceHeader, type TraceStart } from '../format.ts';
 import { LIST } from './bytes.ts';
 import { frame, FrameType, magic } from './container.ts';
 import { Packer } from './packer.ts';
 
-/** Takes the parts of a file in order: appends them to a list, a file, a socket. */
+/** Receives the chunks of a file in order. */
 export type Sink = (part: Uint8Array) => void;
 
-/** How deep an event lies in its frame. */
+/** The nesting depth of an event in its frame. */
 export const EVENT_DEPTH = 2;
 
-/** Writes an event as any other object. */
+/** Writes an event as an ordinary object. */
 export function packValue(packer: Packer, event: object): void {
   packer.write(event, EVENT_DEPTH);
 }
@@ -18,7 +18,7 @@ export function packValue(packer: Packer, event: object): void {
 export class FrameWriter {
   private readonly sink: Sink;
   private readonly packer = new Packer();
-  /** How many events wait for their frame. */
+  /** The number of buffered events. */
   private pending = 0;
 
   constructor(sink: Sink, header: TraceHeader, start: TraceStart) {
@@ -28,7 +28,7 @@ export class FrameWriter {
     this.value(FrameType.start, start);
   }
 
-  /** True when a snapshot has to follow. An event that throws leaves nothing behind. */
+  /** Returns true if a snapshot must follow. If packing throws, nothing is written. */
   event<Event extends { readonly index: number }>(
     event: Event,
     pack: (packer: Packer, event: Event) => void,
@@ -46,20 +46,20 @@ export class FrameWriter {
     return (event.index + 1) % snapshotEvery === 0;
   }
 
-  /** A frame of one value, behind the events that wait. */
+  /** Writes the buffered events, then a frame with one value. */
   value(type: FrameType, value: object): void {
     this.flush();
     this.packer.write(value, 1);
     this.frame(type, this.packer.take());
   }
 
-  /** The same for a value that is packed already. */
+  /** Like `value`, for a value that is already packed. */
   frame(type: FrameType, payload: Uint8Array): void {
     this.flush();
     this.sink(frame(type, payload));
   }
 
-  /** Writes the events that wait for their frame to become full. */
+  /** Writes the buffered events as a frame. */
   flush(): void {
     const { packer, pending } = this;
     if (pending === 0) return;

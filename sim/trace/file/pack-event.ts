@@ -1,6 +1,6 @@
 /**
- * Writes an event field by field, in the order of the format. Half of a trace's bytes are these
- * names, so they are encoded once. The bytes are those of any other object with the same fields.
+ * Writes an event field by field, with the same bytes as the generic packer. Field names make up
+ * half of a trace, so they are encoded only once.
  */
 import { kindNames, type EventKind } from '../../engine/index.ts';
 import type { Patch, TracedSend, TraceEvent } from '../format.ts';
@@ -13,7 +13,7 @@ type MaybeCached<Value> = Value | Cached<Value>;
 
 export type RecordedSend = Omit<TracedSend, 'type'> & { readonly type: MaybeCached<string> };
 
-/** An event as the recorder has it: what comes again and again may be kept. */
+/** An event as the recorder builds it. Recurring values may be cached. */
 export interface RecordedEvent extends Omit<
   TraceEvent,
   'kind' | 'stem' | 'words' | 'sends' | 'changes'
@@ -27,11 +27,11 @@ export interface RecordedEvent extends Omit<
 
 const scratch = new Bytes();
 
-/** Texts in a row. */
+/** Encodes a sequence of ASCII strings. */
 function packed(...texts: readonly string[]): Packed {
   scratch.end = 0;
   for (const text of texts) scratch.ascii(text);
-  // No ASCII reads as NaN.
+  // ASCII bytes never form a NaN.
   return scratch.since(0) as Packed;
 }
 
@@ -49,10 +49,10 @@ const [add, remove, replace] = ['add', 'remove', 'replace'].map((op) =>
   packed('op', op, 'path'),
 ) as [Packed, Packed, Packed];
 
-/** In place of a count of fields: one has an odd text. No sum of counts makes it good again. */
+/** Replaces a field count if a field has an unsafe string. Any sum with it stays negative. */
 const ODD = -1000;
 
-/** How deep the fields of an event lie, those of a send, and those of a patch. */
+/** The nesting depths of the fields of an event, a send and a patch. */
 const DEPTH = EVENT_DEPTH + 1;
 const SEND_DEPTH = DEPTH + 2;
 const PATCH_DEPTH = DEPTH + 4;
@@ -137,7 +137,7 @@ function field(packer: Packer, key: Packed, value: unknown, depth: number): numb
     : ODD;
 }
 
-/** The event as a trace has it. */
+/** The event without cached values. */
 function plainEvent(event: RecordedEvent): TraceEvent {
   return {
     ...event,

@@ -1,18 +1,18 @@
-/** Writes snapshots of mirrors: what has not changed since the last one is copied from it. */
+/** Writes snapshots from mirrors, copying unchanged bytes from the previous snapshot. */
 import { contentOf, inOrder, type Part } from '../part.ts';
 import { LIST, MAP } from './bytes.ts';
 import { Packer } from './packer.ts';
 
-/** How deep a node lies in a snapshot. */
+/** The nesting depth of a node in a snapshot. */
 const NODE_DEPTH = 3;
 
 export class SnapshotPacker {
-  /** Two take turns, so that the last snapshot is still there. */
+  /** Two buffers alternate, so that the previous snapshot stays available. */
   private packer = new Packer();
   private other = new Packer();
   private last: Uint8Array = new Uint8Array();
 
-  /** `roots`: of the same mirrors each time. The bytes are valid until the next call. */
+  /** `roots` must come from the same mirrors each time. The bytes are valid until the next call. */
   pack(index: number, roots: readonly Part[]): Uint8Array {
     [this.packer, this.other] = [this.other, this.packer];
     const { packer } = this;
@@ -26,8 +26,8 @@ export class SnapshotPacker {
   }
 
   /**
-   * The items or fields of something that begins at `start`, and began at `before` in the last
-   * snapshot (-1: nowhere). False as for `Packer.write`.
+   * Writes the items or fields of a value that begins at `start`, and began at `before` in the
+   * previous snapshot (-1 if absent). Returns false as `Packer.write` does.
    */
   private parts(
     parts: readonly Part[],
@@ -43,7 +43,7 @@ export class SnapshotPacker {
       const offset = packer.end - start;
       if (was >= 0 && part.size > 0) {
         const moved = offset - part.offset;
-        // Neighbours that have stayed so are copied at once.
+        // Adjacent unchanged parts are copied together.
         let next = part;
         let to = part.offset;
         while (next.size > 0 && next.offset === to) {

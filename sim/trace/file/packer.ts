@@ -1,6 +1,6 @@
 /**
- * Writes MessagePack value by value into one buffer. What is common (numbers, ASCII, lists,
- * objects) is written here in one pass; all else is left to the library, whose bytes these are.
+ * Writes MessagePack into one buffer. Numbers, ASCII strings, arrays and objects have a fast path
+ * with the same bytes as the library's. The library writes everything else.
  */
 import { isForkable } from '../../engine/index.ts';
 import { own } from '../own.ts';
@@ -8,7 +8,7 @@ import { Bytes, LIST, MAP, type Packed } from './bytes.ts';
 import { isUnsafeText, traceEncoder } from './codec.ts';
 import { maxDepth } from './scan.ts';
 
-/** A value that is written many times and never changes: its bytes are made once. */
+/** An immutable value that is written many times, with its cached bytes. */
 export class Cached<Value> {
   /** May be replaced by an equal one. */
   value: Value;
@@ -22,7 +22,7 @@ export class Cached<Value> {
 export class Packer extends Bytes {
   private readonly library = traceEncoder();
 
-  /** False for an odd text (see codec.ts): the list or object around it is written another way. */
+  /** Returns false for an unsafe string (see codec.ts). The library then writes its container. */
   write(value: unknown, depth: number): boolean {
     if (depth > maxDepth) throw new Error(`Too deep objects in depth ${depth}`);
     if (typeof value === 'string') return this.text(value);
@@ -61,7 +61,7 @@ export class Packer extends Bytes {
     this.delegate(value);
   }
 
-  /** False when the library has to do it. */
+  /** Returns false if the library must write the list. */
   private items(list: readonly unknown[], depth: number): boolean {
     this.head(LIST, list.length);
     for (let i = 0; i < list.length; i++) if (!this.write(list[i], depth)) return false;
@@ -82,7 +82,7 @@ export class Packer extends Bytes {
     return true;
   }
 
-  /** `own` makes forkable values plain, and refuses what is no data. */
+  /** `own` converts forkable values, and rejects anything that is not plain data. */
   private delegate(value: unknown): void {
     this.append(this.library.encodeSharedRef(own(value)));
   }

@@ -1,12 +1,12 @@
-/** Lists that are too long to keep as objects: their items are made page by page when asked for. */
+/** Lists that are too long to keep in memory. Their items are decoded on demand, page by page. */
 import { unpack } from './unpack.ts';
 
-/** Enough for a walk that looks a little ahead and back. */
+/** Enough for a scan that looks a little ahead and back. */
 const PAGES_KEPT = 8;
 
 /**
- * A read-only array of `length` items, of which `load(n)` gives those from n × `pageSize` on. An
- * item that is read twice is equal, and need not be the same object.
+ * A read-only array of `length` items. `load(n)` returns those from n × `pageSize` on. Reading an
+ * item twice gives equal values, but not necessarily the same object.
  */
 function pagedList<T>(
   length: number,
@@ -17,7 +17,7 @@ function pagedList<T>(
   const itemAt = (index: number) => {
     const number = Math.floor(index / pageSize);
     const page = pages.get(number) ?? load(number);
-    // A map keeps its order, so the first is the one that was used longest ago.
+    // A Map keeps insertion order, so its first entry is the least recently used.
     pages.delete(number);
     pages.set(number, page);
     if (pages.size > PAGES_KEPT) pages.delete(pages.keys().next().value as number);
@@ -37,12 +37,12 @@ function pagedList<T>(
   });
 }
 
-/** The `length` events or snapshots in the payloads of their frames, which are sound. */
+/** A paged list over the payloads of frames that are known to be valid. */
 export function listIn(payloads: readonly Uint8Array[], length: number, perFrame: number) {
   return pagedList(length, perFrame, (page) => [unpack(payloads[page] as Uint8Array)].flat());
 }
 
-/** The events or the snapshots of a file: as objects, or as the frames that they came in. */
+/** The events or snapshots of a file, kept as objects or as undecoded frames. */
 export class FrameList<T> {
   length = 0;
   last: T | undefined;

@@ -1,4 +1,4 @@
-/** Reads a trace. Whatever the bytes are, the answer is what can be used, and what is wrong. */
+/** Reads a trace. For any bytes, it returns the usable part and a description of the problem. */
 import type { z } from 'zod';
 import { checksum, frameHead, frameNames, FrameType, magic } from './container.ts';
 import { Assembly } from './assembly.ts';
@@ -12,11 +12,11 @@ import { unpack } from './unpack.ts';
 export interface ReadResult {
   /** Null when not even the beginning could be read. */
   readonly trace: Trace | null;
-  /** A sentence with the byte where it broke and what is left; null when all is well. */
+  /** Says at which byte the file is damaged and what is usable. Null if it is intact. */
   readonly problem: string | null;
 }
 
-/** As objects a trace takes five times the bytes of its file. */
+/** In memory, a trace takes five times the size of its file. */
 export const PAGED_FROM_BYTES = 32_000_000;
 
 /** The whole trace, or its usable beginning and what is wrong with the rest. Never throws. */
@@ -25,8 +25,8 @@ export function readTrace(bytes: Uint8Array): ReadResult {
 }
 
 /**
- * The same, but of a file of `fromBytes` or more, events and snapshots are decoded when they are
- * asked for: they are no ordinary arrays then, and `bytes` must stay as they are.
+ * Like `readTrace`. From `fromBytes` on, events and snapshots are decoded on demand. They are then
+ * not ordinary arrays, and `bytes` must not change.
  */
 export function readPaged(bytes: Uint8Array, fromBytes = PAGED_FROM_BYTES): ReadResult {
   const foreign = foreignFile(bytes);
@@ -130,7 +130,7 @@ function check<T>(
   use: (value: T) => string | null,
 ): string | null {
   const parsed = schema.safeParse(value);
-  // The value itself: a copy of zod's has its fields in another order.
+  // Uses the original, because zod's copy reorders the fields.
   return parsed.success ? use(value as T) : issueText(name, parsed.error);
 }
 

@@ -1,4 +1,6 @@
-/** Opens a trace that this process has just recorded: to check it takes longer than its run. */
+/**
+ * Opens a trace that this process has just recorded. Validating it would outlast the run itself.
+ */
 import { snapshotEvery, type Trace, type TraceFooter } from '../format.ts';
 import type { TraceHeader, TraceStart } from '../format.ts';
 import { FrameType, magic } from './container.ts';
@@ -6,7 +8,7 @@ import { listIn } from './paged.ts';
 import { PAGED_FROM_BYTES, readFrame, readPaged } from './read.ts';
 import { unpack } from './unpack.ts';
 
-/** What `readPaged` gives; but of a file of `fromBytes` or more only the checksums are checked. */
+/** Like `readPaged`, but from `fromBytes` on it verifies only the checksums. */
 export function reopen(bytes: Uint8Array, fromBytes = PAGED_FROM_BYTES): Trace | null {
   const frames = bytes.length < fromBytes ? [] : framesOf(bytes);
   if (frames.at(-1)?.type !== FrameType.footer) return readPaged(bytes, fromBytes).trace;
@@ -24,7 +26,7 @@ export function reopen(bytes: Uint8Array, fromBytes = PAGED_FROM_BYTES): Trace |
   };
 }
 
-/** Up to the first that is cut off or damaged. */
+/** The frames before the first truncated or damaged one. */
 function framesOf(bytes: Uint8Array) {
   const frames = [];
   let frame = readFrame(bytes, magic.length);

@@ -1,21 +1,21 @@
 /**
- * Looks through a MessagePack value before a decoder is let near it: afterwards every length is
- * known to be honest, the nesting bounded, and nothing but plain data inside.
+ * Validates a MessagePack value before it is decoded: all lengths are within the bytes, the nesting
+ * is bounded, and it holds only plain data.
  */
 
 /** How deep values may be nested in a trace; writers refuse deeper ones. */
 export const maxDepth = 100;
 
-/** The one extension: a list or an object with texts that the library would change. */
+/** The only extension type: an array or object with strings that the library would change. */
 export const ODD = 1;
 
 /**
- * Null when the bytes are exactly one value; else what is wrong with them. `above`: how deep they
- * lie themselves.
+ * Returns null if the bytes are exactly one value, and otherwise the problem. `above` is their own
+ * nesting depth.
  */
 export function scan(bytes: Uint8Array, above = 0): string | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  /** How many values the innermost list or map still waits for, and each one around it. */
+  /** The values that the innermost list or map still needs. `open` has the enclosing ones. */
   let left = 1;
   const open: number[] = [];
   let owed = 1;
@@ -60,7 +60,7 @@ interface Extent {
 
 const forbidden: Extent = { head: 0, body: 0, items: 0 };
 
-/** Most tags say all themselves. */
+/** The extents of the tags that contain their own length. */
 const short = Array.from({ length: 0xc0 }, (_, tag): Extent => {
   if (tag <= 0x7f) return { head: 1, body: 0, items: 0 };
   if (tag <= 0x8f) return { head: 1, body: 0, items: 2 * (tag & 0x0f) };
@@ -93,7 +93,7 @@ function extent(view: DataView, at: number, tag: number): Extent {
   return forbidden;
 }
 
-/** An unsigned integer; 0 where the bytes end, which the caller notices by itself. */
+/** An unsigned integer, or 0 beyond the end of the bytes, which the caller detects. */
 function lengthAt(view: DataView, at: number, width: number): number {
   if (at + width > view.byteLength) return 0;
   if (width === 1) return view.getUint8(at);

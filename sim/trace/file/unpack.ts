@@ -1,6 +1,6 @@
 /**
- * Reads MessagePack that `scan` has passed. What is common is read here, and each short text is
- * made only once; all else is left to the library, whose values these are.
+ * Reads MessagePack that `scan` has accepted. Common values have a fast path that interns short
+ * strings and gives the same result as the library. The library reads everything else.
  */
 import { traceDecoder } from './codec.ts';
 
@@ -11,16 +11,16 @@ export function unpack(bytes: Uint8Array): unknown {
   return unpacker.isRare ? traceDecoder().decode(bytes) : value;
 }
 
-/** Texts of at most so many words of four bytes are remembered, in so many places. */
+/** Strings of up to `WORDS` four-byte words are cached in `PLACES` slots. */
 const WORDS = 8;
 const PLACES = 4096;
 const texts = new Array<string>(PLACES).fill('');
-/** For each place the length of its text in bytes, then its words. */
+/** For each slot: the length of its string in bytes, then its words. */
 const spellings = new Int32Array(PLACES * (1 + WORDS));
 const words = new Int32Array(WORDS);
 
 class Unpacker {
-  /** Something has come that only the library reads: from then on all values are void. */
+  /** Set on a value that only the library can read. All results are then discarded. */
   isRare = false;
   private at = 0;
   private readonly bytes: Uint8Array;
@@ -65,7 +65,7 @@ class Unpacker {
     }
   }
 
-  /** Steps over so many bytes; returns where they begin. */
+  /** Skips `count` bytes and returns their start. */
   private pass(count: number): number {
     return (this.at += count) - count;
   }
@@ -86,7 +86,7 @@ class Unpacker {
     return fields;
   }
 
-  /** `head`: how many bytes of tag and length lie before it. */
+  /** `head` is the number of tag and length bytes before the string. */
   private text(length: number, head: number): string {
     const { view } = this;
     const from = this.pass(length);

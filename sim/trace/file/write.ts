@@ -1,4 +1,4 @@
-/** Writes a trace that is given as values: at once, or event by event. */
+/** Writes a trace from values, at once or event by event. */
 import { FrameType } from './container.ts';
 import type { Snapshot, Trace, TraceEvent, TraceFooter } from '../format.ts';
 import type { TraceHeader, TraceStart } from '../format.ts';
@@ -31,13 +31,13 @@ export class TraceWriter {
     this.frames.value(FrameType.footer, footer);
   }
 
-  /** Writes the events that wait for their frame to become full. */
+  /** Writes the buffered events as a frame. */
   flush(): void {
     this.frames.flush();
   }
 }
 
-/** A trace in memory as a file; the same trace always gives the same bytes. */
+/** Serializes a trace. The same trace always gives the same bytes. */
 export function writeTrace({ header, start, snapshots, events, footer }: Trace): Uint8Array {
   const parts: Uint8Array[] = [];
   const [beginning, ...later] = snapshots as [Snapshot, ...Snapshot[]];
@@ -52,7 +52,7 @@ export function writeTrace({ header, start, snapshots, events, footer }: Trace):
   return joinParts(parts);
 }
 
-/** What a sink has collected, as one array. */
+/** Concatenates the chunks that a sink has collected. */
 export function joinParts(parts: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
   let at = 0;

@@ -1,4 +1,4 @@
-/** Small words that all texts about traces share. */
+/** Formats times, sends, values and paths for the texts about traces. */
 import { exactText, hex32 } from '../../engine/index.ts';
 import { nameOf, type TracedSend, type TraceHeader } from '../format.ts';
 
@@ -7,7 +7,7 @@ export function milliseconds(us: number): string {
   return `${Math.floor(us / 1000)}.${String(us % 1000).padStart(3, '0')}ms`;
 }
 
-/** The rule that dropped a message, for people. Traces and their hashes keep the stored name. */
+/** The display name of the rule that dropped a message. Traces keep the stored name. */
 export function ruleText(dropped: string): string {
   return dropped.replace(/^weather: /, 'link fault: ').replace(/^cut: /, 'partition: ');
 }

@@ -1,24 +1,24 @@
-/** One event as one line of text, and its changes of state in a few words. */
+/** Formats an event and its state changes as one line. */
 import { describeCommand, type Command, type FaultAction } from '../../engine/index.ts';
 import { labelOf, nameOf, type Change, type TraceEvent, type TraceHeader } from '../format.ts';
 import { programWords } from './program-line.ts';
 import { milliseconds, pathText, ruleText, valueText } from './format.ts';
 
-/** `   61  118.000ms  n1<-n3 Vote term=2`, then what it brought about, after two blanks each. */
+/** `61  118.000ms  n1<-n3 Vote term=2`, followed by its effects. */
 export function eventLine(header: TraceHeader, event: TraceEvent): string {
   const index = String(event.index).padStart(5);
   const time = milliseconds(event.at).padStart(11);
   return [`${index}  ${time}  ${resolvedLabel(event)}`, ...consequences(header, event)].join('  ');
 }
 
-/** The label; of a fault with the names as they were resolved: `fault crash nodes=[n1]`. */
+/** The label, with a fault's placeholders resolved: `fault crash nodes=[n1]`. */
 export function resolvedLabel(event: TraceEvent): string {
   const { fault } = event;
   if (fault === undefined) return labelOf(event);
   return `fault ${describeCommand({ ...(fault as FaultAction), type: fault.kind })}`;
 }
 
-/** What an event brought about: `lost`, drops, changed fields, outcomes, a violation. */
+/** An event's effects: lost messages, changed fields, outcomes, a violation. */
 export function consequences(header: TraceHeader, event: TraceEvent): string[] {
   const words: string[] = [];
   if (event.lost === true) words.push('(lost: the node is down)');

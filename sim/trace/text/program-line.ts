@@ -1,4 +1,4 @@
-/** What an event brought about at an ordinary program: what it printed, what it shows, its end. */
+/** An event's effects on a program: its output, its observed state and its exit. */
 import type { Change, TraceEvent } from '../format.ts';
 import { valueText } from './format.ts';
 

@@ -1,4 +1,4 @@
-/** A trace for other eyes: text, JSON lines, a Mermaid diagram, a summary. */
+/** Renders a trace as text, JSON lines, a Mermaid diagram or a summary. */
 import { exactJson } from '../../engine/index.ts';
 import { explain } from '../explain.ts';
 import { identityOf, labelOf, nameOf, type Trace, type TraceEvent } from '../format.ts';
@@ -21,7 +21,7 @@ export function traceJsonLines({ header, start, events, footer }: Trace): string
   return values.map((value) => `${exactJson(value)}\n`).join('');
 }
 
-/** What a Mermaid diagram shows at most; more is no picture any more. */
+/** The most messages in a Mermaid diagram. More would be unreadable. */
 export const mermaidMessages = 50;
 
 /**
@@ -91,12 +91,12 @@ function messagesOf(header: TraceHeader, event: TraceEvent): DiagramLine[] {
   return lines;
 }
 
-/** Signs that end a Mermaid statement, begin an entity or, two of them, a comment. */
+/** Escapes characters that end a Mermaid statement or start an entity or a comment. */
 function escape(text: string): string {
   return text.replace(/[#;<>\r\n]|%(?=%)/g, (sign) => `#${sign.charCodeAt(0)};`);
 }
 
-/** A page that says what a trace is: where it comes from, how long it is, how it ended. */
+/** A summary of a trace: its origin, its length and how it ended. */
 export function traceInfo({ header, events, footer, snapshots }: Trace): string {
   const { scenario, engine, format, order, strategy, mutants, nodes, clients } = header;
   const rows: [string, string][] = [

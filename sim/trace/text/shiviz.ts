@@ -3,15 +3,15 @@ import { explain } from '../explain.ts';
 import { nameOf, type Trace, type TraceEvent } from '../format.ts';
 import { resolvedLabel } from './line.ts';
 
-/** ShiViz draws no more than some thousands. */
+/** ShiViz can draw only a few thousand events. */
 export const shivizEvents = 2000;
 
-/** How ShiViz is to read the lines, and that there is one execution; both stand in front. */
+/** The pattern by which ShiViz parses the lines. It comes first, followed by an empty line. */
 const FORMAT = '(?<host>\\S+) (?<clock>\\{.*\\})\\n(?<event>.*)';
 
 /**
- * Two lines for each event: host and vector clock (Mattern 1989), then what happened. Of more than
- * 2,000 events those that led to the violation, of those the last.
+ * Two lines per event: the host and vector clock (Mattern 1989), then the label. A longer trace is
+ * cut to the last 2,000 events that led to the violation.
  */
 export function traceShiviz(trace: Trace): string {
   const { header } = trace;

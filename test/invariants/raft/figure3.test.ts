@@ -107,8 +107,8 @@ describe('Log Matching', () => {
     cluster.append(0, 1, 3);
     expect(told(cluster.append(1, 2, 3))).toEqual([
       'n1 and n2 have an entry with index 2 and term 3 after different entries',
-      '0: n1 has index 2 term 3: behind term 1 at index 1',
-      '1: n2 has index 2 term 3: behind term 2 at index 1',
+      '0: n1 has index 2 term 3: after term 1 at index 1',
+      '1: n2 has index 2 term 3: after term 2 at index 1',
     ]);
   });
 
