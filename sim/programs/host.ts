@@ -1,11 +1,11 @@
 /** The one realm of this process, and programs that have been made ready for it. */
 import type { Step } from '../compose/index.ts';
 import { bundleInside } from './bundle-inside.ts';
-import { codeOf, cwdIn, type Code, type Command } from './code/index.ts';
+import { codeOf, cwdIn, noteOpened, type Code, type Command } from './code/index.ts';
 import type { Instance } from './inside/instance.ts';
 import type { Birth, Shared } from './inside/running.ts';
 import { nobody, Realm } from './realm.ts';
-import { alonePackages, EVERY_PACKAGE, noteShared } from './sharing.ts';
+import { alonePackages, EVERY_PACKAGE, noteShared, STATEFUL } from './sharing.ts';
 
 let realm: Promise<Realm> | null = null;
 export function theRealm(): Promise<Realm> {
@@ -39,6 +39,7 @@ export async function makeReady(
 ): Promise<Ready> {
   const host = await theRealm();
   const code = await codeOf(path, host, command);
+  noteOpened(code, { settings, command });
   const { main, folders, isClient, mayBeRaft, obstacles } = code;
   const shared: Shared = { sources: code, keeper: null, packages: new Set(), watch: null };
   const { preloads } = code;
@@ -73,7 +74,7 @@ export async function commandReady(steps: readonly Step[]): Promise<Ready> {
 /** Loads what a program imports, and answers the packages that can be shared, dependents first. */
 function share(host: Realm, code: Code, shared: Shared): string[] {
   const keeper = shared.keeper as Instance;
-  const alone = new Set(alonePackages());
+  const alone = new Set([...STATEFUL, ...alonePackages()]);
   const loaded = new Set<string>();
   const footprint = footprintOf(keeper);
   shared.watch = ({ package: name }, evaluate) => {

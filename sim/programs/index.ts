@@ -1,5 +1,6 @@
 /** People's own programs as nodes of a simulated cluster. */
 export { BundleError } from './code/build.ts';
+export { takeCheck } from './code/checked.ts';
 export { rulesModule } from './code/rules-module.ts';
 export { differenceIn } from './difference.ts';
 export { bytesOf } from './disk/content.ts';

@@ -11,6 +11,13 @@ const CHECKED = 'schism: scenarios that repeat';
 /** Among the names of packages, this one stands for all. */
 export const EVERY_PACKAGE = '*';
 
+/**
+ * These keep counters or pools of random bytes. The check would find that only if the start of a
+ * run uses them, and finding it takes seconds.
+ */
+export const STATEFUL: readonly string[] =
+  'uid nanoid hexoid ulid fastify @sentry/core @opentelemetry/api'.split(' ');
+
 function remembered(key: string): ReadonlySet<string> {
   return new Set((getEnvironmentData(key) as unknown as readonly string[] | undefined) ?? []);
 }

@@ -26,9 +26,10 @@ export async function openRepeatable(
   const runtime = await import('../programs/index.ts');
   const name = `${open.file}\n${open.text}`;
   const shared = runtime.takeSharedPackages();
+  const before = runtime.alonePackages();
+  const check = runtime.takeCheck([name, ...before].join('\n'));
   if (runtime.isKnownToRepeat(name)) return { ok: true, open };
 
-  const before = runtime.alonePackages();
   const openWith = async (names: readonly string[]) => {
     runtime.setAlonePackages([...before, ...names]);
     try {
@@ -36,18 +37,25 @@ export async function openRepeatable(
     } finally {
       runtime.setAlonePackages(before);
       runtime.takeSharedPackages();
+      runtime.takeCheck(name);
     }
   };
+  const accept = async (alone: readonly string[], remarks: readonly string[]): Promise<Opened> => {
+    const found = alone.length === 0 ? open : await openWith(alone);
+    if (alone.length > 0) runtime.setAlonePackages([...before, ...alone]);
+    runtime.rememberThatRepeats(name);
+    check.store({ alone, remarks });
+    return { ok: true, open: { ...found, remarks } };
+  };
+  const known = check.recall();
+  if (known !== undefined) return accept(known.alone, known.remarks);
   try {
     const truth = beginning(shared.length === 0 ? open : await openWith([runtime.EVERY_PACKAGE]));
     const difference = ({ nodes, course }: Beginning) =>
       runtime.differenceIn(nodes) ??
       (course === truth.course ? null : 'shared, it changes the run');
     const first = difference(shared.length === 0 ? truth : beginning(open));
-    if (first === null) {
-      runtime.rememberThatRepeats(name);
-      return { ok: true, open };
-    }
+    if (first === null) return await accept([], []);
     const own = shared.length === 0 ? first : difference(truth);
     if (own !== null) return refusal(open, own);
 
@@ -55,12 +63,9 @@ export async function openRepeatable(
       shared,
       async (names) => difference(beginning(await openWith(names))) === null,
     );
-    const found = await openWith(guilty);
-    runtime.setAlonePackages([...before, ...guilty]);
-    runtime.rememberThatRepeats(name);
     const why = `evaluated for each node, for it keeps something between turns (${first})`;
     const remarks = guilty.length === 0 ? [] : [`${guilty.join(', ')}: ${why}`];
-    return { ok: true, open: { ...found, remarks } };
+    return await accept(guilty, remarks);
   } catch (error) {
     // The run itself reaches the same limit at once, and reports it.
     if (error instanceof NotSimulatedError) return { ok: true, open };

@@ -60,15 +60,31 @@ export async function cached<Value>(
   make: () => Promise<{ readonly value: Value; readonly files: readonly string[] }>,
   folder: string = ownFolder,
 ): Promise<Value> {
-  const key = hash(`${version} ${name}`);
-  const found = attempt(() => read<Value>(folder, key));
-  if (found !== undefined) return found.value;
+  const found = recall(name, folder) as Value | undefined;
+  if (found !== undefined) return found;
   const began = Date.now();
-  const { value, files } = await make();
+  const made = await make();
+  store(name, made, began, folder);
+  return made.value;
+}
+
+const keyFor = (name: string) => hash(`${version} ${name}`);
+
+export function recall(name: string, folder: string = ownFolder): unknown {
+  return attempt(() => read(folder, keyFor(name)))?.value;
+}
+
+/** `began`: the time before which none of the files was read. */
+export function store(
+  name: string,
+  { value, files }: { readonly value: unknown; readonly files: readonly string[] },
+  began: number,
+  folder: string = ownFolder,
+): void {
+  const key = keyFor(name);
   const entry = { value, files: files.map((path) => [path, stamp(path)] as const) };
   // A file that changed meanwhile may have been read before or after the change.
   if (files.every((path) => (stat(path)?.ctimeMs ?? 0) < began)) write(folder, key, entry);
-  return value;
 }
 
 /** The first line is a checksum, because damaged code may still be valid JSON. */

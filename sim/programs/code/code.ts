@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { extname } from 'node:path';
+import { dirname, extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cached } from './bundle-cache.ts';
 import type { Program, Source, Sources } from '../inside/running.ts';
@@ -23,6 +23,8 @@ import { listObstacles } from './obstacles.ts';
 const standInsPath = fileURLToPath(new URL('../stand-ins/', import.meta.url));
 /** Node takes a file without an extension, such as `bin/www`, for JavaScript. */
 const SCRIPT = /\.[cm]?[jt]sx?$|[\\/][^.\\/]+$/;
+/** NestJS and the ORMs load these on demand, too late for them to be shared. */
+const LOADED_LATE = new Set<string | null>(['express', 'pg']);
 const made = new Map<string, Code>();
 
 /** The same answer until somebody changes one of the files. */
@@ -47,8 +49,9 @@ export class Code implements Sources {
   readonly imported = new Set<Source>();
   /** Which package names which. */
   private readonly needs: (readonly [string, string])[] = [];
-  private readonly file: string;
   private readonly preloaded: readonly string[];
+  readonly file: string;
+  readonly readAt: number = Date.now();
   private readonly realm: Realm;
   /** Files of the simulator that serve every life. */
   private readonly ours = new Set([observePath]);
@@ -75,6 +78,12 @@ export class Code implements Sources {
   }
   get isCurrent(): boolean {
     return [...this.changed].every(([path, time]) => changeOf(path) === time);
+  }
+  /** The files that it has named so far, and the folders in which it may find more of its own. */
+  get files(): string[] {
+    const paths = [...this.sources.keys()];
+    const own = paths.filter((path) => packageOf(path, this.folders) === null);
+    return [...paths, ...own.map((path) => dirname(path))];
   }
   /** These packages, and all that name one of them. */
   withDependents(packages: Iterable<string>): Set<string> {
@@ -104,6 +113,7 @@ export class Code implements Sources {
       if (inside.has(to) || (what.package === null && !what.isOurs)) continue;
       if (who.package === null || inside.has(from)) this.imported.add(what);
       else if (what.package !== null) this.needs.push([who.package, what.package]);
+      if (LOADED_LATE.has(what.package) && who.package !== what.package) this.imported.add(what);
     }
     for (const path of listed.keys()) {
       this.changed.set(path, changeOf(path));
@@ -207,16 +217,15 @@ export class Code implements Sources {
     let program: Program | undefined;
     const compile = () => {
       const text = this.textOf(path, place);
+      source.isModern = listed.get(path)?.isModern ?? isOurs;
       const code = source.isModern ? `"use strict";${text.code}` : text.code;
       return this.realm.compile({ ...text, code: withHiddenImports(code), file: place, folders });
     };
-    const source: Source = {
+    const source: Source & { isModern: boolean } = {
       place,
       isOurs,
       package: isOurs ? null : packageOf(path, folders),
-      get isModern() {
-        return listed.get(path)?.isModern ?? isOurs;
-      },
+      isModern: false,
       compiled: () => (program ??= asNobody(compile)),
       callHasher: (call) => asNobody(() => callHasher(path, call)),
     };

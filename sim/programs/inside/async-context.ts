@@ -16,7 +16,9 @@ class Tracker {
   readonly ids = new Map<number, number>();
   /** Set once the program looks at ids. */
   isCounting = false;
-  readonly storages = new Set<object>();
+  usesCarrier = false;
+  /** The storages that it has disabled and not used since. */
+  disabled: Set<object> | undefined;
   readonly enabled = new Set<HookCallbacks>();
   readonly topResource = {};
   /** Sets a callback aside as if it had no context. */
@@ -58,40 +60,78 @@ export function ownHook(hook: (...given: never[]) => unknown): Call {
   return (...given) => (turn.current === it && it.end === null ? guarded(...given) : undefined);
 }
 
-/** The number of processes that use a storage: a shared package has one for all of them. */
-const users = new WeakMap<object, number>();
+type Stores = ReadonlyMap<object, unknown>;
 
-function use(storage: hooks.AsyncLocalStorage<unknown>): void {
-  const { storages } = tracker();
-  if (storages.has(storage)) return;
-  storages.add(storage);
-  const count = (step: number) => users.set(storage, (users.get(storage) ?? 0) + step).get(storage);
-  count(1);
-  // Node tells each storage of every new promise, for as long as it is enabled.
+/**
+ * Node tells each enabled storage of every new promise, and hundreds of processes may be alive. So
+ * one real storage carries the stores of all.
+ */
+const carrier = new hooks.AsyncLocalStorage<Stores | undefined>();
+let users = 0;
+
+function useCarrier(): void {
+  const known = tracker();
+  if (known.usesCarrier) return;
+  known.usesCarrier = true;
+  users++;
   running().own.releases.push(() => {
-    if (count(-1) === 0) storage.disable();
+    if (--users === 0) carrier.disable();
   });
 }
 
-class AsyncLocalStorage<Store> extends hooks.AsyncLocalStorage<Store> {
-  override run<Result, Given extends unknown[]>(
-    store: Store,
-    call: (...given: Given) => Result,
-    ...given: Given
-  ): Result {
-    use(this);
-    return super.run(store, call, ...given);
+class AsyncLocalStorage<Store> {
+  static readonly bind = hooks.AsyncLocalStorage.bind.bind(hooks.AsyncLocalStorage);
+  static readonly snapshot = hooks.AsyncLocalStorage.snapshot.bind(hooks.AsyncLocalStorage);
+
+  getStore(): Store | undefined {
+    const isDisabled = disabled()?.has(this) === true;
+    return isDisabled ? undefined : (carrier.getStore()?.get(this) as Store | undefined);
   }
-  override enterWith(store: Store): void {
-    use(this);
-    // Outside a bound callback this changes the host's resource, which all later turns share.
-    const it = running();
-    const { bound } = it;
-    it.bound = tracker().unbound;
-    it.nextTick(() => super.enterWith(undefined as Store), []);
-    it.bound = bound;
-    super.enterWith(store);
+  run(store: Store, call: Call, ...given: unknown[]): unknown {
+    const outer = carrier.getStore();
+    const inner = withStore(this, store);
+    let last: Stores | undefined;
+    try {
+      return carrier.run(inner, () => {
+        try {
+          return call(...given);
+        } finally {
+          last = carrier.getStore();
+        }
+      });
+    } finally {
+      // The call has entered the store of another storage, which outlasts this run.
+      if (last !== inner) enter(new Map(last).set(this, outer?.get(this)));
+    }
   }
+  exit(call: Call, ...given: unknown[]): unknown {
+    return this.run(undefined as Store, call, ...given);
+  }
+  enterWith(store: Store): void {
+    enter(withStore(this, store));
+  }
+  disable(): void {
+    (tracker().disabled ??= new Set()).add(this);
+  }
+}
+
+const disabled = () =>
+  (turn.current?.own.modules.get('async_hooks') as Tracker | undefined)?.disabled;
+
+function withStore(storage: object, store: unknown): Stores {
+  useCarrier();
+  disabled()?.delete(storage);
+  return new Map(carrier.getStore()).set(storage, store);
+}
+
+function enter(stores: Stores): void {
+  // Outside a bound callback this changes the host's resource, which all later turns share.
+  const it = running();
+  const { bound } = it;
+  it.bound = tracker().unbound;
+  it.nextTick(() => carrier.enterWith(undefined), []);
+  it.bound = bound;
+  carrier.enterWith(stores);
 }
 
 class AsyncResource extends hooks.AsyncResource {

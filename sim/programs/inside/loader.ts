@@ -65,7 +65,7 @@ export class Loader {
     };
   }
   private load(name: string, how = ''): unknown {
-    const module = builtin(name);
+    const module = name.startsWith('.') ? undefined : builtin(name);
     if (module !== undefined) return guardDriver(name, module, this.place);
     return load(this.find(name, how), this.place);
   }

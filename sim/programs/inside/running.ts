@@ -119,7 +119,7 @@ export interface Source {
   readonly package: string | null;
   /** The simulator's own: it serves every life, whatever it does. */
   readonly isOurs: boolean;
-  /** Whether it was written as an ES module. */
+  /** Whether it was written as an ES module; known once it is compiled. */
   readonly isModern: boolean;
   compiled(): Program;
   /** Calls an export of this file outside the simulation, and returns the serialized result. */

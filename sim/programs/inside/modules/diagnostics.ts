@@ -1,46 +1,76 @@
 /** node:diagnostics_channel. Channels serve the whole process: a program hears only itself. */
 import channels, { type Channel } from 'node:diagnostics_channel';
-import { swap, wrap, type Work } from '../../patches/swap.ts';
-import { running } from '../../turn.ts';
+import { swap, type Work } from '../../patches/swap.ts';
+import { running, turn } from '../../turn.ts';
 import { ownHook } from '../async-context.ts';
 import { perProcess } from '../overlay.ts';
 import { expectFunction } from '../wrong-argument.ts';
 
-/** The listeners of this process, each with the function that is subscribed for it. */
-const filters = () => perProcess('channels', () => new WeakMap<object, Work>());
+interface Store {
+  run(value: unknown, call: () => unknown): unknown;
+}
+
+/** What one process has attached to one channel. */
+interface Attached {
+  readonly listeners: Work[];
+  readonly stores: Map<Store, Work>;
+}
+
+const KEY = 'channels';
+const findAttached = (channel: unknown) =>
+  (running().own.modules.get(KEY) as Map<unknown, Attached> | undefined)?.get(channel);
 
 function patchActive(prototype: object): void {
-  const { unsubscribe, unbindStore } = prototype as Record<'unsubscribe' | 'unbindStore', Work>;
-  wrap(
-    prototype,
-    'subscribe',
-    (real) =>
-      function (listener) {
-        expectFunction('subscription', listener);
-        const filter = filters().get(listener) ?? ownHook(listener);
-        filters().set(listener, filter);
-        running().own.releases.push(() => {
-          if (Object.getPrototypeOf(this) === prototype) unsubscribe.call(this, filter);
-        });
-        return real.call(this, filter);
-      },
-  );
-  swap(prototype, 'unsubscribe', function (listener) {
-    return unsubscribe.call(this, filters().get(listener as object) ?? listener);
+  const { subscribe, unsubscribe } = prototype as Record<'subscribe' | 'unsubscribe', Work>;
+  /** One real subscription serves all that a process attaches, and ends with the process. */
+  const attach = (channel: unknown): Attached => {
+    const { own } = running();
+    own.changes++;
+    const known = findAttached(channel);
+    if (known !== undefined) return known;
+    const attached: Attached = { listeners: [], stores: new Map() };
+    perProcess(KEY, () => new Map<unknown, Attached>()).set(channel, attached);
+    const relay = ownHook((...given: unknown[]) => {
+      for (const listener of attached.listeners.slice()) listener(...given);
+    });
+    subscribe.call(channel, relay);
+    own.releases.push(() => unsubscribe.call(channel, relay));
+    return attached;
+  };
+  swap(prototype, 'subscribe', function (listener) {
+    expectFunction('subscription', listener);
+    attach(this).listeners.push(listener);
   });
-  wrap(
-    prototype,
-    'bindStore',
-    (real) =>
-      function (store, transform) {
-        const { own } = running();
-        own.changes++;
-        own.releases.push(() => {
-          if (Object.getPrototypeOf(this) === prototype) unbindStore.call(this, store);
-        });
-        return real.call(this, store, transform);
-      },
-  );
+  swap(prototype, 'unsubscribe', function (listener) {
+    const { listeners = [] } = findAttached(this) ?? {};
+    const index = listeners.indexOf(listener as Work);
+    return index >= 0 && listeners.splice(index, 1).length > 0;
+  });
+  swap(prototype, 'bindStore', function (store, transform) {
+    attach(this).stores.set(store as Store, (transform ?? ((data: unknown) => data)) as Work);
+  });
+  swap(prototype, 'unbindStore', function (store) {
+    return findAttached(this)?.stores.delete(store as Store) ?? false;
+  });
+  swap(prototype, 'runStores', function (data, call, self, ...given) {
+    let run = () => {
+      (this as Channel).publish(data);
+      return (call as Work).apply(self, given);
+    };
+    for (const [store, transform] of findAttached(this)?.stores ?? []) {
+      const inner = run;
+      run = () => store.run(transform(data), inner);
+    }
+    return run();
+  });
+  Object.defineProperty(prototype, 'hasSubscribers', {
+    configurable: true,
+    get(this: Channel) {
+      if (turn.current === null) return true;
+      const attached = findAttached(this);
+      return attached !== undefined && attached.listeners.length + attached.stores.size > 0;
+    },
+  });
 }
 
 type Tracing = Record<'start' | 'end' | 'asyncStart' | 'asyncEnd' | 'error', Channel>;
