@@ -1,23 +1,23 @@
-# Runs the package that the project has installed, so it is used from there, after `npm ci`:
+# This action runs the Schism package that your project has installed. Use it after `npm ci`:
 #
 #   - uses: ./node_modules/schism
 #
 # The comment needs `permissions: { contents: read, pull-requests: write }`.
 name: Schism
-description: Runs scenarios, keeps the traces of failures, and tells their story on the pull request
+description: Runs scenarios, uploads the traces of failures, and reports them on the pull request
 inputs:
   scenarios:
-    description: Scenario files or folders, one a line
+    description: Scenario files or folders, one per line
     default: scenarios
   name:
-    description: Names the artefact and the comment; each job of a matrix needs its own
+    description: The name of the artifact and the comment; use a different one for each matrix job
     default: schism
   token:
-    description: For the comment; empty for none
+    description: The token for posting the comment; leave it empty to post none
     default: ${{ github.token }}
 outputs:
   traces:
-    description: The folder with the traces and pages of the scenarios that failed
+    description: The folder with the traces and HTML reports of the scenarios that failed
     value: ${{ steps.run.outputs.traces }}
 runs:
   using: composite

@@ -1,4 +1,4 @@
-/** One comment on the pull request, rewritten by each run, through GitHub's REST interface. */
+/** Posts one comment on the pull request through GitHub's REST API. Later runs update it. */
 import { readFileSync } from 'node:fs';
 
 interface Comment {
@@ -10,7 +10,7 @@ interface Comment {
 const PAGE = 100;
 const { GITHUB_API_URL, GITHUB_REPOSITORY, GITHUB_EVENT_PATH, INPUT_TOKEN } = process.env;
 
-/** Only a failure begins a comment; a later success rewrites it. */
+/** Only a failure creates a comment; a later success updates it. */
 export async function comment(name: string, report: string, isFailure: boolean): Promise<void> {
   if (!INPUT_TOKEN || !GITHUB_API_URL || !GITHUB_EVENT_PATH) return;
   const event = readFileSync(GITHUB_EVENT_PATH, 'utf8');
@@ -43,6 +43,6 @@ async function ask(method: string, path: string, body?: string): Promise<unknown
     signal: AbortSignal.timeout(30_000),
   });
   if (answer.ok) return answer.json();
-  const hint = answer.status === 403 ? ', it needs the permission pull-requests: write' : '';
+  const hint = answer.status === 403 ? '; the job needs the permission pull-requests: write' : '';
   throw new Error(`status ${answer.status}${hint}`);
 }

@@ -11,7 +11,7 @@ const name = (env['INPUT_NAME'] || 'schism').replaceAll(/[^\p{L}\p{N}_]+/gu, '-'
 const traces = `out/${name}`;
 const files = (env['INPUT_SCENARIOS'] ?? '').split('\n').flatMap((line) => filesAt(line.trim()));
 if (files.length === 0) {
-  console.error('::error::no scenario found: name files or folders in the input "scenarios"');
+  console.error('::error::no scenario found: list files or folders in the input "scenarios"');
   process.exit(ExitCode.usage);
 }
 
@@ -23,9 +23,9 @@ append('GITHUB_STEP_SUMMARY', report);
 try {
   await comment(name, report, failures.length > 0);
 } catch (error) {
-  // A pull request from a fork may not write; the verdict does not depend on that.
+  // A pull request from a fork has no write permission. That must not change the result.
   const [why] = String(error).split('\n');
-  console.error(`::warning::no comment was written (${why}); the job's summary has the story`);
+  console.error(`::warning::no comment was written (${why}); the report is in the job summary`);
 }
 
 function filesAt(path: string): string[] {
@@ -36,14 +36,14 @@ function filesAt(path: string): string[] {
     .map((file) => join(path, file));
 }
 
-/** In a process of its own: a file that cannot be used does not keep the others from running. */
+/** Runs a scenario in its own process, so that an invalid file does not stop the others. */
 function failureOf(file: string, out: string): Failure | null {
   const main = join(import.meta.dirname, '../cli/main.js');
   const args = [main, 'run', '--no-color', '--out', out, '--', file];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, {
     encoding: 'utf8',
     maxBuffer: Infinity,
-    // As under npx, for the commands that it prints.
+    // Makes the printed commands start with `npx`.
     env: { ...env, INPUT_TOKEN: '', npm_command: 'exec' },
   });
   process.stdout.write(stdout);

@@ -7,7 +7,7 @@ export interface Failure {
 }
 
 interface ScenarioResult {
-  /** Of the artefact. */
+  /** The name of the artifact. */
   readonly name: string;
   readonly traces: string;
   readonly count: number;
@@ -24,12 +24,12 @@ export function reportOf({ name, traces, count, failures }: ScenarioResult): str
   return [
     `### ${name}: ${failures.length} of ${count} scenarios did not pass`,
     ...failures.slice(0, MOST_STORIES).map(({ text }) => `${codeBlock(text)}\n\n---`),
-    ...(left > 0 ? [`The log of the job has ${left} more.`] : []),
-    `To replay, unpack the artefact \`${name}\` of this run into \`${traces}\`.\n`,
+    ...(left > 0 ? [`The job log has ${left} more.`] : []),
+    `To replay, unpack the artifact \`${name}\` of this run into \`${traces}\`.\n`,
   ].join('\n\n');
 }
 
-/** Indented, for no text can end such a block: names and messages never become markup. */
+/** No text can escape from an indented block, so names and messages never become markup. */
 function codeBlock(text: string): string {
   const block = text.trimEnd().replaceAll(/^/gm, '    ');
   if (block.length <= 2 * HALF_STORY) return block;

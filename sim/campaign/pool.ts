@@ -11,7 +11,7 @@ export interface PoolOptions {
   readonly nodeOptions: readonly string[];
   readonly size: number;
   /** For how long one run may go on. */
-  readonly patienceMs: number;
+  readonly runTimeoutMs: number;
 }
 
 /** The first message to a worker is the manifest; all others are jobs. */
@@ -51,7 +51,7 @@ export class Pool {
   }
 
   private async attempt(worker: WorkerProcess, job: Job): Promise<JobResult | string> {
-    const answer = await worker.ask(job, this.options.patienceMs);
+    const answer = await worker.ask(job, this.options.runTimeoutMs);
     if (typeof answer === 'string' || answer.type === 'lost') {
       // What was thrown in the middle of a run may have left anything behind.
       await worker.kill();
@@ -103,22 +103,22 @@ class WorkerProcess {
   }
 
   /** The outcome, or why there is none. */
-  ask(job: Job, patienceMs: number): Promise<JobResult | string> {
+  ask(job: Job, runTimeoutMs: number): Promise<JobResult | string> {
     if (this.death !== null) return Promise.resolve(this.death);
     let timer: NodeJS.Timeout | undefined;
     return new Promise<JobResult | string>((resolve, reject) => {
       const wait = (ms: number) => {
         clearTimeout(timer);
-        timer = setTimeout(resolve, ms, `a run did not end within ${ms / 1000} s (--patience)`);
+        timer = setTimeout(resolve, ms, `a run did not end within ${ms / 1000} s (--run-timeout)`);
       };
       this.words = '';
       this.onDeath = resolve;
       this.child.on('message', (reply: WorkerReply) => {
-        if (reply.type === 'alive') wait(patienceMs);
+        if (reply.type === 'alive') wait(runTimeoutMs);
         else if (reply.type === 'refused') reject(new CampaignError(reply.why));
         else resolve(reply);
       });
-      wait(LOADING_MS + patienceMs);
+      wait(LOADING_MS + runTimeoutMs);
       this.send(job);
     }).finally(() => {
       clearTimeout(timer);

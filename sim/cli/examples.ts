@@ -1,11 +1,11 @@
-/** The examples of the help name files that are there, wherever it is read. */
+/** Makes the example paths in the help valid in any working directory. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../package/index.ts';
 import { quoted } from './terminal/index.ts';
 
-/** Outside of the repository, shipped scenarios are named where the package has them. */
+/** Outside the repository, replaces a shipped scenario's path with its path in the package. */
 export function withExamplesFound(help: string): string {
   const folders = ['.', 'node_modules/schism', fileURLToPath(packageRoot())];
   return help.replaceAll(/(?<= )scenarios\/[\w/-]+\.yaml/g, (path) =>

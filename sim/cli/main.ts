@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** The entry of the command line. */
+/** The entry point of the command line. */
 import { quickStart } from './quick.ts';
 
 const isBuilt = import.meta.url.endsWith('.js');

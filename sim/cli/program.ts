@@ -1,6 +1,14 @@
-/** The command line: all commands, and what becomes of their mistakes. */
+/** Registers all commands, and turns their errors into messages and exit codes. */
 import { Command, CommanderError } from 'commander';
-import { annotate, ExitCode, ModuleMistake, RunError, UsageError } from './terminal/index.ts';
+import {
+  acceptFormerFlags,
+  helpAfterOptions,
+  annotate,
+  ExitCode,
+  ModuleMistake,
+  RunError,
+  UsageError,
+} from './terminal/index.ts';
 import type { Io } from './terminal/index.ts';
 import { withExamplesFound } from './examples.ts';
 import { registerAdvise } from './advise/index.ts';
@@ -37,7 +45,11 @@ export async function runCli(args: readonly string[], io: Io): Promise<void> {
 
 export function createProgram(io: Io): Command {
   const program = new Command('schism')
-    .description('A deterministic simulator for distributed protocols.')
+    .description(
+      'Schism finds the crash, partition or race that breaks a distributed system. It runs ' +
+        'protocols and Node.js services on a simulated network, disk and clock, so every failure ' +
+        'reproduces from its seed.',
+    )
     .usage('[command] [options] [files...]')
     .exitOverride()
     .configureOutput({
@@ -45,13 +57,12 @@ export function createProgram(io: Io): Command {
       writeErr: (text) => io.note(text),
     })
     .configureHelp({ showGlobalOptions: true, sortSubcommands: false })
-    .showHelpAfterError('(--help shows what there is)')
+    .showHelpAfterError('(use --help for usage)')
     .option('-V, --version', 'print the version of the package and of its trace format')
-    .option('--color', 'colour the output, whoever reads it')
-    .option('--no-color', 'never colour the output (as NO_COLOR=1)')
-    .option('--debug', 'show the stack of an internal error')
-    .addHelpText('before', examples)
-    .addHelpText('after', footer);
+    .option('--color', 'colour the output, even if it is not a terminal')
+    .option('--no-color', 'never colour the output (same as NO_COLOR=1)')
+    .option('--debug', 'show the stack trace of an internal error')
+    .addHelpText('after', help);
   registerRun(program, io);
   registerSearch(program, io);
   registerCampaign(program, io);
@@ -70,26 +81,27 @@ export function createProgram(io: Io): Command {
   registerSchema(program, io);
   registerInit(program, io);
   registerCompletion(program, io);
+  for (const command of program.commands) acceptFormerFlags(command);
   return program;
 }
 
-/** Says what went wrong, and returns the exit code. */
+/** Prints an error, and returns its exit code. */
 export function complain(error: unknown, args: readonly string[], io: Io): ExitCode {
   if (error instanceof CommanderError) {
     if (error.exitCode === 0) return ExitCode.ok;
-    // commander has said it already, for people.
+    // commander has already printed the message as text.
     const mistake = new UsageError(error.message.replace(/^error: /, ''));
     if (args.includes('--json')) io.print(`${mistakesJson(mistake)}\n`);
     return ExitCode.usage;
   }
   const cause = error instanceof RunError ? error.cause : error;
   const text = error instanceof Error ? error.message : String(error);
-  // By its name: its class would load the engine before any help is printed.
+  // Compare by name: importing the class would load the engine even for --help.
   const isModule = cause instanceof Error && cause.name === 'ModuleError';
   const mistake = isModule ? new ModuleMistake(cause, text) : error;
   if (mistake instanceof UsageError) {
     annotate(io, mistake.problems);
-    // Who asks for JSON is answered in JSON.
+    // With --json, errors are JSON too.
     if (args.includes('--json')) io.print(`${mistakesJson(mistake)}\n`);
     else io.note(`${mistake.message}\n`);
     if (isModule && args.includes('--debug')) io.note(`${cause.stack ?? ''}\n`);
@@ -99,14 +111,14 @@ export function complain(error: unknown, args: readonly string[], io: Io): ExitC
     io.note(`inconclusive: ${text}\n`);
     return ExitCode.inconclusive;
   }
-  io.note(`internal error: ${text}\nThis is a fault of Schism, not yours: please report it.\n`);
+  io.note(`internal error: ${text}\nThis is a bug in Schism: please report it.\n`);
   if (args.includes('--debug')) {
     io.note(`${cause instanceof Error ? (cause.stack ?? '') : String(cause)}\n`);
-  } else io.note('--debug shows where it happened.\n');
+  } else io.note('Add --debug to see the stack trace.\n');
   return ExitCode.internal;
 }
 
-/** One `file` when all of the mistakes are in it, as `schism validate` says it. */
+/** Has a top-level `file` if all problems are in one file, like the output of `schism validate`. */
 function mistakesJson({ problems }: UsageError): string {
   const files = new Set(problems.map(({ file }) => file));
   const [file] = files;
@@ -119,17 +131,30 @@ async function versionText(): Promise<string> {
   return `schism ${packageVersion()} (trace format ${formatVersion})\n`;
 }
 
-const examples = `Examples:
-  schism scenarios/split-brain.yaml             run a scenario and tell what happened
-  schism scenarios/split-brain.yaml --seed 7    the same with other luck
-  schism replay out/split-brain-42.msgpack      run it again, event by event
-  schism search scenarios/split-brain.yaml      look for a schedule that breaks it
-  schism list                                   protocols, scenarios, invariants, faults, mutants
-For schism write npx --no schism in your project, npm run sim -- in the repository.
-`;
-
-const footer = `
-Exit codes: 0 as expected · 1 a property violated · 2 usage or unusable input ·
-3 inconclusive · 4 a replay diverged · 70 our own fault · 130 interrupted · 141 a closed pipe
-With --json mistakes are { "valid": false, "problems": [{ "message", "file", "line", … }] }.
-"schism <command> --help" says more about a command.`;
+const help = helpAfterOptions({
+  examples: [
+    ['Run a scenario and see what happened', 'schism scenarios/split-brain.yaml'],
+    ['Reproduce that run from its trace', 'schism replay out/split-brain-42.msgpack'],
+    [
+      'Search for faults that violate an invariant',
+      'schism search scenarios/split-brain.yaml --runs 1000',
+    ],
+    ['List the built-in protocols', 'schism list protocols'],
+  ],
+  notes: [
+    'Write "npx --no schism" for "schism" in your project, and "npm run sim --" in a ' +
+      'checkout of Schism. "schism <command> --help" describes a command. docs/commands.md ' +
+      'describes the output of --json.',
+  ],
+  exitCodes: {
+    0: 'passed',
+    1: 'an invariant was violated',
+    2: 'invalid input or options',
+    3: 'inconclusive',
+    4: 'a replay diverged',
+    70: 'internal error',
+    130: 'SIGINT (Ctrl-C)',
+    141: 'broken pipe',
+    143: 'SIGTERM',
+  },
+});

@@ -1,7 +1,7 @@
 /**
- * The quick start: the command line from one bundle, with what V8 compiled of it last time. Loading
- * hundreds of modules costs more than a small run. Only for commands that load no code of the
- * user's: that may import this package, and would bring a second engine into the process.
+ * Starts the command line from one bundle and V8's code cache, because loading hundreds of modules
+ * takes longer than a small run. Only commands that load no user code start this way. User code may
+ * import this package, which would load a second copy of the engine.
  */
 import type * as Start from './start.ts';
 
@@ -10,29 +10,32 @@ const fs = process.getBuiltinModule('node:fs');
 const { createRequire } = process.getBuiltinModule('node:module');
 const { Script } = process.getBuiltinModule('node:vm');
 
-/** A larger scenario is not read twice. */
+/** A larger scenario takes the normal start, so that it is not read twice. */
 const MOST_BYTES = 100_000;
 const SCENARIO = /\.ya?ml$/i;
-/** The magic and the type of the first frame; its length and its checksum follow. */
+/** The magic bytes and the type of the first frame. The frame's length and checksum follow. */
 const TRACE_START = '\x89SCH\r\n\x1a\n\x01';
 const HEADER_AT = TRACE_START.length + 8;
-/** In MessagePack: the key, the head of a string of any length, and all behind that. */
+/** Matches MessagePack: the key "text", a string header of any size, and everything after it. */
 const TEXT_FIELD = /\xa4text(?:[\xa0-\xbf]|\xd9.|\xda..|\xdb.{4})(.*)/s;
 
-/** Those in the bundle (scripts/bundle-cli.mjs). They load only what a file argument names. */
+/**
+ * The commands in the bundle (scripts/bundle-cli.mjs). They load only code that a file argument
+ * names.
+ */
 const quickCommands = ['run', 'validate', 'search', 'replay', 'explain', 'shrink', 'trace'];
 
-/** What the bundle exports, if it may serve the arguments of this process. */
+/** Returns the bundle's exports, or null if this command line needs the normal start. */
 export function quickStart(bundle: string): typeof Start | null {
   const kind = quickKind(process.argv.slice(2));
   if (kind === null || !fs.existsSync(bundle)) return null;
-  // V8 knows its cache by the length of the source alone.
+  // V8 validates a cache only by the source's length, so the name includes the bundle's mtime.
   const cache = `${bundle}.${kind}-${process.version}-${fs.statSync(bundle).mtimeMs}.cache`;
   const cachedData = attempt(() => fs.readFileSync(cache));
   const source = `(function (module, require, __filename) {${fs.readFileSync(bundle, 'ascii')}\n})`;
   const script = new Script(source, { filename: bundle, cachedData });
   if (script.cachedDataRejected !== false) {
-    // At the end, when V8 has also compiled the functions that were called.
+    // Write the cache at exit, when V8 has also compiled the functions that were called.
     process.once('exit', (code) => {
       if (code === 0) attempt(() => keep(cache, script.createCachedData()));
     });
@@ -46,7 +49,7 @@ export function quickStart(bundle: string): typeof Start | null {
   return module.exports as typeof Start;
 }
 
-/** Which work the arguments ask for, if it is sure to load no code of the user's. */
+/** Returns the command that the arguments select, or null if it might load user code. */
 export function quickKind(args: readonly string[]): string | null {
   const [first = '', ...rest] = args;
   const isHelp = /^(?:--help|-h|--version|-V)$/;
@@ -57,7 +60,7 @@ export function quickKind(args: readonly string[]): string | null {
   return args.every((argument) => attempt(() => namesNoCode(argument)) === true) ? command : null;
 }
 
-/** Errs towards no: the ordinary start does everything. */
+/** Returns false when in doubt, because the normal start handles every case. */
 function namesNoCode(argument: string): boolean {
   const stats = fs.statSync(argument, { throwIfNoEntry: false });
   if (stats === undefined || stats.isDirectory()) return argument !== '-';
@@ -69,7 +72,10 @@ function namesNoCode(argument: string): boolean {
   return ['./', '\\', '\0', 'program', 'maelstrom'].every((sign) => !said.includes(sign));
 }
 
-/** The header of a trace (docs/trace-format.md) from its scenario's text on; null: no trace. */
+/**
+ * Returns a trace's header (docs/trace-format.md) from the scenario text on, or null if the file is
+ * not a trace.
+ */
 function scenarioInTrace(path: string): string | null {
   const start = Buffer.alloc(MOST_BYTES);
   const file = fs.openSync(path, 'r');
@@ -84,7 +90,7 @@ function scenarioInTrace(path: string): string | null {
   return TEXT_FIELD.exec(bytes.slice(HEADER_AT))?.[1] ?? null;
 }
 
-/** Under another name first: a process that starts meanwhile finds all of it or nothing. */
+/** Writes and renames, so that a concurrent process never reads a partial cache. */
 function keep(path: string, bytes: Uint8Array): void {
   const unfinished = `${path}.${process.pid}`;
   try {
@@ -95,7 +101,7 @@ function keep(path: string, bytes: Uint8Array): void {
   }
 }
 
-/** A file that is missing or closed to us costs time and nothing else. */
+/** Ignores errors: a missing or unreadable file only makes the start slower. */
 function attempt<Result>(action: () => Result): Result | undefined {
   try {
     return action();

@@ -1,4 +1,4 @@
-/** The command line in this process: its arguments, its streams, its end. */
+/** Runs the command line with this process's arguments and streams. */
 import { processIo } from './terminal/index.ts';
 import { complain, runCli } from './program.ts';
 
@@ -6,7 +6,7 @@ export function start(): Promise<void> {
   const io = processIo();
   const args = process.argv.slice(2);
   process.on('uncaughtException', (error) => {
-    // Node would end with 1, which says that a property is violated.
+    // Node would exit with 1, which is our code for a violation.
     void import('./uncaught.ts').then(({ blamed }) => {
       process.exit(complain(blamed(error), args, io));
     });

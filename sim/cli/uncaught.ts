@@ -1,19 +1,23 @@
-/** What is thrown outside of all calls: by a timer or a promise that a user's module has begun. */
+/** Classifies uncaught errors, such as those from a real timer or promise in a user's module. */
 import { isInOurs, ModuleMistake } from './terminal/index.ts';
 
 const ours = ['sim', 'protocols', 'invariants', 'node_modules'];
 
-/** The user's mistake if it comes from his code, else the error as it is: ours. */
+/**
+ * Returns a ModuleMistake if user code threw the error. Otherwise returns it unchanged, as an
+ * internal error.
+ */
 export function blamed(error: unknown): unknown {
   const call = firstCall(error);
-  // We throw nothing but errors.
+  // Schism throws only Error objects, so any other value comes from user code.
   const thrown = error instanceof Error ? error : new Error(String(error));
   if (thrown === error && (call === null || isInOurs(call, ours))) return error;
-  const advice = 'no handler waits for a timer or a promise: take effects.setTimer, await nothing';
+  const advice =
+    'handlers must be synchronous: use effects.setTimer instead of real timers or await';
   return new ModuleMistake(thrown, `${thrown.message}: ${advice}`);
 }
 
-/** The innermost call in a file, as a stack has it; null: there is none. */
+/** The innermost stack frame that has a file, or null. */
 function firstCall(error: unknown): string | null {
   const lines = error instanceof Error ? (error.stack ?? '').split('\n') : [];
   return lines.find((line) => /^ +at .*[\\/]/.test(line) && !line.includes('node:')) ?? null;

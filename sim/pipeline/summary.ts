@@ -12,7 +12,7 @@ interface Result {
   readonly isInterrupted: boolean;
 }
 
-/** The help of `schism search` describes the fields. */
+/** docs/commands.md describes the fields. */
 export function summaryOf(
   target: Target & { readonly file: string },
   { ledger, saved, isInterrupted }: Result,

@@ -1,10 +1,13 @@
-/** An arbitrary over drafts: they are drawn, made into values, and shrunk by simpler drafts. */
+/**
+ * An arbitrary that generates drafts, converts them to values, and shrinks by simplifying the
+ * draft.
+ */
 import * as fc from 'fast-check';
 
 export interface Drafting<Draft, T> {
   draw(mrng: fc.Random): Draft;
   make(draft: Draft): T;
-  /** Simpler drafts, the boldest first; each is tried only when those before it did not do. */
+  /** Simpler drafts, the biggest simplification first. */
   simpler(draft: Draft): IterableIterator<Draft>;
 }
 
@@ -20,7 +23,7 @@ export class Drafted<Draft, T> extends fc.Arbitrary<T> {
     return this.toValue(this.drafting.draw(mrng));
   }
 
-  /** The draft is known of values only that were made here. */
+  /** Only values that were generated here have a draft. */
   canShrinkWithoutContext(_value: unknown): _value is T {
     return false;
   }
@@ -36,7 +39,7 @@ export class Drafted<Draft, T> extends fc.Arbitrary<T> {
   }
 }
 
-/** Smaller numbers down to `least`: that one first, then ever nearer to the number. */
+/** Shrink candidates for a number: `least` first, then values ever closer to `number`. */
 export function* smaller(number: number, least: number): Generator<number> {
   for (let gap = number - least; gap >= 1; gap = Math.floor(gap / 2)) yield number - gap;
 }

@@ -1,4 +1,4 @@
-/** Fault plans as a fast-check arbitrary: timelines of faults as a scenario writes them. */
+/** A fast-check arbitrary for fault plans, in the format of a scenario's `faults`. */
 import * as fc from 'fast-check';
 import { drawDrafts, entriesOf, isOnLinks } from '../faults/index.ts';
 import type { FaultDraft, FaultName } from '../faults/index.ts';
@@ -6,24 +6,24 @@ import { writeEntry, writeYaml, type ScenarioInput } from '../scenario/index.ts'
 import { fewer } from '../shrink/index.ts';
 import { Drafted, smaller } from './drafted.ts';
 
-/** The `faults` of a scenario; as text it is YAML. */
+/** The `faults` of a scenario. fast-check prints it as YAML. */
 export type FaultPlan = NonNullable<ScenarioInput['faults']>;
 
 export interface FaultPlansOptions {
-  /** They are n1, n2, …; default 3. */
+  /** The number of nodes, named n1, n2, …. Default 3. */
   readonly nodes?: number;
-  /** All faults begin within so many milliseconds; default 5,000. */
+  /** All faults start within this many milliseconds. Default 5,000. */
   readonly withinMs?: number;
-  /** At most so many; default 4. */
+  /** The maximum number of faults. Default 4. */
   readonly most?: number;
-  /** Any kinds that a fault model can name; default `planKinds`. */
+  /** Any fault kinds that a fault model accepts. Default `planKinds`. */
   readonly kinds?: readonly FaultName[];
 }
 
 export const planKinds = ['partition', 'one-way', 'crash', 'pause', 'loss', 'delay'] as const;
 export type PlanKind = (typeof planKinds)[number];
 
-/** Shrinks by dropping faults, then by shortening them, then by moving them to the beginning. */
+/** Generates fault plans. Shrinks by removing faults, then by making them shorter and earlier. */
 export function faultPlans(options: FaultPlansOptions = {}): fc.Arbitrary<FaultPlan> {
   const { nodes = 3 } = options;
   return new Drafted<readonly FaultDraft[], FaultPlan>({
@@ -41,7 +41,7 @@ export function drawFaults(mrng: fc.Random, options: FaultPlansOptions): FaultDr
   return drawDrafts(kinds, mrng.nextInt(0, most), withinMs, (bound) => mrng.nextInt(0, bound - 1));
 }
 
-/** The same faults, shorter or earlier, one at a time. */
+/** Variants in which one fault is shorter or earlier. */
 export function* sooner(drafts: readonly FaultDraft[]): Generator<readonly FaultDraft[]> {
   for (const [i, draft] of drafts.entries()) {
     for (const ms of smaller(draft.forUs / 1000, 1))
@@ -51,14 +51,18 @@ export function* sooner(drafts: readonly FaultDraft[]): Generator<readonly Fault
   }
 }
 
-/** The timeline of a cluster of so many nodes. A single node has no links: it crashes instead. */
+/**
+ * The plan for a cluster of `count` nodes. A single node has no links, so its link faults become
+ * crashes.
+ */
 export function planOf(drafts: readonly FaultDraft[], count: number): FaultPlan {
   const nodes = Array.from({ length: count }, (_, i) => `n${i + 1}`);
   return drafts.flatMap((draft) => {
     const kind = count === 1 && isOnLinks(draft.kind) ? 'crash' : draft.kind;
     return entriesOf({ ...draft, kind }, nodes, nodes).map(({ fault, atUs, forUs }) => {
       const entry = writeEntry(fault, atUs) as Record<string, unknown>;
-      // Properties may read these values: times are in milliseconds, and one node is no list.
+      // Properties may read these values, so keep the format: times in milliseconds, and a single
+      // node as a string.
       const when = { at: `${atUs / 1000}ms`, ...(forUs && { for: `${forUs / 1000}ms` }) };
       const value = entry[fault.kind];
       const isOneNode = Array.isArray(value) && value.length === 1;
@@ -67,7 +71,7 @@ export function planOf(drafts: readonly FaultDraft[], count: number): FaultPlan 
   });
 }
 
-/** The plan with a text of its own for fast-check's reports. */
+/** Makes fast-check print the plan as YAML. */
 function readable(plan: FaultPlan): FaultPlan {
   const toText = () => (plan.length === 0 ? 'faults: []' : writeYaml({ faults: plan }).trimEnd());
   return Object.defineProperty(plan, fc.toStringMethod, { value: toText });

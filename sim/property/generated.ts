@@ -1,4 +1,4 @@
-/** A scenario that was generated: a value that runs when it is asked how it ended. */
+/** A generated scenario. It runs the first time that its result is read. */
 import * as fc from 'fast-check';
 import type { Violation, World } from '../engine/index.ts';
 import { historyOf, type ClientHistory } from '../history/index.ts';
@@ -14,20 +14,23 @@ export class GeneratedScenario {
   readonly seed: string;
   private done: ScenarioRun | null = null;
 
-  /** `input`: as for `subject()`, an object or YAML. */
+  /** `input` is an object or YAML text, as for `subject()`. */
   constructor(input: SubjectInput | Subject | string, seed: string, module?: ProtocolModule) {
     this.subject = typeof input === 'object' && 'prepare' in input ? input : subject(input, module);
     this.seed = seed;
   }
 
-  /** For YAML with programs, which have to be bundled; files are named from where tests run. */
+  /**
+   * For YAML with programs, which must be bundled first. Paths are relative to the working
+   * directory.
+   */
   static async open(text: string, seed: string): Promise<GeneratedScenario> {
     const opened = await openScenario(text, 'scenario.yaml', catalogue);
     if (opened.ok) return new GeneratedScenario(opened.open, seed);
-    throw new Error(`the scenario cannot be used\n${formatProblems(opened.problems)}`);
+    throw new Error(`the scenario is invalid\n${formatProblems(opened.problems)}`);
   }
 
-  /** The run, in the order of virtual time; executed once. */
+  /** The run, with events in virtual-time order. It is executed once. */
   get run(): ScenarioRun {
     this.done ??= runScenario(this.subject.prepare(this.seed));
     return this.done;
@@ -37,17 +40,17 @@ export class GeneratedScenario {
     return this.run.violation;
   }
 
-  /** The world at the end of the run: only to be looked at. */
+  /** The world at the end of the run. Do not modify it. */
   get world(): World {
     return this.run.world;
   }
 
-  /** What its clients did and saw. */
+  /** The clients' operations and their results. */
   get history(): ClientHistory {
     return historyOf(this.world);
   }
 
-  /** Whether nothing is violated; with an id, whether that invariant is not. */
+  /** Whether no invariant is violated or, given an id, whether that invariant holds. */
   holds(invariant?: string): boolean {
     const { violation } = this;
     return violation === null || (invariant !== undefined && violation.invariant !== invariant);
@@ -58,7 +61,7 @@ export class GeneratedScenario {
     return keepWhole(this.subject, this.seed);
   }
 
-  /** YAML. */
+  /** The scenario as YAML. */
   toString(): string {
     return this.subject.text.trimEnd();
   }

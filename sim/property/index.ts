@@ -1,6 +1,6 @@
 /**
- * What tests import: schedules, fault plans, client operations and whole scenarios for fast-check,
- * and matchers for vitest.
+ * fast-check arbitraries for schedules, fault plans, client operations and whole scenarios, and
+ * matchers for Vitest.
  */
 export { faultPlans, planKinds } from './fault-plans.ts';
 export type { FaultPlan, FaultPlansOptions, PlanKind } from './fault-plans.ts';

@@ -1,33 +1,33 @@
-/** Matchers for vitest: `expect(history).toBeLinearizable(casRegister())` and its like. */
+/** Vitest matchers for histories, such as `expect(history).toBeLinearizable(casRegister())`. */
 import { check } from '../../invariants/history/index.ts';
 import type { CheckResult, Model, TransactionModel } from '../../invariants/history/index.ts';
 import type { History } from '../history/index.ts';
 
-/** What vitest wants of a matcher. */
+/** The result that Vitest expects from a matcher. */
 interface MatcherResult {
   readonly pass: boolean;
   message(): string;
 }
 
-// Models of any object: their type parameters are invariant, so each call infers its own.
+// A model's type parameters are invariant, so each call infers its own.
 type AnyModel<State, Input, Output> = Model<State, Input, Output> | TransactionModel;
 
 interface HistoryMatchers {
-  /** Holds the history against a model; `unknown` fails, and so does its negation. */
+  /** Checks the history against a model. An `unknown` verdict fails, also with `.not`. */
   toBeLinearizable<State, Input, Output>(model: Model<State, Input, Output>): void;
   toBeSequential<State, Input, Output>(model: Model<State, Input, Output>): void;
-  /** Causal convergence, of reads and unique writes. */
+  /** Checks causal convergence of a history of reads and unique writes. */
   toBeCausal<State, Input, Output>(model: AnyModel<State, Input, Output>): void;
-  /** Transactions: at any level, default strict-serializable. */
+  /** Checks transactions at an isolation level. Default: strict-serializable. */
   toBeIsolated(model: TransactionModel, level?: string): void;
-  /** Any consistency by its name. */
+  /** Checks any consistency level by name. */
   toHaveConsistency<State, Input, Output>(
     model: AnyModel<State, Input, Output>,
     consistency: string,
   ): void;
 }
 
-// Versions of vitest differ in the parameters of their own interfaces; all of them have Chai's.
+// Extends Chai's interface, because the type parameters of Vitest's own differ between versions.
 declare global {
   namespace Chai {
     interface Assertion extends HistoryMatchers {}
@@ -36,7 +36,7 @@ declare global {
 
 type Checked = Parameters<typeof check>[1];
 
-/** For `expect.extend(historyMatchers)`, once, in a setup file or at the top of a test. */
+/** Register these once with `expect.extend(historyMatchers)`, in a setup file or a test file. */
 export const historyMatchers = {
   toBeLinearizable: (history: History, model: Checked) => judge(history, model, 'linearizable'),
   toBeSequential: (history: History, model: Checked) => judge(history, model, 'sequential'),
@@ -50,14 +50,14 @@ export const historyMatchers = {
 function judge(history: History, model: Checked, consistency: string): MatcherResult {
   const result = check(history, model, { consistency });
   if (result.verdict === 'unknown') {
-    // Neither the assertion nor its negation may pass on an unknown.
+    // Neither the assertion nor its negation may pass on an unknown verdict.
     throw new Error(`It is unknown whether the history is ${consistency}: ${result.exhausted}.`);
   }
   return {
     pass: result.verdict === 'valid',
     message: () =>
       result.verdict === 'valid'
-        ? `The history is ${consistency}, and should not be.`
+        ? `Expected the history not to be ${consistency}, but it is.`
         : explain(result, consistency),
   };
 }

@@ -1,17 +1,17 @@
-/** What clients do, as a fast-check arbitrary: the `workload` of a scenario. */
+/** A fast-check arbitrary for client operations: the `workload` of a scenario. */
 import * as fc from 'fast-check';
 import { writeYaml, type ScenarioInput } from '../scenario/index.ts';
 import { Drafted, smaller } from './drafted.ts';
 
-/** The `workload` of a scenario; as text it is YAML. */
+/** The `workload` of a scenario. fast-check prints it as YAML. */
 export type ClientOperations = NonNullable<ScenarioInput['workload']>;
 
 export interface ClientOperationsOptions {
-  /** At most so many clients; at least one. Default 3. */
+  /** The maximum number of clients; the minimum is one. Default 3. */
   readonly clients?: number;
-  /** At most so many operations of all clients together. Default 20. */
+  /** The maximum number of operations over all clients. Default 20. */
   readonly operations?: number;
-  /** Default: a register, appended strings and counters. */
+  /** Default: register, append and counter. */
   readonly kinds?: readonly OperationKind[];
 }
 
@@ -19,15 +19,15 @@ export const operationKinds = ['register', 'append', 'counter'] as const;
 export type OperationKind = (typeof operationKinds)[number];
 
 export interface OperationsDraft {
-  /** May be 0 while a scenario shrinks: then there is no workload. */
+  /** May be 0 while a scenario shrinks, which means no workload. */
   readonly clients: number;
   readonly limit: number;
   readonly kind: OperationKind;
-  /** The share of operations that only read, in tenths. */
+  /** The share of reads, in tenths. */
   readonly reads: number;
 }
 
-/** Shrinks to fewer clients, then to fewer operations. */
+/** Generates workloads. Shrinks to fewer clients, then to fewer operations. */
 export function clientOperations(
   options: ClientOperationsOptions = {},
 ): fc.Arbitrary<ClientOperations> {

@@ -1,4 +1,4 @@
-/** What fast-check says of a failed property: seed, path, scenario, replay line; and a trace. */
+/** A fast-check reporter that saves the counterexample's trace and prints how to replay it. */
 import { existsSync, readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { plainStyle } from '../io/index.ts';
@@ -8,16 +8,15 @@ import { GeneratedScenario } from './generated.ts';
 import { describeSchedule, Schedule } from './schedule.ts';
 
 /**
- * For the last argument of `fc.assert`: `{ seed: 1, reporter }`. When the property fails it leaves
- * the scenario (with the steps as its `schedule:`) and the trace of the counterexample in the
- * folder `out`, and throws an Error that has fast-check's own report, the cause, the scenario,
- * and the command that replays the trace.
+ * Pass this to `fc.assert`: `{ seed: 1, reporter }`. When the property fails, it saves the
+ * counterexample's scenario (with its steps as `schedule:`) and trace in the folder `out`. Then it
+ * throws an Error with fast-check's report, the cause, the scenario and the replay command.
  */
 export function reporter<T>(details: fc.RunDetails<T>): void {
   report(details, 'out');
 }
 
-/** The same into another folder: `{ seed: 1, reporter: reportingTo('traces') }`. */
+/** Like `reporter`, with another folder: `{ seed: 1, reporter: reportingTo('traces') }`. */
 export function reportingTo(folder: string): <T>(details: fc.RunDetails<T>) => void {
   return (details) => report(details, folder);
 }
@@ -53,7 +52,7 @@ function runText(run: Schedule | GeneratedScenario, folder: string, seed: number
     .trimEnd();
 }
 
-/** `lock-1`, or `lock-1-2` where another test with this seed has left another run. */
+/** Returns `lock-1`, or `lock-1-2` if another test has saved a different run under that name. */
 function freePlace(wanted: string, folder: string, { bytes }: Kept): Place {
   for (let n = 1; ; n++) {
     const place = { name: n === 1 ? wanted : `${wanted}-${n}`, out: `${folder}/` };

@@ -1,10 +1,12 @@
-/** Matchers for vitest: `expect(run).toHold()`, `expect(run).toViolate('raft/log-matching')`. */
+/**
+ * Vitest matchers for runs: `expect(run).toHold()`, `expect(run).toViolate('raft/log-matching')`.
+ */
 import type { EndReason, Violation } from '../engine/index.ts';
 
-/** A schedule, a generated scenario, a `ScenarioRun`, or a violation in an object of your own. */
+/** A schedule, a generated scenario, a `ScenarioRun`, or any object with a `violation`. */
 interface Ended {
   readonly violation: Violation | null;
-  /** How the run ended, where that is known: of a generated scenario it is in its `run`. */
+  /** Why the run ended, if known. A generated scenario has it in `run`. */
   readonly reason?: EndReason;
   readonly run?: { readonly reason: EndReason };
   toString?(): string;
@@ -12,29 +14,36 @@ interface Ended {
 
 interface RunMatchers {
   /**
-   * Nothing is violated, and `max_events` did not end the run; with an id: that invariant is not.
+   * Asserts that no invariant (or the given one) is violated, and that `max_events` did not end the
+   * run.
    */
   toHold(invariant?: string): void;
-  /** Something is violated; with an id: that invariant is. */
+  /** Asserts that some invariant (or the given one) is violated. */
   toViolate(invariant?: string): void;
 }
 
-// Versions of vitest differ in the parameters of their own interfaces; all of them have Chai's.
+// Extends Chai's interface, because the type parameters of Vitest's own differ between versions.
 declare global {
   namespace Chai {
     interface Assertion extends RunMatchers {}
   }
 }
 
-/** For `expect.extend(runMatchers)`, once, in a setup file or at the top of a test. */
+/** Register these once with `expect.extend(runMatchers)`, in a setup file or a test file. */
 export const runMatchers = {
   toHold: (run: Ended, invariant?: string) => {
     const pass = !isViolated(run, invariant) && !isCutShort(run);
-    return { pass, message: () => said(run, invariant ?? 'every invariant', 'hold') };
+    return {
+      pass,
+      message: () => failureMessage(run, `${invariant ?? 'every invariant'} ${to(pass)} hold`),
+    };
   },
   toViolate: (run: Ended, invariant?: string) => {
     const pass = isViolated(run, invariant);
-    return { pass, message: () => said(run, invariant ?? 'an invariant', 'violate') };
+    return {
+      pass,
+      message: () => failureMessage(run, `${invariant ?? 'an invariant'} ${to(pass)} be violated`),
+    };
   },
 };
 
@@ -42,19 +51,23 @@ function isViolated({ violation }: Ended, invariant?: string): boolean {
   return violation !== null && (invariant === undefined || violation.invariant === invariant);
 }
 
-/** What has held so far may still break. */
+/**
+ * A run that hit `max_events` proves nothing: an invariant could still have been violated later.
+ */
 function isCutShort({ violation, reason, run }: Ended): boolean {
   return violation === null && (reason ?? run?.reason) === 'events';
 }
 
-function said(run: Ended, what: string, verb: 'hold' | 'violate'): string {
-  const asked = verb === 'hold' ? `${what} to hold` : `${what} to be violated`;
+/** Vitest shows the message of a passing matcher only under `.not`. */
+const to = (pass: boolean): string => (pass ? 'not to' : 'to');
+
+function failureMessage(run: Ended, asked: string): string {
   const { violation } = run;
-  if (isCutShort(run)) return `Expected ${asked}; the run was cut short by max_events before that.`;
-  if (violation === null) return `Expected ${asked}, or not to; nothing is violated.`;
+  if (isCutShort(run)) return `Expected ${asked}, but the run was cut short by max_events.`;
+  if (violation === null) return `Expected ${asked}, but no invariant is violated.`;
   const facts = violation.facts.map(({ text }) => `  ${text}`);
-  const head = `Asked was ${asked}. ${violation.invariant} is violated: ${violation.message}`;
-  // A schedule and a scenario tell their steps.
+  const head = `Expected ${asked}, but ${violation.invariant} is violated: ${violation.message}`;
+  // A schedule prints its steps, and a scenario prints its YAML.
   const text = run.toString?.() ?? '';
   const steps = text.startsWith('[object') ? '' : text;
   return [head, ...facts, steps].filter((line) => line !== '').join('\n');

@@ -1,4 +1,4 @@
-/** Whole scenarios as a fast-check arbitrary: cluster, clients, network, faults and times. */
+/** A fast-check arbitrary for whole scenarios: cluster, clients, network, faults and duration. */
 import type * as fc from 'fast-check';
 import type { FaultDraft } from '../faults/index.ts';
 import { fewer } from '../shrink/index.ts';
@@ -10,17 +10,17 @@ import type { ClientOperationsOptions, OperationsDraft } from './operations.ts';
 import type { ProtocolModule, SubjectInput } from '../run/index.ts';
 
 export interface ScenariosOptions {
-  /** What all have in common: the protocol, its options, mutants, what is expected. */
+  /** The fields shared by all generated scenarios: protocol, options, mutants and expectations. */
   readonly base: Omit<SubjectInput, 'cluster_config'>;
-  /** What the module exports when `base.protocol` or `base.state_machine` is the path of one. */
+  /** The module's exports, if `base.protocol` or `base.state_machine` is a path. */
   readonly module?: ProtocolModule;
   /** The smallest and the largest cluster; default [3, 5]. */
   readonly nodes?: readonly [number, number];
-  /** Default: as in `clientOperations`; sometimes there are no clients at all. */
+  /** Defaults as in `clientOperations`, except that a scenario may have no clients. */
   readonly clients?: ClientOperationsOptions;
-  /** Default: as in `faultPlans`. */
+  /** Defaults as in `faultPlans`. */
   readonly faults?: Omit<FaultPlansOptions, 'nodes'>;
-  /** Every scenario lasts at least so long after its last fault; default 10,000. */
+  /** Each scenario runs at least this long after its last fault. Default 10,000. */
   readonly faultFreeMs?: number;
   /** The earlier name of `faultFreeMs`. */
   readonly peaceMs?: number;
@@ -34,7 +34,10 @@ interface Draft {
   readonly seed: number;
 }
 
-/** Drops faults, then clients, then nodes, then shortens times. */
+/**
+ * Generates scenarios. Shrinks by removing faults, then clients, then nodes, then by shortening
+ * times.
+ */
 export function scenarios(options: ScenariosOptions): fc.Arbitrary<GeneratedScenario> {
   const { nodes: [least, most] = [3, 5], clients = {}, faults = {} } = options;
   return new Drafted<Draft, GeneratedScenario>({
@@ -80,7 +83,7 @@ function inputOf(draft: Draft, options: ScenariosOptions): SubjectInput {
     ...(faults.length === 0 ? {} : { faults: planOf(faults, nodes) }),
     duration: `${lastMs + faultFreeMs}ms`,
     seed,
-    // Drawn faults may be more than the cluster tolerates.
+    // Random faults may exceed what the cluster tolerates.
     beyond_tolerance: true,
   };
 }

@@ -1,4 +1,4 @@
-/** One run as a value of a property: its schedule, by the names of its events, and its end. */
+/** A run as a fast-check value: its sequence of named events, and its outcome. */
 import * as fc from 'fast-check';
 import type { Violation, World } from '../engine/index.ts';
 import { historyOf, type ClientHistory } from '../history/index.ts';
@@ -8,19 +8,19 @@ import type { Subject } from '../run/index.ts';
 import { variantOf, type Variant } from '../shrink/index.ts';
 import { followSteps, type Step } from '../trace/index.ts';
 
-/** How the run ended, and, when somebody asks, its events. */
+/** The outcome of a run. Its events are recorded only on demand. */
 export interface Ended {
   readonly world: World;
   readonly violation: Violation | null;
-  /** Executes the run once more to take its events down. */
+  /** Executes the run again to record its events. */
   tell(): RecordedRun;
   /** Set when the run is the result of a shrink. */
   readonly minimized?: Minimized;
 }
 
 /**
- * A run of a subject. The outcome is computed once: by the search that made it, or, for a candidate
- * of shrinking, by following the steps when somebody asks.
+ * One run of a subject. The outcome is computed once: by the search that generated the run or, for
+ * a shrink candidate, by replaying its steps on first access.
  */
 export class Schedule {
   readonly subject: Subject;
@@ -31,7 +31,7 @@ export class Schedule {
   private known: Ended | null;
   private recorded: RecordedRun | null = null;
 
-  /** Either what happened is known (`outcome`), or what is to be followed (`steps`). */
+  /** Takes either a known `outcome`, or the `steps` to replay. */
   constructor(
     subject: Subject,
     seed: string,
@@ -45,7 +45,7 @@ export class Schedule {
     this.known = 'outcome' in from ? from.outcome : null;
   }
 
-  /** What is simpler about its world than the scenario says. */
+  /** The simplifications that shrinking made to the scenario's world. */
   get variant(): Variant {
     this.chosen ??= variantOf(this.subject.prepare(this.seed).world);
     return this.chosen;
@@ -56,28 +56,28 @@ export class Schedule {
     return this.outcome.violation;
   }
 
-  /** The world at the end of the run: only to be looked at. */
+  /** The world at the end of the run. Do not modify it. */
   get world(): World {
     return this.outcome.world;
   }
 
-  /** Its events by name, those of the scenario's schedule included. */
+  /** The run's events by name, including those of the scenario's own schedule. */
   get steps(): readonly Step[] {
     return this.record().steps;
   }
 
-  /** What its clients did and saw. */
+  /** The clients' operations and their results. */
   get history(): ClientHistory {
     return historyOf(this.world);
   }
 
-  /** Whether nothing is violated; with an id, whether that invariant is not. */
+  /** Whether no invariant is violated or, given an id, whether that invariant holds. */
   holds(invariant?: string): boolean {
     const { violation } = this;
     return violation === null || (invariant !== undefined && violation.invariant !== invariant);
   }
 
-  /** The run as something to shrink; null when nothing is violated. */
+  /** The run as input for the shrinker, or null if no invariant is violated. */
   caught(): (Failure & { readonly inTime: boolean }) | null {
     const { violation, subject, seed } = this;
     if (violation === null) return null;
@@ -85,24 +85,26 @@ export class Schedule {
     return { subject, seed, violation, inTime: false, ...recorded };
   }
 
-  /** The scenario of this very run, and its trace; null when nothing is violated. */
+  /** A scenario that reproduces this run, and its trace. Null if no invariant is violated. */
   keep(): Kept | null {
     return describeSchedule(this)?.kept ?? null;
   }
 
-  /** What a shrink made of it, if it comes from one. */
+  /** The shrink result that this schedule came from, if any. */
   get minimized(): Minimized | null {
     return this.known?.minimized ?? null;
   }
 
-  /** The numbered steps, and what is violated by them. */
+  /** The numbered steps and the violation. */
   toString(): string {
     const { violation } = this;
     const { labels } = this.record();
     const width = String(labels.length).length;
     const lines = labels.map((label, i) => `  ${String(i + 1).padStart(width)}. ${label}`);
     const end =
-      violation === null ? 'nothing is violated' : `${violation.invariant}: ${violation.message}`;
+      violation === null
+        ? 'no invariant is violated'
+        : `${violation.invariant}: ${violation.message}`;
     return `Schedule, world ${this.seed}\n${lines.join('\n')}\n  ${end}`;
   }
 
@@ -121,7 +123,7 @@ export class Schedule {
   }
 }
 
-/** The run with its trace, scenario and story; null when nothing is violated. */
+/** The run with its trace, scenario and story, or null if no invariant is violated. */
 export function describeSchedule(schedule: Schedule): Saved | null {
   const failure = schedule.caught();
   if (failure === null) return null;
@@ -129,7 +131,7 @@ export function describeSchedule(schedule: Schedule): Saved | null {
   return describe(minimized ?? { failure: { ...failure, variant }, shrunk: null }, subject);
 }
 
-/** The result of a shrink as a value; null when there is none. */
+/** Converts a shrink result to a Schedule. Null if shrinking failed. */
 export function scheduleOf(minimized: Minimized): Schedule | null {
   const { failure, shrunk } = minimized;
   if (shrunk === null) return null;
@@ -144,7 +146,7 @@ export function scheduleOf(minimized: Minimized): Schedule | null {
   return new Schedule(subject, seed, { outcome }, shrunk.variant);
 }
 
-/** Performs what can be performed of the steps, and asks the monitors at the end. */
+/** Performs the steps that are still possible, then runs the end-of-run checks. */
 function follow(subject: Subject, seed: string, variant: Variant, steps: readonly Step[]): Ended {
   const notes = new Notes();
   const world = variantWorld(subject, variant, seed, null);

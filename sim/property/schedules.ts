@@ -1,6 +1,6 @@
 /**
- * Schedules as a fast-check arbitrary. fast-check draws the seed of a run, as it does for
- * `schism search`, and the value is that run of the default search.
+ * A fast-check arbitrary for schedules. fast-check picks the seed of a run, as it does for `schism
+ * search`, and the value is the run that the default search makes from that seed.
  */
 import * as fc from 'fast-check';
 import { timed } from '../engine/index.ts';
@@ -13,15 +13,18 @@ import type { Portfolio, Scope } from '../search/index.ts';
 import { Schedule, scheduleOf } from './schedule.ts';
 
 export interface SchedulesOptions {
-  /** Default: that of `schism search`. Its `blocks` are left out: a value has no run number. */
+  /**
+   * Default: the portfolio of `schism search`. Its `blocks` are ignored, because a value has no run
+   * number.
+   */
   readonly portfolio?: Portfolio;
-  /** The fault model, in place of the scenario's: `{ crash: ['n1'], pause: true }`. */
+  /** Replaces the scenario's fault model: `{ crash: ['n1'], pause: true }`. */
   readonly faults?: StatedFaults;
   /** Budgets of one run. */
   readonly scope?: Partial<Scope>;
   /**
-   * How many runs make one value: the first that violates something, else the last. With 64, the
-   * 100 values of a check are 6,400 runs. Default 1.
+   * Runs per value. The value is the first failing run, or else the last run. With 64, a check of
+   * 100 values makes 6,400 runs. Default 1.
    */
   readonly batch?: number;
 }
@@ -31,7 +34,7 @@ export function schedules(subject: Subject, options: SchedulesOptions = {}): Sch
   return new ScheduleArbitrary(subject, options);
 }
 
-/** What a value has been through: a fat candidate is as short as deleting makes it. */
+/** 'shrunk' marks a value that Schism's own shrinker has already minimized. */
 type Context = 'shrunk' | undefined;
 
 export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
@@ -58,15 +61,18 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
     return new fc.Value(schedule, undefined);
   }
 
-  /** Any schedule, so that a trace out of an archive can be an example and shrinks as well. */
+  /**
+   * Accepts any schedule, so that one loaded from a trace can be a fast-check example and shrink
+   * too.
+   */
   canShrinkWithoutContext(value: unknown): value is Schedule {
     return value instanceof Schedule;
   }
 
   /**
-   * First the one candidate to which deleting leads while the same invariant is violated. Then, for
-   * properties that fail for reasons of their own, parts are left out from the back, the larger
-   * first; none is executed before somebody looks.
+   * The first candidate is the result of Schism's shrinker, which preserves the violated invariant.
+   * The others serve properties that fail for other reasons: they remove chunks of steps from the
+   * end, largest first. Candidates are executed lazily.
    */
   shrink(value: Schedule, context?: unknown): fc.Stream<fc.Value<Schedule>> {
     if ((context as Context) === 'shrunk') return fc.Stream.nil();
@@ -99,7 +105,7 @@ function* candidates(value: Schedule): Generator<fc.Value<Schedule>> {
   const failure = value.caught();
   const shortest = failure && scheduleOf(minimizeNow(failure));
   if (shortest !== null) yield new fc.Value(shortest, 'shrunk' satisfies Context);
-  // To remove events from a run is to delay them, which a fault model may not allow.
+  // Removing events from a run delays them, which a fault model may not allow.
   if (value.subject.scenario.allowed_faults !== undefined) return;
   const { steps } = value;
   for (let size = steps.length >> 1; size >= 1; size >>= 1) {

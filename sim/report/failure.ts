@@ -1,4 +1,6 @@
-/** The block that says what is violated, which facts contradict one another, and why it came so. */
+/**
+ * The report section with the violated invariant, the conflicting facts and the chain of causes.
+ */
 import {
   beforeText,
   cycleOf,
@@ -13,10 +15,13 @@ import type { Style } from '../io/index.ts';
 import type { Tale } from '../story/index.ts';
 import { ms } from '../faults/index.ts';
 
-/** Events of the chain that are shown; `schism explain` shows all. */
+/** The number of events shown from the chain; `schism explain` shows all. */
 const SHOWN = 12;
 
-/** Empty when nothing is violated. `isWanted`: the scenario expects it, so it is no alarm. */
+/**
+ * Empty if there is no violation. `isWanted` means that the scenario expects it, so it is not shown
+ * in red.
+ */
 export function failureText(
   trace: Trace,
   isWanted: boolean,
@@ -49,7 +54,7 @@ export function failureText(
     return `    ${String(index).padStart(5)}  ${ms(event.at).padStart(width)}  ${text}${end}`;
   });
   const left = chain.length - shown.length;
-  // A story lists SQL statements in the server's order, which says all that the chain would.
+  // A story lists SQL statements in the server's order, which makes the chain redundant.
   const hasChain = tale?.moments.some(({ statement }) => statement !== undefined) !== true;
   const earlier = left > 0 ? [`           … ${left} earlier`] : [];
   return [
@@ -66,19 +71,21 @@ export function failureText(
   ].join('\n');
 }
 
-/** Without this note, a lie that breaks these protocols reads like a bug in them. */
+/**
+ * Without this note, a Byzantine fault that breaks these protocols would look like a bug in them.
+ */
 function byzantineNote({ header: { protocol }, events }: Trace): string[] {
   if (protocol !== 'raft' && protocol !== 'multi-paxos') return [];
   if (!events.some(({ fault }) => fault?.kind === 'byzantine' || fault?.kind === 'lie')) return [];
   return [`    Note: ${protocol} does not promise to tolerate Byzantine nodes; pbft does.`];
 }
 
-/** What went round and round, when time is what was violated. */
+/** For a liveness violation: the sequence of events that kept repeating. */
 function cycleLines(trace: Trace): string[] {
   const cycle = cycleOf(trace);
   if (cycle === null) return [];
   const { events, rounds, lastUs } = cycle;
-  const head = `  Again and again  (${rounds} times; the last time took ${ms(lastUs)})`;
+  const head = `  Repeating cycle (${rounds} times; the last one took ${ms(lastUs)})`;
   const shown = events.slice(0, SHOWN).map((event) => `    ${labelOf(event)}`);
   const left = events.length - shown.length;
   return ['', head, ...shown, ...(left > 0 ? [`    … ${left} more`] : [])];

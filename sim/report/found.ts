@@ -1,4 +1,4 @@
-/** The report of a failure that a search has found or a shrink has made: one for all callers. */
+/** The report of a failure that was found or shrunk. Commands and tests share it. */
 import { OPERATIONS_END, type Violation } from '../engine/index.ts';
 import { list } from '../faults/index.ts';
 import { number, quoted, table, type Style } from '../io/index.ts';
@@ -10,7 +10,7 @@ import { taleText } from './tale.ts';
 
 export interface Reported {
   readonly violation: Violation;
-  /** The sentence of the invariant. */
+  /** The invariant's title. */
   readonly title: string | null;
   /** The scenario expects this invariant to be violated. */
   readonly isExpected: boolean;
@@ -19,25 +19,25 @@ export interface Reported {
   readonly found: { readonly run: number; readonly arm: string } | null;
   /** Null when the run could not be repeated for shrinking. */
   readonly shrunk: Shrunk | null;
-  /** Set when the result is a timeline: its faults before and after the shrink. */
+  /** For a timed run: the number of faults before and after shrinking. */
   readonly faults: { readonly before: number; readonly after: number } | undefined;
-  /** Of a Maelstrom test: its requests before and after the shrink. */
+  /** For a Maelstrom test: the number of requests before and after shrinking. */
   readonly requests?: { readonly before: number; readonly after: number } | undefined;
-  /** After its steps all faults end and time passes. */
+  /** After the last step, all faults end and time passes. */
   readonly endsFaultFree: boolean;
   /** The lengths of all failures that were shrunk. */
   readonly lengths: readonly number[];
-  /** What it needs that the scenario leaves open: `max_entries: 1`. */
+  /** Options that the failure needs and that the scenario does not set: `max_entries: 1`. */
   readonly tunedOptions: readonly string[];
-  /** The harsh behaviours of the machine that it needs, one line for each occasion. */
+  /** The adverse machine behaviours that the failure needs, one line per occurrence. */
   readonly machine: readonly string[];
-  /** Null when no scenario leads to the violation. */
+  /** Null if no scenario reproduces the violation. */
   readonly kept: { readonly trace: Trace; readonly hasSchedule: boolean } | null;
   readonly tale: Tale | null;
 }
 
 export interface KeptPaths {
-  /** Null when no scenario alone leads to the violation. */
+  /** Null if only the trace, and no scenario, reproduces the violation. */
   readonly scenario: string | null;
   readonly trace: string;
   /** Null when the viewer is not built. */
@@ -49,7 +49,7 @@ export function causeText(reported: Reported, style: Style): string {
   const { violation, kept, tale, hasPrograms, faults, isExpected } = reported;
   if (kept === null) return `${headline(reported)}\n`;
   const story = tale === null ? '' : `${taleText(tale, style)}\n`;
-  // The story of a timed run of programs is complete. A schedule also needs its order of events.
+  // For a timed run of programs, the story is enough. A schedule also needs its order of events.
   if (hasPrograms && faults !== undefined && tale !== null) {
     return `${headline(reported)}\n\n${story}${factsText(violation)}`;
   }
@@ -63,21 +63,22 @@ export function shrinkText(reported: Reported): string {
     shrunkLine(reported),
     found && `Found in run ${number(found.run + 1)} (${found.arm})`,
     lengths.length > 1 && `Lengths of ${lengths.length} violations: ${lengths.join(' ')}`,
-    kept?.hasSchedule === false && 'No scenario: a schedule cannot name all steps of the trace',
-    tunedOptions.length > 0 && `Needs ${list(tunedOptions)}, which the scenario leaves open`,
+    kept?.hasSchedule === false &&
+      'No scenario saved: some steps of the trace cannot be written as a schedule',
+    tunedOptions.length > 0 && `Needs ${list(tunedOptions)}, which the scenario does not set`,
     ...reported.machine.map((need) => `Needs ${need}`),
     reported.endsFaultFree && 'After these steps, time passes without faults',
     violation.invariant.startsWith('eventually/') &&
       'If the programs wait for long timeouts, raise `duration`',
     violation.invariant === OPERATIONS_END &&
       `If the call may take this long, raise \`duration\` or \`skip\` ${OPERATIONS_END}`,
-    kept === null && 'No trace: no scenario repeats this run',
+    kept === null && 'No trace saved: no scenario reproduces this run',
   ];
   return lines.map((line) => (line ? `  ${line}\n` : '')).join('');
 }
 
 export interface ShrinkProgress {
-  /** Events before, and now. */
+  /** The number of events before shrinking. */
   readonly before: number;
   readonly now: number;
   readonly replays: number;
@@ -87,13 +88,13 @@ export function shrinkProgressText({ before, now, replays }: ShrinkProgress): st
   return `shrinking: ${count(before, 'event')} → ${now}  ${number(replays)} tries`;
 }
 
-/** Where the files are, and commands that are ready to be copied. */
+/** The paths of the saved files, and commands that are ready to copy. */
 export function keptText({ scenario, trace, page }: KeptPaths, { call }: Style): string {
   const path = quoted(trace);
   const rows = [
     ['Trace', trace],
     ['Scenario', scenario],
-    ['Page', page],
+    ['HTML', page],
     ['Replay', `${call} replay ${path}`],
     ['Explain', `${call} explain ${path}`],
     ['Test', scenario && `${call} trace export --format vitest ${path}`],
@@ -101,20 +102,20 @@ export function keptText({ scenario, trace, page }: KeptPaths, { call }: Style):
   return table(rows.flatMap(([name, text]) => (text === null ? [] : [[name, text] as const])));
 }
 
-/** The message of a user's rule may not say which rule it is. */
+/** Prefixes the rule's title, because a user's message may not name its rule. */
 function headline({ violation: { invariant, message }, title }: Reported): string {
   const isNamed = title === null || message.includes(title) || !invariant.startsWith('always/');
   return isNamed ? message : `${title}: ${message}`;
 }
 
-/** What a story leaves out: the stack of an error, the operations that contradict each other. */
+/** Details that the story omits, such as an error's stack or the conflicting operations. */
 function factsText({ invariant, facts }: Violation): string {
   if (invariant.startsWith('always/') || facts.length === 0) return '';
   return `${facts.map(({ text }) => `${text.replaceAll(/^/gm, '  ')}\n`).join('')}\n`;
 }
 
 function shrunkLine({ shrunk, faults, requests, endsFaultFree }: Reported): string {
-  if (shrunk === null) return 'Not shrunk: the run could not be repeated from its events';
+  if (shrunk === null) return 'Not shrunk: the run could not be reproduced from its events';
   const { before, steps, replays, isMinimal } = shrunk;
   const events = requests
     ? `${requests.before} → ${count(requests.after, 'request')}`
@@ -124,9 +125,9 @@ function shrunkLine({ shrunk, faults, requests, endsFaultFree }: Reported): stri
   const what = injected
     ? injected + (steps.length === 0 && !requests ? '' : `, ${events}`)
     : events;
-  const noStep = endsFaultFree ? 'it needs only time' : 'it is so in the first state';
+  const noStep = endsFaultFree ? 'it needs only time' : 'the initial state already violates it';
   const none = faults ? 'it fails without any fault' : noStep;
-  const each = faults ? 'each fault is needed' : 'each of them is needed';
+  const each = faults ? 'each fault is needed' : 'each event is needed';
   const least = (faults?.after ?? steps.length) === 0 ? none : each;
   const tries = `${number(replays)} ${replays === 1 ? 'try' : 'tries'}`;
   return `Shrunk ${what} (${tries}); ${isMinimal ? least : 'stopped early'}`;

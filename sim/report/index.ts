@@ -1,4 +1,4 @@
-/** What commands and tests print or write of a run: story, failure, page, JUnit. */
+/** Reports of a run for commands and tests: story, failure, HTML and JUnit. */
 export { failureText } from './failure.ts';
 export { causeText, keptText, shrinkProgressText, shrinkText } from './found.ts';
 export type { KeptPaths, Reported, ShrinkProgress } from './found.ts';

@@ -1,15 +1,15 @@
-/** The results of scenarios as JUnit XML, which most servers for continuous integration show. */
+/** Scenario results as JUnit XML, which most CI servers can display. */
 import { maskSecrets } from '../io/index.ts';
 
-/** One scenario, whatever became of it. */
+/** The result of one scenario. */
 export interface TestCase {
   readonly file: string;
   readonly name: string;
   /** Wall-clock time. */
   readonly seconds: number;
-  /** A run that did not end, or a scenario that cannot be used, is an error and no failure. */
+  /** An unfinished run or an invalid scenario is an error, not a failure. */
   readonly kind: 'passed' | 'failure' | 'error' | 'skipped';
-  /** What is wrong, the most important first. */
+  /** The problems, most important first. */
   readonly lines: readonly string[];
 }
 
@@ -30,7 +30,9 @@ export function junitText(cases: readonly TestCase[]): string {
   ].join('\n');
 }
 
-/** Some servers show the attribute `message`, others only the text inside: both say it all. */
+/**
+ * Some CI servers show only the `message` attribute and others only the body, so both are filled.
+ */
 function testCase({ file, name, seconds, kind, lines }: TestCase): string {
   const attributes = { classname: className(file), name, file, time: seconds.toFixed(3) };
   const words = Object.entries(attributes).map(([key, value]) => `${key}="${escaped(value)}"`);
@@ -42,8 +44,8 @@ function testCase({ file, name, seconds, kind, lines }: TestCase): string {
 }
 
 /**
- * `scenarios.raft.figure-8`: of a class name readers take what follows the last dot for the class,
- * and the rest for its package.
+ * `scenarios.raft.figure-8`. CI servers treat the last part as the class and the rest as its
+ * package.
  */
 function className(file: string): string {
   const parts = file.replace(/\.ya?ml$/i, '').split(/[/\\]+/);
@@ -51,7 +53,9 @@ function className(file: string): string {
   return names.map((part) => part.replaceAll('.', '_')).join('.') || 'stdin';
 }
 
-/** Control characters have no place in XML 1.0, escaped or not; line ends vanish in attributes. */
+/**
+ * XML 1.0 forbids control characters even when escaped, and attributes lose unescaped line breaks.
+ */
 function escaped(text: string): string {
   const signs: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '"': '&quot;' };
   return maskSecrets(text)

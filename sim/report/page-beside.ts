@@ -1,17 +1,20 @@
-/** Writes the page of a violating run beside its trace, so that a newcomer can look at once. */
+/** Writes the HTML report of a failing run beside its trace. */
 import { readFileSync } from 'node:fs';
 import { embedded, isBuilt, pageOf } from '../viewer/index.ts';
 import { quoted, UsageError, writeWhole, type Style } from '../io/index.ts';
 import type { Tale } from '../story/index.ts';
 import { taleLines } from './tale.ts';
 
-/** Once `trace` is written. Returns where the page is; null when there is none, and says why. */
+/**
+ * Call this after `trace` is written. Returns the report's path, or null if it could not be
+ * written.
+ */
 export function writePageBeside(
   trace: string,
   tale: Tale | null,
   { io, call }: Style,
 ): string | null {
-  // Without the development packages the page may not have been built; the trace is there.
+  // The viewer may not be built if the development dependencies are missing.
   if (!isBuilt()) return null;
   const path = `${trace.replace(/\.msgpack$/, '')}.html`;
   try {

@@ -1,14 +1,14 @@
-/** The story of a run that is over: the same run is made again while a story listens. */
+/** Builds the story of a recorded run by running its scenario again with a story observer. */
 import { catalogue as shipped, catalogueFor } from '../registry/index.ts';
 import { loadScenario, prepare, PROGRAMS, type Catalogue } from '../scenario/index.ts';
 import { runScenario } from '../trace/index.ts';
 import { openStore } from '../viewer/index.ts';
 import { ProgramStory, Story, type Tale } from '../story/index.ts';
 
-/** Nobody waits for the replay of more events before a page opens. */
+/** Replaying more events than this would noticeably delay the viewer. */
 const MOST_EVENTS = 100_000;
 
-/** Null when the trace is damaged or too long, or its scenario gives another run by now. */
+/** Null if the trace is damaged or too long, or if its scenario now produces a different run. */
 export function retold(bytes: Uint8Array, catalogue: Catalogue = shipped): Tale | null {
   const { store } = openStore(bytes);
   if (store === null || store.footer === null || store.count > MOST_EVENTS) return null;
@@ -17,14 +17,17 @@ export function retold(bytes: Uint8Array, catalogue: Catalogue = shipped): Tale 
   if (!loaded.ok) return null;
   const story = loaded.scenario.protocol === PROGRAMS ? new ProgramStory() : new Story();
   const prepared = prepare(loaded.scenario, { seed, catalogue });
-  // The trace may be of a long run that was interrupted.
+  // The trace may come from a long run that was interrupted.
   const maxEvents = Math.min(prepared.limits.maxEvents, store.count + 1);
   const bounded = { ...prepared, limits: { ...prepared.limits, maxEvents } };
   const { hash } = runScenario(bounded, { observers: [story] });
   return hash === store.footer.hash ? story.finish() : null;
 }
 
-/** With the protocol or the programs that the trace names: this runs the user's modules. */
+/**
+ * A catalogue that includes the protocol or programs named by the trace. This runs the user's
+ * modules.
+ */
 export async function catalogueOf(bytes: Uint8Array): Promise<Catalogue> {
   const scenario = openStore(bytes).store?.header.scenario;
   return scenario === undefined ? shipped : catalogueFor(scenario.text, scenario.file, shipped);

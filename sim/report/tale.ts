@@ -1,17 +1,17 @@
-/** A story as text: times on the left, what happened on the right, at most a page. */
+/** Formats a story as text, with times on the left and events on the right. */
 import type { StoryLine } from '../viewer/index.ts';
 import type { Style } from '../io/index.ts';
 import { capital, type Moment, type Tale } from '../story/index.ts';
 
-/** A longer tale loses its middle. */
+/** A story with more lines than this is printed without its middle. */
 const PAGE = 45;
 const HEAD = 30;
-/** Places in the source stand in one column after lines up to this length. */
+/** Source positions are aligned in one column after lines up to this length. */
 const ALIGNED = 80;
 
-/** All of its sentences, as terminal and page have them. */
+/** All lines of the story, for both the terminal and the viewer. */
 export function taleLines({ moments, ending, nodeIds }: Tale): StoryLine[] {
-  const all = [...moments, { ...ending, text: `the end: ${ending.text}` }];
+  const all = [...moments, { ...ending, text: `final state: ${ending.text}` }];
   return all.map((moment) => ({ ...moment, text: capital(moment.text, nodeIds) }));
 }
 

@@ -1,4 +1,4 @@
-/** How a cluster stands, at first and at last: who leads, and whether all logs say the same. */
+/** Describes a cluster at the start and end of a run: its leader, and whether the logs agree. */
 import type { LogView, World } from '../engine/index.ts';
 import { isLeaderless, leaderOf, type Seen } from './cuts.ts';
 import { list, verb } from '../faults/index.ts';
@@ -9,7 +9,7 @@ export function agreement({ nodeIds, protocol }: World, seen: readonly Seen[]): 
   const leader = leaderOf(seen);
   const one = seen[leader] ?? null;
   const word = epochWord(protocol);
-  const who = one === null ? 'nobody leads' : `${nodeIds[leader]} leads ${word} ${one.epoch}`;
+  const who = one === null ? 'there is no leader' : `${nodeIds[leader]} leads ${word} ${one.epoch}`;
   const down = nodeIds.filter((_, node) => seen[node] === null);
   const downText = `${list(down)} ${down.length === 1 ? 'is' : 'are'} down`;
   if (isLeaderless(seen)) {
@@ -30,7 +30,7 @@ function logsText(ids: readonly string[], seen: readonly Seen[], leader: Seen): 
   });
   const logs = seen.filter((one) => one !== null && one.log !== null);
   if (strange.length > 0) return `; the log of ${list(strange)} still differs from the leader's`;
-  // Who only accepts never learns what is committed.
+  // A node that only accepts entries never learns which are committed.
   const unaware = ids.filter((_, node) => seen[node]?.log && seen[node]?.decided === 0);
   const known = logs.flatMap((one) => one?.decided || []);
   const decided = known.length === 0 ? 0 : Math.min(...known);
@@ -43,7 +43,7 @@ function logsText(ids: readonly string[], seen: readonly Seen[], leader: Seen): 
   return `; ${all} ${logs.length === 1 ? 'is' : 'are'} committed up to entry ${decided}${where}`;
 }
 
-/** Whether a log is the beginning of another, as far as both still show it. */
+/** Whether `own` is a prefix of `log`, ignoring compacted entries. */
 export function isPartOf(own: LogView, log: LogView): boolean {
   if (own.lastIndex > log.lastIndex) return false;
   const first = Math.max(own.firstIndex, log.firstIndex);
@@ -51,11 +51,11 @@ export function isPartOf(own: LogView, log: LogView): boolean {
   return true;
 }
 
-/** What a cluster begins with: `n1 n2 n3 start with the same log of 3 entries`. */
+/** The first line of a story: `n1 n2 n3 start with the same log of 3 entries`. */
 export function opening({ nodeIds, nodes, protocol }: World): string {
   const logs = nodes.map(({ state }) => (state === null ? null : protocol.observe(state).log));
   const names = nodeIds.length > 9 ? `${nodeIds.length} nodes` : nodeIds.join(' ');
-  // What is there in place of a log is not known here.
+  // These nodes have no logs, and their other state is unknown here.
   if (logs.every((log) => log === null))
     return `${names} ${verb(nodeIds.length, 'starts', 'start')}`;
   const lengths = logs.map((log) => log?.lastIndex ?? 0);
@@ -64,7 +64,10 @@ export function opening({ nodeIds, nodes, protocol }: World): string {
   const isSame = (log: LogView | null) =>
     log !== null && first !== null && log.lastIndex === length && isPartOf(log, first);
   if (logs.every(isSame) || lengths.every((each) => each === 0)) {
-    const past = length === 0 ? 'nothing' : `the same log of ${count(length, 'entry', 'entries')}`;
+    const past =
+      length === 0
+        ? verb(nodeIds.length, 'an empty log', 'empty logs')
+        : `the same log of ${count(length, 'entry', 'entries')}`;
     return `${names} ${verb(nodeIds.length, 'starts', 'start')} with ${past}`;
   }
   const each = lengths.map((own, node) => `${nodeIds[node]} ${own}`);

@@ -1,10 +1,10 @@
-/** The operations of clients that contradict one another, told at the times when they began. */
+/** Story lines for the conflicting client operations, each at its invocation time. */
 import type { Violation, WorldView } from '../engine/index.ts';
 import { historyOf, type ClientHistory } from '../history/index.ts';
 import type { Moment } from './tale.ts';
 import { ms } from '../faults/index.ts';
 
-/** One moment for each fact of the violation that is an operation of a client; in order of time. */
+/** One line for each fact of the violation that is a client operation, in time order. */
 export function conflictOf(world: WorldView, { facts }: Violation): Moment[] {
   const history = historyOf(world);
   return facts
@@ -22,5 +22,7 @@ export function conflictOf(world: WorldView, { facts }: Violation): Moment[] {
 
 function ending({ outcome, error, completedAt }: ClientHistory[number]): string {
   if (outcome === 'ok' && completedAt !== null) return `answered at ${ms(completedAt)}`;
-  return error === undefined ? 'not yet answered' : `given up (${error}): it may have happened`;
+  return error === undefined
+    ? 'not yet answered'
+    : `the client gave up (${error}); it may have taken effect`;
 }

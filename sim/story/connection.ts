@@ -6,7 +6,9 @@ import { StreamDecoder, type Saying } from '../programs/words/index.ts';
 import { Exchange } from './exchange.ts';
 import type { Line, Timeline } from './timeline.ts';
 
-/** What one end sends in one tick. A reset by the machine, not the program, has no items. */
+/**
+ * What one end sends in one tick. A reset that comes from the OS, not the program, has no items.
+ */
 export type Chunk = AnyMessage & { readonly stream: StreamPart; readonly items?: readonly Item[] };
 
 interface InFlight {
@@ -153,7 +155,9 @@ export class Connection {
     if (side === this.client) this.failAll(`no reply before ${this.timeline.name(node)} stopped`);
   }
 
-  /** Says so if the client still waits on a connection whose server has lost it without a word. */
+  /**
+   * Describes a half-open connection: the server has lost it, and the client was never notified.
+   */
   halfOpenText(): string | null {
     const { client, server, timeline } = this;
     if (!server.isGone || client.isGone || client.hasClosed || client.isNotified) return null;

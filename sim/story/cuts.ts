@@ -1,4 +1,4 @@
-/** Cuts of the network: who reaches whom at the moment, and what each side got done. */
+/** Tracks network partitions: which nodes can reach each other, and what each side committed. */
 import type { FaultAction, Observation, World } from '../engine/index.ts';
 import { activePartitions, decidersOf, groups, list, type Fault } from '../faults/index.ts';
 import type { Decided, Entries } from './entries.ts';
@@ -9,7 +9,7 @@ export type Seen = Observation | null;
 
 interface Side {
   readonly nodes: readonly number[];
-  /** What its nodes were the first to know to be decided. */
+  /** The positions that were first decided on this side. */
   readonly decided: Decided[];
 }
 
@@ -21,11 +21,11 @@ export interface Told {
 export class Cuts {
   private readonly world: World;
   private readonly entries: Entries;
-  /** Who is together; empty while the network is whole, or cut so that nobody could say. */
+  /** The current sides. Empty if there is no partition, or if it has no clear sides. */
   private sides: readonly Side[] = [];
-  /** When that began, in microseconds. */
+  /** When these sides formed, in microseconds. */
   private since = 0;
-  /** Another cut began or ended while this one was in force. */
+  /** Another partition started or ended while this one was active. */
   private isPart = false;
 
   constructor(world: World, entries: Entries) {
@@ -37,13 +37,15 @@ export class Cuts {
     return activePartitions(this.world).length > 0;
   }
 
-  /** A node was the first to know that something is decided. */
+  /** Records that a node was the first to see these positions decided. */
   decided(node: number, found: readonly Decided[]): void {
     if (found.length === 0) return;
     this.sides.find(({ nodes }) => nodes.includes(node))?.decided.push(...found);
   }
 
-  /** How the network is after a fault that began or ended a cut; `text` is about that one alone. */
+  /**
+   * Describes the network after a partition started or ended. `text` describes that fault alone.
+   */
   changed(fault: FaultAction, text: string, seen: readonly Seen[]): Told {
     const { sides: before } = this;
     const left = activePartitions(this.world).length;
@@ -60,7 +62,10 @@ export class Cuts {
     this.isPart = others > 0;
     const details = isEnd ? deeds : [...this.leader(seen), ...deeds];
     if (isSame && !isEnd && sides.length > 0) {
-      return { text: `another cut changes nothing: ${namesOf(this.world, sides)}`, details };
+      return {
+        text: `another partition leaves the sides unchanged: ${namesOf(this.world, sides)}`,
+        details,
+      };
     }
     return { text: this.sentence(fault as Fault, text, others, sides), details };
   }
@@ -74,22 +79,22 @@ export class Cuts {
     const state = namesOf(this.world, sides);
     if (fault.kind === 'end' || fault.kind === 'heal') {
       if (others === 0) return text;
-      const still = others === 1 ? 'another lasts' : 'others last';
+      const still = others === 1 ? 'another continues' : 'others continue';
       return sides.length > 0
-        ? `one cut ends; the network is still split: ${state}`
-        : `one cut ends, ${still}`;
+        ? `one partition heals; the network is still split: ${state}`
+        : `one partition heals, ${still}`;
     }
     if (others > 0 && sides.length > 0) return `the network splits further: ${state}`;
     if (fault.kind !== 'partition') return text;
     const named = fault.sides.flat();
     const between = this.world.nodeIds.filter((id) => !named.includes(id));
     const apart = fault.sides.map((side) => side.join(' ')).join(' | ');
-    if (others > 0) return `another cut comes: ${apart}`;
+    if (others > 0) return `another partition starts: ${apart}`;
     if (between.length === 0 || fault.sides.some((side) => side.some(isClient))) return text;
-    return `${apart} see each other only through ${list(between)}`;
+    return `${apart} can reach each other only through ${list(between)}`;
   }
 
-  /** On which side the leader is. */
+  /** Says which side the leader is on. */
   private leader(seen: readonly Seen[]): string[] {
     const { sides, world } = this;
     const leader = leaderOf(seen);
@@ -103,7 +108,7 @@ export class Cuts {
     return [`the leader, ${name}, ${alone}`];
   }
 
-  /** What each side did since the network was last cut or healed. */
+  /** What each side committed since the sides last changed. */
   private deeds(head: string, seen: readonly Seen[]): string[] {
     const { sides, world } = this;
     if (sides.length < 2 || isLeaderless(seen)) return [];
@@ -117,7 +122,7 @@ export class Cuts {
     return [head, ...rows.map(([names, text]) => `  ${names.padEnd(width)}  ${text}`)];
   }
 
-  /** The entries with which a side without a quorum can do nothing. */
+  /** Counts the entries that a side without a quorum cannot commit. */
   private pendingText(nodes: readonly number[], seen: readonly Seen[]): string {
     const counts = nodes.map((node) => {
       const one = seen[node] ?? null;
@@ -129,8 +134,8 @@ export class Cuts {
   }
 
   /**
-   * Groups of nodes that reach one another and nobody else. Empty when there is but one, and when a
-   * link is cut one way, in turns, or within a group: then nobody is simply on a side.
+   * The groups of nodes that can reach only each other. Empty if there is just one group, or if the
+   * sides are unclear: a link is cut one way, flaps, or is cut within a group.
    */
   private sidesNow(): number[][] {
     const cuts = activePartitions(this.world);
@@ -145,7 +150,7 @@ export class Cuts {
   }
 }
 
-/** `n1 | n2 n3`; for sides, or for their nodes. */
+/** `n1 | n2 n3` */
 function namesOf({ nodeIds }: World, sides: readonly (Side | readonly number[])[]): string {
   const nodesOf = (side: Side | readonly number[]) => ('nodes' in side ? side.nodes : side);
   return sides
@@ -175,13 +180,13 @@ function doneText(decided: readonly Decided[]): string {
   return `commits ${what} (${length === 1 ? 'entry' : 'entries'} ${places})`;
 }
 
-/** Whether this is a protocol without leaders and logs: nothing is ever decided in it. */
+/** Whether the protocol has neither leaders nor logs. */
 export function isLeaderless(seen: readonly Seen[]): boolean {
   const up = seen.filter((one) => one !== null);
   return up.length > 0 && up.every(({ epoch, log }) => epoch === 0 && log === null);
 }
 
-/** Who leads the highest epoch, as it believes itself; -1: nobody. */
+/** The node that considers itself leader of the highest epoch, or -1. */
 export function leaderOf(seen: readonly Seen[]): number {
   let leader = -1;
   let epoch = -Infinity;

@@ -1,4 +1,4 @@
-/** Who leads, who stood for election, who did not notice that somebody else leads. */
+/** Tracks leaders, failed elections, and stale leaders that have not noticed their successor. */
 import type { Observation, PendingEvent, WorldView } from '../engine/index.ts';
 import { list } from '../faults/index.ts';
 import { count, ranges, type Late } from './words.ts';
@@ -11,9 +11,9 @@ export type Change =
 export class Elections {
   /** The epoch that each node leads, or null. */
   private readonly leads: (number | null)[];
-  /** The epoch in which each node last stood. */
+  /** The last epoch in which each node was a candidate. */
   private readonly stood: number[];
-  /** Attempts since the last election that somebody won. */
+  /** Candidacies since the last successful election. */
   private attempts: { readonly node: string; readonly epoch: number }[] = [];
   private readonly won = new Set<number>();
   private votes: readonly string[] = [];
@@ -25,14 +25,14 @@ export class Elections {
     this.word = word;
   }
 
-  /** Remembers which votes a candidate has; afterwards, as a leader, it has none. */
+  /** Saves a candidate's votes before an event, because they are cleared when it becomes leader. */
   before(world: WorldView, event: PendingEvent): void {
     const state: { votesGranted?: unknown } | null = world.nodes[event.actor]?.state ?? null;
     const votes = state?.votesGranted;
     this.votes = Array.isArray(votes) ? (votes as string[]).slice() : [];
   }
 
-  /** Looks at a node after an event; null when nothing about leadership changed. */
+  /** Observes a node after an event. Returns null if its leadership did not change. */
   see(world: WorldView, node: number, seen: Observation | null, from: number): Change | null {
     const before = this.leads[node] ?? null;
     const now = seen !== null && seen.leads ? seen.epoch : null;
@@ -41,19 +41,19 @@ export class Elections {
     if (seen !== null && now === null) this.stand(node, name, seen);
     if (now === before) return null;
     if (now !== null) return this.elected(world, node, now, from);
-    // A node that went down did not step down.
+    // A crash does not count as stepping down.
     if (seen === null) return null;
     const teller = world.nodeIds[from];
     const why =
       teller !== undefined && seen.epoch > (before ?? 0)
-        ? `hears of ${this.word} ${seen.epoch} from ${teller} and `
+        ? `learns of ${this.word} ${seen.epoch} from ${teller} and `
         : '';
     return { type: 'deposed', text: `${name} ${why}steps down` };
   }
 
   /**
-   * The attempts that nobody won, in a sentence; null when there are none. To be asked when the run
-   * is over: who stands now may still win.
+   * Returns a function that describes the failed elections, or returns null if there were none.
+   * Call it after the run has ended, because a current candidate may still win.
    */
   failed(): () => string | null {
     const { attempts } = this;
@@ -63,17 +63,19 @@ export class Elections {
 
   private failedOf(all: Elections['attempts']): string | null {
     const { word } = this;
-    // Who did not know that a term was won may stand in it once more.
+    // A node that does not know that a term was won may still campaign in it.
     const attempts = all.filter(({ epoch }) => !this.won.has(epoch));
     if (attempts.length === 0) return null;
     const epochs = [...new Set(attempts.map(({ epoch }) => epoch))].sort((a, b) => a - b);
     const names = [...new Set(attempts.map(({ node }) => node))].sort(byName);
     const times = attempts.length > names.length ? ` (${count(attempts.length, 'attempt')})` : '';
     const which = `${word}${epochs.length === 1 ? '' : 's'} ${this.spans(epochs)}`;
-    return `nobody wins ${which}: ${list(names)} stood for election${times}`;
+    return `no node wins ${which}: ${list(names)} stood for election${times}`;
   }
 
-  /** Ballots have gaps, and there may be thousands: the ends of a span that nobody won will do. */
+  /**
+   * There may be thousands of ballots, with gaps, so a span without a winner is shown as a range.
+   */
   private spans(epochs: readonly number[]): string {
     if (epochs.length <= 3) return ranges(epochs);
     const won = [...this.won];
@@ -116,7 +118,9 @@ export class Elections {
         : [],
     );
     if (stale.length > 0) {
-      details.push(`${list(stale)} does not know yet: two leaders now, in different ${this.word}s`);
+      details.push(
+        `${list(stale)} has not noticed yet: there are two leaders, in different ${this.word}s`,
+      );
     }
     return {
       type: 'elected',

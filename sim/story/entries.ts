@@ -1,47 +1,47 @@
-/** What became of entries: which were decided, which a node had and has no longer. */
+/** Tracks log entries: which were decided, and which a node has dropped. */
 import { describeCommand, type Command, type LogView, type Observation } from '../engine/index.ts';
 
 /** An entry of some node's log. */
 export interface Entry {
   readonly index: number;
   readonly term: number;
-  /** Who asked for it and what, if a client did and the log shows it. */
+  /** The client request in the entry, if the log exposes one. */
   readonly request: { readonly id: string; readonly words: string } | null;
 }
 
-/** Positions, without a gap, that a node was the first of all to know to be decided. */
+/** A contiguous range of positions that a node was the first to see decided. */
 export interface Decided {
   readonly from: number;
   readonly to: number;
-  /** What clients asked for there, by id; null when the log does not show it. */
+  /** The ids of the client requests in the range, or null if the log does not expose them. */
   readonly requests: readonly string[] | null;
 }
 
-/** What one look at a node has found. */
+/** The changes in one node's log since it was last observed. */
 export interface Found {
   readonly decided: readonly Decided[];
-  /** What it had before and has no longer. */
+  /** The entries that the node no longer has. */
   readonly lost: readonly Entry[];
-  /** The last entry of a snapshot that it was given instead of entries; 0: none. */
+  /** The last index of a snapshot that the node installed, or 0. */
   readonly snapshot: number;
 }
 
-/** So many entries of a log are remembered, in order to know them when they are gone. */
+/** This many entries of each log are remembered, so that dropped ones can be described. */
 const REMEMBERED = 2048;
 
 export class Entries {
-  /** What each node was last seen to have. */
+  /** Each node's entries when it was last observed. */
   private readonly logs: Entry[][];
   private readonly lasts: number[];
-  /** Up to where each node was last seen to know. */
+  /** Each node's decided index when it was last observed. */
   private readonly known: number[];
-  /** By position: the terms of entries that some node knew to be decided; one, if all is well. */
+  /** For each position, the terms of the entries decided there. More than one term means a bug. */
   private readonly decidedTerms = new Map<number, readonly number[]>();
-  /** Requests in dropped entries, and where they were decided after all, or null. */
+  /** For each request in a dropped entry, the position where a retry was decided, or null. */
   readonly dropped = new Map<string, number | null>();
-  /** Dropped entries, by position and term; true for those that were decided all the same. */
+  /** Dropped entries by position and term. True if the entry was decided anyway. */
   private readonly left = new Map<string, boolean>();
-  /** Every position up to here is decided, as far as anybody knew. */
+  /** The highest position that any node has seen decided. */
   decided = 0;
 
   constructor(nodes: number) {
@@ -50,7 +50,7 @@ export class Entries {
     this.known = Array.from({ length: nodes }, () => 0);
   }
 
-  /** Looks at a node after an event. */
+  /** Observes a node after an event. */
   see(node: number, { log, decided }: Observation): Found {
     const known = this.known[node] as number;
     this.known[node] = decided;
@@ -65,20 +65,20 @@ export class Entries {
     this.lasts[node] = log.lastIndex;
     const snapshot = log.firstIndex > before + 1 ? log.firstIndex - 1 : 0;
     const lost = this.follow(node, log);
-    // Further on in the log, entries follow without a gap.
+    // Restart after the snapshot, because the remembered entries must be contiguous.
     if (snapshot > 0) this.logs[node] = entriesOf(log, log.firstIndex);
     const fresh = decided > known ? this.learn(log, known + 1, decided) : [];
     this.decided = Math.max(this.decided, decided);
     return { lost, snapshot, decided: fresh };
   }
 
-  /** How many entries of a log at from.. nobody knows to be decided. */
+  /** Counts the entries from index `from` on that no node has seen decided. */
   undecidedIn(log: LogView, from: number): number {
     const first = Math.max(from, log.firstIndex);
     return entriesOf(log, first).filter((entry) => !this.wasDecided(entry)).length;
   }
 
-  /** The disk is gone, and the node's log with it. */
+  /** The node's disk was wiped. */
   forget(node: number): void {
     this.logs[node] = [];
     this.lasts[node] = 0;
@@ -88,7 +88,10 @@ export class Entries {
     return this.decidedTerms.get(index)?.includes(term) === true;
   }
 
-  /** Notes that a node has dropped entries that were not decided, and looks for their requests. */
+  /**
+   * Records that a node dropped undecided entries, and checks whether their requests were decided
+   * elsewhere.
+   */
   drop(entries: readonly Entry[], logs: readonly (LogView | null)[]): void {
     for (const entry of entries)
       if (!this.left.has(keyOf(entry))) this.left.set(keyOf(entry), false);
@@ -98,7 +101,7 @@ export class Entries {
     }
   }
 
-  /** Whether any of these, which one node has dropped, was decided later: another node had it. */
+  /** Whether any of these dropped entries was later decided from another node's copy. */
   wereSaved(entries: readonly Entry[]): boolean {
     return entries.some((entry) => this.left.get(keyOf(entry)) === true);
   }
@@ -106,9 +109,9 @@ export class Entries {
   private follow(node: number, log: LogView): Entry[] {
     const known = this.logs[node] as Entry[];
     let keep = known.length;
-    // Entries that agree in index and term agree in all before them: look from the end.
+    // Search from the end: if two entries have the same index and term, all earlier ones match too.
     while (keep > 0 && log.termAt((known[keep - 1] as Entry).index) !== known[keep - 1]?.term) {
-      // What a snapshot has swallowed is not lost.
+      // Compacted entries are not lost.
       if ((known[keep - 1] as Entry).index < log.firstIndex) break;
       keep--;
     }
@@ -119,10 +122,10 @@ export class Entries {
     return lost;
   }
 
-  /** What of the positions from..to nobody knew to be decided before. */
+  /** Returns the positions in from..to that no node had seen decided before. */
   private learn(log: LogView, from: number, to: number): Decided[] {
     const runs: Decided[] = [];
-    // A snapshot has swallowed what a node decided and compacted in one event.
+    // A node can decide and compact entries in a single event, so they never appear in its log.
     const hidden = Math.max(from, this.decided + 1);
     if (hidden < log.firstIndex)
       runs.push({ from: hidden, to: log.firstIndex - 1, requests: null });
@@ -171,7 +174,7 @@ function keyOf({ index, term }: Entry): string {
   return `${index}/${term}`;
 }
 
-/** Null when one of them is unknown. */
+/** Concatenates two lists. Null if either is unknown. */
 function both(
   some: readonly string[] | null,
   more: readonly string[] | null,
@@ -179,7 +182,7 @@ function both(
   return some === null || more === null ? null : [...some, ...more];
 }
 
-/** An entry; its request is shown by the logs of `protocols/common/log.ts`. */
+/** Reads an entry. Logs from `protocols/common/log.ts` also expose its request. */
 function entryAt(log: LogView, index: number): Entry {
   const term = log.termAt(index);
   const { at } = log as { at?: (index: number) => unknown };

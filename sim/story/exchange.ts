@@ -1,11 +1,13 @@
-/** One message between two programs, what became of it, and its line in a story. */
+/** One message between two programs, its outcome, and its story line. */
 import { ms } from '../faults/index.ts';
 import type { Saying } from '../programs/words/index.ts';
 import type { Line, Timeline } from './timeline.ts';
 
 /** A message or reply that takes this long is reported as late. */
 const LATE_US = 100_000;
-/** For a hang, a shorter wait at the end of the run is taken for a round of a loop. */
+/**
+ * In a hang, a shorter wait at the end of the run counts as one iteration of a loop, not as stuck.
+ */
 export const STUCK_US = 1_000_000;
 
 export class Exchange {

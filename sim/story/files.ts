@@ -1,4 +1,4 @@
-/** What a program writes to its disk, what it syncs, and what a crash makes of that. */
+/** Story lines for a program's file writes and syncs, and for the data that a crash loses. */
 import { bytesOf, filesOf, type Disk, type ProgramState } from '../programs/index.ts';
 import { shortText } from '../programs/words/index.ts';
 
@@ -19,10 +19,10 @@ export class Files {
   /** What has changed since the last call. */
   changes({ life, losses }: ProgramState, isStart: boolean): string[] {
     const lost = isStart ? losses : [];
-    // A new process has written nothing of what it finds.
+    // The files that a new process finds on disk are not its own writes.
     if (isStart) this.writes(life.diskAtStart);
     const writes = this.isTooLarge ? [] : this.writes(life.written());
-    // What a simulated service writes follows from the requests, which have their own lines.
+    // A simulated service's writes follow from its requests, which have their own lines.
     const own = life.isUserCode ? writes : [];
     return [...lost.slice(0, MOST_CHANGES), ...own.slice(0, MOST_CHANGES)];
   }

@@ -6,10 +6,12 @@ import type { Line } from './timeline.ts';
 /** Requests to several servers within this time were sent together. */
 const TOGETHER_US = 20_000;
 
-/** Where a long value is cut depends on its numbers, so only its start is compared. */
+/** Where a long value is truncated depends on its numbers, so only its start is compared. */
 const COMPARED = 50;
 
-/** Each line without its counters, ids and times: equal for the rounds of a loop. */
+/**
+ * Each line without its counters, ids and times. The iterations of a loop have the same pattern.
+ */
 export function patternsOf(lines: readonly Line[]): Map<Line, string> {
   // Finding lists is slow, and most lines are the same once their numbers are gone.
   const known = new Map<string, string>();
@@ -40,7 +42,8 @@ export function joinBroadcasts(lines: readonly Line[], names: readonly string[])
     const [from = 0, to = 0] = line.nodes;
     const said = line.kind === 'message' && line.transaction === undefined ? rest(line) : null;
     const isTwin = (one: Line) => one.nodes[0] === from && rest(one) === said;
-    // It may not pass a line about its receiver: that would change the order that one saw.
+    // Never move a line above another line about its receiver, which would misstate the order that
+    // the receiver saw.
     const place = joined.findLastIndex(
       (one) =>
         said === null || line.at - one.at > TOGETHER_US || one.nodes.includes(to) || isTwin(one),
@@ -56,8 +59,8 @@ export function joinBroadcasts(lines: readonly Line[], names: readonly string[])
 }
 
 /**
- * The lines that are kept, each with the number of omitted lines like it that follow, and the
- * number of omitted lines that no kept line stands for.
+ * Returns the kept lines, each with a count of the similar omitted lines that follow it. `omitted`
+ * counts the remaining omitted lines.
  */
 export function fold(
   lines: readonly Line[],

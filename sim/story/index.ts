@@ -1,4 +1,4 @@
-/** A run in sentences: who led, what was cut off, who asked whom. */
+/** Summarizes a run as a timeline of leaders, faults and messages. */
 export { ProgramStory } from './program-story.ts';
 export { Story } from './story.ts';
 export type { Moment, Tale } from './tale.ts';

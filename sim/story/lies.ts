@@ -1,11 +1,14 @@
-/** Lies of a run: the first of each sort is told, the rest are counted. */
+/**
+ * Byzantine behaviour in a story: the first forgery of each kind gets a line, and the rest are
+ * counted.
+ */
 import type { FaultAction, LogEvent, World } from '../engine/index.ts';
 import { faultText, byzantineFaultsEnd, isLying, list, withForgedFields } from '../faults/index.ts';
 import { count } from './words.ts';
 
 export class Lies {
   private readonly sorts = new Set<string>();
-  /** By liar: how often in which way. */
+  /** For each Byzantine node, how often it misbehaved in each way. */
   private readonly ways = new Map<string, Map<string, number>>();
   /** The logs of the current event, and whether a Byzantine fault was in force before it. */
   private logs: LogEvent[] = [];
@@ -28,7 +31,7 @@ export class Lies {
     return faultText(withForgedFields(done, this.logs), world.nodes.length);
   }
 
-  /** Takes down a fault; whether it is a lie like one that was told before. */
+  /** Records a fault. Returns true if it is a forgery of a kind that already has a line. */
   isKnown(done: FaultAction): boolean {
     if (done.kind !== 'lie' || 'skipped' in done) return false;
     const { message, how } = done as { message?: string; how?: string };
@@ -42,12 +45,12 @@ export class Lies {
     return false;
   }
 
-  /** `n2 lies 40 times (equivocate 30, replay 10)`; null when nobody does. */
+  /** `Byzantine node n2 misbehaves 40 times (equivocate 30, replay 10)`, or null. */
   summary(): string | null {
     const parts = [...this.ways].map(([liar, ways]) => {
       const all = [...ways.values()].reduce((sum, times) => sum + times, 0);
       const each = [...ways].map(([how, times]) => `${how} ${times}`).join(', ');
-      return `${liar} lies ${count(all, 'time', 'times')} (${each})`;
+      return `Byzantine node ${liar} misbehaves ${count(all, 'time', 'times')} (${each})`;
     });
     return parts.length === 0 ? null : list(parts);
   }

@@ -4,7 +4,7 @@ import type { Command, World } from '../engine/index.ts';
 import { bodyText } from '../maelstrom/index.ts';
 import type { Line, Timeline } from './timeline.ts';
 
-/** The lines of at most this many requests and replies are all shown. */
+/** Up to this many client requests and replies are all shown. */
 const FEW = 24;
 
 export class JsonMessages {
@@ -52,12 +52,12 @@ export class JsonMessages {
     }
   }
 
-  /** Many nodes log each message that they get or send, which the story shows anyway. */
+  /** Many nodes log every message that they send or receive, which the story already shows. */
   repeats(log: string): boolean {
     return this.world.clients.length > 0 && /\b(?:src|dest|msg_id|type)\\?"?:/.test(log);
   }
 
-  /** What clients saw is never left out, as far as the violation is about it. */
+  /** The client messages that the violation refers to. They are never omitted. */
   essential({ facts }: Violation): Set<number> {
     const named = new Set(facts.map(({ event = -1 }) => this.operationAt.get(event)));
     const isFew = this.ofClients.length <= FEW;

@@ -36,7 +36,7 @@ export function waitTexts(
     const { life, ended } = state as ProgramState;
     if (!life.isUserCode) return [];
     if (ended?.error !== undefined) {
-      // An error that a library made while no code of the user ran has no frame of that code.
+      // An error that a library created outside any call from user code has no user frame.
       const isPlaceless = id === violation?.node && ownFrame(ended.error) === undefined;
       const place = isPlaceless ? findWaits(life, Infinity).resumed : null;
       return place === null ? [] : [`${id} got the error from the await at ${place}`];

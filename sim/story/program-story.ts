@@ -25,7 +25,7 @@ import { Timeline, type Line } from './timeline.ts';
 import { Traffic } from './traffic.ts';
 import { count } from './words.ts';
 
-/** Of a longer run that holds, only faults and exits are shown. */
+/** A passing run with more lines than this shows only faults and exits. */
 const PAGE = 40;
 
 interface Seen {
@@ -206,7 +206,7 @@ export class ProgramStory implements RunObserver {
     const news = shownText(isStart ? {} : before.shown, state.shown, told);
     if (news === '') return;
     const line = timeline.add('state', [node], `${name} state: ${news}`);
-    // What a process has recovered is not one more round of a loop.
+    // State that a process recovers at startup must not be folded into a loop.
     if (isStart) line.tag = 'start';
     this.lastStates.set(node, { line, before: isStart ? {} : before.shown, now: state.shown });
   }
@@ -215,7 +215,7 @@ export class ProgramStory implements RunObserver {
     const { process, ended } = this.seen[node] ?? DOWN;
     const name = this.timeline.name(node);
     if (process === null) {
-      // It has obeyed a SIGTERM. A crash or a kill has the line of its fault.
+      // The process exited on SIGTERM. A crash or kill already has its fault's line.
       const hasExited = this.fault === null || this.fault.kind === 'stop';
       if (hasExited && isRunning(before)) this.timeline.add('process', [node], `${name} exits`);
     } else if (ended !== null && (before.ended === null || process !== before.process)) {
@@ -248,7 +248,7 @@ export class ProgramStory implements RunObserver {
 
 const isRunning = ({ process, ended }: Seen = DOWN): boolean => process !== null && ended === null;
 
-/** These rules are checked when the run is over: what they miss ended long before. */
+/** These invariants are checked at the end of the run, but the cause may be much earlier. */
 const isHang = ({ invariant }: Violation): boolean =>
   invariant.startsWith('eventually/') ||
   ['programs/comes-back', OPERATIONS_END, 'service/no-hang'].includes(invariant);
@@ -273,7 +273,7 @@ function standing({ nodes }: World): string {
   return `${nodes.length === 2 ? 'both' : `all ${nodes.length}`} programs are running`;
 }
 
-/** A search may hold a program back without a fault that would have a line. */
+/** A search can delay a program without injecting a fault, so no other line would show it. */
 function stalls({ nodes, now }: World): string[] {
   return nodes.flatMap(({ id, status, timers }) => {
     const late = [...timers.values()].find(({ armed, deadline }) => armed && deadline < now - 1000);

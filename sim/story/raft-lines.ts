@@ -1,11 +1,11 @@
-/** The story of programs that are servers of Raft: terms, leaders and logs in place of JSON. */
+/** Story lines for programs that implement Raft: terms, leaders and logs instead of raw JSON. */
 import type { LogView, Observation, Violation } from '../engine/index.ts';
 import type { Line, Timeline } from './timeline.ts';
 
-/** The fields of `observe` that these lines stand for. */
+/** The fields of `observe` that these lines replace. */
 export const RAFT_FIELDS = ['role', 'term', 'commitIndex', 'lastApplied', 'log', 'snapshot'];
 
-/** Lines about Raft and about its last messages, at most, beside faults and conflicting facts. */
+/** Limits for Raft lines and for final messages. Faults and conflicting facts do not count. */
 const [MOST_LINES, MOST_MESSAGES] = [26, 3];
 
 /** How much a line helps to explain a violation. */
@@ -48,7 +48,7 @@ export class RaftLines {
     if (decided > before.decided) this.repeat(node, epoch, 'commits', `up to entry ${decided}`);
   }
 
-  /** Messages are left out but for the last ones: hundreds of heartbeats explain nothing. */
+  /** Keeps only the last few messages, because hundreds of heartbeats explain nothing. */
   select(lines: readonly Line[], { facts, event }: Violation): Set<Line> {
     const events = new Set([event, ...facts.map((fact) => fact.event)]);
     const own = lines.filter((line) => this.ranks.has(line));

@@ -9,7 +9,7 @@ import type { Line } from './timeline.ts';
 export interface Question {
   /** The violation's message, which often names the key or id that went wrong. */
   readonly message: string;
-  /** Something failed to happen, so the cause lies where progress ended, not at the end. */
+  /** For a hang, the cause lies where progress stopped, not at the end of the run. */
   readonly isHang: boolean;
   readonly isInCausalPast: (line: Line) => boolean;
 }
@@ -53,7 +53,9 @@ export function selectLines(lines: readonly Line[], question: Question): Set<Lin
     if (line !== undefined) scores.set(line, Math.max(scores.get(line) ?? 0, score));
   };
   const patterns = patternsOf(lines);
-  /** The first lines, of each pattern only two, so that a heartbeat does not push out the rest. */
+  /**
+   * Takes the first lines, at most two per pattern, so that heartbeats do not crowd out the rest.
+   */
   const varied = (some: readonly Line[], most: number) => {
     const seen = new Map<string | undefined, number>();
     const isNew = (line: Line) => {
@@ -87,13 +89,13 @@ export function selectLines(lines: readonly Line[], question: Question): Set<Lin
 
   const faults = lines.filter(({ kind }) => kind === 'fault');
   for (const fault of faults) rate(fault, SCORE.fault);
-  // More faults than lines would fill the story by themselves.
+  // Only the last faults get context, because the story has no room for more.
   for (const fault of faults.slice(-MOST_LINES)) {
     const hit = finished.filter((line) => line.kind !== 'fault' && isHitBy(fault, line));
     const before = hit.filter(({ order }) => order < fault.order).reverse();
     const after = hit.filter(({ order }) => order > fault.order);
     for (const side of [before, after]) {
-      // Only the nearest round of each loop.
+      // Only the nearest iteration of each loop.
       const nearest = [...groupBy(side, (line) => [patterns.get(line)]).values()];
       nearest.slice(0, AROUND_FAULT).forEach(([line], i) => rate(line, SCORE.aroundFault - 4 * i));
     }

@@ -25,7 +25,7 @@ export function unchangedText(before: View, now: View): string {
   return text === '' ? '' : ` (unchanged: ${text}${same.length > MOST_FIELDS ? ', …' : ''})`;
 }
 
-/** Cutting a long value would cut off what is new in it, so only the difference is shown. */
+/** Truncating a long value could hide the change, so only the difference is shown. */
 function changes(name: string, before: Plain | undefined, now: Plain | undefined): string[] {
   if (isDeepStrictEqual(before, now)) return [];
   const whole = [`${name} = ${now === undefined ? 'absent' : valueText(now, LONGEST)}`];

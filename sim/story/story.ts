@@ -1,6 +1,6 @@
 /**
- * Tells a run as a story: who led when, what was cut off, who lost what, when all agreed again. It
- * reads nothing but observations, faults and outcomes, so it can tell of any protocol.
+ * The story of a protocol run: leaders, partitions, lost entries and recovery. It reads only
+ * observations, faults and outcomes, so it works for any protocol.
  */
 import { EventKind, payloadType, type Completion, type EventRecord } from '../engine/index.ts';
 import type { FaultAction, PendingEvent, Violation, World, WorldView } from '../engine/index.ts';
@@ -29,7 +29,7 @@ export class Story implements RunObserver {
   private fault: FaultAction | null = null;
   private readonly outcomes = { ok: 0, fail: 0, info: 0 };
   private lastDropped = '';
-  /** Set from the end of a disturbance until all agree: what was decided when it ended. */
+  /** Set from the end of a fault until all logs agree: the decided index when the fault ended. */
   private awaited: number | null = null;
 
   begin(world: World): void {
@@ -68,7 +68,7 @@ export class Story implements RunObserver {
     this.agreed();
   }
 
-  /** The tale so far. */
+  /** The story so far. */
   finish(): Tale {
     const { world } = this;
     this.tell(world.now, this.elections.failed());
@@ -84,9 +84,7 @@ export class Story implements RunObserver {
     return { moments: this.summaries.onePage(moments.filter(isNew)), ending, nodeIds };
   }
 
-  /**
-   * What is violated; and before it, each at its time, the operations that contradict each other.
-   */
+  /** Adds the violation and, each at its own time, the conflicting operations. */
   private tellViolation(violation: Violation): void {
     const { at, invariant, message } = violation;
     const operations = conflictOf(this.world, violation);
@@ -114,11 +112,11 @@ export class Story implements RunObserver {
       for (const name of fault['nodes'] as string[]) this.entries.forget(this.nodeOf(name));
     }
     seen.forEach((_, node) => this.look(node, -1));
-    // Who agrees at once was not disturbed.
+    // If the logs already agree, there is no recovery to report.
     if (isEnd(fault)) this.awaited = this.agree(this.entries.decided) ? null : this.entries.decided;
   }
 
-  /** Whether a fault has stopped the leader. */
+  /** A suffix that says that a fault has stopped the leader, or ''. */
   private ledBy({ kind, nodes }: FaultAction, before: readonly Seen[]): string {
     if (!stopKinds.includes(kind)) return '';
     const leader = leaderOf(before);
@@ -129,7 +127,7 @@ export class Story implements RunObserver {
     return ` (${who} led ${word} ${before[leader]?.epoch})`;
   }
 
-  /** Looks at one node, and tells what is new about it. */
+  /** Observes one node, and adds lines for what has changed. */
   private look(node: number, from: number, message = ''): void {
     const { world, entries } = this;
     const { state, status } = world.nodes[node] as World['nodes'][number];
@@ -145,9 +143,9 @@ export class Story implements RunObserver {
     const { lost, snapshot, decided } = entries.see(node, seen);
     this.cuts.decided(node, decided);
     if (lost.length > 0) this.lost(node, lost);
-    // A node that learns and takes a snapshot of its own at once was given none.
+    // A node that catches up and compacts its own log in one event did not receive a snapshot.
     if (snapshot > 0 && /Snapshot|^State$/.test(message)) {
-      this.tell(world.now, `${world.nodeIds[node]} is given a snapshot up to entry ${snapshot}`);
+      this.tell(world.now, `${world.nodeIds[node]} installs a snapshot up to entry ${snapshot}`);
     }
   }
 
@@ -164,7 +162,9 @@ export class Story implements RunObserver {
         logs.some((log, other) => other !== node && log?.termAt(index) === term),
       );
       const why =
-        hasVote || !isHeld ? 'committed!' : 'committed, but it has no vote: others hold them';
+        hasVote || !isHeld
+          ? 'which was already committed'
+          : 'which was committed; it is not a voter, and other nodes still have the data';
       this.tell(world.now, `${name} loses ${which(committed)}, ${why}`);
     }
     if (others.length === 0) return;
@@ -180,12 +180,13 @@ export class Story implements RunObserver {
       return;
     }
     this.lastDropped = `${what} ${asked}`;
-    // Another node may have had them, and lead one day: the figure 8 of the paper.
+    // Another node may still have the entries and commit them later, as in Figure 8 of the Raft
+    // paper.
     const ended = () => (entries.wereSaved(others) ? 'not committed so far' : 'never committed');
     this.tell(world.now, () => `${name} drops ${what}, ${ended()}`, asked === '' ? [] : [asked]);
   }
 
-  /** Tells once, after a disturbance has ended, that all logs agree again. */
+  /** After a fault has ended, adds one line when all logs agree again. */
   private agreed(): void {
     const { awaited, seen, world } = this;
     if (awaited === null || this.cuts.any || !this.agree(awaited)) return;
@@ -198,7 +199,7 @@ export class Story implements RunObserver {
     this.tell(world.now, `${all} ${what}`);
   }
 
-  /** Whether every log is the leader's as far as it goes, and knows that so much is decided. */
+  /** Whether every log is a prefix of the leader's, and every node has decided up to `decided`. */
   private agree(decided: number): boolean {
     const { seen } = this;
     const log = seen[leaderOf(seen)]?.log ?? null;
@@ -209,18 +210,18 @@ export class Story implements RunObserver {
     });
   }
 
-  /** What became of the operations in entries that were dropped. */
+  /** Says whether the operations in dropped entries succeeded on a retry. */
   private afterlife(): string | null {
     const { dropped } = this.entries;
     if (dropped.size === 0) return null;
     const found = [...dropped.values()].filter((place) => place !== null);
     const places = found.toSorted((a, b) => a - b);
     const many = dropped.size === 1 ? 'operation' : `${dropped.size} operations`;
-    const all = `${many} dropped on the way`;
-    if (places.length === 0) return `the ${all} never happened`;
+    const all = `${many} in dropped entries`;
+    if (places.length === 0) return `the ${all} never took effect`;
     const where = `${places.length === 1 ? 'entry' : 'entries'} ${some(places.map(String), 4)}`;
-    if (places.length === dropped.size) return `the ${all} went through at another try (${where})`;
-    return `of the ${all}, ${places.length} went through at another try (${where})`;
+    if (places.length === dropped.size) return `the ${all} succeeded on a retry (${where})`;
+    return `of the ${all}, ${places.length} succeeded on a retry (${where})`;
   }
 
   private operations(): string | null {
@@ -229,8 +230,8 @@ export class Story implements RunObserver {
     if (ok + fail + info + open === 0) return null;
     const parts = [`${count(ok, 'operation')} confirmed to clients`];
     if (fail > 0) parts.push(`${fail} refused`);
-    if (info > 0) parts.push(`${info} in doubt`);
-    if (open > 0) parts.push(`${open} still open`);
+    if (info > 0) parts.push(`${info} with an unknown outcome`);
+    if (open > 0) parts.push(`${open} still pending`);
     return parts.join(', ');
   }
 
@@ -243,7 +244,7 @@ export class Story implements RunObserver {
   }
 }
 
-/** A moment of which the end of the run may say more. */
+/** A line whose text may depend on how the run ends. */
 interface Draft extends Omit<Moment, 'text' | 'details'> {
   readonly text: Late;
   readonly details: readonly Late[];
@@ -254,13 +255,13 @@ function completed(draft: Draft): Moment[] {
   const text = complete(draft.text);
   const details = draft.details.map(complete).filter((line) => line !== null);
   if (text === null) return [];
-  // By itself a moment is known to those who leave it out when there are too many.
+  // Keep the same object if possible: `Summaries.onePage` recognizes its lines by identity.
   return text === draft.text && draft.details.length === 0
     ? [draft as Moment]
     : [{ ...draft, text, details }];
 }
 
-/** Whether a fault has begun or ended a cut. */
+/** Whether a fault starts or ends a partition. */
 function isAboutCuts({ kind, what, healed }: FaultAction): boolean {
   if (kind === 'end') return familyOf(what as string) === 'partitions';
   if (kind === 'heal') return 'partitions' in ((healed ?? {}) as object);
@@ -269,12 +270,12 @@ function isAboutCuts({ kind, what, healed }: FaultAction): boolean {
 
 const stopKinds: readonly string[] = kindsWith(({ endedBy }) => typeof endedBy === 'string');
 
-/** Whether things may get better from here on. */
+/** Whether this event ends a fault. */
 function isEnd({ kind }: FaultAction): boolean {
   return ['heal', 'end', 'restart', 'resume'].includes(kind);
 }
 
-/** `entries 3–5`, with gaps between if there are. */
+/** `entries 3–5, 8` */
 function which(entries: readonly Entry[]): string {
   const word = entries.length === 1 ? 'entry' : 'entries';
   return `${word} ${ranges(entries.map(({ index }) => index))}`;

@@ -1,15 +1,15 @@
-/** What a protocol says of its nodes: each change of a short run, and how they stand in the end. */
+/** The protocol's own node summaries: every change in a short run, and the final state. */
 import type { World } from '../engine/index.ts';
 import type { Moment } from './tale.ts';
 
-/** A story with more moments than this tells only how the nodes stand in the end. */
+/** A story with more lines than this shows only the final summaries. */
 const PAGE = 40;
 
 export class Summaries {
   private readonly latest = new Map<number, string>();
   private readonly changes = new Set<Moment>();
 
-  /** Looks at a node that is up; what has changed, if that is to be told. */
+  /** Observes a running node. Returns a line if its summary changed and there is room. */
   see({ protocol, nodeIds, nodes, now, eventIndex }: World, node: number): Moment | null {
     const state = nodes[node]?.state ?? null;
     const text = state === null ? undefined : protocol.summary?.(state);
@@ -21,12 +21,12 @@ export class Summaries {
     return change;
   }
 
-  /** The moments; without the changes among them when all together are more than a page. */
+  /** Removes the summary changes if the story is too long. */
   onePage(moments: readonly Moment[]): readonly Moment[] {
     return moments.length <= PAGE ? moments : moments.filter((one) => !this.changes.has(one));
   }
 
-  /** `n1 n2: x=5`, a line for all nodes that stand alike. */
+  /** `n1 n2: x=5`: one line for each group of nodes with the same summary. */
   ending({ nodeIds, nodes: all }: World): string[] {
     const groups = new Map<string, number[]>();
     for (const node of nodeIds.keys()) {

@@ -1,8 +1,8 @@
-/** The summary of a run that holds: requests, errors and restarts of each program. */
+/** The summary of a passing run: the requests, errors and restarts of each program. */
 import type { Exchange } from './exchange.ts';
 import { count } from './words.ts';
 
-/** Each list has one entry, a node's index, for each time that it happened. */
+/** Each list has one node index per occurrence. */
 export interface Tally {
   readonly errorExits: number[];
   readonly restarts: number[];

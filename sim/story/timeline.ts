@@ -1,4 +1,4 @@
-/** Every line that the story of a run of programs could show, in the order of time. */
+/** All candidate lines for the story of a run of programs, in time order. */
 
 export interface Line {
   /** In microseconds. */
@@ -10,17 +10,17 @@ export interface Line {
   readonly kind: 'fault' | 'process' | 'message' | 'connection' | 'log' | 'state' | 'disk';
   /** The nodes that it is about, the acting one first. */
   readonly nodes: readonly number[];
-  /** Empty: it turned out not to be worth a line. */
+  /** An empty line is not shown. */
   text: string;
-  /** Tells apart lines that differ only in a number that matters, such as an HTTP status. */
+  /** Distinguishes lines that differ only in a significant number, such as an HTTP status. */
   tag?: string;
   /** Something failed, was lost or came late. */
   isTrouble?: boolean;
   /** The run ended while its message was in flight, which says nothing about the programs. */
   isUnfinished?: boolean;
-  /** Of an SQL statement: the lines of its transaction, itself included. */
+  /** For an SQL statement: all lines of its transaction, including this one. */
   transaction?: readonly Line[];
-  /** See `Moment`. */
+  /** See `StoryLine`. */
   place?: string;
   statement?: string;
   /** Its transaction ran at the same time as another one, and may have raced with it. */
@@ -60,13 +60,13 @@ export class Timeline {
     this.latest[node] = line.order;
   }
 
-  /** Lists a line at this moment. */
+  /** Moves a line to the current time. */
   move(line: Line): void {
     line.at = this.now;
     line.order = ++this.orders;
   }
 
-  /** The line that was added last, of those that have a text by now. */
+  /** The most recently added line that has text. */
   get last(): Line | undefined {
     return this.lines.findLast(({ text }) => text !== '');
   }

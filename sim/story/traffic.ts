@@ -1,4 +1,4 @@
-/** All that programs send to each other: connections and datagrams. */
+/** All traffic between programs: connections and datagrams. */
 import type { AnyMessage, SendRecord } from '../engine/index.ts';
 import { shortText } from '../programs/words/index.ts';
 import { Connection, type Chunk } from './connection.ts';

@@ -1,7 +1,7 @@
-/** Small words of the story: counts, ranges, names. */
+/** Formatting helpers for stories: counts, ranges and names. */
 import { list } from '../faults/index.ts';
 
-/** A sentence that only the end of the run completes; null: there is nothing to say after all. */
+/** Text that may be known only when the run ends. Null means that there is nothing to say. */
 export type Late = string | (() => string | null);
 
 /** `1 entry`, `3 entries`. */
@@ -15,7 +15,7 @@ export function some(words: readonly string[], most = 3): string {
   return `${words.slice(0, most).join(', ')} and ${words.length - most} more`;
 }
 
-/** Ascending numbers with their runs drawn together: `3–5, 8`. */
+/** Formats ascending numbers as ranges: `3–5, 8`. */
 export function ranges(numbers: readonly number[]): string {
   const runs: [number, number][] = [];
   for (const n of numbers) {
@@ -26,7 +26,7 @@ export function ranges(numbers: readonly number[]): string {
   return runs.map(([from, to]) => (from === to ? `${from}` : `${from}–${to}`)).join(', ');
 }
 
-/** A sentence begins with a capital letter, unless with the name of a node or a client. */
+/** Capitalizes a line, unless it starts with the name of a node or client. */
 export function capital(text: string, names: readonly string[]): string {
   const [first = ''] = text.split(/,? |#/, 1);
   return names.includes(first) || /^[a-z]+\d/.test(text)
@@ -34,7 +34,7 @@ export function capital(text: string, names: readonly string[]): string {
     : text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** What a protocol calls the thing that grows when leadership may change. */
+/** The protocol's own word for an epoch: term, ballot or view. */
 export function epochWord({ name, epochName }: { name: string; epochName?: string }): string {
   const words: Readonly<Record<string, string>> = {
     raft: 'term',

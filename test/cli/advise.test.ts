@@ -110,15 +110,15 @@ test('a file that is not there is named, with the nearest that is', async () => 
 const small = 'problem_type: consensus\ncluster_config: { nodes: 3 }\n';
 
 test('a rehearsal is told behind the advice; 0 says that all promises were kept', async () => {
-  const args = ['advise', '-', '--rehearse', '--runs', '1', '--seed', '3'];
+  const args = ['advise', '-', '--simulate', '--runs', '1', '--seed', '3'];
   const { code, out } = await cli(args, { input: small });
-  const told = out.slice(out.indexOf('Rehearsal'));
+  const told = out.slice(out.indexOf('Simulation'));
   expectGolden('cli/advise-rehearse.txt', told.replaceAll(/\d+(?:\.\d+)?/g, '#'));
   expect(code).toBe(0);
 });
 
-test('--rehearse --json adds what was measured', async () => {
-  const args = ['advise', '-', '--rehearse', '--runs', '1', '--json'];
+test('--simulate --json adds what was measured', async () => {
+  const args = ['advise', '-', '--simulate', '--runs', '1', '--json'];
   const { out } = await cli(args, { input: small });
   const { rehearsal } = JSON.parse(out) as { rehearsal: object };
   expect(rehearsal).toMatchObject({
@@ -135,7 +135,7 @@ test('--rehearse --json adds what was measured', async () => {
 });
 
 test('in what a rehearsal is simpler than the advice is said', async () => {
-  const { code, out } = await cli(['advise', '-', '--rehearse', '--runs', '1'], {
+  const { code, out } = await cli(['advise', '-', '--simulate', '--runs', '1'], {
     input: '{ problem_type: partitioning, cluster_config: { nodes: 80 } }',
   });
   expect(out).toContain('consistent-hashing on 9 nodes, 1 run of each scenario');
@@ -144,11 +144,11 @@ test('in what a rehearsal is simpler than the advice is said', async () => {
 });
 
 test('a promise that is broken ends with 1: with half of the nodes for a quorum', async () => {
-  const args = ['advise', '-', '--rehearse', '--runs', '1', '--mutants', 'quorum-half'];
+  const args = ['advise', '-', '--simulate', '--runs', '1', '--mutants', 'quorum-half'];
   const { code, out } = await cli(args, { input: small });
   expect(out).toContain('the protocol has the errors quorum-half');
   expect(out).toMatch(/\d+ operations were served while nobody should have been able to/);
-  expect(out).toContain('✗ failed: a promise was not kept');
+  expect(out).toContain('✗ failed: a guarantee was violated');
   expect(code).toBe(1);
   const json = await cli([...args, '--json'], { input: small });
   const { rehearsal } = JSON.parse(json.out) as { rehearsal: object };
@@ -165,12 +165,12 @@ test('a promise that is broken ends with 1: with half of the nodes for a quorum'
 
 test('errors that the protocol cannot have are mistakes, all at once', async () => {
   const mutants = ['--mutants', 'quorum-haf,commit-even-off-by-one'];
-  const { code, err } = await cli(['advise', '-', '--rehearse', ...mutants], { input: small });
+  const { code, err } = await cli(['advise', '-', '--simulate', ...mutants], { input: small });
   expect(err).toContain('raft has no mutant "quorum-haf"; did you mean quorum-half?');
   expect(err).toContain('commit-even-off-by-one needs at least 4 nodes, found 3');
   expect(code).toBe(2);
   const alone = await cli(['advise', '-', ...mutants], { input: small });
-  expect(alone.err).toContain('add --rehearse');
+  expect(alone.err).toContain('add --simulate');
   expect(alone.code).toBe(2);
 });
 
@@ -183,7 +183,7 @@ test('runs that are no number are a mistake', async () => {
 test('--report writes a page, and pictures, that need nothing from elsewhere', async () => {
   const page = join(folder, 'advice.html');
   const picture = join(folder, 'advice.svg');
-  const args = ['advise', '-', '--rehearse', '--runs', '1', '--report'];
+  const args = ['advise', '-', '--simulate', '--runs', '1', '--report'];
   const input = small.replace('nodes: 3', "nodes: 3, regions: ['<eu>', us]");
   await cli([...args, page], { input });
   await cli([...args, picture], { input });
@@ -200,8 +200,8 @@ test('--report writes a page, and pictures, that need nothing from elsewhere', a
 });
 
 test.each([
-  ['advice.pdf', ['--rehearse'], 'expected a name that ends in .html or .svg'],
-  ['advice.svg', [], 'an .svg shows a rehearsal, add --rehearse'],
+  ['advice.pdf', ['--simulate'], 'expected a name that ends in .html or .svg'],
+  ['advice.svg', [], 'an .svg report shows the results of a simulation; add --simulate'],
 ])('a report %s with %j is a mistake', async (name, flags, sentence) => {
   const args = ['advise', '-', ...flags, '--report', join(folder, 'none', name)];
   const { code, out, err } = await cli(args, { input: small });

@@ -32,7 +32,7 @@ describe('replay', () => {
   test('uses what is left of a truncated trace, says where it broke, and ends with 2', async () => {
     const { code, out, err } = await cli(['replay', path('cut.msgpack')]);
     expect(err).toMatch(/truncated at byte \d+: .*events can be used/);
-    expect(out).toContain('the part that is left is the same run');
+    expect(out).toContain('the intact part is the same run');
     expect(code).toBe(2);
   });
 

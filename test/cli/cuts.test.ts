@@ -24,6 +24,6 @@ faults:
   );
   const { out } = await cli([file, '--no-trace']);
   expect(out.match(/The network splits.*/g)).toEqual(['The network splits: n1 | n2 n3']);
-  expect(out.match(/Another cut changes nothing.*/g)?.length).toBe(2);
+  expect(out.match(/Another partition leaves the sides unchanged.*/g)?.length).toBe(2);
   expect(out.match(/The network heals/g)?.length).toBe(1);
 });

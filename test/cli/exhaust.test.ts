@@ -50,7 +50,7 @@ describe('exit codes', () => {
     expect(code).toBe(0);
     expect(out).toContain('no violation within these bounds');
     expect(out).toMatch(/2,746 distinct states of [\d,]+ generated, depth 20, completely/);
-    expect(out).toContain('Not asked raft/liveness');
+    expect(out).toContain('Unchecked raft/liveness');
     expect(out).not.toMatch(/correct|proved/);
   });
 
@@ -110,8 +110,8 @@ test('3 where nothing can happen: PBFT takes no request without a signature', as
     'scenarios/byzantine/equivocating-primary.yaml',
     'requests=1',
   );
-  expect(out).toContain('inconclusive: nothing can happen within these bounds');
-  expect(out).toContain("the scenario's own faults (and whoever lies in them)");
+  expect(out).toContain('inconclusive: no event is possible within these bounds');
+  expect(out).toContain("the scenario's own faults, including Byzantine nodes");
   expect(code).toBe(3);
 });
 
@@ -120,8 +120,8 @@ test('all mistakes are reported at once, with what was meant', async () => {
   const flags = ['--runs', '3', '--jobs', '2'];
   const { code, err } = await exhaust(scripted, 'requsts=1,crashes=1=2,states=0', ...flags);
   expect(code).toBe(2);
-  expect(err).toContain('--runs: an exhaustive search has no such thing');
-  expect(err).toContain('--jobs: an exhaustive search has no such thing');
+  expect(err).toContain('--runs: does not apply to an exhaustive search');
+  expect(err).toContain('--jobs: does not apply to an exhaustive search');
   expect(err).toContain('no bound "requsts"; did you mean requests?');
   expect(err).toContain('--bounds crashes: expected a whole number from 0 to 100, found "1=2"');
   expect(err).toContain('--bounds states: expected a whole number from 1 ');

@@ -38,11 +38,11 @@ const cases: readonly (readonly [string, readonly string[], string])[] = [
   ['a trace inside of a file', [tiny, '-o', join(tiny, 'x')], 'is a file, not a folder'],
   ['a file inside of a file', ['advise', join(tiny, 'x')], 'is a file, not a folder'],
   ['a lesson misspelt', ['view', '--lessons', 'split-brian'], 'did you mean split-brain?'],
-  ['a trace beside a lesson', ['view', '--lessons', 'x', 'y'], 'a lesson brings its own trace'],
+  ['a trace beside a lesson', ['view', '--lessons', 'x', 'y'], 'a lesson has its own trace'],
   ['a page of no lesson', ['view', '--lessons', '--html', 'x'], 'name the lesson to write'],
   ['a trace where the page goes', ['view', '--html', 'x.msgpack'], '--html x.html x.msgpack'],
   ['a port for no server', ['view', 'x', '--html', 'y', '--port', '1'], 'nothing is served'],
-  ['a trace from a pipe', ['view', '-'], 'a trace is looked at as often as asked'],
+  ['a trace from a pipe', ['view', '-'], 'the viewer cannot read standard input'],
   ['--out without folder for two', ['run', tiny, tiny, '-o', 'x'], 'name a folder, x/'],
 ];
 
@@ -55,7 +55,7 @@ test.each(cases)('%s is explained', async (_name, args, sentence) => {
 
 test.each([
   ['run', [tiny, '--out', join(folder, 'inside', '..', 'tiny.yaml')], tiny],
-  ['check', ['check', history, '--page', history], history],
+  ['check', ['check', history, '--html', history], history],
 ])('%s does not write over what it reads', async (_name, args, path) => {
   const before = readFileSync(path);
   const { code, err } = await cli(args);
@@ -108,7 +108,7 @@ test.each([
 
 test('who misspells a name is sent to the list that has it', async () => {
   const { err } = await cli(['mutants', '--protocol', 'nonsense']);
-  expect(err).toContain('list protocols has them all');
+  expect(err).toContain('list protocols shows all names');
   const { err: strategies } = await cli(['mutants', '--strategy', 'nonsense']);
   expect(strategies).not.toContain('exhaustive');
 });
@@ -250,7 +250,7 @@ test('doctor and advise answer Ctrl-C with what they know, as JSON when asked', 
   const interrupt = { interrupt: true };
   const doctor = await cli(['doctor', tiny, '--json'], interrupt);
   expect(JSON.parse(doctor.out)).toMatchObject({ findings: [{}], interrupted: true });
-  const advise = await cli(['advise', context, '--rehearse', '--json'], interrupt);
+  const advise = await cli(['advise', context, '--simulate', '--json'], interrupt);
   expect(JSON.parse(advise.out)).toMatchObject({ rehearsal: { outcome: 'interrupted' } });
   expect([doctor.code, advise.code]).toEqual([130, 130]);
 });
@@ -262,7 +262,7 @@ test('on GitHub mistakes and violations stand beside the lines of a scenario', a
   expect(err).toMatch(/^::error file=.*annotated\.yaml,line=6,col=1::unknown key "wrong"/m);
   const failing = file('failing.yaml', tinyScenario('expect: violates\n'));
   const run = await cli([failing, '--no-trace'], { env });
-  expect(run.err).toContain(`::error file=${failing},line=1,col=1::what the scenario expects`);
+  expect(run.err).toContain(`::error file=${failing},line=1,col=1::the expected violation`);
   expect((await cli([failing, '--no-trace'])).err).not.toContain('::error');
   expect((await cli(['validate', wrong], { env })).err).toMatch(/^::error file=.*line=6/m);
   const there = { ...env, GITHUB_WORKSPACE: dirname(dirname(wrong)) };

@@ -90,7 +90,7 @@ test.runIf(existsSync('/dev/full'))('an output that is full is named, without a 
     stdio: ['ignore', stdout, 'pipe'],
   });
   closeSync(stdout);
-  expect(stderr).toBe('cannot write the standard output: no space is left on the device\n');
+  expect(stderr).toBe('cannot write standard output: no space is left on the device\n');
   expect(status).toBe(2);
 });
 
@@ -121,7 +121,7 @@ test.each([
   const code = await new Promise((resolve) => child.on('close', resolve));
   expect(code).toBe(wanted);
   expect(readdirSync(folder).filter((name) => name.endsWith('.new'))).toEqual([]);
-  expect(out).toMatch(/interrupted: after \d+ events?, at \d+ ms; nothing of this is final/);
+  expect(out).toMatch(/interrupted: after \d+ events?, at \d+ ms; these results are not final/);
   expect(out.trimEnd().split('\n').at(-1)).toMatch(/^seed 42 · /);
   expect((await cli(['replay', trace])).out).toContain('the same run');
 });

@@ -46,8 +46,8 @@ test('a search finds who forgets, and what it writes replays and runs', async ()
   expect((await cli(['run', `${found}.yaml`, '--no-trace'])).code).toBe(0);
 });
 
-test('an exhaustive search says that it does not know connections', async () => {
+test('an exhaustive search says that it does not model ordered connections', async () => {
   const { code, err } = await cli(['search', scenario('all.yaml', ''), '--strategy', 'exhaustive']);
   expect(code).toBe(2);
-  expect(err).toContain('exhaustive search does not know connections');
+  expect(err).toContain('exhaustive search does not model ordered connections');
 });

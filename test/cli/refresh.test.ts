@@ -34,17 +34,17 @@ test('a trace is refreshed when messages of its protocol have changed, not other
   enter('first', "{ type: 'Acquire' }");
   writeFileSync('lock.yaml', scenario);
   await cli(['search', 'lock.yaml', '--seed', '1', '--runs', '1000', '--out', `${folder}/kept/`]);
-  expect((await refresh()).out).toContain('1 as they were, 0 refreshed, 0 lost');
+  expect((await refresh()).out).toContain('1 unchanged, 0 refreshed, 0 lost');
 
   enter('changed', "{ type: 'Acquire', attempt: 1 } as never");
   expect((await cli(['replay', trace])).code).toBe(4);
   const { out, code } = await refresh();
-  expect(out).toMatch(/lock\/mutual-exclusion, 7 → 7 events\n0 as they were, 1 refreshed, 0 lost/);
+  expect(out).toMatch(/lock\/mutual-exclusion, 7 → 7 events\n0 unchanged, 1 refreshed, 0 lost/);
   expect(code).toBe(0);
   expect((await cli(['replay', trace])).code).toBe(0);
 
   enter('harmless', "{ type: 'Release', loan: 0 }");
   const lost = await refresh();
-  expect(lost.out).toContain('its events do not lead to lock/mutual-exclusion any more');
+  expect(lost.out).toContain('replaying its events no longer violates lock/mutual-exclusion');
   expect(lost.code).toBe(4);
 });

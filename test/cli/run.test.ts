@@ -46,7 +46,7 @@ describe('exit codes', () => {
       '--no-trace',
     ]);
     expect(code).toBe(1);
-    expect(out).toContain('the scenario expects an invariant to be violated, and it is not');
+    expect(out).toContain('the scenario expects an invariant to be violated, but it is not');
   });
 
   test('a run out of events before its goal could be tested ends with 3', async () => {
@@ -209,7 +209,7 @@ describe('what is shown', () => {
     const verbose = await cli([tiny, '--out', path, '-v']);
     expect(verbose.out.match(/^ *\d+ +[\d.]+ms /gm)).toHaveLength(events);
     // Of many invariants that hold, the lesser ones are told by name only.
-    expect(plain.out).toMatch(/✓ \d+ more hold \(-v says what they are\): monotonic-term, /);
+    expect(plain.out).toMatch(/✓ \d+ more hold \(-v describes them\): monotonic-term, /);
     expect(verbose.out).toMatch(/✓ holds +raft\/monotonic-term +the currentTerm /);
     const more = await cli([tiny, '--no-trace', '-vv']);
     expect(more.out).toMatch(/n\d replace currentTerm 1/);
@@ -254,7 +254,9 @@ describe('logs and metrics', () => {
     const out = join(folder, 'logs');
     const refused = await cli([tiny, tiny, '--no-trace', '-q', '--log', out]);
     expect(refused.code).toBe(2);
-    expect(refused.err).toContain(`--log ${out}: for several scenarios name a folder, ${out}/`);
+    expect(refused.err).toContain(
+      `--log ${out}: with several scenarios, name a folder, such as ${out}/`,
+    );
     await cli([tiny, tiny, '--no-trace', '-q', '--seed', '3', '--log', `${out}/`]);
     expect(readdirSync(out)).toHaveLength(2);
     expect(readdirSync(out).every((name) => /tiny-3(-2)?\.jsonl$/.test(name))).toBe(true);
@@ -274,7 +276,7 @@ test('results go into a file that servers for CI read, with what is wrong', asyn
   expect(text).toMatch(/ classname="[^"]*\.v1_2 &amp; up" name="/);
   expect(text).toContain(` file="${wrong.replace('&', '&amp;')}" time="`);
   expect(text).not.toContain('time="0.000"');
-  const what = 'what the scenario expects did not happen';
+  const what = 'the expected violation did not occur';
   expect(text).toContain(`<failure message="${what}">${what}\nseed `);
 });
 

@@ -65,7 +65,7 @@ describe('exit codes', () => {
     const missing = scenario('missing.yaml', 'expect: violates');
     const { code, out } = await cli(['search', missing, '--runs', '50']);
     expect(code).toBe(3);
-    expect(out).toContain('no violation within these bounds, and the scenario expects one');
+    expect(out).toContain('no violation within these bounds, but the scenario expects one');
   });
 
   test('130 when it is interrupted, with what there is', async () => {
@@ -121,7 +121,15 @@ mutants: [commit-old-term]
 
   test('gets shorter or stays as it is when several are shrunk', async () => {
     const search = async (polish: string) => {
-      const args = ['search', broken, '--json', '--polish', polish, '--out', `${folder}/polish/`];
+      const args = [
+        'search',
+        broken,
+        '--json',
+        '--shrink-attempts',
+        polish,
+        '--out',
+        `${folder}/polish/`,
+      ];
       return (JSON.parse((await cli(args)).out) as Result).found?.shrunkEvents ?? Infinity;
     };
     expect(await search('4')).toBeLessThanOrEqual(await search('1'));
@@ -142,7 +150,7 @@ test('a search says when no operation of a client has ever succeeded', async () 
     const asked = scenario('asked.yaml', `workload: { clients: 1 }\n${more}`);
     return (await cli(['search', asked, '--runs', '40', '--strategy', 'phases'])).out;
   };
-  const never = /Never .*an operation of a client succeeds/;
+  const never = /Unreached .*an operation of a client succeeds/;
   expect(await search('')).not.toMatch(never);
   expect(await search('schedule: [pause n1, pause n2]')).toMatch(never);
 });
@@ -162,20 +170,29 @@ seed: 12
 
 describe('mistakes', () => {
   test('in the budget and the strategy are told all at once', async () => {
-    const args = ['--runs', '0', '--jobs', 'two', '--polish', '-1', '--strategy', 'randomwalk'];
+    const args = [
+      '--runs',
+      '0',
+      '--jobs',
+      'two',
+      '--shrink-attempts',
+      '-1',
+      '--strategy',
+      'randomwalk',
+    ];
     const { code, err, out } = await cli(['search', broken, ...args]);
     expect(code).toBe(2);
     expect(out).toBe('');
     expect(err).toContain('--runs: expected a whole number from 1 to 1,000,000,000,000, found "0"');
     expect(err).toContain('--jobs: expected a whole number from 1 to 256, found "two"');
-    expect(err).toContain('--polish: expected a whole number');
+    expect(err).toContain('--shrink-attempts: expected a whole number');
     expect(err).toContain('no strategy "randomwalk"; did you mean random-walk?');
   });
 
   test.each([
     [['--time', '60'], 'did you mean 60ms?'],
-    [['--time', '0s'], '--time: expected some time'],
-    [['--until-fail', '--runs', '5'], '--until-fail knows no limit'],
+    [['--time', '0s'], '--time: expected a duration above zero'],
+    [['--until-fail', '--runs', '5'], '--until-fail: cannot be combined with --runs'],
     [['--seed', ''], '--seed: expected a number'],
   ])('such as %j are answered in a sentence', async (args, words) => {
     const { code, err } = await cli(['search', clean, ...args]);
@@ -245,7 +262,7 @@ seed: 5
   const result = await cli([...args, '--jobs', '2']);
   expect(existsSync(join(folder, 'died'))).toBe(true);
   expect(result.err).toMatch(/a worker died over runs 1024 to 1029 of seed 5: .*code 9/);
-  expect(result.err).toContain('the other threads do its work');
+  expect(result.err).toContain('the other threads take over its work');
   expect(result.code).toBe(0);
   const again = await cli(args);
   expect(JSON.parse(again.out)).toEqual(JSON.parse(result.out));

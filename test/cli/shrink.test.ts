@@ -26,7 +26,7 @@ describe('schism shrink', () => {
     const [, before, after] = /Shrunk (\d+) → (\d+) events/.exec(out) ?? [];
     expect(Number(after)).toBeLessThan(Number(before));
     expect(out).toMatch(/ 1\. n\d election\n +Without it /);
-    expect(out).toContain('each of them is needed');
+    expect(out).toContain('each event is needed');
     const replay = await cli(['replay', shrunk]);
     expect(replay.code).toBe(0);
     expect(replay.out).toContain(`${after} events`);
@@ -51,19 +51,21 @@ describe('schism shrink', () => {
     await cli([scenario, '-q', '--out', trace]);
     const { code, err } = await cli(['shrink', trace]);
     expect(code).toBe(2);
-    expect(err).toContain('no invariant is violated in this trace: nothing to shrink');
+    expect(err).toContain('no invariant is violated in this trace, so there is nothing to shrink');
   });
 
   test('says what is no trace, and what is no number', async () => {
     const wrong = await cli(['shrink', 'scenarios/raft/figure-8.yaml']);
     expect(wrong.code).toBe(2);
-    const { code, err } = await cli(['shrink', figure8, '--polish', 'many']);
+    const { code, err } = await cli(['shrink', figure8, '--shrink-attempts', 'many']);
     expect(code).toBe(2);
-    expect(err).toContain('--polish: expected a whole number from 1 to 1,000, found "many"');
+    expect(err).toContain(
+      '--shrink-attempts: expected a whole number from 1 to 1,000, found "many"',
+    );
   });
 
   test('keeps the best so far when it is interrupted', async () => {
-    const args = ['shrink', figure8, '--polish', '5', '--out', `${folder}/interrupted/`];
+    const args = ['shrink', figure8, '--shrink-attempts', '5', '--out', `${folder}/interrupted/`];
     const { code, out } = await cli(args, { interrupt: true });
     expect(code).toBe(130);
     expect(out).toMatch(/Shrunk 35 → \d+ events/);
@@ -120,7 +122,7 @@ describe('schism mutants', () => {
     expect(code).toBe(0);
     expect(out).toMatch(/✓ startup-split-brain {2}5 nodes {2}raft\/election-safety/);
     expect(out).toMatch(/length \d+ → \d+, best known \d+/);
-    expect(out).toContain('1 of 1 errors caught');
+    expect(out).toContain('1 of 1 bugs caught');
   });
 
   test('searches each of the cluster sizes that are large enough for an error', async () => {

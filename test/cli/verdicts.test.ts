@@ -109,12 +109,12 @@ cluster_config: { nodes: 3 }\nduration: 1s\nseed: 1\n`,
     expect(out).toContain('after 30 events (max_events) guests/rule is still untested');
     const many = await cli(['run', short, '--runs', '2']);
     expect(many.code).toBe(3);
-    expect(many.out).toContain('2 runs ended before it could be told: seed 1 and seed 2');
+    expect(many.out).toContain('2 runs ended without a verdict: seed 1 and seed 2');
   });
 
   test('is not asked of runs that a search breaks off', async () => {
     const { code, out } = await cli(['search', scenario, '--runs', '20', '--no-color']);
-    expect(out).toContain('Not asked guests/rule: of runs that these bounds cut short');
+    expect(out).toContain('Unchecked guests/rule (in runs that these bounds cut short)');
     expect(code).toBe(0);
   });
 

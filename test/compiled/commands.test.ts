@@ -18,7 +18,7 @@ test('a search finds the lost write, and what it writes replays, shrinks and exp
   expect(found.code).toBe(1);
   const trace = join(folder, 'backup-1.msgpack');
   expect((await cli(['replay', trace])).out).toContain('✓ the same run');
-  expect((await cli(['shrink', trace, ...out])).out).toContain('each of them is needed');
+  expect((await cli(['shrink', trace, ...out])).out).toContain('each event is needed');
   const exported = await cli(['trace', 'export', '--format', 'vitest', trace]);
   expect(exported.out).toMatch(/new GeneratedScenario\(scenario, '[^']*'\);/);
 });

@@ -37,7 +37,7 @@ function network(at: number, text: string, { network: seen }: Witness, claim: Cl
       same.some(({ cuts }) => cuts === 0),
       now,
     );
-  const sides = /^(?:the network splits(?: further)?|one cut ends; .* split): (.+)$/.exec(
+  const sides = /^(?:the network splits(?: further)?|one partition heals; .* split): (.+)$/.exec(
     text,
   )?.[1];
   if (sides !== undefined)
@@ -46,7 +46,7 @@ function network(at: number, text: string, { network: seen }: Witness, claim: Cl
       same.some((links) => isSplit(links, sides)),
       now,
     );
-  if (text.startsWith('one cut ends'))
+  if (text.startsWith('one partition heals'))
     claim(
       text,
       same.some(({ cuts }) => cuts > 0),
@@ -77,7 +77,7 @@ function elections(text: string, { leaders, votes }: Witness, claim: Claim): voi
     const isTrue = voters.every((voter) => votes.has(`${voter} for ${leader} in ${term}`));
     claim(text, isTrue && new Set(voters).size === Number(count ?? 0), [...votes]);
   }
-  const lost = /nobody wins terms? ([\d–, ]+):/.exec(text)?.[1];
+  const lost = /no node wins terms? ([\d–, ]+):/.exec(text)?.[1];
   if (lost === undefined) return;
   const winners = numbersIn(lost).filter((term) => leaders.has(term));
   claim(text, winners.length === 0, winners);

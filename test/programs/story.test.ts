@@ -71,8 +71,10 @@ test('HTTP/2 is told by method, path and status', async () => {
 
 test('what cannot be had of programs, or of protocols alone, is said in a sentence', async () => {
   const raft = await cli(['replay', '--inspect', 'traces/raft/ack-before-fsync.msgpack']);
-  expect(raft.err).toBe('--inspect: is for scenarios with programs; this trace is of raft\n');
+  expect(raft.err).toBe(
+    '--inspect: works only with programs; this trace is of the protocol raft\n',
+  );
   expect(raft.code).toBe(2);
   const mutants = await cli(['mutants', '--protocol', 'programs']);
-  expect(mutants.err).toContain('mutants are errors of protocols');
+  expect(mutants.err).toContain('programs have no mutants');
 });

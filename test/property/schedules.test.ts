@@ -219,6 +219,6 @@ test('the matchers say what is violated, and what was asked', () => {
   const found = fc.check(fc.property(schedules(forgetful, { batch: 64 }), holds), { seed: 1 });
   const [run] = found.counterexample as [Schedule];
   expect(() => expect(run).toHold()).toThrow(/raft\/election-safety is violated: n\d and n\d/);
-  expect(() => expect(run).toViolate('raft/log-matching')).toThrow(/Asked was raft\/log-matching/);
+  expect(() => expect(run).toViolate('raft/log-matching')).toThrow(/Expected raft\/log-matching/);
   expect(run).toHold('raft/log-matching');
 });

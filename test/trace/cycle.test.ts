@@ -42,7 +42,5 @@ test('nothing goes round where the violation is one of safety, or nothing is vio
 test('the failure block shows it', async () => {
   const { code, out } = await cli([file, '--out', '/dev/null']);
   expect(code).toBe(0);
-  expect(out).toMatch(
-    /Again and again {2}\(\d+ times; the last time took 150 ms\)\n {4}n2 election/,
-  );
+  expect(out).toMatch(/Repeating cycle \(\d+ times; the last one took 150 ms\)\n {4}n2 election/);
 });

@@ -68,7 +68,7 @@ test('a violating run leaves a page beside its trace, unless it is told not to',
   const trace = join(folder, 'figure.msgpack');
   const { err } = await cli(['run', scenario, '-o', trace]);
   const page = join(folder, 'figure.html');
-  expect(err).toContain(`page: ${page}`);
+  expect(err).toContain(`HTML report: ${page}`);
   expect(readFileSync(page, 'utf8')).toContain('"name":"figure.msgpack"');
   const other = join(folder, 'other.msgpack');
   await cli(['run', scenario, '-o', other, '--no-html']);
@@ -77,7 +77,7 @@ test('a violating run leaves a page beside its trace, unless it is told not to',
 
 test('what cannot be shown is said in a sentence, with exit code 2', async () => {
   const none = await cli(['view']);
-  expect([none.code, none.err]).toEqual([2, expect.stringContaining('name one trace to look at')]);
+  expect([none.code, none.err]).toEqual([2, expect.stringContaining('name one trace to view')]);
   const yaml = await cli(['view', join(root, 'scenarios/split-brain.yaml')]);
   expect([yaml.code, yaml.err]).toEqual([2, expect.stringContaining('to run a scenario:')]);
   const lesson = await cli(['view', '--lessons', 'figure-9']);

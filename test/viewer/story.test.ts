@@ -39,5 +39,5 @@ test("a protocol of one's own is run for its story only with --story", async () 
   await cli(['view', '--html', html, trace]);
   expect(readFileSync(html, 'utf8').includes('"story":null')).toBe(true);
   await cli(['view', '--story', '--html', html, trace]);
-  expect(readFileSync(html, 'utf8').includes('"text":"The end: ')).toBe(true);
+  expect(readFileSync(html, 'utf8').includes('"text":"Final state: ')).toBe(true);
 });

@@ -1,4 +1,4 @@
-/** Reads a context, and prints what is recommended; rehearses it if asked to. */
+/** `schism advise`: prints a recommendation for a context, and optionally simulates it. */
 import { setImmediate } from 'node:timers/promises';
 import {
   advise,
@@ -45,7 +45,7 @@ export async function adviseCommand(
   const problems = mutantProblems(advice, options.mutants);
   if (problems.length > 0) throw new Mistakes([], problems);
   if (flags.json !== true) io.print(adviceText(file, advice, session));
-  const rehearsal = flags.rehearse === true ? await rehearsed(advice, options, session) : null;
+  const rehearsal = flags.simulate === true ? await rehearsed(advice, options, session) : null;
   if (rehearsal === 'interrupted') {
     const more = { rehearsal: { outcome: 'interrupted' } };
     if (flags.json === true) io.print(`${JSON.stringify({ ...outputOf(advice), ...more })}\n`);
@@ -59,15 +59,15 @@ export async function adviseCommand(
   return rehearsal === null ? ExitCode.ok : codes[verdictOf(rehearsal)];
 }
 
-/** The flags of a rehearsal. Throws a UsageError that says all that is wrong with the flags. */
+/** Validates the flags. Throws one UsageError that lists all problems. */
 function checked(flags: AdviseFlags): Required<RehearsalOptions> {
   const problems: string[] = [];
   const attempt = attempts(problems);
   const seed = attempt(() => parseSeed(flags.seed ?? '1'));
   const runs = attempt(() => wholeNumber('--runs', flags.runs, 1000));
   const mutants = flags.mutants?.split(',').map((id) => id.trim()) ?? [];
-  if (mutants.length > 0 && flags.rehearse !== true) {
-    problems.push('--mutants: they have something to do in a rehearsal only, add --rehearse');
+  if (mutants.length > 0 && flags.simulate !== true) {
+    problems.push('--mutants: applies only to a simulation; add --simulate');
   }
   attempt(() => checkReport(flags));
   if (seed === null || runs === null || problems.length > 0) {
@@ -76,14 +76,16 @@ function checked(flags: AdviseFlags): Required<RehearsalOptions> {
   return { seed, runs, mutants };
 }
 
-/** Refuses a --report of which the ending of its name says that nothing can come of it. */
-function checkReport({ report: path, rehearse: isRehearsed }: AdviseFlags): void {
+/** Rejects a --report whose file extension does not fit the other flags. */
+function checkReport({ report: path, simulate: isRehearsed }: AdviseFlags): void {
   if (path === undefined || /\.html?$/i.test(path)) return;
   if (!isPicture(path)) {
     throw new UsageError(`--report ${path}: expected a name that ends in .html or .svg`);
   }
   if (isRehearsed === true) return;
-  throw new UsageError(`--report ${path}: an .svg shows a rehearsal, add --rehearse`);
+  throw new UsageError(
+    `--report ${path}: an .svg report shows the results of a simulation; add --simulate`,
+  );
 }
 
 function isPicture(path: string): boolean {
@@ -101,20 +103,23 @@ const codes = {
   inconclusive: ExitCode.inconclusive,
 } as const;
 
-/** With a line that counts the runs, where somebody looks. */
+/** Runs the simulation, with a progress line on a terminal. */
 async function rehearsed(
   advice: Advice,
   options: RehearsalOptions,
   { io }: Session,
 ): Promise<Rehearsal | 'interrupted'> {
-  const interruption = new Interruption(io, 'the advice stands, nothing is measured');
+  const interruption = new Interruption(
+    io,
+    'the recommendation is complete, but was not simulated',
+  );
   const line = new LiveLine(io, false);
   const rehearsal = rehearsing(advice, options);
   let step = rehearsal.next();
   while (step.done !== true) {
     const { done, of } = step.value;
-    line.show(() => `rehearsing: run ${done + 1} of ${of}`);
-    // Signals are heard only between turns of the event loop.
+    line.show(() => `simulating: run ${done + 1} of ${of}`);
+    // Node delivers signals only between ticks of the event loop.
     await setImmediate();
     if (interruption.isOn) break;
     step = rehearsal.next();

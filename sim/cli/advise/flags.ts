@@ -3,11 +3,11 @@ import type { GlobalOptions } from '../terminal/index.ts';
 
 export interface AdviseFlags extends GlobalOptions {
   readonly json?: boolean;
-  readonly rehearse?: boolean;
+  readonly simulate?: boolean;
   readonly seed?: string;
   readonly runs: string;
-  /** With commas between them. */
+  /** Comma-separated ids. */
   readonly mutants?: string;
-  /** Where a page (.html) or a picture (.svg) goes. */
+  /** The path of the HTML or SVG report. */
   readonly report?: string;
 }

@@ -1,23 +1,24 @@
-/** `schism advise`: its options. */
+/** The options and help of `schism advise`. */
 import type { Command } from 'commander';
-import { sessionOf, type Io } from '../terminal/index.ts';
+import { helpAfterOptions, sessionOf, type Io } from '../terminal/index.ts';
 import type { AdviseFlags } from './flags.ts';
 
 export function registerAdvise(program: Command, io: Io): void {
   program
     .command('advise')
-    .summary('recommend a protocol, its configuration, and what may go wrong')
+    .summary('recommend a protocol and configuration for your requirements')
     .description(
-      'Reads a distributed_context (YAML or JSON) and recommends a protocol and a\n' +
-        'configuration; says what may go wrong, what helps then, and why all of it.',
+      'Reads your requirements (a distributed_context in YAML or JSON) and recommends a ' +
+        'protocol and its configuration. Lists the likely failures, how to recover from each, and ' +
+        'the reason for every choice.',
     )
-    .argument('<file>', 'a context; - is the standard input')
-    .option('--rehearse', 'run the advice and each of its failure scenarios in the simulator')
-    .option('-s, --seed <seed>', 'of the rehearsal', '1')
-    .option('--runs <n>', 'runs of each scenario of the rehearsal', '3')
-    .option('--mutants <ids>', 'rehearse an implementation with these documented errors')
-    .option('--report <file>', 'write a page (.html), or the pictures of a rehearsal (.svg)')
-    .option('--json', "print the specification's output and the reasons as JSON")
+    .argument('<file>', 'the context file; - reads standard input')
+    .option('--simulate', 'test the recommendation and each failure scenario in the simulator')
+    .option('-s, --seed <seed>', 'the seed of the simulation', '1')
+    .option('--runs <n>', 'how many times to run each simulated scenario', '3')
+    .option('--mutants <ids>', 'inject these known bugs into the simulation (comma-separated)')
+    .option('--report <file>', "write an HTML report (.html) or the simulation's charts (.svg)")
+    .option('--json', 'print the recommendation and its reasons as JSON')
     .addHelpText('after', help)
     .action(async (file: string, _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<AdviseFlags>();
@@ -26,31 +27,37 @@ export function registerAdvise(program: Command, io: Io): void {
     });
 }
 
-const help = `
-A context, of which only problem_type is required:
-  distributed_context:            # this line may be left out
-    problem_type: consensus       # replication, partitioning, transaction, conflict_resolution
-    cluster_config: { nodes: 5, failure_tolerance: 2, regions: [eu, us, asia] }
-    consistency_requirement: linearizable   # sequential, causal, eventual (the default)
-    network_assumptions: { latency_ms: 10, partition_probability: 0.01, byzantine: false }
-
---json prints { "protocol": { "name", "description", "correctness_guarantee" },
-  "configuration": { "quorum_size", "timeout_ms", "heartbeat_ms" },
-  "failure_scenarios": [{ "scenario", "behavior", "recovery" }],
-  "rationale": [{ "rule", "decides", "because", "source" }] };
-with --rehearse also "rehearsal": { "protocol", "nodes", "remarks", "outcome", "steady",
-  "failure_scenarios": [{ "scenario", "promise", "recovered", "failover_ms", … }], … };
-of a context that cannot be used { "file", "valid": false, "problems" }, as schism validate.
-quorum_size counts the nodes that have a write before it is acknowledged, the first included.
-
-A rehearsal measures what clients see: commit latency from their first try to the answer; failover,
-the longest pause while a failure lasts; availability, the share of the time without pauses
-longer than the timeout.
-
-Exit codes: 0 advice given, and every rehearsed promise kept · 1 a promise was not kept ·
-2 the context cannot be used · 3 a promise was not put to the test
-
-Examples:
-  schism advise context.yaml
-  schism advise context.yaml --rehearse --runs 10 --report advice.html
-  schism advise context.yaml --rehearse --mutants ack-before-fsync`;
+const help = helpAfterOptions({
+  examples: [
+    [
+      'Get a recommendation from the only required field',
+      "echo 'problem_type: consensus' | schism advise -",
+    ],
+    [
+      'Test a recommendation in the simulator, and write a report',
+      'schism advise context.yaml --simulate --report advice.html',
+    ],
+    [
+      'See which guarantees a known bug breaks (exit code 1)',
+      'schism advise context.yaml --simulate --mutants quorum-half',
+    ],
+  ],
+  notes: [
+    'A context file has these fields: problem_type (consensus, replication, partitioning, ' +
+      'transaction or conflict_resolution), cluster_config (nodes, failure_tolerance, ' +
+      'regions), consistency_requirement (linearizable, sequential, causal, or the default, ' +
+      'eventual) and network_assumptions (latency_ms, partition_probability, byzantine). They ' +
+      'may be nested under distributed_context.',
+    'In the output, quorum_size is the number of nodes that store a write before it is ' +
+      'acknowledged, including the first.',
+    "--simulate measures what clients see. Commit latency is the time from a client's first " +
+      'attempt to the response. Failover is the longest pause during a failure. Availability ' +
+      'is the share of time outside pauses that are longer than the timeout.',
+  ],
+  exitCodes: {
+    0: 'a recommendation was made, and every simulated guarantee held',
+    1: 'a guarantee was violated',
+    2: 'invalid context or options',
+    3: 'inconclusive: a guarantee was not tested',
+  },
+});

@@ -1,7 +1,7 @@
-/** A rehearsal for machines, in the style of the specification's output. */
+/** The results of `advise --simulate` as JSON. */
 import { verdictOf, type Figures, type Rehearsal } from '../../advisor/index.ts';
 
-/** See the help of `schism advise`. */
+/** The format is documented in docs/commands.md. */
 export function rehearsalJson(rehearsal: Rehearsal): object {
   const { protocol, nodes, remarks, runs, seed, steady, failures } = rehearsal;
   return {

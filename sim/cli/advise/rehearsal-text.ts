@@ -1,4 +1,4 @@
-/** A rehearsal for people. */
+/** The results of `advise --simulate` as text. */
 import {
   outcomeText,
   verdictOf,
@@ -25,9 +25,9 @@ export function rehearsalText(rehearsal: Rehearsal, session: Session): string {
     ];
   });
   return [
-    `${paint.bold('Rehearsal')}${paint.dim(head)}`,
+    `${paint.bold('Simulation')}${paint.dim(head)}`,
     ...remarks.map((remark) => wrap('  ', paint.dim(remark))),
-    wrap(`  ${sign(steady.operations > 0, session)} `, 'under the assumptions about the network'),
+    wrap(`  ${sign(steady.operations > 0, session)} `, 'normal operation on the assumed network'),
     wrap('      ', paint.dim(figuresText(steady))),
     consistencyText(steady.consistency, session),
     ...rows,
@@ -43,11 +43,11 @@ function figuresText(of: Figures): string {
     `p50 ${p50} ms`,
     `p99 ${p99} ms`,
     `available ${percent(of.availability)}`,
-    `${(of.messagesPerOperation ?? 0).toFixed(1)} messages an operation`,
+    `${(of.messagesPerOperation ?? 0).toFixed(1)} messages per operation`,
   ].join(' · ');
 }
 
-/** Three digits behind the point, so that 99.999 % and 100 % differ. */
+/** Three decimal places, so that 99.999 % and 100 % differ. */
 function percent(share: number): string {
   return `${Number((100 * share).toFixed(3))} %`;
 }
@@ -57,19 +57,19 @@ function consistencyText(consistency: Consistency, session: Session): string {
   const text =
     violation ??
     (held === null
-      ? `${promised}: not put to the test`
-      : `${promised}, as promised; ${count(invariants, 'invariant')} held`);
+      ? `${promised}: not tested`
+      : `${promised}, as guaranteed; ${count(invariants, 'invariant')} held`);
   return wrapper(session)(`      ${sign(held, session)} `, text);
 }
 
 function verdictText(rehearsal: Rehearsal, { paint }: Session): string {
   switch (verdictOf(rehearsal)) {
     case 'passed':
-      return `${paint.good(`${paint.yes} passed`)}: every promise was kept\n`;
+      return `${paint.good(`${paint.yes} passed`)}: every guarantee held\n`;
     case 'failed':
-      return `${paint.bad(`${paint.no} failed`)}: a promise was not kept\n`;
+      return `${paint.bad(`${paint.no} failed`)}: a guarantee was violated\n`;
     case 'inconclusive':
-      return `${paint.warn(`${paint.open} inconclusive`)}: a promise was not put to the test\n`;
+      return `${paint.warn(`${paint.open} inconclusive`)}: a guarantee was not tested\n`;
   }
 }
 

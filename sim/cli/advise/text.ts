@@ -1,4 +1,4 @@
-/** A recommendation for people. */
+/** A recommendation as text. */
 import { outputOf, type Advice } from '../../advisor/index.ts';
 import { wrapper, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
@@ -10,7 +10,7 @@ export function adviceText(file: string, advice: Advice, session: Session): stri
   const { protocol, configuration, failure_scenarios: failures } = outputOf(advice);
   const wrap = wrapper(session);
   const regions = situation.regions.length > 1 ? ` in ${list(situation.regions)}` : '';
-  const lies = situation.byzantine ? 'lie' : 'fail';
+  const lies = situation.byzantine ? 'be Byzantine' : 'fail';
   const head = [
     file,
     situation.problem.replace('_', ' '),

@@ -1,4 +1,4 @@
-/** Which files a worker loads for a campaign that it finds on a queue. */
+/** Decides which files a queue worker may load for a campaign. */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { CampaignError, type Manifest } from '../../campaign/index.ts';
@@ -6,14 +6,14 @@ import { codeNamedIn, outsideProject } from '../../registry/index.ts';
 import { printable } from '../../values/index.ts';
 import { isFile } from '../terminal/index.ts';
 
-/** The code that its scenarios name. Throws at files outside the project. */
+/** Returns the code files that the scenarios name. Throws if one is outside the project. */
 export function admittedFiles({ id, targets }: Manifest, allowsOutside: boolean): string[] {
   const refuseOutside = (paths: string[]) => {
     const outside = allowsOutside ? [] : outsideProject(paths);
     if (outside.length === 0) return paths;
     throw new CampaignError(
-      `campaign ${id} names files outside this project: ${printable(outside.join(', '))}\n` +
-        'If you trust whoever can write to the queue, add --allow-outside.',
+      `campaign ${id} names files outside this project: ${printable(outside.join(', '))}\nIf ` +
+        'you trust everyone who can write to the queue, add --allow-outside.',
     );
   };
   const scenarios = refuseOutside(targets.map(({ file }) => resolve(file))).filter(isFile);

@@ -1,4 +1,4 @@
-/** Counts over the time of a campaign, as a picture: bands, one upon the other. */
+/** A stacked area chart of counts over the duration of a campaign. */
 import type { Point } from '../../campaign/index.ts';
 import { number } from '../terminal/index.ts';
 import { markup, type Markup } from './markup.ts';
@@ -11,7 +11,7 @@ export interface Band {
 
 const [WIDTH, HEIGHT] = [300, 130];
 
-/** Steps of the golden angle keep neighbours apart, however many there are. */
+/** Hues a golden angle apart keep adjacent bands distinct, however many there are. */
 export function colourOf(index: number): string {
   return `hsl(${(210 + index * 137.5) % 360} 55% ${[52, 66, 40][index % 3]}%)`;
 }

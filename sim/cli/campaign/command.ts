@@ -1,4 +1,4 @@
-/** The commands of `schism campaign`; those that only read a store are here. */
+/** Dispatches the `schism campaign` subcommands, and implements those that do not search. */
 import { CampaignError, createCampaign, mergedEntries } from '../../campaign/index.ts';
 import { mergedManifest, summaryOf, type Campaign } from '../../campaign/index.ts';
 import { codeOf, ExitCode, makeFolder, UsageError, writingProblem } from '../terminal/index.ts';

@@ -1,4 +1,4 @@
-/** The end of a command that reports: files are written, and the result is said. */
+/** Writes a campaign's report files and prints its result. */
 import { dirname, join } from 'node:path';
 import type { Manifest } from '../../campaign/index.ts';
 import {
@@ -17,7 +17,7 @@ import { reportPage } from './page.ts';
 import type { Review } from './review.ts';
 import { headText, reviewText } from './text.ts';
 
-/** Throws when a result could not be written: in the evening, not in the morning. */
+/** Throws if an output file is not writable, so that a long campaign fails before it starts. */
 export function checkOutputs({ out, junit, sarif }: CampaignFlags, { targets }: Manifest): void {
   const inputs = targets.map(({ file }) => file);
   const opened: Output[] = [];
@@ -34,7 +34,7 @@ export function printHead(manifest: Manifest, flags: CampaignFlags, { io, paint 
   if (flags.json !== true) io.print(`${paint.bold(headText(manifest))}\n`);
 }
 
-/** What was found is said even when there is no room for the files. */
+/** Prints the findings even if the files cannot be written. */
 export function conclude(review: Review, flags: CampaignFlags, session: Session): ExitCode {
   const { out = join(review.folder, 'report.html'), junit, sarif } = flags;
   const problems: string[] = [];
@@ -62,7 +62,7 @@ export function printReview(
   const rows: [string, string][] = [['State', state]];
   if (report !== null) rows.push(['Report', report]);
   if (manifest.merged === null && (state === 'stopped' || damage.length > 0)) {
-    rows.push(['Go on', resumeCall(manifest, flags, session)]);
+    rows.push(['Resume', resumeCall(manifest, flags, session)]);
   }
   session.io.print(`\n${reviewText(review, rows, session)}`);
 }

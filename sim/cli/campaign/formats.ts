@@ -1,4 +1,4 @@
-/** A campaign for machines: JSON, JUnit, SARIF, annotations. */
+/** Machine-readable campaign results: JSON, JUnit, SARIF and GitHub annotations. */
 import { coveredBy } from '../../run/index.ts';
 import type { Finding } from '../../campaign/index.ts';
 import { packageVersion } from '../../package/index.ts';
@@ -9,7 +9,7 @@ import type { Review, Reviewed } from './review.ts';
 import { factsText } from './text.ts';
 
 export function printLine(type: string, fields: object, { exact }: Session): void {
-  // GitHub takes `##[` for a command wherever it stands; the escape leaves the value as it is.
+  // GitHub treats `##[` as a command anywhere in a line. The escape keeps the JSON value unchanged.
   exact.print(`${JSON.stringify({ type, ...fields }).replaceAll('##[', String.raw`#\u0023[`)}\n`);
 }
 
@@ -61,7 +61,7 @@ export function reviewJson(review: Review) {
   return { ...about, ...counts, since, findings, gone, doubts, skipped, scenarios };
 }
 
-/** A case for each scenario, so that a server can follow it from night to night. */
+/** One test case per scenario, so that a CI server can track each scenario over time. */
 export function junitOf({ summary, findings, doubts }: Review): string {
   const caseOf = (file: string | null, name: string, seconds: number): TestCase => {
     const failed = findings.filter(({ job, isExpected }) => job.file === file && !isExpected);
@@ -85,7 +85,7 @@ export function annotationsOf({ findings }: Review): UserProblem[] {
     .map((finding) => ({ file: finding.job.file, message: linesOf(finding).join('\n') }));
 }
 
-/** SARIF 2.1.0; by its fingerprint a code host knows a finding again. */
+/** SARIF 2.1.0. Code hosts use the fingerprint to recognize a finding in later campaigns. */
 export function sarifOf(review: Review): string {
   const findings = review.findings.filter(({ isExpected }) => !isExpected);
   const rules = [...new Set(findings.map(({ invariant }) => invariant))].map((id) => {
@@ -93,7 +93,7 @@ export function sarifOf(review: Review): string {
   });
   const results = findings.map((finding) => {
     const uri = pathInRepository(finding.job.file).split('/').map(encodeURIComponent).join('/');
-    // Brackets would be links, and braces placeholders.
+    // In SARIF messages, brackets mark links and braces mark placeholders.
     const text = linesOf(finding)
       .join('\n')
       .replaceAll(/[[\]]/g, '\\$&')
@@ -103,7 +103,7 @@ export function sarifOf(review: Review): string {
       level: 'error',
       message: { text },
       locations: [{ physicalLocation: { artifactLocation: { uri }, region: { startLine: 1 } } }],
-      // GitHub reads no other fingerprint than the second.
+      // GitHub reads only `primaryLocationLineHash`.
       partialFingerprints: { 'finding/v1': finding.id, primaryLocationLineHash: finding.id },
       baselineState: finding.novelty === 'known' ? 'unchanged' : 'new',
     };

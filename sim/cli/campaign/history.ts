@@ -1,4 +1,4 @@
-/** The campaigns of a store: which one is meant, and with which ones it is compared. */
+/** Looks up campaigns in a store, and chooses the earlier ones to compare with. */
 import { spawnSync } from 'node:child_process';
 import { join, relative, sep } from 'node:path';
 import { campaignsIn, summaryOf } from '../../campaign/index.ts';
@@ -6,14 +6,14 @@ import type { Campaign, Manifest, Summary } from '../../campaign/index.ts';
 import { UsageError, type Session } from '../terminal/index.ts';
 import type { CampaignFlags } from './flags.ts';
 
-/** By scenario: the campaigns whose findings are not new. */
+/** For each scenario, the earlier campaigns whose findings count as known. */
 export type Baseline = ReadonlyMap<string, readonly Summary[]>;
 
 export const storeOf = ({ store }: CampaignFlags): string => store ?? 'out/campaigns';
 
 export class History {
   readonly store: string;
-  /** The oldest first. */
+  /** Oldest first. */
   readonly all: readonly Campaign[];
   private readonly call: string;
   private readonly summaries = new Map<Campaign, Summary>();
@@ -24,23 +24,27 @@ export class History {
     this.all = campaignsIn(store, (what) => io.note(`${what}\n`));
   }
 
-  /** Without an id, the latest. */
+  /** The campaign with this id, or the latest one. */
   named(id?: string): Campaign {
     const found = this.all.findLast(({ manifest }) => manifest.id === (id ?? manifest.id));
     if (found !== undefined) return found;
-    const advice = this.all.length === 0 ? 'start <scenarios> begins one' : 'list shows all';
+    const advice =
+      this.all.length === 0 ? 'start <scenarios> starts one' : 'list shows all campaigns';
     const what = id === undefined ? 'campaign' : `campaign "${id}"`;
     throw new UsageError(`there is no ${what} in ${this.store}; ${this.call} campaign ${advice}`);
   }
 
-  /** Each journal is read once. */
+  /** Cached, so that each journal is read once. */
   summaryOf(campaign: Campaign): Summary {
     const summary = this.summaries.get(campaign) ?? summaryOf(campaign);
     this.summaries.set(campaign, summary);
     return summary;
   }
 
-  /** Those of `since`; else the last earlier one that was not cut short, and later ones. */
+  /**
+   * The campaigns named by `since`. By default: the last complete earlier campaign and its
+   * successors.
+   */
   baseline(own: Manifest, since: string | undefined): Baseline {
     const itself = [own.id, ...(own.merged?.ids ?? [])];
     const others = this.all.filter(({ manifest }) => !itself.includes(manifest.id));
@@ -62,9 +66,9 @@ export class History {
     );
   }
 
-  /** Campaigns with uncommitted changes speak for their commit only where there are no others. */
+  /** Campaigns with uncommitted changes represent their commit only if it has no clean one. */
   private of(since: string, others: readonly Campaign[]): readonly Campaign[] {
-    // A shallow clone does not know old commits, but the store does.
+    // A shallow clone lacks old commits, but the store still has their hashes.
     const hash = git('rev-parse', '--verify', '--end-of-options', `${since}^{commit}`) ?? since;
     const found = others.filter(
       ({ manifest: { id, commit } }) =>
@@ -79,14 +83,14 @@ export class History {
   }
 }
 
-/** Null outside of a repository. */
+/** Null outside a Git repository. */
 export function presentCommit(): Manifest['commit'] {
   const hash = git('rev-parse', '--verify', 'HEAD');
   if (hash === null) return null;
   return { hash, isClean: git('status', '--porcelain', '--untracked-files=no') === '' };
 }
 
-/** A path as code hosts name it: from the root of the repository, if there is one. */
+/** The path relative to the repository root, as code hosts expect it. */
 export function pathInRepository(file: string): string {
   const fromHere = relative('.', file);
   return join(git('rev-parse', '--show-prefix') ?? '', fromHere).replaceAll(sep, '/');

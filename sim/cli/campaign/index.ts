@@ -1,19 +1,22 @@
-/** `schism campaign`: its commands and their options. */
+/** The subcommands, options and help of `schism campaign`. */
 import type { Command } from 'commander';
-import { sessionOf, type Io } from '../terminal/index.ts';
+import { helpAfterOptions, sessionOf, type Io } from '../terminal/index.ts';
 import type { CommandName } from './command.ts';
 import { options, type CampaignFlags, type OptionName } from './flags.ts';
 
-const working = ['jobs', 'queue', 'memory', 'patience'] as const;
+const working = ['jobs', 'queue', 'memory', 'runTimeout'] as const;
 const reporting = ['since', 'junit', 'sarif', 'out', 'store', 'json'] as const;
 const running = ['time', ...working, 'metrics', ...reporting] as const;
-const which = ['[campaign]', 'its id (default: the latest)'] as const;
+const which = ['[campaign]', "the campaign's id (default: the latest)"] as const;
 
 export function registerCampaign(program: Command, io: Io): void {
   const campaign = program
     .command('campaign')
     .summary('search many scenarios for hours, on all cores or on many machines')
-    .description('A search that can be killed and resumed, and says which findings are new.')
+    .description(
+      'Runs a long search over many scenarios. A campaign can be killed and resumed, and it ' +
+        'reports which findings are new.',
+    )
     .addHelpText('afterAll', help);
   const add = (name: CommandName, text: string, names: readonly OptionName[]) => {
     const command = campaign.command(name).description(text);
@@ -25,24 +28,44 @@ export function registerCampaign(program: Command, io: Io): void {
     });
   };
   const starting = ['runs', 'seed', 'faults', 'shard', 'round', ...running] as const;
-  const start = add('start', 'search until --runs, --time or Ctrl-C', starting);
-  start.argument('<scenarios...>', 'scenario files, and folders of them');
-  add('resume', 'go on where a campaign stopped', running).argument(...which);
-  add('work', 'work for the campaigns of a queue', [...working, 'once', 'allowOutside']);
-  add('status', 'how far a campaign is', ['since', 'store', 'json']).argument(...which);
-  add('list', 'the campaigns of the store', ['store', 'json']);
-  add('report', 'write the page with findings and coverage', reporting).argument(...which);
-  const merge = add('merge', 'join the shards of a campaign, and report', reporting);
+  const start = add('start', 'search until --runs or --time is reached, or until Ctrl-C', starting);
+  start.argument('<scenarios...>', 'scenario files, or folders that contain them');
+  add('resume', 'continue a stopped campaign', running).argument(...which);
+  add('work', 'run workers for the campaigns on a Redis queue', [
+    ...working,
+    'once',
+    'allowOutside',
+  ]);
+  add('status', "show a campaign's progress and findings", ['since', 'store', 'json']).argument(
+    ...which,
+  );
+  add('list', 'list the stored campaigns', ['store', 'json']);
+  add('report', 'write the HTML report of findings and coverage', reporting).argument(...which);
+  const merge = add('merge', 'merge the shards of a campaign and write the report', reporting);
   merge.argument('<folders...>', 'stores, or folders of single campaigns');
 }
 
-const help = `
-Exit codes of start, resume, report and merge: 0 nothing is violated but what scenarios expect ·
-1 something else is · 2 unusable input, changed code, or a store that cannot be written ·
-3 inconclusive · 70 our own fault · 130 interrupted
-
-Examples:
-  schism campaign start scenarios --time 8h
-  schism campaign report --since main
-  schism campaign start scenarios --runs 10_000_000 --queue redis://localhost
-  schism campaign work --queue redis://localhost`;
+const help = helpAfterOptions({
+  examples: [
+    [
+      'Search a folder of scenarios; for a nightly job, use --time 8h',
+      'schism campaign start scenarios --runs 500',
+    ],
+    ['List the campaigns', 'schism campaign list'],
+    [
+      "Write the latest campaign's reports",
+      'schism campaign report --junit out/junit.xml --sarif out/findings.sarif',
+    ],
+  ],
+  notes: [
+    'To use several machines, give the same --queue to "campaign start" on one machine and ' +
+      'to "campaign work" on the others. The exit codes below apply to start, resume, report ' +
+      'and merge.',
+  ],
+  exitCodes: {
+    0: 'no violation, or only expected ones',
+    1: 'an unexpected violation was found',
+    2: 'invalid input, changed code, or a store that is not writable',
+    3: 'inconclusive',
+  },
+});

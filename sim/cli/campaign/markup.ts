@@ -1,4 +1,4 @@
-/** Markup in which whatever is filled in stays text, unless it is markup itself. */
+/** A template tag for HTML. It escapes every interpolated value that is not itself markup. */
 import { escapeHtml } from '../../engine/index.ts';
 
 export interface Markup {

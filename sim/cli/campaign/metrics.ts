@@ -1,4 +1,4 @@
-/** What Prometheus is told of a running campaign: over HTTP, or in a file for a collector. */
+/** Publishes a running campaign's Prometheus metrics, over HTTP or in a file. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { Sitting } from '../../campaign/index.ts';
@@ -11,7 +11,7 @@ export interface MetricsOutlet {
   close(): void;
 }
 
-/** A port alone is one of this machine's loopback. */
+/** A port without a host listens on loopback. */
 export async function openMetrics(
   where: string,
   inputs: readonly string[],
@@ -39,16 +39,16 @@ export function metricsText({ summary, load }: Sitting, rate: number, fresh: num
   const { total, findings, lost, now, manifest } = summary;
   const unexpected = findings.all.filter(({ isExpected }) => !isExpected);
   const rows = [
-    ['runs_total', 'Runs played.', total.runs],
+    ['runs_total', 'Runs completed.', total.runs],
     ['events_total', 'Events of all runs.', total.events],
     ['failing_runs_total', 'Runs that violated an invariant.', total.failures],
-    ['lost_jobs_total', 'Jobs that were given up.', lost.length],
-    ['runs_per_second', 'The rate of the last ten seconds.', rate],
+    ['lost_jobs_total', 'Jobs that were abandoned.', lost.length],
+    ['runs_per_second', 'Runs per second over the last ten seconds.', rate],
     ['states', 'Distinct abstract states in which runs ended.', now.states],
     ['findings', 'Findings that no scenario expects.', unexpected.length],
-    ['new_findings', 'Those of them that earlier campaigns did not have.', fresh],
+    ['new_findings', 'Unexpected findings that earlier campaigns did not have.', fresh],
     ['workers', 'Worker processes on all machines.', load.workers],
-    ['open_jobs', 'Jobs that wait or are under way.', load.openJobs],
+    ['open_jobs', 'Jobs that are queued or running.', load.openJobs],
     ['lag_seconds', 'The age of the oldest open job.', Math.round(load.lagMs) / 1000],
   ] as const;
   return exposition(

@@ -1,6 +1,7 @@
-/** The report of a campaign: one page without scripts, which has its traces in it. */
+/** The HTML report of a campaign: one file without scripts, with the traces embedded. */
 import { basename, relative, sep } from 'node:path';
 import type { Coverage, Point, Summary, Tally } from '../../campaign/index.ts';
+import { unreachedProbes } from '../search/unreached.ts';
 import { number } from '../terminal/index.ts';
 import { chart, colourOf } from './chart.ts';
 import { markup, type Content, type Markup } from './markup.ts';
@@ -8,7 +9,7 @@ import type { Review, Reviewed } from './review.ts';
 import { doubtText, exploredText, factsText, goneText, headText, labelOf } from './text.ts';
 import { tallyText, timeText } from './text.ts';
 
-/** `folder`: where the page will lie. */
+/** `folder` is where the report will be written; links are relative to it. */
 export function reportPage(review: Review, folder: string): string {
   const { summary, findings, since, outcome, state } = review;
   const { manifest, scenarios } = summary;
@@ -31,7 +32,7 @@ export function reportPage(review: Review, folder: string): string {
 ${findings.length === 0 ? markup`<p>No run violated an invariant.</p>` : ''}
 ${findings.map((finding) => findingPart(finding, folder))}
 ${listPart('Gone', gone)}
-${listPart('Left open', review.doubts.map(doubtText))}
+${listPart('Inconclusive', review.doubts.map(doubtText))}
 ${coveragePart(summary)}
 ${listPart('Not reached', unreached)}
 </main></html>
@@ -58,14 +59,14 @@ function filesPart({ paths, id }: Reviewed, trace: string, folder: string): Mark
   };
   return markup`<p><a download="${basename(paths?.trace ?? `${id}.msgpack`)}"
  href="data:application/octet-stream;base64,${trace}">Save the trace</a>
-${link('Step through it', paths?.page)}${link('Scenario', paths?.scenario)}</p>`;
+${link('Open in the viewer', paths?.page)}${link('Scenario', paths?.scenario)}</p>`;
 }
 
 function coveragePart({ timeline, now, arms, scenarios }: Summary): Markup {
   const ranked = [...arms].toSorted(([, a], [, b]) => b.runs - a.runs);
   const bands = ranked.map(([name]) => ({ name, countAt: (at: Point) => at.arms[name] ?? 0 }));
   const states = { name: 'states', countAt: (at: Point) => at.states };
-  const heads = ['Runs', 'Events', 'Failing runs', 'Processor time'];
+  const heads = ['Runs', 'Events', 'Failing runs', 'CPU time'];
   const cells = ({ runs, events, failures, cpuMs }: Tally) =>
     [runs, events, failures].map(number).concat(timeText(cpuMs));
   const byArm = ranked.map(([name, tally], index) => [
@@ -86,12 +87,12 @@ ${tablePart(['Strategy', ...heads], byArm)}
 ${tablePart(['Scenario', ...heads, 'End states', 'Probes'], byScenario)}`;
 }
 
-function unreachedOf({ target, probes, arms }: Coverage): Markup {
-  const never = target.probes.flatMap(({ id, title }) => (probes.has(id) ? [] : title));
+function unreachedOf({ target, probes, arms, happened }: Coverage): Markup {
+  const never = unreachedProbes(target.probes, probes, happened).map(({ title }) => title);
   const idle = target.arms.flatMap(({ name }) => (arms.has(name) ? [] : name));
   return markup`<b>${target.file}</b>
-${never.length > 0 ? markup`<br>At the end of no run: ${never.join('; ')}` : ''}
-${idle.length > 0 ? markup`<br>Strategies without a run: ${idle.join(', ')}` : ''}
+${never.length > 0 ? markup`<br>No run ended in this state: ${never.join('; ')}` : ''}
+${idle.length > 0 ? markup`<br>Strategies that never ran: ${idle.join(', ')}` : ''}
 <br><span class="dim">Untimed runs beyond ${target.bounds}</span>`;
 }
 

@@ -1,4 +1,6 @@
-/** Does one job: runs a batch to its end, or shrinks one of its runs and tells its story. */
+/**
+ * Performs one job: either runs a batch, or shrinks one of its failing runs and writes the story.
+ */
 import { sampled } from '../../campaign/index.ts';
 import type { Failure, Job, JobResult, Played, Target } from '../../campaign/index.ts';
 import { plainStyle } from '../../io/index.ts';
@@ -7,10 +9,10 @@ import { causeText } from '../../report/index.ts';
 import { mayViolate, type Subject } from '../../run/index.ts';
 import { shapeOf } from './shape.ts';
 
-/** A shrink may perform the events of so many batches. */
+/** The event budget of a shrink, as a multiple of a batch's events. */
 const SHRINK_BATCHES = 60;
 
-/** `onRun` is called after each run, and before each attempt at a shorter one. */
+/** `onRun` is called after each run, and before each shrink attempt. */
 export async function perform(
   job: Job,
   target: Target,
@@ -23,7 +25,7 @@ export async function perform(
     onRun();
     return false;
   };
-  // From the first run on, because a strategy may learn from one run to the next.
+  // Repeat the batch from its first run, because a strategy may learn from earlier runs.
   const { shortest } = await find(
     { subject, seed: job.seed, strategy: job.arm },
     {
@@ -33,7 +35,7 @@ export async function perform(
     },
   );
   if (shortest === null) {
-    const why = 'it does not fail again: the code reads something that no seed decides';
+    const why = 'the failure does not reproduce: the code under test is not deterministic';
     return { type: 'lost', why, isOurs: false };
   }
   const saved = describe(shortest, subject);
@@ -67,7 +69,7 @@ async function play(job: Job, subject: Subject, onRun: () => void): Promise<Play
     isWanted(run, violation) {
       onRun();
       if (violation === null) return false;
-      // A witness may name an object, and order-7 fails as order-8 does.
+      // Ignore numbers in the witness: order-7 and order-8 are the same kind of failure.
       const { invariant, message, witness } = violation;
       const word = typeof witness === 'string' ? ` (${witness.replaceAll(/\d+/g, '#')})` : '';
       const kind = `${invariant}${word}`;

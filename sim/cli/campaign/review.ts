@@ -1,4 +1,4 @@
-/** A campaign as it is reported, in any form: findings beside earlier ones, and the verdict. */
+/** The data behind every campaign report: findings compared with earlier ones, and the verdict. */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { goneOf, holderOf, noveltyOf } from '../../campaign/index.ts';
@@ -13,13 +13,13 @@ import type { Baseline } from './history.ts';
 export interface Reviewed extends Finding {
   readonly novelty: Novelty;
   readonly paths: KeptPaths | null;
-  /** The command that shows it again: without a trace, a search of its batch. */
+  /** The command that reproduces it: a replay, or a search of its batch if there is no trace. */
   readonly replay: string;
 }
 
-/** A reason why silence does not mean that all is well. */
+/** A reason why a campaign without findings is inconclusive. */
 export interface Doubt {
-  /** Null: of the whole campaign. */
+  /** Null if it concerns the whole campaign. */
   readonly file: string | null;
   readonly text: string;
 }
@@ -27,7 +27,7 @@ export interface Doubt {
 export class Review {
   readonly folder: string;
   readonly summary: Summary;
-  /** The ids of the campaigns with which it is compared. */
+  /** The ids of the campaigns that this one is compared with. */
   readonly since: readonly string[];
   private readonly before: readonly Finding[];
   private readonly session: Session;
@@ -40,12 +40,13 @@ export class Review {
     this.since = earlier.map(({ manifest }) => manifest.id);
     this.before = earlier.flatMap((campaign) => {
       const { findings, damage } = campaign;
-      if (damage.length > 0) session.io.note(`${damage[0]}: known findings may seem new\n`);
+      if (damage.length > 0)
+        session.io.note(`${damage[0]}: known findings may be reported as new\n`);
       return findings.all.filter(({ job }) => baseline.get(job.file)?.includes(campaign));
     });
   }
 
-  /** Unexpected ones first, and of those the new ones. */
+  /** Sorted: new findings first, expected ones last. */
   get findings(): Reviewed[] {
     const rank = ({ isExpected, novelty }: Reviewed) =>
       (isExpected ? 3 : 0) + ['new', 'variant', 'known'].indexOf(novelty);
@@ -53,7 +54,7 @@ export class Review {
     return all.toSorted((a, b) => rank(a) - rank(b));
   }
 
-  /** How many unexpected findings are new; this reads no file. */
+  /** The number of new unexpected findings. Reads no file. */
   get newCount(): number {
     const isNew = (one: Finding) => !one.isExpected && noveltyOf(one, this.before) === 'new';
     return this.summary.findings.all.filter(isNew).length;
@@ -101,7 +102,7 @@ export class Review {
     return outcome === 'passed' ? ExitCode.ok : ExitCode.inconclusive;
   }
 
-  /** Writes trace, scenario and page from what the journal has, over whatever is there. */
+  /** Writes the trace, scenario and HTML report from the journal, replacing existing files. */
   keep(finding: Finding): Reviewed {
     const { kept = null } = finding.shrunk ?? {};
     if (kept !== null) {
@@ -119,7 +120,7 @@ export class Review {
     return { ...finding, novelty: noveltyOf(finding, this.before), paths, replay };
   }
 
-  /** Null unless the trace on the disk is that of the journal. */
+  /** Null unless the trace on disk matches the one in the journal. */
   private pathsOf(finding: Finding): KeptPaths | null {
     const [trace, scenario = null, page = null] = ['msgpack', 'yaml', 'html']
       .map((ending) => `${this.stemOf(finding)}.${ending}`)
@@ -142,8 +143,8 @@ export class Review {
 export function lostText({ job, why, isOurs }: Summary['lost'][number]): string {
   const what =
     job.shrink === undefined ? count(job.runs, 'run') : `shrinking run ${job.shrink.run + 1}`;
-  const blame = isOurs ? ' (a fault of Schism: please report it)' : '';
-  return `gave up ${what} of search ${flagsOf(job)}: ${why}${blame}`;
+  const blame = isOurs ? ' (internal error in Schism: please report it)' : '';
+  return `abandoned ${what} of search ${flagsOf(job)}: ${why}${blame}`;
 }
 
 function flagsOf({ arm, seed }: Job, faults?: string): string {
@@ -155,9 +156,9 @@ function doubtOf(
   { isRetired, runs, target, happened, failures }: Coverage,
   isMet: boolean,
 ): string | null {
-  if (isRetired) return 'no longer searched, for one batch after the other was given up';
-  if (runs === 0) return 'no run was played';
-  if (target.expectsViolation) return isMet ? null : 'the violation that it expects was not found';
+  if (isRetired) return 'no longer searched, because its batches were abandoned repeatedly';
+  if (runs === 0) return 'no run was completed';
+  if (target.expectsViolation) return isMet ? null : 'the expected violation was not found';
   if (failures > 0 || target.scenario === undefined) return null;
   return doubtsOf(target.scenario, happened).join('; ') || null;
 }

@@ -1,4 +1,4 @@
-/** The commands that search: start, resume, work. */
+/** The campaign commands that run searches: start, resume and work. */
 import { checkCode, connect, createCampaign, engineCode } from '../../campaign/index.ts';
 import { freshIdentity, LocalBackend, QueueBackend, serve, Sitting } from '../../campaign/index.ts';
 import type { Campaign, Manifest, Server } from '../../campaign/index.ts';
@@ -30,7 +30,7 @@ import { Watch } from './watch.ts';
 interface Order extends Settings {
   readonly manifest: Manifest;
   readonly baseline: Baseline;
-  /** Called when nothing can be refused any more. */
+  /** Called after all validation has passed. */
   readonly open: () => Campaign;
 }
 
@@ -59,7 +59,9 @@ export const resume: Run = async ([id], flags, session) => {
   const campaign = attempt(() => history.named(id));
   const baseline = campaign && attempt(() => history.baseline(campaign.manifest, flags.since));
   if (campaign?.manifest.merged) {
-    problems.push(`${campaign.folder} is merged from others: resume those, and merge again`);
+    problems.push(
+      `${campaign.folder} is a merged campaign: resume its shards, then merge them again`,
+    );
   }
   if (campaign === null || baseline === null || problems.length > 0)
     throw new Mistakes([], problems);
@@ -72,11 +74,11 @@ export const work: Run = async (_none, flags, { io }) => {
   const problems: string[] = [];
   const { pool } = settingsOf(flags, problems);
   const { queue, once = false } = flags;
-  if (queue === undefined) problems.push('--queue is missing: say redis://host:6379');
-  if (pool.size === 0) problems.push('--jobs: a machine that works needs at least 1');
+  if (queue === undefined) problems.push('--queue is required, such as --queue redis://host:6379');
+  if (pool.size === 0) problems.push('--jobs: "campaign work" needs at least 1 worker');
   if (queue === undefined || problems.length > 0) throw new Mistakes([], problems);
   const server = await connect(queueAddress(queue, io), (text) => io.note(`${text}\n`));
-  const interruption = new Interruption(io, 'what is under way goes to other machines');
+  const interruption = new Interruption(io, 'running jobs are handed back to the queue');
   try {
     io.note(`${count(pool.size, 'worker')} ready for campaigns\n`);
     await serve(server, {
@@ -92,7 +94,7 @@ export const work: Run = async (_none, flags, { io }) => {
   }
 };
 
-/** Without a limit of time. */
+/** Builds the manifest of a new campaign. The caller adds the time limit. */
 export async function manifestOf(
   paths: readonly string[],
   flags: CampaignFlags,
@@ -124,7 +126,7 @@ async function sit(order: Order, flags: CampaignFlags, session: Session): Promis
   checkOutputs(flags, manifest);
   const inputs = manifest.targets.map(({ file }) => file);
   const metrics = flags.metrics === undefined ? null : await openMetrics(flags.metrics, inputs);
-  const interruption = new Interruption(session.io, 'what was found is kept');
+  const interruption = new Interruption(session.io, 'saving the findings so far');
   let server: Server | null = null;
   try {
     if (flags.queue !== undefined)
@@ -149,7 +151,7 @@ async function sit(order: Order, flags: CampaignFlags, session: Session): Promis
     interruption.passOn(() => sitting.interrupt());
     const ending = await running.catch((error: NodeJS.ErrnoException) => {
       if (error.syscall === undefined) throw error;
-      const advice = `What was reported is kept. To go on: ${resumeCall(manifest, flags, session)}`;
+      const advice = `The findings reported so far are saved. To resume: ${resumeCall(manifest, flags, session)}`;
       throw new UsageError(`${writingProblem(folder, codeOf(error))}\n${advice}`);
     });
     watch.publish();
@@ -167,13 +169,18 @@ function remarksOn({ summary, mended }: Sitting, { manifest, timeMs, pool }: Ord
   const isTimed = (timeMs ?? manifest.timeMs) !== null;
   const isUsedUp = timeMs === null && summary.atMs >= (manifest.timeMs ?? Infinity);
   const remarks = [
-    mended.length > 0 && `${some(mended)}: that work is done again`,
-    skipped.length > 0 && `nothing to search in ${some(skipped)}: the report says why`,
-    isUsedUp && 'its time is used up; --time gives it more',
-    isTimed && 'with --time the findings depend on how fast the machines are; --runs repeats',
-    !isTimed && manifest.runs === null && 'no --time and no --runs: Ctrl-C ends the search',
-    pool.size === 0 && 'no workers here: "campaign work --queue" adds a machine',
-    pool.size > manifest.roundBatches && 'more workers than batches in a --round: some will wait',
+    mended.length > 0 && `${some(mended)}: that work will be repeated`,
+    skipped.length > 0 && `skipped ${some(skipped)}: the report gives the reasons`,
+    isUsedUp && 'the time limit has been reached; pass --time to extend it',
+    isTimed &&
+      'with --time, the findings depend on machine speed; use --runs to make them reproducible',
+    !isTimed &&
+      manifest.runs === null &&
+      'neither --time nor --runs is set: press Ctrl-C to stop the search',
+    pool.size === 0 &&
+      'this machine has no workers: run "campaign work --queue" on another machine',
+    pool.size > manifest.roundBatches &&
+      'there are more workers than batches in a --round, so some workers will be idle',
   ];
   return remarks.filter((remark) => remark !== false);
 }

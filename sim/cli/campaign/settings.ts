@@ -1,4 +1,4 @@
-/** The flags of a campaign, checked. */
+/** Validates the flags of a campaign. */
 import { availableParallelism } from 'node:os';
 import type { Manifest, PoolOptions } from '../../campaign/index.ts';
 import { attempts, chooseSeed, UsageError, type Session, type Io } from '../terminal/index.ts';
@@ -6,7 +6,7 @@ import { milliseconds, MOST_RUNS, wholeNumber } from '../input/index.ts';
 import type { CampaignFlags } from './flags.ts';
 import { MOST_JOBS } from '../../threads/index.ts';
 
-/** What may differ from one sitting to the next, and from machine to machine. */
+/** Settings that may differ between machines, and between a start and a resume. */
 export interface Settings {
   readonly pool: PoolOptions;
   readonly timeMs: number | null;
@@ -16,19 +16,19 @@ const MOST_SHARDS = 10_000;
 const MOST_ROUND = 10_000;
 const MEMORY_MB = { least: 64, most: 1_000_000 };
 /** A day; timers overflow at 24 days. */
-const MOST_PATIENCE_MS = 86_400_000;
+const MOST_RUN_TIMEOUT_MS = 86_400_000;
 
-/** Of no use once `problems` has any. */
+/** Appends to `problems`. The result is meaningless if there are any. */
 export function settingsOf(flags: CampaignFlags, problems: string[]): Settings {
   const attempt = attempts(problems);
   const cores = Math.min(MOST_JOBS, availableParallelism());
-  const { jobs = String(cores), patience = '60s', memory, time, queue } = flags;
+  const { jobs = String(cores), runTimeout = '60s', memory, time, queue } = flags;
   if (queue !== undefined && !(/^rediss?:\/\/[^/]/.test(queue) && URL.canParse(queue))) {
     problems.push('--queue: expected an address such as redis://host:6379 or rediss://host');
   }
   const size = attempt(() => wholeNumber('--jobs', jobs, MOST_JOBS, queue === undefined ? 1 : 0));
-  const patienceMs = attempt(() => milliseconds('--patience', patience)) ?? 0;
-  if (patienceMs > MOST_PATIENCE_MS) problems.push('--patience: expected at most 24h');
+  const runTimeoutMs = attempt(() => milliseconds('--run-timeout', runTimeout)) ?? 0;
+  if (runTimeoutMs > MOST_RUN_TIMEOUT_MS) problems.push('--run-timeout: expected at most 24h');
   const isSource = import.meta.url.endsWith('.ts');
   const entry = new URL(isSource ? './worker.ts' : './worker.js', import.meta.url);
   const nodeOptions = isSource
@@ -39,12 +39,12 @@ export function settingsOf(flags: CampaignFlags, problems: string[]): Settings {
     nodeOptions.push(`--max-old-space-size=${heap}`);
   }
   return {
-    pool: { entry, nodeOptions, size: size ?? 1, patienceMs },
+    pool: { entry, nodeOptions, size: size ?? 1, runTimeoutMs },
     timeMs: time === undefined ? null : attempt(() => milliseconds('--time', time)),
   };
 }
 
-/** What decides, beside the scenarios, which runs a campaign has. */
+/** The flags that, together with the scenarios, determine a campaign's runs. */
 export function planOf(
   { runs, seed, faults, shard: part, round = '64' }: CampaignFlags,
   { io }: Session,
@@ -71,7 +71,10 @@ function shardOf(text: string): Manifest['shard'] {
   );
 }
 
-/** With the password of the environment, unless it has one: `ps` shows a command line to all. */
+/**
+ * Adds SCHISM_QUEUE_PASSWORD to a URL without a password. A password in a flag would show up in
+ * `ps`.
+ */
 export function queueAddress(queue: string, { env }: Pick<Io, 'env'>): string {
   const url = new URL(queue);
   const password = env['SCHISM_QUEUE_PASSWORD'];

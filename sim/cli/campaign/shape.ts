@@ -1,11 +1,14 @@
 /**
- * The shape of a shrunk run: which kinds of faults it needs. Who, when and how often differ between
- * runs of one error, and so does the event at which it shows.
+ * The shape of a shrunk run is the set of fault kinds that it needs. It leaves out nodes, times and
+ * counts, because these vary between runs that hit the same bug.
  */
 import { list, needs, rowOf } from '../../faults/index.ts';
 import type { Shrunk } from '../../shrink/index.ts';
 
-/** Cuts, losses and pauses do not count: a shrunk run may as well leave a message undelivered. */
+/**
+ * Partitions, loss and pauses are ignored: a shrunk run can get the same effect by not delivering a
+ * message.
+ */
 export function shapeOf(shrunk: Shrunk | null): string {
   if (shrunk === null) return 'could not be shrunk';
   const met = shrunk.steps.map(({ fault }) => fault && rowOf(fault.kind)?.need);

@@ -1,4 +1,4 @@
-/** From the files and folders that a user names to the scenarios that a campaign searches. */
+/** Finds the scenarios that a campaign searches in the given files and folders. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { scenarioCode, type Manifest, type Target } from '../../campaign/index.ts';
@@ -14,24 +14,31 @@ import type { Problem } from '../../scenario/index.ts';
 import { attempts, isFolder, type Session } from '../terminal/index.ts';
 import { openSubject, scenarioText, withFaultsFlag } from '../input/index.ts';
 
-/** Some tenths of a second of a core. */
+/** A batch takes a few tenths of a CPU second. */
 const BATCH_EVENTS = { protocol: 60_000, programs: 4000 };
-/** A portfolio weighs runs, and gives few to arms with long ones; a campaign weighs time. */
+/**
+ * A portfolio divides runs, and gives few to slow strategies. A campaign divides time, so they need
+ * more weight.
+ */
 const LEAST_WEIGHT = 25;
-/** So many times as long as others is a timed run, about. */
+/** A timed run is roughly this many times longer than an untimed one. */
 const TIMED = 20;
 const timedArms = ['swarm', 'crashes', 'timelines', 'aimed', 'leader-changes'];
 
 const SCENARIO = /(?:^|^\{.*\b|")(?:protocol|programs?|cluster_config)"?\s*:/m;
 
-/** What cannot be searched is a problem when it is named, and skipped when it lies in a folder. */
+/**
+ * An unsearchable file is an error if it was named directly, and is skipped if it was found in a
+ * folder.
+ */
 export async function targetsOf(
   paths: readonly string[],
   { seed, faults }: Pick<Manifest, 'seed' | 'faults'>,
   session: Session,
   { problems, places }: { readonly problems: string[]; readonly places: Problem[] },
 ): Promise<Pick<Manifest, 'targets' | 'skipped'>> {
-  if (paths.includes('-')) problems.push('a campaign reads files, not the standard input');
+  if (paths.includes('-'))
+    problems.push('a campaign cannot read standard input; name scenario files');
   const named = paths.filter((path) => path !== '-' && !isFolder(path)).map(seenFromHere);
   const found = paths.filter(isFolder).flatMap(yamlIn).map(seenFromHere);
   const targets: Target[] = [];
@@ -40,7 +47,7 @@ export async function targetsOf(
     const text = attempts(problems)(() => scenarioText(file, session));
     if (text === null) continue;
     if (!named.includes(file) && !SCENARIO.test(text)) {
-      skipped.push({ file, why: 'it is no scenario: it names neither protocol nor programs' });
+      skipped.push({ file, why: 'not a scenario: it has neither a protocol nor programs' });
       continue;
     }
     const written = await openSubject(file, session, problems, places);
@@ -48,7 +55,7 @@ export async function targetsOf(
     const subject = written && attempts(mistakes)(() => withFaultsFlag(written, faults));
     problems.push(...mistakes.map((mistake) => `${file}: ${mistake}`));
     if (subject === null) continue;
-    // Its schedule may count on the draws of its own seed.
+    // The scenario's schedule may depend on the random values of its own seed.
     const [why] = unsearchable(subject, String(subject.scenario.seed ?? seed));
     if (why === undefined) targets.push(await targetOf(file, subject, seed));
     else if (named.includes(file)) problems.push(`${file}: ${why}`);
@@ -83,7 +90,7 @@ async function targetOf(file: string, subject: Subject, seed: string): Promise<T
   };
 }
 
-/** Without what is installed or hidden, and without what searches have written. */
+/** Skips node_modules, hidden folders and the output of earlier searches. */
 function yamlIn(folder: string): string[] {
   if (existsSync(join(folder, 'journal.jsonl'))) return [];
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
@@ -94,7 +101,7 @@ function yamlIn(folder: string): string[] {
   });
 }
 
-/** The same in every checkout. */
+/** A relative path, which is the same in every checkout. */
 function seenFromHere(path: string): string {
   return relative('.', path).replaceAll('\\', '/');
 }

@@ -1,10 +1,10 @@
-/** A campaign in words, for the terminal and for the page. */
+/** Text about a campaign, shared by the terminal and the HTML report. */
 import { addTally, coveredBy, coveredRows, type Tally } from '../../run/index.ts';
 import type { Finding, Manifest, Summary } from '../../campaign/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 import type { Doubt, Review, Reviewed } from './review.ts';
 
-/** Doubts in the terminal; the page has all. */
+/** The terminal shows this many reasons for "inconclusive"; the HTML report shows all. */
 const SHOWN = 12;
 
 export function headText({ id, targets, seed, shard, commit, merged }: Manifest): string {
@@ -20,7 +20,7 @@ export function headText({ id, targets, seed, shard, commit, merged }: Manifest)
   ].join(' · ');
 }
 
-/** `more`: further rows of the table at its end. */
+/** `more` holds extra rows for the closing table. */
 export function reviewText(
   review: Review,
   more: readonly (readonly [string, string])[],
@@ -43,7 +43,7 @@ export function reviewText(
   const rows: (readonly [string, string])[] = [['Explored', exploredText(summary)]];
   const all: Tally = {};
   for (const { happened } of summary.scenarios.values()) addTally(all, happened);
-  // Journals of released versions have no counts.
+  // Journals written by earlier versions have no counts.
   if (outcome !== 'violated' && 'runs' in all) rows.push(...coveredRows(coveredBy(all)));
   if (since.length > 0) rows.push(['Since', since.join(', ')]);
   return [
@@ -75,19 +75,19 @@ export function tallyText({ findings, gone, summary }: Review): string {
 }
 
 export function factsText({ shrunk, failures, job }: Finding): string {
-  const seen = `this violation in ${many(failures, 'run')}`;
+  const seen = `seen in ${many(failures, 'run')}`;
   if (shrunk === null) return `not shrunk yet · ${seen}`;
   const { shape, before, events, isMinimal, kept } = shrunk;
   const from = before === events ? '' : `${number(before)} → `;
   const length = `${from}${many(events, 'event')}${isMinimal ? '' : ', not minimal'}`;
-  const lack = kept === null ? ['no trace: no scenario says what this run did'] : [];
+  const lack = kept === null ? ['no trace: this run cannot be written as a scenario'] : [];
   return [shape, length, `found by ${job.arm}`, seen, ...lack].join(' · ');
 }
 
 export function goneText({ kind, job, shrunk, failures }: Finding, now: Summary): string {
   const runs = many(now.scenarios.get(job.file)?.runs ?? 0, 'run');
   const shape = shrunk === null ? '' : ` (${shrunk.shape})`;
-  return `${kind} in ${job.file}${shape}: in none of ${runs}; before in ${number(failures)}`;
+  return `${kind} in ${job.file}${shape}: not seen in ${runs}; previously seen in ${number(failures)}`;
 }
 
 export function doubtText({ file, text }: Doubt): string {

@@ -1,4 +1,4 @@
-/** What is told while a campaign runs: findings as they come, progress in place, metrics. */
+/** Live output of a running campaign: new findings, the progress line and metrics. */
 import type { Entry, Sitting } from '../../campaign/index.ts';
 import { number, type LiveLine, type Session } from '../terminal/index.ts';
 import { findingJson, printLine } from './formats.ts';
@@ -20,7 +20,7 @@ const PUBLISH_MS = 2000;
 export class Watch {
   private readonly watched: Watched;
   private readonly session: Session;
-  /** The ids of the findings that have been told. */
+  /** The ids of the findings that have been printed. */
   private readonly told: Set<string>;
   private marks: { readonly atMs: number; readonly runs: number }[] = [];
   private newest: string | undefined;
@@ -58,7 +58,7 @@ export class Watch {
     const { atMs, summary } = this.watched.sitting;
     this.marks = this.marks.filter((mark) => mark.atMs >= atMs - RATE_MS);
     this.marks.push({ atMs, runs: summary.total.runs });
-    // A line that wraps cannot be written over.
+    // A line that wraps cannot be overwritten.
     this.watched.line.show(() => this.progressText().slice(0, this.session.io.out.columns - 3));
     if (atMs >= this.publishAtMs) this.publish();
   }
@@ -84,7 +84,7 @@ export class Watch {
 
   private progressText(): string {
     const { summary, load, isInOvertime } = this.watched.sitting;
-    if (isInOvertime) return `the time is over; shrinking ${many(load.openJobs, 'last run')}`;
+    if (isInOvertime) return `time limit reached; shrinking ${many(load.openJobs, 'last run')}`;
     const { states } = summary.now;
     const newest = this.newest === undefined ? '' : `, last ${this.newest}`;
     return [

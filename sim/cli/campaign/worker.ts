@@ -1,4 +1,4 @@
-/** The process of one worker: is told the manifest, then does one job after the other. */
+/** A worker process. It receives the manifest, then performs one job at a time. */
 import { readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import { CampaignError, checkCode } from '../../campaign/index.ts';
@@ -13,7 +13,10 @@ import { perform } from './perform.ts';
 
 const ALIVE_MS = 250;
 
-/** A busy thread does not hear that its campaign was killed, and may be busy for ever. */
+/**
+ * A run may block the main thread forever, so a second thread exits when the parent process is
+ * gone.
+ */
 const watchingParent = `setInterval(() => {
   if (process.ppid !== ${Number(process.argv[2])}) process.kill(process.pid, 'SIGKILL');
 }, 500);`;
@@ -34,7 +37,7 @@ function send(reply: WorkerReply): void {
 async function answer(manifest: Manifest, job: Job): Promise<WorkerReply> {
   try {
     const target = manifest.targets.find(({ file }) => file === job.file);
-    if (target === undefined) throw new CampaignError(`${job.file} is no part of the campaign`);
+    if (target === undefined) throw new CampaignError(`${job.file} is not part of the campaign`);
     const subject = subjects.get(job.file) ?? (await open(manifest, target));
     subjects.set(job.file, subject);
     send({ type: 'alive' });
@@ -50,7 +53,9 @@ async function answer(manifest: Manifest, job: Job): Promise<WorkerReply> {
   }
 }
 
-/** A worker may begin hours after its campaign, when somebody has edited the files. */
+/**
+ * Checks the code first: a worker may start hours after its campaign, when the files have changed.
+ */
 async function open(manifest: Manifest, target: Target): Promise<Subject> {
   await checkCode(manifest, [target]);
   const text = new TextDecoder().decode(readFileSync(target.file));

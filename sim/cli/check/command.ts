@@ -19,7 +19,7 @@ import { type NamedHistory, formatNames, readHistories } from './read-histories.
 const transactionModels: readonly string[] = ['list-append', 'rw-register'];
 const modelNames = [...Object.keys(models), ...transactionModels, ...Object.keys(otherNames)];
 
-/** Judges every file that can be used; then throws with the problems of the others. */
+/** Checks every readable file, then throws if others had problems. */
 export function checkCommand(
   files: readonly string[],
   flags: CheckFlags,
@@ -28,8 +28,8 @@ export function checkCommand(
   const { io } = session;
   expectKnown('--format', flags.format, formatNames);
   expectKnown('--model', flags.model, modelNames);
-  if (flags.page !== undefined && files.length > 1) {
-    throw new UsageError('--page takes one history: name a single file');
+  if (flags.html !== undefined && files.length > 1) {
+    throw new UsageError('--html supports only one history: name a single file');
   }
   const { histories, problems } = readHistories(files, flags.format, flags.model, io);
   const checked = histories.flatMap((history) => {
@@ -42,8 +42,8 @@ export function checkCommand(
     io.print(flags.json === true ? `${toJson(jsonOf(each))}\n` : textOf(each, session));
   }
   const [first] = checked;
-  if (flags.page !== undefined && first !== undefined) {
-    writeWhole(flags.page, pageOf(first), files);
+  if (flags.html !== undefined && first !== undefined) {
+    writeWhole(flags.html, pageOf(first), files);
   }
   if (problems.length > 0) throw new UsageError(problems.join('\n'));
   const verdicts = checked.map(({ result }) => result.verdict);
@@ -51,12 +51,12 @@ export function checkCommand(
   return verdicts.includes('unknown') ? ExitCode.inconclusive : ExitCode.ok;
 }
 
-/** CPU seconds for finding a verdict, and then for making the counterexample short. */
+/** CPU seconds to reach a verdict, and then to shrink the counterexample. */
 const secondsForVerdict = 10;
 const secondsForCounterexample = 3;
 
 function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
-  // Without problems a history has both.
+  // A history that was read without problems has both.
   const [modelName, object] = [read.model ?? '', read.object ?? ''];
   const isTransactions = transactionModels.includes(object);
   const initial = initialOf(flags.initial, object, read.history);
@@ -80,7 +80,7 @@ function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
     const cpuMs = cpuMsSince(before);
     const mayContinue = within(cpuMs / 1000 + secondsForCounterexample);
     const told = quick.verdict === 'invalid' ? judge({ ...request, mayContinue }) : quick;
-    // The second time may be slower than the first, which must not cost the verdict.
+    // The second check may run out of time. In that case, keep the first verdict.
     const result = told.verdict === quick.verdict ? told : quick;
     return { file, read, model, modelName, consistency, result, cpuMs };
   } catch (error) {
@@ -94,7 +94,7 @@ function defaultConsistency(modelName: string, isTransactions: boolean): string 
   return promises[modelName] ?? most;
 }
 
-/** True until so many seconds of CPU time are spent. */
+/** Returns a function that is true until `seconds` of CPU time have been used. */
 function within(seconds: number): () => boolean {
   const start = process.cpuUsage();
   return () => cpuMsSince(start) < 1000 * seconds;

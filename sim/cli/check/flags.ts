@@ -7,10 +7,10 @@ export interface CheckFlags extends GlobalOptions {
   readonly format?: string;
   readonly initial?: string;
   readonly json?: boolean;
-  /** Where the page with the counterexample goes. */
-  readonly page?: string;
+  /** The path of the HTML report. */
+  readonly html?: string;
   readonly configurations?: number;
-  /** CPU time for finding a verdict. */
+  /** The CPU time limit for reaching a verdict. */
   readonly seconds?: number;
   readonly quiescentAt?: number;
 }

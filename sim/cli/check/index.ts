@@ -1,6 +1,6 @@
-/** `schism check`: checks histories, ours and those of others. */
+/** The options and help of `schism check`. */
 import { type Command, InvalidArgumentError } from 'commander';
-import { sessionOf, type GlobalOptions, type Io } from '../terminal/index.ts';
+import { helpAfterOptions, sessionOf, type GlobalOptions, type Io } from '../terminal/index.ts';
 import type { CheckFlags } from './flags.ts';
 
 export function registerCheck(program: Command, io: Io): void {
@@ -8,18 +8,26 @@ export function registerCheck(program: Command, io: Io): void {
     .command('check')
     .summary('check histories: linearizable, serializable, causal, …')
     .description(
-      'Checks what clients saw, as recorded here or by Jepsen, Maelstrom, Knossos or Elle.',
+      'Checks a history of client operations against a consistency model. Reads histories from ' +
+        'Schism, Jepsen, Maelstrom, Knossos and Elle.',
     )
-    .argument('<files...>', 'histories; - reads the standard input')
-    .option('--model <name>', 'what the operations work on (default: as they suggest)')
-    .option('--consistency <level>', 'what to hold (default: linearizable, strict-serializable)')
-    .option('--format <name>', 'how the history is written (default: as the text suggests)')
+    .argument('<files...>', 'history files; - reads standard input')
+    .option('--model <name>', 'the data type, such as register or list-append (default: inferred)')
+    .option(
+      '--consistency <level>',
+      'the level to check (default: linearizable, or strict-serializable for transactions)',
+    )
+    .option('--format <name>', 'the file format (default: detected)')
     .option('--initial <value>', 'the initial value, as JSON (default: null, 0, "" or empty)')
-    .option('--json', 'one JSON object a file, and nothing else')
-    .option('--page <file>', 'write the counterexample as a web page')
-    .option('--configurations <n>', 'how many to explore before giving up', positive)
-    .option('--seconds <n>', 'CPU time to find a verdict in (default: 10)', positive)
-    .option('--quiescent-at <time>', 'for eventual: no update was under way from then on', Number)
+    .option('--json', 'print only JSON, one object per file')
+    .option('--html <file>', 'write the counterexample as an HTML report')
+    .option('--configurations <n>', 'give up after exploring this many configurations', positive)
+    .option('--seconds <n>', 'give up after this much CPU time (default: 10)', positive)
+    .option(
+      '--quiescent-at <time>',
+      'for eventual consistency: the time after which no update was in flight',
+      Number,
+    )
     .addHelpText('after', help)
     .action(async (files: readonly string[], flags: CheckFlags, command: Command) => {
       const { checkCommand } = await import('./command.ts');
@@ -36,17 +44,24 @@ function positive(text: string): number {
   return value;
 }
 
-const help = `
-Examples:
-  schism check jepsen.log                        what a run of Jepsen logged, linearizable or not
-  schism check history.edn --consistency serializable
-  schism check *.jsonl --model map --json
-
-Formats, in UTF-8 or UTF-16 and up to 128 MB:
-  edn          Jepsen, Maelstrom, Knossos, Elle: [maps], (maps) or a map a line
-  jepsen-json  the same as JSON: [objects] or an object a line
-  jepsen-log   Jepsen's history.txt and jepsen.log
-  etcd-log     logs of etcd as in Porcupine's tests
-  json-lines   an operation a line, as --json prints those of a counterexample
-
-Exit codes: 0 valid · 1 invalid · 3 unknown · 2 a file or option that cannot be used`;
+const help = helpAfterOptions({
+  examples: [
+    ['Check that a Jepsen history is linearizable', 'schism check history.edn'],
+    [
+      'Check a weaker level, and print JSON',
+      'schism check history.edn --consistency sequential --json',
+    ],
+  ],
+  notes: [
+    'The formats are edn (Jepsen, Maelstrom, Knossos and Elle), jepsen-json (the same as ' +
+      "JSON), jepsen-log (Jepsen's history.txt and jepsen.log), etcd-log (as in Porcupine's " +
+      'tests) and json-lines (one operation per line, as in the counterexamples of --json). ' +
+      'Files must be UTF-8 or UTF-16, and at most 128 MB.',
+  ],
+  exitCodes: {
+    0: 'every history is valid',
+    1: 'a history is invalid',
+    2: 'unreadable file or invalid options',
+    3: 'unknown: a limit was reached before a verdict',
+  },
+});

@@ -1,4 +1,4 @@
-/** The initial value that `schism check` was given, as the model takes it. */
+/** Parses `schism check --initial` into the value that the model expects. */
 import { EdnError, elementsOf, firstEdn, parseExactly } from '../../history/formats/index.ts';
 import type { History, Value } from '../../history/index.ts';
 import { UsageError } from '../terminal/index.ts';
@@ -9,9 +9,9 @@ interface Kind {
 }
 
 const list: Kind = { expected: 'a list as JSON', fits: Array.isArray };
-const nothing: Kind = { expected: 'none for this model', fits: () => false };
+const nothing: Kind = { expected: 'no initial value for this model', fits: () => false };
 
-/** What a model can begin with; one that is not here takes any value. */
+/** The initial values that each model accepts. Models that are not listed accept any value. */
 const kinds: Readonly<Record<string, Kind>> = {
   counter: { expected: 'a whole number', fits: isWhole },
   set: list,
@@ -29,7 +29,10 @@ const kinds: Readonly<Record<string, Kind>> = {
   'fenced-lock': nothing,
 };
 
-/** JSON, a collection as EDN, or the text itself; `nil` is null. Undefined: the model's own. */
+/**
+ * Parses JSON, an EDN collection or plain text; `nil` is null. Returns undefined for the model's
+ * default.
+ */
 export function initialOf(
   text: string | undefined,
   modelName: string,
@@ -46,7 +49,7 @@ export function initialOf(
   throw new UsageError(`--initial ${text}: expected ${kind.expected}, ${modelName}`);
 }
 
-/** JSON has no keywords: `a` names the account `:a` of a history that has it. */
+/** JSON has no keywords, so `a` matches the account `:a` if the history has one. */
 function byAccount(balances: Readonly<Record<string, Value>>, history: History): Value {
   const read = new Set(history.flatMap(({ output }) => Object.keys(output ?? {})));
   const nameOf = (name: string): string =>

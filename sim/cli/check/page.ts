@@ -1,13 +1,13 @@
-/** The counterexample as one web page without any other file: a timeline per client. */
+/** The counterexample as a self-contained HTML report, with one timeline per client. */
 import { describeOperation } from '../../../invariants/history/index.ts';
 import { escapeHtml } from '../../engine/index.ts';
 import type { Operation } from '../../history/index.ts';
 import type { Checked } from './report.ts';
 
-/** Operations outside the conflict that are drawn at most; more are only counted. */
+/** At most this many operations outside the conflict are shown. */
 const mostContext = 400;
 
-/** A page that explains the verdict: conflict highlighted, the rest folded, light and dark. */
+/** Highlights the conflicting operations, and collapses the others. */
 export function pageOf(checked: Checked): string {
   const { file, modelName, consistency, result, read } = checked;
   const { counterexample } = result;
@@ -44,7 +44,7 @@ export function pageOf(checked: Checked): string {
 <p>${escapeHtml(modelName)}, ${escapeHtml(consistency)}: ${result.operations} operations, decided by
 ${escapeHtml(result.algorithm)},
 ${result.configurations} configurations.${escapeHtml(exhausted)}</p>
-${shown.length === 0 ? '' : `<h2>What cannot be explained</h2>\n<ol>${sentences.join('')}</ol>`}
+${shown.length === 0 ? '' : `<h2>Why the history is invalid</h2>\n<ol>${sentences.join('')}</ol>`}
 ${shown.length === 0 ? '' : timeline(shown, conflict, checked)}
 ${context.length === 0 ? '' : details(folded, timeline(context, conflict, checked))}
 </main>
@@ -61,14 +61,14 @@ interface Placed {
   readonly position: number;
 }
 
-/** Whether an operation overlaps the span of those shown. */
+/** Whether an operation overlaps the time span of the shown operations. */
 function isNear(operation: Operation, shown: readonly Operation[]): boolean {
   const from = Math.min(...shown.map(({ invokedAt }) => invokedAt));
   const to = Math.max(...shown.map(({ invokedAt, completedAt }) => completedAt ?? invokedAt));
   return operation.invokedAt <= to && (operation.completedAt ?? Infinity) >= from;
 }
 
-/** Moments are evenly spaced: what counts is the order, not how long it took. */
+/** Times are evenly spaced, because only their order matters. */
 function timeline(
   placed: readonly Placed[],
   conflict: ReadonlySet<number>,

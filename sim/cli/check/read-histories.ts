@@ -1,9 +1,9 @@
-/** Reads the histories that `check` is to judge, or says what is wrong with them. */
+/** Reads the history files for `check`, and collects their problems. */
 import { formats, mostProblems, readHistory } from '../../history/formats/index.ts';
 import type { FormatName, ReadHistory } from '../../history/formats/index.ts';
 import { attempts, decodeText, readBytes, UsageError, type Io } from '../terminal/index.ts';
 
-/** 700,000 operations as Jepsen writes them: with their verdict they fit into 2 GB of memory. */
+/** About 700,000 operations in Jepsen's format, which can be checked in 2 GB of memory. */
 const mostBytes = 128_000_000;
 
 export interface NamedHistory {
@@ -11,7 +11,7 @@ export interface NamedHistory {
   readonly read: ReadHistory;
 }
 
-/** The histories that can be read, and the first problems of each of the other files. */
+/** Returns the readable histories, and the first few problems of each other file. */
 export function readHistories(
   files: readonly string[],
   format: string | undefined,
@@ -40,6 +40,6 @@ function textOf(file: string, io: Io): string {
   try {
     return decodeText(bytes, { fatal: true });
   } catch {
-    throw new UsageError(`${file} is no text: expected a history in UTF-8 or UTF-16`);
+    throw new UsageError(`${file} is not a text file: expected a history in UTF-8 or UTF-16`);
   }
 }

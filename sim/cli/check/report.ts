@@ -1,4 +1,4 @@
-/** What `schism check` prints about one history: text for people, JSON for programs. */
+/** The result of `schism check` for one history, as text and as JSON. */
 import {
   describeOperation,
   type CheckResult,
@@ -11,7 +11,7 @@ import type { Operation } from '../../history/index.ts';
 import type { Session } from '../terminal/index.ts';
 import type { ReadHistory } from '../../history/formats/index.ts';
 
-/** The object of `--json`; its first fields are a promise, the others may grow. */
+/** The output of `--json`. Fields may be added, but not removed. */
 export function jsonOf({ file, read, modelName, consistency, result, cpuMs }: Checked): object {
   const { verdict, algorithm, operations, configurations, counterexample, exhausted } = result;
   const strength = transactionResult(result);
@@ -42,7 +42,7 @@ export function jsonOf({ file, read, modelName, consistency, result, cpuMs }: Ch
   };
 }
 
-/** A line with the verdict; below it the counterexample, one operation a line. */
+/** The verdict, followed by the counterexample with one operation per line. */
 export function textOf(checked: Checked, { paint }: Session): string {
   const { file, modelName, consistency, result, cpuMs } = checked;
   const { verdict, operations, configurations, algorithm, counterexample, exhausted } = result;
@@ -63,7 +63,7 @@ export function textOf(checked: Checked, { paint }: Session): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** How many of a kind a counterexample shows at most; `--json` has them all. */
+/** The most lines that are printed for each part of a counterexample; `--json` has all of them. */
 const mostInConflict = 20;
 const mostBeside = 6;
 
@@ -82,7 +82,7 @@ function conflictLines(
   return [
     `  ${what} cannot be explained (${quality}):`,
     ...last(inConflict, mostInConflict),
-    ...(beside.length === 0 ? [] : ['  beside what they speak of:', ...last(beside, mostBeside)]),
+    ...(beside.length === 0 ? [] : ['  related operations:', ...last(beside, mostBeside)]),
     '',
     ...last(
       because.map((sentence) => `  ${sentence}`),
@@ -91,17 +91,17 @@ function conflictLines(
   ];
 }
 
-/** The end tells the most: that is where an answer came that cannot be. */
+/** Keeps the last lines, because the impossible response is at the end. */
 function last(lines: readonly string[], most: number): string[] {
   const left = lines.length - most;
   if (left <= 0) return [...lines];
-  return [`    … ${left} before that (--json has them all)`, ...lines.slice(left)];
+  return [`    … ${left} earlier (--json lists all)`, ...lines.slice(left)];
 }
 
 function strengthLine({ strongest }: TransactionResult): string {
   const names = [strongest.plain, strongest.session, strongest.realtime];
   const holds = names.map((name) => name ?? 'nothing').join(', ');
-  return `  strongest that holds (alone, per session, in real time): ${holds}`;
+  return `  strongest level that holds (basic, per session, in real time): ${holds}`;
 }
 
 /** `c1   12 … 15   write 3` */
@@ -123,7 +123,7 @@ function transactionResult(result: CheckResult): TransactionResult | null {
   return 'strongest' in result ? (result as TransactionResult) : null;
 }
 
-/** A history, what it was held against, and what came out. */
+/** A history, the model that it was checked against, and the result. */
 export interface Checked {
   readonly file: string;
   readonly read: ReadHistory;
@@ -131,6 +131,6 @@ export interface Checked {
   readonly modelName: string;
   readonly consistency: string;
   readonly result: CheckResult;
-  /** CPU milliseconds of the verdict, without the counterexample. */
+  /** CPU milliseconds to reach the verdict, excluding the counterexample. */
   readonly cpuMs: number;
 }

@@ -1,6 +1,6 @@
-/** `schism completion`: what shells need to complete our commands and options. */
+/** `schism completion`: completion scripts for bash, zsh and fish. */
 import { Argument, type Command } from 'commander';
-import type { Io } from '../terminal/index.ts';
+import { helpAfterOptions, type Io } from '../terminal/index.ts';
 
 export function registerCompletion(program: Command, io: Io): void {
   program
@@ -14,25 +14,29 @@ export function registerCompletion(program: Command, io: Io): void {
     });
 }
 
-const help = `
-Examples:
-  echo 'source <(schism completion bash)' >> ~/.bashrc
-  echo 'source <(schism completion zsh)' >> ~/.zshrc
-  schism completion fish > ~/.config/fish/completions/schism.fish
-The script for zsh calls compinit where nothing has done so.`;
+const help = helpAfterOptions({
+  examples: [
+    ['bash', "echo 'source <(schism completion bash)' >> ~/.bashrc"],
+    [
+      'zsh; the script calls compinit if needed',
+      "echo 'source <(schism completion zsh)' >> ~/.zshrc",
+    ],
+    ['fish', "echo 'schism completion fish | source' >> ~/.config/fish/config.fish"],
+  ],
+});
 
 interface Words {
   readonly name: string;
   readonly summary: string;
-  /** Options, subcommands and choices that may follow. */
+  /** The options, subcommands and choices that may follow the command. */
   readonly options: readonly { readonly flag: string; readonly text: string }[];
   readonly others: readonly string[];
 }
 
 function wordsOf(program: Command): Words[] {
   const optionsOf = (command: Command) =>
-    command.options.flatMap(({ long, description }) =>
-      long === undefined || long === null ? [] : [{ flag: long, text: description }],
+    command.options.flatMap(({ long, description, hidden }) =>
+      long === undefined || hidden ? [] : [{ flag: long, text: description }],
     );
   return program.commands.map((command) => ({
     name: command.name(),
@@ -49,7 +53,7 @@ const scripts = { bash, zsh, fish };
 
 function bash(commands: readonly Words[]): string {
   return `_schism() {
-  # The last word as it is meant: typed with a backslash before each blank.
+  # The current word, without the backslashes that escape its spaces.
   local current="\${2//\\\\/}" words="" found
   if [ "$COMP_CWORD" -eq 1 ]; then
     words="${commands.map(({ name }) => name).join(' ')} --help --version"
@@ -85,7 +89,7 @@ ${branches(commands, 'compadd --')}
   _files
 }
 if [[ "\${funcstack[1]}" == _schism ]]; then
-  # A file of fpath, which is read when the first word is completed.
+  # Autoloaded from fpath on the first completion.
   _schism "$@"
 else
   (( $+functions[compdef] )) || { autoload -Uz compinit && compinit; }

@@ -1,4 +1,4 @@
-/** Examines a scenario, and prints the findings. */
+/** `schism doctor`: examines a scenario and prints the findings. */
 import { setImmediate } from 'node:timers/promises';
 import { findings, ImpossibleStep, type Diagnosis, type Finding } from '../../advisor/index.ts';
 import type { Subject } from '../../run/index.ts';
@@ -18,12 +18,12 @@ export async function doctorCommand(
   if (attempt === undefined || !('open' in attempt)) throw mistakesIn(attempts);
   const { scenario } = attempt.open;
   const seed = parseSeed(flags.seed ?? String(scenario.seed ?? 1));
-  const interruption = new Interruption(io, 'the questions so far are answered');
+  const interruption = new Interruption(io, 'printing the checks that have finished');
   const found: Finding[] = [];
   try {
     for (const finding of findingsOf(attempt.open, file, seed)) {
       found.push(finding);
-      // Signals are heard only between turns of the event loop.
+      // Node delivers signals only between ticks of the event loop.
       await setImmediate();
       if (interruption.isOn) break;
     }
@@ -46,7 +46,7 @@ export async function doctorCommand(
   return answers.includes('unknown') ? ExitCode.inconclusive : ExitCode.ok;
 }
 
-/** A schedule that cannot be performed is a mistake in the file, and it is said where. */
+/** Reports an impossible schedule step as an error in the file, with its line. */
 function* findingsOf(
   { scenario, catalogue, text }: Subject,
   file: string,
@@ -82,11 +82,11 @@ function diagnosisText({ findings }: Diagnosis, session: Session): string {
   return [...blocks.flat(), ...remedyLines(findings, session)].join('');
 }
 
-/** What to change, once, whichever answers it would turn; and what became of the run then. */
+/** Lists each suggested change once, with the result of trying it. */
 function remedyLines(findings: readonly Finding[], session: Session): string[] {
   const { paint } = session;
   const wrap = wrapper(session);
-  // What cures a violation matters most.
+  // Fixes for a violation come first.
   const causes = findings.filter(({ name }) => name === 'cause');
   const outcomes = new Map(
     [...causes, ...findings].flatMap(({ remedies }) =>
@@ -96,7 +96,7 @@ function remedyLines(findings: readonly Finding[], session: Session): string[] {
   if (outcomes.size === 0) return [];
   const lines = [...outcomes].flatMap(([change, outcome]) => [
     wrap('      ', change),
-    ...(outcome === null ? [] : [wrap(paint.dim('        then  '), outcome)]),
+    ...(outcome === null ? [] : [wrap(paint.dim('      result  '), outcome)]),
   ]);
   return [`\n  ${paint.bold('What to change')}\n`, ...lines];
 }

@@ -1,19 +1,19 @@
-/** `schism doctor`: its options. */
+/** The options and help of `schism doctor`. */
 import type { Command } from 'commander';
-import { sessionOf, type Io } from '../terminal/index.ts';
+import { helpAfterOptions, sessionOf, type Io } from '../terminal/index.ts';
 import type { DoctorFlags } from './flags.ts';
 
 export function registerDoctor(program: Command, io: Io): void {
   program
     .command('doctor')
-    .summary('answer the debug checklist about a scenario, with evidence')
+    .summary("diagnose a scenario's configuration and suggest fixes")
     .description(
-      'Answers six questions about a scenario by reading it, and by running it and variants of\n' +
-        'it: quorum size, clock skew, partition, fencing, idempotency, recovery procedure.\n' +
-        'Where its own run is violated it looks for the cause. It ends with what to change.',
+      'Checks six aspects of a scenario: quorum size, clock skew, partitions, fencing, ' +
+        'idempotency and recovery. If the scenario itself violates an invariant, also looks for ' +
+        'the cause. Ends with suggested changes, each tested in the simulator.',
     )
-    .argument('<file>', 'a scenario (YAML); - is the standard input')
-    .option('-s, --seed <seed>', "a number or any word; overrides the scenario's own (default: 1)")
+    .argument('<file>', 'a scenario file (YAML); - reads standard input')
+    .option('-s, --seed <seed>', "a number or any word (default: the scenario's seed, or 1)")
     .option('--json', 'print the findings as JSON')
     .addHelpText('after', help)
     .action(async (file: string, _flags: object, command: Command) => {
@@ -23,15 +23,18 @@ export function registerDoctor(program: Command, io: Io): void {
     });
 }
 
-const help = `
-The variants keep protocol, options, cluster, network and mutants, and have other faults: clocks
-that drift and jump, a leader that is cut off, one that is paused, messages that come twice. A
-fault is blamed only for what does not happen without it. What to change was tried, too.
-
---json prints { "scenario", "seed", "findings": [{ "name", "question",
-  "answer": "yes" | "no" | "unknown" | "does not apply",
-  "evidence": [{ "by": "analysis" | "run", "text" }],
-  "remedies": [{ "change", "outcome" }] }] }
-A seventh finding, "cause", is there when the scenario's own run is violated.
-
-Exit codes: 0 no answer is no · 1 one is · 2 the scenario cannot be used · 3 one is unknown`;
+const help = helpAfterOptions({
+  examples: [['Diagnose a scenario', 'schism doctor scenarios/split-brain.yaml']],
+  notes: [
+    'The checks read the scenario and run variants of it. Each variant keeps the protocol, ' +
+      'options, cluster, network and mutants, and injects one kind of fault: clock drift and ' +
+      'jumps, an isolated leader, a paused leader, or duplicated messages. A fault is blamed ' +
+      'only if the problem disappears without it.',
+  ],
+  exitCodes: {
+    0: 'all checks passed',
+    1: 'a check failed',
+    2: 'invalid scenario or options',
+    3: 'a check was inconclusive',
+  },
+});

@@ -1,16 +1,19 @@
-/** `schism explain`: why an invariant is violated in a trace. */
+/** The options and help of `schism explain`. */
 import { InvalidArgumentError, type Command } from 'commander';
-import { sessionOf, type Io } from '../terminal/index.ts';
+import { helpAfterOptions, sessionOf, type Io } from '../terminal/index.ts';
 import type { ExplainFlags } from './flags.ts';
 
 export function registerExplain(program: Command, io: Io): void {
   program
     .command('explain')
-    .summary('why an invariant is violated in a trace')
-    .description('Shows the facts in conflict, and the chain of events that led to them.')
-    .argument('<trace>', 'a trace (.msgpack)')
-    .option('-n, --limit <lines>', 'events of the chain at most', wholeNumber, 40)
-    .option('--json', 'print { violation, causes, chain }, or null when nothing is violated')
+    .summary('show why a trace violates an invariant')
+    .description(
+      'Shows the conflicting facts behind a violation, and the chain of events that caused them.',
+    )
+    .argument('<trace>', 'a trace file (.msgpack)')
+    .option('-n, --limit <lines>', 'show at most this many events of the chain', wholeNumber, 40)
+    .option('--json', 'print the explanation as JSON')
+    .addHelpText('after', help)
     .action(async (path: string, _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<ExplainFlags>();
       const { explainCommand } = await import('./command.ts');
@@ -25,3 +28,13 @@ function wholeNumber(text: string): number {
   }
   return value;
 }
+
+const help = helpAfterOptions({
+  examples: [
+    [
+      'Record a trace that contains a violation',
+      'schism run scenarios/lessons/quorum-of-half.yaml --out out/bug.msgpack',
+    ],
+    ['Show the last 10 events that caused it', 'schism explain out/bug.msgpack --limit 10'],
+  ],
+});

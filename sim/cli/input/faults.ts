@@ -1,4 +1,4 @@
-/** `--faults`: the fault model on the command line. */
+/** Parses `--faults`, the fault model on the command line. */
 import { withFaultModel } from '../../pipeline/index.ts';
 import type { Subject } from '../../run/index.ts';
 import { readSource } from '../../scenario/index.ts';
@@ -6,7 +6,7 @@ import { UsageError } from '../terminal/index.ts';
 
 const FORMS = "kill,pause or kill:worker+api,pause or none, or YAML: '{kill: [worker]}'";
 
-/** The subject with the model that the flag states, in place of its own. */
+/** Replaces the scenario's fault model with that of the flag, if it is given. */
 export function withFaultsFlag(subject: Subject, text: string | undefined): Subject {
   return text === undefined ? subject : withFaultModel(subject, parseFaults(text), '--faults');
 }

@@ -1,4 +1,4 @@
-/** What commands read and check: scenarios, traces, the numbers of flags. */
+/** Reading and validating the input of commands: scenarios, traces and numeric flags. */
 export { Mistakes } from './mistakes.ts';
 export { jobsOf, milliseconds, MOST_RUNS, wholeNumber } from './numbers.ts';
 export { withFaultsFlag } from './faults.ts';

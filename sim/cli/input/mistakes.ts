@@ -1,12 +1,12 @@
-/** Mistakes of the user as an answer: one way for all commands, as text and as JSON. */
+/** The error that all commands throw for invalid input. It can be printed as text or JSON. */
 import { formatProblems, type Problem } from '../../scenario/index.ts';
 import { UsageError } from '../terminal/index.ts';
 
-/** All that is wrong with files and flags, at once. */
+/** All problems with the files and flags of a command. */
 export class Mistakes extends UsageError {
   override readonly problems: UsageError['problems'];
 
-  /** `places`: mistakes inside of files; `sentences`: all others. */
+  /** `places` are problems at a position in a file; `sentences` are all others. */
   constructor(places: readonly Problem[], sentences: readonly string[] = []) {
     const inside = places.length === 0 ? [] : [formatProblems(places).trimEnd()];
     super([...sentences, ...inside].join('\n'));

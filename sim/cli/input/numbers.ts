@@ -1,11 +1,11 @@
-/** Numbers and times that flags give. */
+/** Parses the numbers and durations in flags. */
 import { durationAdvice, parseDuration } from '../../values/index.ts';
 import { UsageError } from '../terminal/index.ts';
 import { defaultJobs, MOST_JOBS, type Jobs } from '../../threads/index.ts';
 
 export const MOST_RUNS = 1e12;
 
-/** A whole number from 1 on, or from `least`. */
+/** Parses a whole number from `least` to `most`. */
 export function wholeNumber(flag: string, text: string, most: number, least = 1): number {
   const number = /^\d+(?:_?\d+)*$/.test(text) ? Number(text.replaceAll('_', '')) : NaN;
   if (number >= least && number <= most) return number;
@@ -13,15 +13,15 @@ export function wholeNumber(flag: string, text: string, most: number, least = 1)
   throw new UsageError(`${flag}: expected ${range}, found "${text}"`);
 }
 
-/** Milliseconds of a duration such as 60s. */
+/** Parses a duration such as 60s into milliseconds. */
 export function milliseconds(flag: string, text: string): number {
   const us = parseDuration(text);
   if (us === null) throw new UsageError(`${flag}: ${durationAdvice(text)}`);
-  if (us <= 0) throw new UsageError(`${flag}: expected some time, found "${text}"`);
+  if (us <= 0) throw new UsageError(`${flag}: expected a duration above zero, found "${text}"`);
   return us / 1000;
 }
 
-/** What --jobs asks for. */
+/** Parses --jobs. */
 export function jobsOf(text: string | undefined): Jobs {
   if (text === undefined) return defaultJobs();
   return { threads: wholeNumber('--jobs', text, MOST_JOBS), isLazy: false };

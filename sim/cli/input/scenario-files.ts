@@ -1,4 +1,4 @@
-/** Opens the scenario files that a command is given, and gathers what is wrong with them. */
+/** Opens the scenario files of a command, and collects their problems. */
 import { catalogue, codeNamedIn, rememberChosen } from '../../registry/index.ts';
 import { openScenario, type Subject } from '../../run/index.ts';
 import { LONGEST_TEXT, type Problem } from '../../scenario/index.ts';
@@ -12,20 +12,20 @@ import {
 } from '../terminal/index.ts';
 import { Mistakes } from './mistakes.ts';
 
-/** A scenario, or what is wrong with it, or why it cannot even be read. */
+/** An opened scenario, its validation problems, or the reason why the file is unreadable. */
 export type Attempt =
   | Usable
   | { readonly file: string; readonly problems: readonly Problem[] }
   | { readonly file: string; readonly refusal: string };
 
-/** The user named this scenario, and so agreed to run the code that it names. */
+/** By naming this scenario, the user agreed to run the code that it refers to. */
 async function openChosen(text: string, file: string): ReturnType<typeof openScenario> {
   const opened = await openScenario(text, file, catalogue);
   if (opened.ok) rememberChosen(codeNamedIn(text, file));
   return opened;
 }
 
-/** Reads and checks all files, whatever is wrong with one of them. */
+/** Reads and validates every file, even if an earlier one has problems. */
 export async function openEach(files: readonly string[], session: Session): Promise<Attempt[]> {
   const attempts: Attempt[] = [];
   for (const file of files) {
@@ -42,22 +42,22 @@ export async function openEach(files: readonly string[], session: Session): Prom
   return attempts;
 }
 
-/** All that is wrong with all files. */
+/** Combines the problems of all files into one error. */
 export function mistakesIn(attempts: readonly Attempt[]): Mistakes {
   const refusals = attempts.flatMap((attempt) => ('refusal' in attempt ? [attempt.refusal] : []));
   const problems = attempts.flatMap((attempt) => ('problems' in attempt ? attempt.problems : []));
   return new Mistakes(problems, refusals);
 }
 
-/** The text of a scenario file. */
+/** Reads a scenario file, and rejects a trace that was passed by mistake. */
 export function scenarioText(file: string, { io, call }: Session): string {
-  // No character takes more than three bytes.
+  // A UTF-16 code unit takes at most three bytes in UTF-8.
   const read = () => readBytes(file, io, '.yaml', 3 * LONGEST_TEXT);
   const start = peek(file);
   const bytes = start ?? read();
   if (bytes[0] === 0x89 && bytes[1] === 0x53) {
     throw new UsageError(
-      `${file} is a trace, not a scenario; to run it again: ${call} replay ${file}`,
+      `${file} is a trace, not a scenario; to replay it: ${call} replay ${file}`,
     );
   }
   return decodeText(start === null ? bytes : read());
@@ -68,7 +68,7 @@ export interface Usable {
   readonly open: Subject;
 }
 
-/** The scenario, ready to be searched; null: the lists have what is wrong with it, and where. */
+/** Opens a scenario. On failure, appends to `problems` or `places` and returns null. */
 export async function openSubject(
   file: string,
   session: Session,

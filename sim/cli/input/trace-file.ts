@@ -1,4 +1,4 @@
-/** Reads a trace file, or what of it can be used. */
+/** Reads a trace file, or the intact part of a damaged one. */
 import { relative } from 'node:path';
 import { codeNamedIn, foreignFiles } from '../../registry/index.ts';
 import { foreignFile, readPaged, type Trace } from '../../trace/index.ts';
@@ -7,11 +7,11 @@ import { peek, readBytes, UsageError, type Session, type TrustOptions } from '..
 
 export interface TraceFile {
   readonly trace: Trace;
-  /** False: it is only the beginning of a damaged file; that was said already. */
+  /** False if the file is damaged. The warning has already been printed. */
   readonly isWhole: boolean;
 }
 
-/** Throws when nothing of the file can be used. */
+/** Throws if no part of the file is usable. */
 export function readTraceFile(path: string, session: Session): TraceFile {
   const { trace, problem } = readPaged(readTraceBytes(path, session));
   if (trace === null) throw unusableTrace(path, problem, session);
@@ -19,7 +19,10 @@ export function readTraceFile(path: string, session: Session): TraceFile {
   return { trace, isWhole: problem === null };
 }
 
-/** Call it before the code that a trace names is run: it names the files, or refuses them. */
+/**
+ * Call this before running the code that a trace names. It lists the files, or rejects untrusted
+ * ones.
+ */
 export function admitCode(
   { header }: Pick<Trace, 'header'>,
   { allowOutside }: TrustOptions,
@@ -30,14 +33,14 @@ export function admitCode(
   const outside = allowOutside === true ? [] : foreignFiles(files);
   if (outside.length > 0) {
     throw new UsageError(
-      `the trace names code outside this project: ${list(outside)}\n` +
-        'It would run with your rights. If you trust it, add --allow-outside.',
+      `the trace names code outside this project: ${list(outside)}\nThat code would run with ` +
+        'your permissions. If you trust it, add --allow-outside.',
     );
   }
   if (files.length > 0) io.note(`loading ${list(files)}\n`);
 }
 
-/** A file that is no trace is refused by its first bytes. */
+/** Rejects a file that is not a trace by its first bytes, without reading the rest. */
 export function readTraceBytes(path: string, session: Session): Uint8Array {
   const start = peek(path);
   const problem = start && foreignFile(start);

@@ -11,7 +11,7 @@ import { tracesIn } from './traces.ts';
 import { isCore } from '../../compiled/index.ts';
 import { moduleNamedIn, programsIn, readSource } from '../../scenario/index.ts';
 
-/** One thing; more than `name` and `text` is for machines. */
+/** One row. Fields other than `name` and `text` appear only in JSON. */
 interface Item {
   readonly name: string;
   readonly text: string;
@@ -64,10 +64,12 @@ export async function listCommand(
 function traces(): Item[] {
   const folder = fileURLToPath(new URL('traces', packageRoot()));
   if (existsSync(folder)) return tracesIn(folder);
-  throw new UsageError('only a checkout of Schism has the traces; `list mutants` names their bugs');
+  throw new UsageError(
+    'the regression traces exist only in a checkout of Schism; `list mutants` lists their bugs',
+  );
 }
 
-/** Those of the folder one is in, else those that come with Schism. */
+/** The scenarios in ./scenarios if that folder exists, or else those that ship with Schism. */
 async function scenarios(): Promise<Item[]> {
   const folder = existsSync('scenarios')
     ? 'scenarios'
@@ -83,10 +85,10 @@ async function scenarios(): Promise<Item[]> {
 }
 
 async function nameIn(text: string, file: string): Promise<string | undefined> {
-  // To open programs is to run them, and needs their packages.
+  // Opening a scenario with programs would run them, which needs their packages.
   const programs = programsIn(text);
   if (programs !== null) return programs.name;
-  // A core need not be built to be listed.
+  // A WebAssembly module does not have to be built to be listed.
   if (isCore(moduleNamedIn(text) ?? '')) {
     const { name } = readSource(text, file).data as { name?: unknown };
     return typeof name === 'string' ? name : undefined;

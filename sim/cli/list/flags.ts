@@ -1,7 +1,7 @@
 /** The flags of `schism list`. */
 import type { GlobalOptions } from '../terminal/index.ts';
 
-/** What a scenario can name: all of it is listed when nothing is asked for. */
+/** The categories that `list` prints by default. */
 export const listed = ['protocols', 'scenarios', 'invariants', 'faults', 'mutants'] as const;
 export type Listed = (typeof listed)[number] | 'traces';
 

@@ -1,18 +1,33 @@
-/** `schism list`: what there is. */
+/** The options and help of `schism list`. */
 import { Argument, type Command } from 'commander';
-import { sessionOf, type Io } from '../terminal/index.ts';
+import { helpAfterOptions, sessionOf, type Io } from '../terminal/index.ts';
 import { listed, type Listed, type ListFlags } from './flags.ts';
 
 export function registerList(program: Command, io: Io): void {
   program
     .command('list')
-    .summary('what there is: protocols, scenarios, invariants, faults, mutants')
-    .description('Lists what a scenario can name, or the regression traces, each with a sentence.')
-    .addArgument(new Argument('[what]', 'left out: all but traces').choices([...listed, 'traces']))
-    .option('--json', 'print it as JSON: one list, or all of them by name')
+    .summary('list protocols, scenarios, invariants, faults or mutants')
+    .description(
+      'Lists the names that a scenario can use, or the regression traces, each with a description.',
+    )
+    .addArgument(
+      new Argument('[what]', 'what to list (default: everything except traces)').choices([
+        ...listed,
+        'traces',
+      ]),
+    )
+    .option('--json', 'print the list as JSON')
+    .addHelpText('after', help)
     .action(async (what: Listed | undefined, _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<ListFlags>();
       const { listCommand } = await import('./command.ts');
       io.exit(await listCommand(what, flags, sessionOf(io, flags)));
     });
 }
+
+const help = helpAfterOptions({
+  examples: [
+    ['List the kinds of faults', 'schism list faults'],
+    ['List the protocols as JSON', 'schism list protocols --json'],
+  ],
+});

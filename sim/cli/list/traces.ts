@@ -1,4 +1,4 @@
-/** The regression traces, from the summary beside each: decoding all of them would take seconds. */
+/** Lists the regression traces from their summary files. Decoding all traces would take seconds. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mutants } from '../../registry/index.ts';

@@ -1,4 +1,4 @@
-/** `schism maelstrom test`: gives the pipeline a scenario, and prints the result. */
+/** `schism maelstrom test`: builds a scenario from the flags, runs it and prints the result. */
 import { basename } from 'node:path';
 import type { World } from '../../engine/index.ts';
 import { statisticsOf } from '../../maelstrom/index.ts';
@@ -43,7 +43,7 @@ export async function maelstromCommand(
 
   const target = { file, subject, seed, hasConsecutiveSeeds: true };
   const line = new LiveLine(io, flags.json === true);
-  const interruption = new Interruption(io, 'what was found is kept');
+  const interruption = new Interruption(io, 'saving the findings so far');
   const worlds: World[] = [];
   const { ledger, shortest } = await find(target, {
     runs,
@@ -75,7 +75,7 @@ export async function maelstromCommand(
     else if (doubts.length > 0) {
       io.print(`${paint.warn(`${paint.open} inconclusive`)}: ${doubts.join('\n')}\n`);
     } else {
-      const more = runs === 1 ? '; --test-count 100 tries more' : '';
+      const more = runs === 1 ? '; use --test-count 100 to try more seeds' : '';
       const passed = paint.good(`${paint.yes} passed`);
       io.print(`${passed}: no violation in ${count(ledger.runs, 'run')}${more}\n`);
     }

@@ -1,6 +1,6 @@
-/** `schism maelstrom test`: its options, which are those of Maelstrom. */
+/** The options and help of `schism maelstrom test`. The options match Maelstrom's. */
 import type { Command } from 'commander';
-import { sessionOf, type Io } from '../terminal/index.ts';
+import { helpAfterOptions, sessionOf, type Io } from '../terminal/index.ts';
 import type { MaelstromFlags } from './flags.ts';
 
 export function registerMaelstrom(program: Command, io: Io): void {
@@ -10,31 +10,49 @@ export function registerMaelstrom(program: Command, io: Io): void {
     .description("Runs nodes that speak Maelstrom's protocol, on virtual time.")
     .command('test')
     .summary('run a workload against a node')
-    .description('Runs a workload against copies of a node, checks the history, shrinks a failure.')
+    .description(
+      'Runs a workload against several instances of your node, checks the history, and shrinks ' +
+        'any failure.',
+    )
     .argument('[args...]', 'arguments for the node')
     .option('--bin <file>', 'the node: a JavaScript or TypeScript file')
-    .option('-w, --workload <name>', 'what clients ask; see below', 'lin-kv')
-    .option('--node-count <number>', 'how many nodes: n0, n1, …', '5')
-    .option('--concurrency <number>', 'how many clients; 2n is two for each node', '1n')
-    .option('--time-limit <seconds>', 'how long requests and faults go on, in virtual time', '60')
-    .option('--rate <number>', 'requests a second, of all clients together', '5')
+    .option('-w, --workload <name>', 'the workload; see the list below', 'lin-kv')
+    .option('--node-count <number>', 'number of nodes, named n0, n1, …', '5')
+    .option('--concurrency <number>', 'number of clients; 2n means two per node', '1n')
+    .option('--time-limit <seconds>', 'how long requests and faults last, in virtual time', '60')
+    .option('--rate <number>', 'requests per second, over all clients', '5')
     .option('--latency <ms>', 'the mean latency between nodes', '0')
     .option('--latency-dist <name>', 'constant, uniform or exponential', 'constant')
-    .option('--nemesis <faults>', 'a list of partition, kill, crash, pause, and other faults')
-    .option('--nemesis-interval <seconds>', 'the mean length of a fault, and of a quiet time', '10')
+    .option(
+      '--nemesis <faults>',
+      'faults to inject, comma-separated: partition, kill, crash, pause, …',
+    )
+    .option(
+      '--nemesis-interval <seconds>',
+      'the mean length of a fault, and of the time between faults',
+      '10',
+    )
     .option('--topology <name>', 'grid, line, total, tree2, tree3 or tree4', 'grid')
-    .option('--consistency-models <list>', 'what transactions are held to', 'strict-serializable')
+    .option(
+      '--consistency-models <list>',
+      'the consistency models that transactions must satisfy',
+      'strict-serializable',
+    )
     .option('--key-count <number>', 'how many keys are in use at a time')
-    .option('--max-txn-length <number>', 'steps of a transaction at most', '4')
-    .option('--max-writes-per-key <number>', 'then a new key takes its place', '16')
+    .option('--max-txn-length <number>', 'maximum number of operations in a transaction', '4')
+    .option(
+      '--max-writes-per-key <number>',
+      'replace a key with a new one after this many writes',
+      '16',
+    )
     .option('--availability <share>', 'the share of requests that must succeed: 0.9, or total')
-    .option('--test-count <number>', 'how many runs, each with the next seed', '1')
+    .option('--test-count <number>', 'number of runs, with consecutive seeds', '1')
     .option('--log-stderr', 'print what nodes write to standard error')
     .option('--log-net-send', 'print messages when they are sent')
     .option('--log-net-recv', 'print messages when they arrive')
     .option('-s, --seed <seed>', 'the seed of the first run')
-    .option('-o, --out <path>', 'where the files of a failure go (default: out/)')
-    .option('--json', 'print the result as JSON and nothing else')
+    .option('-o, --out <path>', 'where to save the files of a failure (default: out/)')
+    .option('--json', 'print only the result, as JSON')
     .addHelpText('after', help)
     .action(async (args: string[], _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<MaelstromFlags>();
@@ -43,12 +61,26 @@ export function registerMaelstrom(program: Command, io: Io): void {
     });
 }
 
-const help = `
-Workloads: broadcast, echo, g-counter, g-set, kafka, lin-kv, pn-counter, txn-list-append,
-txn-rw-register, unique-ids. Nodes may use the services lin-kv, seq-kv, lww-kv and lin-tso.
-
-Exit codes: 0 valid · 1 invalid · 2 unusable flags or node · 3 inconclusive
-
-Examples:
-  schism maelstrom test -w echo --bin ./echo.js --node-count 1 --time-limit 10
-  schism maelstrom test -w lin-kv --bin ./raft.js --node-count 3 --rate 10 --nemesis partition`;
+const help = helpAfterOptions({
+  examples: [
+    [
+      'Test an echo server',
+      'schism maelstrom test -w echo --bin ./echo.js --node-count 1 --time-limit 10',
+    ],
+    [
+      'Test a Raft key-value store under partitions',
+      'schism maelstrom test -w lin-kv --bin ./raft.js --node-count 3 --nemesis partition',
+    ],
+  ],
+  notes: [
+    'The workloads are broadcast, echo, g-counter, g-set, kafka, lin-kv, pn-counter, ' +
+      'txn-list-append, txn-rw-register and unique-ids. Nodes may use the services lin-kv, ' +
+      'seq-kv, lww-kv and lin-tso.',
+  ],
+  exitCodes: {
+    0: 'the history is valid',
+    1: 'a violation was found',
+    2: 'invalid options or node',
+    3: 'inconclusive',
+  },
+});

@@ -34,7 +34,7 @@ export function statisticsText(statistics: Statistics): string {
   return table(shown, 2 + Math.max(...shown.map(([name]) => name.length)));
 }
 
-/** Repeats the run, if a flag asks for its logs. They go to standard error. */
+/** If a --log flag is set, repeats the run and prints its logs to standard error. */
 export function printLogs(prepared: Prepared, flags: MaelstromFlags, io: Io): void {
   if (!flags.logStderr && !flags.logNetSend && !flags.logNetRecv) return;
   let world: World | null = null;

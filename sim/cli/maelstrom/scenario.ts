@@ -1,4 +1,4 @@
-/** From Maelstrom's flags to a scenario. */
+/** Converts Maelstrom's flags to a scenario. */
 import { isAbsolute, relative } from 'node:path';
 import { problemsOf } from '../../maelstrom/entry.ts';
 import { maelstromConfig, resolveFaults, serversOf } from '../../scenario/index.ts';
@@ -6,7 +6,7 @@ import { shapeProblems, writeYaml } from '../../scenario/index.ts';
 import { formatDuration } from '../../values/index.ts';
 import type { MaelstromFlags } from './flags.ts';
 
-/** The text of the scenario; null when something was added to `problems`. */
+/** Returns the scenario's text, or null after appending to `problems`. */
 export function scenarioOf(args: string[], flags: MaelstromFlags, problems: string[]) {
   const { bin, availability, concurrency } = flags;
   const nodes = numberOf(flags.nodeCount);
@@ -52,7 +52,7 @@ export function scenarioOf(args: string[], flags: MaelstromFlags, problems: stri
   return writeYaml(scenario);
 }
 
-/** What is no number stays text, for the schema to refuse. */
+/** Invalid numbers stay strings, so that the schema reports them. */
 function numberOf(text: string | undefined): number | string | undefined {
   return text !== undefined && /^-?\d*\.?\d+$/.test(text) ? Number(text) : text;
 }

@@ -1,4 +1,4 @@
-/** The mutants as a measuring stick: who is caught, by what, how fast. */
+/** `schism mutants`: reports which mutants the search catches, by which invariant, and how fast. */
 import { catalogue, mutants } from '../../registry/index.ts';
 import { nearest, PROGRAMS } from '../../scenario/index.ts';
 import {
@@ -15,7 +15,7 @@ import type { MutantsFlags } from './flags.ts';
 import { jobsOf, milliseconds, wholeNumber } from '../input/index.ts';
 import { portfolioNamed } from '../../pipeline/index.ts';
 
-/** Beyond that a search sees next to nothing of what can happen. */
+/** In a larger cluster, a search covers almost none of the possible behaviour. */
 const MOST_NODES = 100;
 
 /** Returns the exit code. */
@@ -23,7 +23,7 @@ export async function mutantsCommand(flags: MutantsFlags, session: Session): Pro
   const { io } = session;
   const plan = checked(flags, session);
   const { wanted } = plan;
-  const interruption = new Interruption(io, 'the mutants so far count');
+  const interruption = new Interruption(io, 'reporting the mutants that have finished');
   const line = new LiveLine(io, flags.json === true);
   const rows: MutantRow[] = [];
   const width = Math.max(...wanted.map(({ id }) => id.length));
@@ -51,7 +51,7 @@ export async function mutantsCommand(flags: MutantsFlags, session: Session): Pro
     : ExitCode.inconclusive;
 }
 
-/** Throws a UsageError that says all that is wrong with the flags. */
+/** Validates the flags. Throws one UsageError that lists all problems. */
 function checked(flags: MutantsFlags, session: Session): MutantPlan {
   const problems: string[] = [];
   const attempt = attempts(problems);
@@ -64,18 +64,20 @@ function checked(flags: MutantsFlags, session: Session): MutantPlan {
   return { wanted, seeds, cpuMs, strategy: flags.strategy, jobs };
 }
 
-/** What is asked for, size by size. Throws a UsageError that names every wrong word. */
+/**
+ * The selected mutants, once per cluster size. Throws a UsageError that lists every unknown name.
+ */
 function chosen({ protocol, only, nodes }: MutantsFlags, { call }: Session): readonly Wanted[] {
   const problems: string[] = [];
   const hint = (word: string, known: readonly string[], what: string) => {
     const near = nearest(word, known);
-    return near === null ? ` (${call} list ${what} has them all)` : `; did you mean ${near}?`;
+    return near === null ? ` (${call} list ${what} shows all names)` : `; did you mean ${near}?`;
   };
   const sizes = sizesOf(nodes, problems);
   const protocols = [...catalogue.protocols.keys()];
   if (protocol === PROGRAMS) {
     throw new UsageError(
-      '--protocol: mutants are errors of protocols; your programs have their own',
+      '--protocol: programs have no mutants; mutants are known bugs of the built-in protocols',
     );
   }
   if (protocol !== undefined && !protocols.includes(protocol)) {
@@ -103,7 +105,7 @@ function chosen({ protocol, only, nodes }: MutantsFlags, { call }: Session): rea
   throw new UsageError(`--nodes: too few; these mutants need at least ${least} nodes`);
 }
 
-/** Each size once; null: none is asked for. */
+/** The distinct sizes in --nodes, or null without that flag. */
 function sizesOf(text: string | undefined, problems: string[]): readonly number[] | null {
   if (text === undefined) return null;
   const attempt = attempts(problems);
@@ -113,7 +115,7 @@ function sizesOf(text: string | undefined, problems: string[]): readonly number[
   return [...new Set(sizes.filter((size) => size !== null))];
 }
 
-/** The share of the errors that were caught; null: none was searched. */
+/** The fraction of the bugs that were caught, or null if none was searched for. */
 function scoreOf(rows: readonly MutantRow[]): number | null {
   const errors = rows.filter(({ control }) => !control);
   const caught = errors.filter((row) => row.caught);
@@ -128,11 +130,11 @@ function rowText(row: MutantRow, width: number, session: Session): string {
   const head = `${sign} ${id.padEnd(width)}  ${nodes} nodes`;
   const number = (value: number) => Math.round(value).toLocaleString('en');
   if (found === 0) {
-    const silent = control ? 'a control: silent' : 'not caught';
+    const silent = control ? 'control: no violation' : 'not caught';
     const cost = `${number(events)} events (${number(runs)} runs), ${seconds(row)}`;
     return `${head}  ${silent} in ${cost}\n`;
   }
-  const by = row.expected ? row.invariant : `${row.invariant} (not the one of its record)`;
+  const by = row.expected ? row.invariant : `${row.invariant} (not the documented invariant)`;
   const some = found < searches ? `  ${found} of ${searches} searches` : '';
   const lengths = `${row.foundEvents} → ${row.shrunkEvents ?? '?'}`;
   const best = row.bestKnown === null ? '' : `, best known ${row.bestKnown}`;
@@ -143,11 +145,14 @@ function rowText(row: MutantRow, width: number, session: Session): string {
   return `${head}  ${by}${some}\n${margin}${measured}\n${namedText(row, margin)}${why}`;
 }
 
-/** What the invariants of the record saw when they watched alone. */
+/** The result of the extra search that checks only the mutant's documented invariants. */
 function namedText({ named }: MutantRow, margin: string): string {
   if (named === null) return '';
-  const who = named.invariant ?? 'that of its record sees nothing';
-  return `${margin}alone, ${who}: ${costText(named.runs, named.events)}, ${seconds(named)}\n`;
+  const who = named.invariant ?? 'no violation';
+  return (
+    `${margin}with only the documented invariants, ${who}: ` +
+    `${costText(named.runs, named.events)}, ${seconds(named)}\n`
+  );
 }
 
 function costText(runs: number, events: number): string {
@@ -164,9 +169,9 @@ function summary(rows: readonly MutantRow[], score: number | null): string {
   const controls = rows.filter(({ control }) => control);
   const caught = errors.filter((row) => row.caught).length;
   const silent = controls.filter(({ found }) => found === 0).length;
-  const silence = `${silent} of ${controls.length} controls silent`;
+  const silence = `${silent} of ${controls.length} controls passed`;
   const end = score === null ? '' : ` · score ${score}`;
-  return `${caught} of ${errors.length} errors caught, ${silence}${end}`;
+  return `${caught} of ${errors.length} bugs caught, ${silence}${end}`;
 }
 
 function jsonOf(row: MutantRow): object {

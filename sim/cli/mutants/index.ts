@@ -1,24 +1,28 @@
-/** `schism mutants`: its options. */
+/** The options and help of `schism mutants`. */
 import type { Command } from 'commander';
-import { jobsOption, sessionOf, type Io } from '../terminal/index.ts';
+import { helpAfterOptions, jobsOption, sessionOf, type Io } from '../terminal/index.ts';
 import type { MutantsFlags } from './flags.ts';
 
 export function registerMutants(program: Command, io: Io): void {
   program
     .command('mutants')
-    .summary('measure how fast the search finds the documented errors')
+    .summary('measure how fast the search finds known bugs')
     .description(
-      'Searches for each deliberate, documented error of the protocols, and says whether, by\n' +
-        'which invariant and how fast. Controls are no errors: nothing may catch them.',
+      'A mutant is a built-in protocol with one deliberate, documented bug. This command ' +
+        'searches for each bug, and reports which invariant caught it and how fast. A control is ' +
+        'a harmless change that no invariant should report.',
     )
-    .option('--protocol <name>', 'the mutants of one protocol (default: all)')
-    .option('--only <ids>', 'these mutants, with commas between them')
-    .option('--nodes <sizes>', 'cluster sizes, such as 3,5 (default: as few as the error needs)')
-    .option('--strategy <name>', 'one strategy in place of the portfolio', 'portfolio')
+    .option('--protocol <name>', 'only the mutants of this protocol (default: all)')
+    .option('--only <ids>', 'only these mutants (comma-separated)')
+    .option(
+      '--nodes <sizes>',
+      'cluster sizes, such as 3,5 (default: the smallest that shows the bug)',
+    )
+    .option('--strategy <name>', 'use only this search strategy', 'portfolio')
     .option('--budget <duration>', 'CPU time for each search', '60s')
-    .option('--seeds <number>', 'searches for each mutant; the median counts', '5')
+    .option('--seeds <number>', 'searches per mutant; the median is reported', '5')
     .option(...jobsOption)
-    .option('--json', 'print the result as JSON and nothing else')
+    .option('--json', 'print only the result, as JSON')
     .addHelpText('after', help)
     .action(async (_flags: object, command: Command) => {
       const flags = command.optsWithGlobals<MutantsFlags>();
@@ -27,25 +31,26 @@ export function registerMutants(program: Command, io: Io): void {
     });
 }
 
-const help = `
-Caught means: in every search. Runs, events and CPU time are medians to the first violation (of the
-whole budget where there was none). A control has the budget once, shared by its searches. With
---nodes a mutant is searched in each of these sizes that is large enough for it.
-
-CPU time is that of the search's thread; before Node 22.19, outside Linux, the wall clock.
-
-A stricter invariant may speak before the one that a mutant's record names. Then one more search
-has only those of the record watching, and what it says is told as well. Where the record knows why
-another invariant is first, its remark follows.
-
---json prints { "mutants": [{ "id", "nodes", "caught", "found": how many of its "searches" saw it,
-  "searches", "invariant", "expected": whether it is one of those that should catch it, "runs",
-  "events", "cpuMs", "shrunkEvents", "control",
-  "named": { "invariant", "runs", "events", "cpuMs" } of the search in which only those watch }],
-  "score": the share of the errors that were caught, null when none was searched }
-
-Exit codes: 0 all caught, controls silent · 1 a control was reported · 2 usage ·
-3 an error was not caught within its budget · 130 interrupted
-
-Example:
-  schism mutants --protocol raft --only commit-old-term --nodes 3,5 --budget 10s`;
+const help = helpAfterOptions({
+  examples: [
+    [
+      'Search for one Raft bug in clusters of 3 and 5 nodes',
+      'schism mutants --protocol raft --only vote-not-persisted --nodes 3,5 --seeds 3',
+    ],
+  ],
+  notes: [
+    'A bug counts as caught only if every search finds it. Runs, events and CPU time are ' +
+      'medians up to the first violation, or over the whole budget if there was none. The ' +
+      'searches of a control share one budget. Outside Linux, before Node 22.19, CPU time is ' +
+      'measured by the wall clock.',
+    'A stricter invariant may catch a bug before the one that the mutant documents. In that ' +
+      'case, one more search checks only the documented invariants, and both results are ' +
+      'reported.',
+  ],
+  exitCodes: {
+    0: 'all bugs were caught, and all controls passed',
+    1: 'a control was reported as a violation',
+    2: 'invalid options',
+    3: 'a bug was not caught within its budget',
+  },
+});

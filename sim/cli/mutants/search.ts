@@ -1,4 +1,4 @@
-/** Searches mutants with several seeds each, and measures. */
+/** Searches for each mutant with several seeds, and measures the cost. */
 import { existsSync, readFileSync } from 'node:fs';
 import { failureOf, minimize, search } from '../../pipeline/index.ts';
 import { subjectOf, trySubject, type Subject } from '../../run/index.ts';
@@ -11,21 +11,21 @@ import { readTrace } from '../../trace/index.ts';
 import { inOrder, threadTimeMs, type Jobs, type Perform, type Task } from '../../threads/index.ts';
 import { noteDeath, type Io } from '../terminal/index.ts';
 
-/** What the searches for one mutant came to. */
+/** The combined result of the searches for one mutant. */
 export interface MutantRow {
   readonly id: string;
   readonly nodes: number;
   readonly control: boolean;
   readonly caught: boolean;
-  /** Searches that found something, of how many. */
+  /** How many of the `searches` found a violation. */
   readonly found: number;
   readonly searches: number;
-  /** The invariant that most of them saw violated. */
+  /** The invariant that was violated most often. */
   readonly invariant: string | null;
   readonly expected: boolean;
-  /** Why another invariant speaks first than the one that is named where the error is described. */
+  /** Explains why an invariant other than the documented one catches the bug first. */
   readonly remark: string | null;
-  /** When another invariant spoke first: a search in which only those of its record watch. */
+  /** If another invariant caught it first: an extra search with only the documented invariants. */
   readonly named: NamedSearch | null;
   /** Medians to the first violation. */
   readonly runs: number;
@@ -33,17 +33,17 @@ export interface MutantRow {
   readonly cpuMs: number;
   readonly foundEvents: number | null;
   readonly shrunkEvents: number | null;
-  /** The length of its regression trace; null: there is none. */
+  /** The length of the mutant's regression trace, or null if it has none. */
   readonly bestKnown: number | null;
 }
 
 interface NamedSearch extends Omit<Searched, 'found'> {
-  /** The invariant of the record that saw it; null: none did. */
+  /** The documented invariant that caught the bug, or null. */
   readonly invariant: string | null;
 }
 
 export interface Wanted extends Pick<MutantEntry, 'protocol' | 'id'> {
-  /** Left out: as few as it needs. */
+  /** Default: the smallest cluster that shows the bug. */
   readonly nodes?: number;
 }
 
@@ -71,7 +71,7 @@ interface Measured extends Searched {
   readonly budgetMs: number;
 }
 
-/** A row for each mutant all of whose searches have ended before an interruption. */
+/** Yields a row for each mutant whose searches all finished before an interruption. */
 export async function* searchMutants(
   plan: MutantPlan,
   io: Io,
@@ -88,7 +88,7 @@ export async function* searchMutants(
   const searched: Measured[] = [];
   let index = 0;
   for await (const one of searches) {
-    // A search that was cut short would count as a miss.
+    // An interrupted search must not count as a miss.
     if (one.found === null && one.cpuMs < one.budgetMs) return;
     if (searched.push(one) === seeds) {
       yield await rowOf(wantedAt(plan, index), searched.splice(0), { ...plan, interrupted });
@@ -97,7 +97,7 @@ export async function* searchMutants(
   }
 }
 
-/** @public A part is one seed of one mutant. */
+/** @public Each work item is one seed of one mutant. */
 export const task: Task<MutantPlan, Measured> = {
   module: 'sim/cli/mutants/search.ts',
   open: (plan) => searcherOf(plan, () => false),
@@ -124,13 +124,13 @@ function wantedAt({ wanted, seeds }: MutantPlan, index: number): Wanted {
   return wanted[Math.floor(index / seeds)] as Wanted;
 }
 
-/** The seeds of a mutant share its subject, and so the worlds that were tuned for it. */
+/** All seeds of a mutant share one subject, and with it the cache of tuned worlds. */
 let last: { wanted: Wanted; mutant: MutantEntry; subject: Subject } | undefined;
 
 function opened(wanted: Wanted): { mutant: MutantEntry; subject: Subject } {
   if (last?.wanted === wanted) return last;
   const { protocol, id, nodes } = wanted;
-  // The names have been checked.
+  // The names were validated by the command.
   const mutant = mutants().find((one) => one.protocol === protocol && one.id === id) as MutantEntry;
   const entry = catalogue.protocols.get(protocol) as ProtocolEntry;
   const text = writeYaml(mutantScenario(mutant, entry, nodes));
@@ -172,8 +172,8 @@ async function rowOf(
 }
 
 /**
- * A stricter invariant often speaks before the one that a record names; whether that one would see
- * the error at all, one search tells. Null when no scenario can ask for them.
+ * A stricter invariant often catches a bug before the documented one does. This search shows
+ * whether the documented invariants catch it at all. Null if a scenario cannot select them.
  */
 async function searchNamed(
   subject: Subject,
@@ -194,7 +194,7 @@ async function searchOnce(
 ): Promise<Searched> {
   const since = threadTimeMs();
   let [asked, isSpent] = [0, false];
-  // To read the thread's time costs more than a short run.
+  // Reading the thread's CPU time costs more than a short run.
   const isOutOfTime = () =>
     (isSpent ||= asked++ % 32 === 0 && (threadTimeMs() - since >= cpuMs || interrupted()));
   const ledger = await search({ subject, seed, strategy }, { runs: Infinity, isOutOfTime });
@@ -202,7 +202,7 @@ async function searchOnce(
   return { runs, events, cpuMs: threadTimeMs() - since, found };
 }
 
-/** Events of one shrink: a second or two. */
+/** The event budget of one shrink: a second or two. */
 const SHRINK = 1_000_000;
 
 function storedLength({ id, protocol }: MutantEntry): number | null {
@@ -211,7 +211,7 @@ function storedLength({ id, protocol }: MutantEntry): number | null {
   return readTrace(readFileSync(file)).trace?.events.length ?? null;
 }
 
-/** The lower one of two. */
+/** For an even count, returns the lower middle value. */
 function median(numbers: readonly number[]): number | null {
   return numbers.toSorted((a, b) => a - b)[(numbers.length - 1) >> 1] ?? null;
 }

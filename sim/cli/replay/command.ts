@@ -1,4 +1,4 @@
-/** Runs a trace again, strictly or leniently. */
+/** `schism replay`: replays a trace, strictly or leniently. */
 import type { Observer, Violation } from '../../engine/index.ts';
 import { missingRules } from '../../run/index.ts';
 import { moduleNamedIn, type Prepared } from '../../scenario/index.ts';
@@ -22,12 +22,12 @@ export async function replayCommand(
   const { header } = trace;
   const version = packageVersion();
   if (header.engine !== version) {
-    session.io.note(`the trace is by schism ${header.engine}, this is ${version}\n`);
+    session.io.note(`the trace was recorded by schism ${header.engine}; this is ${version}\n`);
   }
   admitCode(trace, flags, session);
   const inspection = flags.inspect === true ? await inspect(trace, flags, session) : null;
   if (flags.at !== undefined && inspection === null) {
-    throw new UsageError('--at: says where to stop for a debugger; add --inspect');
+    throw new UsageError('--at: sets the event at which the debugger stops; add --inspect');
   }
   const prepared = (await openTrace(trace)).prepare(header.seed);
   if (flags.json !== true) session.io.print(`${path} · seed ${header.seed}\n`);
@@ -59,10 +59,10 @@ function strict(
   } else if (divergence !== null) {
     io.print(`${paint.bad(`${paint.no} diverged`)} ${divergedText(divergence)}\n`);
     io.print(`seed ${seed} · the first ${count(events, 'event')} are the same\n`);
-    // A compiled core has no way to the real clock or to chance.
+    // A WebAssembly module cannot reach the real clock or real randomness.
     if (moduleNamedIn(trace.header.scenario.text)?.endsWith('.wasm') === false) io.print(unsteady);
   } else {
-    const all = isWhole ? 'the same run' : 'the part that is left is the same run';
+    const all = isWhole ? 'the same run' : 'the intact part is the same run';
     const sign = isWhole && notAsked === null ? paint.good(paint.yes) : paint.warn(paint.open);
     io.print(`${sign} ${all}: times, messages, faults and states\n`);
     if (violation !== null) io.print(`  ${violationText(violation, momentOf(trace, violation))}\n`);
@@ -77,10 +77,10 @@ function strict(
   return notAsked === null ? ExitCode.ok : ExitCode.inconclusive;
 }
 
-/** Why a protocol of one's own may part from its trace. */
+/** The likely reasons why a user's protocol diverges from its trace. */
 const unsteady = `
-Either the protocol has changed since, or a handler reads something that no seed decides: Date,
-Math.random, a variable outside its state. effects.now() and effects.choose() replay.
+Either the protocol has changed, or a handler is not deterministic: it reads Date, Math.random
+or a variable outside its state. Use effects.now() and effects.choose() instead.
 `;
 
 function lenient(
@@ -106,7 +106,7 @@ function lenient(
   } else {
     const events = trace.events.length;
     io.print(`followed ${performed} of ${count(events, 'event')}: ${skipped} skipped, `);
-    io.print(`${inexact} with another content\n`);
+    io.print(`${inexact} with different content\n`);
     if (violation !== null)
       io.print(`${paint.bad(paint.no)} ${violationText(violation, moment)}\n`);
     else if (missing === null) io.print(`${paint.good(paint.yes)} no invariant is violated\n`);
@@ -117,7 +117,7 @@ function lenient(
 }
 
 function divergedText({ index, message }: Divergence): string {
-  return index < 0 ? `at the beginning: ${message}` : `at event ${index}: ${message}`;
+  return index < 0 ? `at the start: ${message}` : `at event ${index}: ${message}`;
 }
 
 function violationText(violation: Violation, moment: Moment): string {

@@ -4,8 +4,8 @@ import type { TrustOptions } from '../terminal/index.ts';
 export interface ReplayFlags extends TrustOptions {
   readonly lenient?: boolean;
   readonly json?: boolean;
-  /** Stop in the user's file for a debugger. */
+  /** Pause in the user's code and wait for a debugger. */
   readonly inspect?: boolean;
-  /** The event at which. */
+  /** The index of the event at which to pause. */
   readonly at?: string;
 }

@@ -1,22 +1,25 @@
-/** `schism replay`: its options. */
+/** The options and help of `schism replay`. */
 import type { Command } from 'commander';
-import { allowOutsideOption, sessionOf, type Io } from '../terminal/index.ts';
+import { helpAfterOptions, allowOutsideOption, sessionOf, type Io } from '../terminal/index.ts';
 import type { ReplayFlags } from './flags.ts';
 
 export function registerReplay(program: Command, io: Io): void {
   program
     .command('replay')
-    .summary('run a trace again and compare every event')
+    .summary('reproduce a recorded run and compare every event')
     .description(
-      'Runs a trace again, event by event, and compares times, messages, faults and states.\n' +
-        'Says at which event the run is no longer that of the trace, if there is one.',
+      'Replays a trace and compares its times, messages, faults and states with the recording. ' +
+        'Reports the first event that differs, if any.',
     )
-    .argument('<trace>', 'a trace (.msgpack)')
-    .option('--lenient', 'follow the names of the events as far as they exist, compare nothing')
-    .option('--inspect', "wait for a debugger, and stop in the program's own file at an event")
-    .option('--at <event>', 'that event (default: the one in which something was violated)')
+    .argument('<trace>', 'a trace file (.msgpack)')
+    .option(
+      '--lenient',
+      'follow the recorded order of events where possible, without comparing them',
+    )
+    .option('--inspect', "wait for a debugger, and pause in your program's code")
+    .option('--at <event>', 'with --inspect: the event to pause at (default: the violating event)')
     .option(...allowOutsideOption)
-    .option('--json', 'print the result as JSON and nothing else')
+    .option('--json', 'print only the result, as JSON')
     .addHelpText('after', help)
     .action(async (path: string, _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<ReplayFlags>();
@@ -25,13 +28,20 @@ export function registerReplay(program: Command, io: Io): void {
     });
 }
 
-const help = `
---json prints { "trace", "outcome": "same" | "diverged" | "incomplete" | "followed",
-  "seed", "events", "hash", "violation", "divergence" or "followed" }
-
-Exit codes: 0 the same run · 2 the file is damaged or its scenario cannot be used ·
-4 it diverges; with --lenient: 0 no invariant violated · 1 one is violated
-
-Examples:
-  schism replay out/split-brain-42.msgpack
-  schism replay --inspect out/lock-1.msgpack --at 99`;
+const help = helpAfterOptions({
+  examples: [
+    ['Record a trace', 'schism run scenarios/split-brain.yaml'],
+    ['Replay it', 'schism replay out/split-brain-42.msgpack'],
+    [
+      'Follow its order of events after the code has changed',
+      'schism replay out/split-brain-42.msgpack --lenient',
+    ],
+  ],
+  exitCodes: {
+    0: 'the same run; with --lenient, no invariant is violated',
+    1: 'with --lenient, an invariant is violated',
+    2: 'the trace is damaged, or its scenario is invalid',
+    3: 'inconclusive: a rule could not be checked, because it is a function in a test',
+    4: 'the run diverged from the trace',
+  },
+});

@@ -1,4 +1,4 @@
-/** `schism replay --inspect`: where to stop, and for whom to wait. */
+/** `schism replay --inspect`: waits for a debugger, and pauses at the chosen event. */
 import type { Observer } from '../../engine/index.ts';
 import { PROGRAMS } from '../../scenario/index.ts';
 import { explain, labelOf, type Trace } from '../../trace/index.ts';
@@ -11,7 +11,7 @@ export interface Inspected {
   end(): void;
 }
 
-/** Opens the inspector before the programs are compiled, so that they bring their source maps. */
+/** Opens the inspector before the programs are compiled, so that they include source maps. */
 export async function inspect(
   trace: Trace,
   flags: ReplayFlags,
@@ -19,7 +19,7 @@ export async function inspect(
 ): Promise<Inspected> {
   const { at, node, label } = placeIn(trace, flags);
   const { inspectPrograms } = await import('../../programs/index.ts');
-  io.note(`${node} will stop in its own file at event ${at}: ${label}\n`);
+  io.note(`${node} will pause in its own code at event ${at}: ${label}\n`);
   io.note('waiting for a debugger: open chrome://inspect in Chrome, or attach your editor\n');
   const inspection = inspectPrograms();
   let next = 0;
@@ -32,18 +32,18 @@ export async function inspect(
   return { observers: [observer], end: () => inspection.end() };
 }
 
-/** The event at which to stop, and the node to which it happens. */
+/** The event at which to pause, and the node that handles it. */
 function placeIn(trace: Trace, { at: asked, lenient }: ReplayFlags) {
   const { header, events } = trace;
   if (header.protocol !== PROGRAMS) {
     throw new UsageError(
-      `--inspect: is for scenarios with programs; this trace is of ${header.protocol}`,
+      `--inspect: works only with programs; this trace is of the protocol ${header.protocol}`,
     );
   }
   if (lenient === true) {
-    throw new UsageError('--inspect: needs the same run event by event; leave --lenient out');
+    throw new UsageError('--inspect: needs an exact replay; remove --lenient');
   }
-  if (events.length === 0) throw new UsageError('--inspect: nothing happens in this trace');
+  if (events.length === 0) throw new UsageError('--inspect: this trace has no events');
   const last = events.length - 1;
   const at =
     asked === undefined
@@ -53,7 +53,7 @@ function placeIn(trace: Trace, { at: asked, lenient }: ReplayFlags) {
   const node = header.nodes[event?.actor ?? -1];
   if (event === undefined || node === undefined) {
     const what = event === undefined ? 'missing' : labelOf(event);
-    throw new UsageError(`--at ${at}: is "${what}", which is given to no program; name another`);
+    throw new UsageError(`--at ${at}: no program handles this event ("${what}"); choose another`);
   }
   return { at, node, label: labelOf(event) };
 }

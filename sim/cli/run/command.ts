@@ -1,4 +1,4 @@
-/** Runs scenario files: checks all of them first, then runs one after the other. */
+/** `schism run`: validates all scenario files, then runs them one by one. */
 import { basename, dirname, join } from 'node:path';
 import {
   annotate,
@@ -43,7 +43,7 @@ export async function runCommand(
   let isInterrupted = false;
   const stopListening = io.onInterrupt(() => {
     isInterrupted = true;
-    io.note('interrupted: the run stops and its trace is ended; once more to stop at once\n');
+    io.note('interrupted: stopping the run and saving its trace; press Ctrl-C again to exit now\n');
   });
   const outcomes: RunReport[] = [];
   const cases: TestCase[] = [];
@@ -65,7 +65,7 @@ export async function runCommand(
     throw error;
   } finally {
     stopListening();
-    // Whatever breaks in one run, CI hears of all.
+    // Report every scenario to CI, even if one run threw.
     annotate(session.exact, outcomes.filter(({ outcome }) => outcome === 'failed').map(remarkOf));
     if (junit !== null) {
       const all = [...cases, ...opened.slice(cases.length).map(caseNotRun)];
@@ -88,7 +88,7 @@ function remarkOf(outcome: RunReport): UserProblem {
   return { file: outcome.plan.file, message: reasonOf(outcome) };
 }
 
-/** Nothing is kept of so many runs: who wants to see one runs its seed. */
+/** --runs saves no output files. To inspect a run, the user repeats it with its seed. */
 async function many(
   files: readonly string[],
   asked: string,
@@ -105,7 +105,9 @@ async function many(
     .filter(([, value]) => value !== undefined)
     .map(([flag]) => flag);
   if (verbose > 0) kept.push('--verbose');
-  const problems = kept.map((flag) => `${flag}: is for one run; first find its seed with --runs`);
+  const problems = kept.map(
+    (flag) => `${flag}: cannot be combined with --runs; find the seed first, then use --seed`,
+  );
   if (files.length > 1) problems.push('--runs: expected one scenario');
   const runs = attempts(problems)(() => wholeNumber('--runs', asked, MOST_RUNS));
   const jobs = attempts(problems)(() => jobsOf(flags.jobs));
@@ -114,14 +116,16 @@ async function many(
   return runMany({ file, open, runs, jobs }, flags, session);
 }
 
-/** Only a file can be read again; a trace that went into a pipe has no place beside it. */
+/**
+ * Writes the HTML report beside the trace, unless the trace went to a pipe and cannot be read back.
+ */
 function keepPage({ plan: { trace }, tale }: RunReport, session: Session): void {
   const page =
     trace !== null && isFile(trace.path) ? writePageBeside(trace.path, tale, session) : null;
-  if (page !== null) session.io.note(`page: ${page}\n`);
+  if (page !== null) session.io.note(`HTML report: ${page}\n`);
 }
 
-/** All scenarios; one that has problems is a mistake, of which the file `junit` tells as well. */
+/** Opens all scenarios. If any is invalid, records that in the JUnit file and throws. */
 async function openAll(
   files: readonly string[],
   session: Session,
@@ -139,7 +143,7 @@ async function openAll(
   throw mistakes;
 }
 
-/** Opens all files before anything runs, so that a path that cannot be written is told at once. */
+/** Opens all output files before the first run, so that an unwritable path is reported at once. */
 function planAll(
   opened: readonly Usable[],
   flags: RunFlags,
@@ -157,9 +161,10 @@ function planAll(
       ? null
       : attempt(() => openOutput(outputPath(flag, value, name, files), files));
   const { trace, out, log, metrics, junit } = flags;
-  if (flags.jobs !== undefined) problems.push('--jobs: one run has one thread; it is for --runs');
+  if (flags.jobs !== undefined)
+    problems.push('--jobs: applies only with --runs; a single run uses one thread');
   if (!trace && out !== undefined) {
-    problems.push('--out: --no-trace keeps nothing that could go there; leave one of them out');
+    problems.push('--out: cannot be combined with --no-trace; remove one of them');
   }
   const plans = opened.map(({ file, open }, i): Plan => {
     const name = names[i] as string;
@@ -178,8 +183,8 @@ function planAll(
 }
 
 /**
- * `split-brain-42`; with its folder where two scenarios have one name, and with a number where
- * that is not enough: no trace replaces another.
+ * Unique names such as `split-brain-42`. If two scenarios have the same name, adds the folder, and
+ * then a number.
  */
 function traceNames(files: readonly string[], seeds: readonly string[]): string[] {
   const bases = files.map((file) =>
@@ -198,11 +203,13 @@ function traceNames(files: readonly string[], seeds: readonly string[]): string[
   });
 }
 
-/** What a flag means: a file, or a folder in which it gets its own name. */
+/** Resolves an output flag, which names either a file or a folder to put `name` in. */
 function outputPath(flag: string, value: string, name: string, files: readonly string[]): string {
   if (/[/\\]$/.test(value) || isFolder(value)) return join(value, name);
   if (files.length === 1) return value;
-  throw new UsageError(`${flag} ${value}: for several scenarios name a folder, ${value}/`);
+  throw new UsageError(
+    `${flag} ${value}: with several scenarios, name a folder, such as ${value}/`,
+  );
 }
 
 const codes = {
@@ -213,7 +220,7 @@ const codes = {
   unusable: ExitCode.usage,
 } as const;
 
-/** In this order one outcome decides over the others. */
+/** The first of these outcomes that occurs determines the exit code. */
 const gravity = ['interrupted', 'unusable', 'failed', 'inconclusive', 'passed'] as const;
 
 function worst(outcomes: readonly RunReport[]): ExitCode {

@@ -1,4 +1,4 @@
-/** Every event of a trace for -v: one line each, and for -vv its patches below. */
+/** The event list of -v: one line per event. With -vv, each is followed by its state changes. */
 import {
   eventLine,
   nameOf,
@@ -7,7 +7,7 @@ import {
   type TraceHeader,
 } from '../../trace/index.ts';
 
-/** One text for each event, each ending with a line break. */
+/** Each yielded string ends with a line break. */
 export function* eventLines({ header, events }: Trace, withPatches: boolean): Generator<string> {
   for (const event of events) {
     yield `${eventLine(header, event)}${sendsText(header, event)}\n`;
@@ -19,7 +19,7 @@ export function* eventLines({ header, events }: Trace, withPatches: boolean): Ge
 function sendsText(header: TraceHeader, { sends = [] }: TraceEvent): string {
   const byType = new Map<string, string[]>();
   for (const { to, type, dropped } of sends) {
-    // The line has said already what was lost.
+    // The event's line already lists the lost messages.
     if (dropped !== undefined) continue;
     const names = byType.get(type) ?? [];
     names.push(nameOf(header, to));

@@ -4,9 +4,9 @@ import type { GlobalOptions } from '../terminal/index.ts';
 export interface RunFlags extends GlobalOptions {
   readonly seed?: string;
   readonly out?: string;
-  /** JSON lines of the run's log. */
+  /** The path of the run's log, in JSON lines. */
   readonly log?: string;
-  /** Prometheus's text format. */
+  /** The path of the metrics, in Prometheus's text format. */
   readonly metrics?: string;
   /** False with --no-trace. */
   readonly trace: boolean;
@@ -14,11 +14,11 @@ export interface RunFlags extends GlobalOptions {
   readonly html: boolean;
   readonly jobs?: string;
   readonly json?: boolean;
-  /** JUnit XML of all results. */
+  /** The path of the JUnit XML report. */
   readonly junit?: string;
-  /** So many seeds in place of one. */
+  /** The number of seeds to run. */
   readonly runs?: string;
   readonly quiet?: boolean;
-  /** How often -v is given. */
+  /** The number of -v flags. */
   readonly verbose: number;
 }

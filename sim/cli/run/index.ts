@@ -1,31 +1,31 @@
-/** `schism run`, the default command: its options. */
+/** The options and help of `schism run`, the default command. */
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { closest, distance } from 'fastest-levenshtein';
-import { jobsOption, sessionOf, UsageError, type Io } from '../terminal/index.ts';
+import { helpAfterOptions, jobsOption, sessionOf, UsageError, type Io } from '../terminal/index.ts';
 import type { RunFlags } from './flags.ts';
 
 export function registerRun(program: Command, io: Io): void {
   program
     .command('run', { isDefault: true })
-    .summary('run scenarios and tell what happened')
+    .summary('run scenarios and report what happened (the default)')
     .description(
-      'Runs scenarios and tells what happened: a story, then the verdict of every invariant.\n' +
-        'The trace of each run is kept, so that it can be replayed.',
+      'Runs each scenario once. Prints a timeline of what happened and the verdict of every ' +
+        'invariant, and saves a trace that you can replay.',
     )
-    .argument('<files...>', 'scenario files (YAML); - is the standard input')
-    .option('-s, --seed <seed>', "a number (42, 0x2a) or any word; overrides the scenario's own")
-    .option('-n, --runs <number>', 'run with so many seeds, and say how often what is violated')
-    .option('-o, --out <path>', 'where the trace goes: a file, or a folder (default: out/)')
-    .option('--no-trace', 'keep no trace')
-    .option('--no-html', 'write no page beside the trace of a violating run')
-    .option('--log <path>', 'write the log of the run as JSON lines (a file, or a folder/)')
+    .argument('<files...>', 'scenario files (YAML); - reads standard input')
+    .option('-s, --seed <seed>', "a number (42, 0x2a) or any word; overrides the scenario's seed")
+    .option('-n, --runs <number>', 'run this many seeds and count the violations of each invariant')
+    .option('-o, --out <path>', 'the file or folder for the trace (default: out/)')
+    .option('--no-trace', 'do not save a trace')
+    .option('--no-html', 'do not write an HTML report for a violation')
+    .option('--log <path>', "write the run's log as JSON lines to this file or folder")
     .option('--metrics <path>', "write the run's metrics in Prometheus's text format")
     .option('--junit <file>', 'write the results as JUnit XML, for CI')
     .option(...jobsOption)
-    .option('--json', 'print the result as JSON and nothing else')
+    .option('--json', 'print only the result, as JSON')
     .option('-q, --quiet', 'print one line for each scenario')
-    .option('-v, --verbose', 'print every event; -vv with its changes of state', increase, 0)
+    .option('-v, --verbose', 'print every event; -vv also prints state changes', increase, 0)
     .addHelpText('after', help)
     .action(async (files: string[], _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<RunFlags>();
@@ -35,7 +35,7 @@ export function registerRun(program: Command, io: Io): void {
     });
 }
 
-/** As the default command, `run` also gets the misspelt names of others. */
+/** `run` is the default command, so it also receives misspelled command names. */
 function suspectCommand(word: string, program: Command): void {
   if (!/^\w+$/.test(word) || existsSync(word)) return;
   const names = program.commands.map((command) => command.name());
@@ -48,27 +48,22 @@ function increase(_value: string, before: number): number {
   return before + 1;
 }
 
-const help = `
-The seed is the first of: --seed, the scenario's own, SCHISM_SEED, a fresh one.
-It is always printed: the same scenario, seed and version give the same run.
-
---json prints one object, or a list of them when several files are given:
-  { "scenario", "outcome": "passed" | "failed" | "inconclusive" | "interrupted",
-    "seed", "events", "virtualMs", "hash", "trace": path or null,
-    "invariants": [{ "id", "outcome": "holds" | "violated" | "unknown" }],
-    "violation": null or { "invariant", "message", "event", "virtualMs", "node", "facts" },
-    "covered": { "runs", "virtualMs", "faults", "operations" }, "doubts": what never happened }
-and with --runs { "scenario", "runs", "seed": the first, "covered", "doubts",
-  "violations": [{ "invariant", "expected", "runs", "seeds": the first ten }],
-  "inconclusive": how many ended before it could be told, if any did,
-  "unfinished": the seeds of interrupted runs, if there are any }
-With npm, add --silent before the script's name: npm run --silent sim -- … --json
-
-Exit codes: 0 as expected (an expected violation, too) · 1 not as expected ·
-2 a scenario cannot be used · 3 inconclusive · 70 our own fault · 130 interrupted
-
-Examples:
-  schism scenarios/split-brain.yaml
-  schism scenarios/split-brain.yaml --seed 7 -v | less
-  schism scenarios/raft/figure-8-unreliable.yaml --runs 1000
-  schism run scenarios/*.yaml --quiet`;
+const help = helpAfterOptions({
+  examples: [
+    ['Run a scenario', 'schism scenarios/split-brain.yaml'],
+    ['Use another seed, and print every event', 'schism scenarios/split-brain.yaml --seed 7 -v'],
+    ['Run 100 seeds', 'schism scenarios/split-brain.yaml --runs 100'],
+    ['Write results for CI', 'schism run scenarios/split-brain.yaml --quiet --junit out/junit.xml'],
+  ],
+  notes: [
+    'The seed comes from --seed, the scenario or SCHISM_SEED, in that order. Otherwise it is ' +
+      'random. It is always printed: the same scenario, seed and Schism version reproduce the ' +
+      'same run.',
+  ],
+  exitCodes: {
+    0: 'passed (this includes a violation that the scenario expects)',
+    1: 'an invariant was violated, or an expected violation did not occur',
+    2: 'invalid scenario or options',
+    3: 'inconclusive',
+  },
+});

@@ -1,4 +1,4 @@
-/** One scenario with many seeds: how often something is violated, and which seed shows it. */
+/** `run --runs`: runs one scenario with many seeds, and counts the violations of each invariant. */
 import {
   addTally,
   coveredBy,
@@ -33,13 +33,13 @@ import { reopen, sourceOf, type SubjectSource } from '../../pipeline/index.ts';
 
 export const MOST_RUNS = 10_000_000;
 
-/** So many seeds are named for each invariant. */
+/** The number of failing seeds that are listed for each invariant. */
 const NAMED = 10;
 
 /** After Ctrl-C, the runs that are still missing have this long to finish, all together. */
 const GRACE_MS = 500;
 
-/** Signals are heard only between turns of the event loop, so a long run yields to it. */
+/** Node delivers signals only between ticks of the event loop, so a long run yields this often. */
 const TURN_MS = 100;
 const SLICE_EVENTS = 1024;
 
@@ -54,11 +54,11 @@ interface Violated {
   readonly invariant: string;
   readonly expected: boolean;
   runs: number;
-  /** The first ones. */
+  /** The first few failing seeds. */
   readonly seeds: string[];
 }
 
-/** Runs the scenario with `runs` seeds and prints how often what is violated. */
+/** Returns the exit code. */
 export async function runMany(
   { file, open, runs, jobs }: Many,
   flags: RunFlags,
@@ -69,7 +69,7 @@ export async function runMany(
   const { expectation } = open.prepare(first);
   const found = new Map<string, Violated>();
   const cutShort: string[] = [];
-  const interruption = new Interruption(io, 'the runs so far are counted');
+  const interruption = new Interruption(io, 'counting the runs that have finished');
   let deadline = Infinity;
   interruption.passOn(() => void (deadline = performance.now() + GRACE_MS));
   const unfinished: string[] = [];
@@ -127,7 +127,7 @@ export async function runMany(
   return isMissing || cutShort.length + doubts.length > 0 ? ExitCode.inconclusive : ExitCode.ok;
 }
 
-/** `7`, `8`, `9`; after a word `word`, `word-1`, `word-2`. */
+/** Consecutive seeds: `7`, `8`, `9`, or `word`, `word-1`, `word-2`. */
 function seedAfter(first: string, steps: number): string {
   if (/^\d+$/.test(first)) return String(BigInt(first) + BigInt(steps));
   return steps === 0 ? first : `${first}-${steps}`;
@@ -135,7 +135,7 @@ function seedAfter(first: string, steps: number): string {
 
 interface Ending {
   readonly invariant: string | null;
-  /** The run ended before it could be told whether it is as the scenario expects. */
+  /** The run was inconclusive. */
   readonly isOpen: boolean;
   readonly tally: Tally;
 }
@@ -146,7 +146,7 @@ interface Input {
   readonly first: string;
 }
 
-/** @public A part is a seed. Its result is null if the run was interrupted. */
+/** @public Each work item is one seed. Its result is null if the run was interrupted. */
 export const task: Task<Input, Ending | null> = {
   module: 'sim/cli/run/many-seeds.ts',
   open: async (input) => runnerOf(await reopen(input.subject), input),
@@ -207,7 +207,7 @@ interface Counted {
   readonly violations: readonly Violated[];
   /** The scenario expects a violation, and there was none. */
   readonly isMissing: boolean;
-  /** The seeds of runs that ended before it could be told. */
+  /** The seeds of the inconclusive runs. */
   readonly cutShort: readonly string[];
   /** The seeds of runs that were interrupted. They are not among `done`. */
   readonly unfinished: readonly string[];
@@ -227,10 +227,10 @@ function textOf(counted: Counted, session: Session): string {
   const last = seedAfter(first, Math.max(0, done + unfinished.length - 1));
   const head = `${file}: ${count(done, 'run')}, seeds ${first} to ${last}\n`;
   const nothing = isMissing
-    ? `  ${paint.warn(paint.open)} nothing is violated, and the scenario expects it\n`
-    : `  ${paint.good(paint.yes)} nothing is violated\n`;
+    ? `  ${paint.warn(paint.open)} no invariant is violated, but the scenario expects a violation\n`
+    : `  ${paint.good(paint.yes)} no invariant is violated\n`;
   const early =
-    `  ${paint.warn(paint.open)} ${count(cutShort.length, 'run')} ended before it could be told: ` +
+    `  ${paint.warn(paint.open)} ${count(cutShort.length, 'run')} ended without a verdict: ` +
     `${some(cutShort.map((seed) => `seed ${seed}`))}\n`;
   if (cutShort.length > 0) lines.push(early);
   for (const doubt of counted.doubts)
@@ -242,6 +242,6 @@ function textOf(counted: Counted, session: Session): string {
   }
   const seed = violations[0]?.seeds[0] ?? cutShort[0];
   const look =
-    seed === undefined ? '' : `\n  Look  ${call} ${quoted(file)} --seed ${quoted(seed)}\n`;
+    seed === undefined ? '' : `\n  Reproduce  ${call} ${quoted(file)} --seed ${quoted(seed)}\n`;
   return `${paint.bold(head.trimEnd())}\n${lines.join('')}${look}`;
 }

@@ -1,4 +1,4 @@
-/** How far a run is, for people who wait for it. */
+/** The progress line of a single run. */
 import type { World } from '../../engine/index.ts';
 import { LiveLine, type Io } from '../terminal/index.ts';
 
@@ -19,7 +19,7 @@ export class Progress {
     this.line.show(() => {
       const percent = Math.min(100, Math.floor((100 * now) / this.untilUs));
       const speed = Math.round(counters.events / (this.io.clock() - this.since));
-      return `${percent} %  ${counters.events.toLocaleString('en')} events  ${speed},000 a second`;
+      return `${percent} %   ${counters.events.toLocaleString('en')} events   ${speed},000 per second`;
     });
   }
 

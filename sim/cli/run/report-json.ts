@@ -1,8 +1,8 @@
-/** The result of a run for machines. */
+/** The result of a run as JSON. */
 import { coveredBy, doubtsOfRun, tallyRun } from '../../run/index.ts';
 import type { RunReport } from './run-one.ts';
 
-/** See the help of `schism run`. */
+/** The format is documented in docs/commands.md. */
 export function jsonOf({ plan, run, outcome, prepared }: RunReport): object {
   const { violation } = run;
   return {

@@ -1,4 +1,4 @@
-/** The result of a run for people: story, verdicts, what to do next. */
+/** The result of a run as text: the story, the verdicts and follow-up commands. */
 import { quoted, table, thrownText, type Session } from '../terminal/index.ts';
 import { coveredBy, coveredRows, tallyRun } from '../../run/index.ts';
 import { eventLines } from './event-lines.ts';
@@ -9,7 +9,7 @@ import { list, ms } from '../../faults/index.ts';
 import { count } from '../../story/index.ts';
 import { verdictLine, verdictTable } from './verdicts.ts';
 
-/** What is known before the run: above all its seed. */
+/** Printed before the run starts, so that the seed is visible even if the run hangs. */
 export function printHead({ open, file, seed }: Plan, flags: RunFlags, session: Session): void {
   const { io, paint } = session;
   if (flags.quiet === true) return;
@@ -23,9 +23,9 @@ export function printHead({ open, file, seed }: Plan, flags: RunFlags, session: 
   else io.print(`${paint.bold(head.trimEnd())}\n${paint.dim(scenario.name)}\n\n`);
 }
 
-/** What went wrong, as a sentence beside the scenario. */
+/** One sentence on why the run failed, for CI annotations. */
 export function reasonOf({ run: { violation } }: Pick<RunReport, 'run'>): string {
-  if (violation === null) return 'what the scenario expects did not happen';
+  if (violation === null) return 'the expected violation did not occur';
   return `${violation.invariant} is violated: ${violation.message}`;
 }
 
@@ -59,7 +59,7 @@ export function printResult(outcome: RunReport, flags: RunFlags, session: Sessio
   io.print(`\n${receipt(outcome)}\n`);
 }
 
-/** What to do with the run next, ready to be copied. */
+/** Follow-up commands, ready to copy. */
 function commands({ plan, run }: RunReport, flags: RunFlags, { call }: Session): string {
   const rows: (readonly [string, string])[] = [];
   if (plan.trace !== null) {
@@ -68,18 +68,18 @@ function commands({ plan, run }: RunReport, flags: RunFlags, { call }: Session):
     if (run.violation !== null) rows.push(['Explain', `${call} explain ${path}`]);
   } else if (plan.file !== '-') {
     const trace = flags.trace ? '' : ' --no-trace';
-    rows.push(['Again', `${call} ${quoted(plan.file)} --seed ${quoted(plan.seed)}${trace}`]);
+    rows.push(['Repeat', `${call} ${quoted(plan.file)} --seed ${quoted(plan.seed)}${trace}`]);
   }
   return rows.map(([name, text]) => `  ${name.padEnd(8)} ${text}\n`).join('');
 }
 
-/** By this two people see that they speak of the same run. */
+/** The last line of the report, which identifies the run. */
 function receipt({ plan, run }: RunReport): string {
   const { events, virtualUs, hash } = run;
   return `seed ${plan.seed} · ${count(events, 'event')} · ${ms(virtualUs)} · hash ${hash}`;
 }
 
-/** Which step of its script a run could not perform, and why. */
+/** Says which step of the schedule could not be performed, and why. */
 export function scriptText({ scenario }: Plan['open'], { script }: RunReport['run']): string {
   const { step, reason } = script ?? { step: 0, reason: '' };
   const written = scenario.schedule[step];

@@ -1,4 +1,4 @@
-/** One run of one scenario: told, recorded, interruptible. */
+/** Runs one scenario once, recording its story and trace. The run can be interrupted. */
 import { readFileSync } from 'node:fs';
 import { EndlessError, type World } from '../../engine/index.ts';
 import { LogWriter, Metrics } from '../../observe/index.ts';
@@ -17,7 +17,7 @@ export interface Plan {
   readonly file: string;
   readonly open: Subject;
   readonly seed: string;
-  /** Where the trace goes; null: nowhere. */
+  /** Null with --no-trace. */
   readonly trace: Output | null;
   readonly log: Output | null;
   readonly metrics: Output | null;
@@ -31,11 +31,11 @@ export interface RunReport {
   readonly tale: Tale;
   /** Wall-clock time. */
   readonly seconds: number;
-  /** Present when something is to be shown of it: a violation, or every event. */
+  /** Set only if the report needs it: for a violation, or with -v. */
   readonly trace: Trace | null;
 }
 
-/** Events between two looks at signals and clocks. */
+/** The number of events between two checks for signals and progress. */
 const SLICE = 1024;
 
 export async function runOne(
@@ -63,7 +63,7 @@ export async function runOne(
     for (const output of [trace, plan.log, plan.metrics]) if (output !== null) keep(output);
     const outcome = outcomeOf(run, prepared);
     const isTold = run.violation !== null || flags.verbose > 0;
-    // What went into a pipe cannot be read again.
+    // A trace that went to a pipe cannot be read back.
     const isKept = trace !== null && isFile(trace.path);
     const read = () => reopen(isKept ? readFileSync(trace.path) : again());
     const tale = story.finish();
@@ -81,7 +81,7 @@ export async function runOne(
     progress.clear();
   }
 
-  /** The trace of a run that kept none comes of running it again: it is the same run. */
+  /** Recreates a trace that was not saved. Runs are deterministic, so it is the same run. */
   function again(): Uint8Array {
     const keep = (part: Uint8Array) => void memory.push(part);
     if (memory.length === 0) runScenario(open.prepare(seed), { record: { about, sink: keep } });
@@ -89,7 +89,7 @@ export async function runOne(
   }
 }
 
-/** The log and the metrics, if somebody wants them. */
+/** The observers for --log and --metrics. */
 function reportsOf({ log, metrics }: Plan): { observers: RunObserver[]; end: () => void } {
   const lines = log === null ? null : new TextOutput(log);
   const watch = metrics === null ? null : new Metrics();
@@ -113,7 +113,7 @@ async function drain(
     const { done, value } = slices.next();
     if (done === true) return value;
     progress.show(value);
-    // Signals are heard only between turns of the event loop.
+    // Node delivers signals only between ticks of the event loop.
     await new Promise((resume) => setImmediate(resume));
   }
 }

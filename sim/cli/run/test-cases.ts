@@ -1,4 +1,4 @@
-/** The runs of scenarios as test cases of JUnit. */
+/** Converts scenario results to JUnit test cases. */
 import type { Attempt } from '../input/index.ts';
 import { reasonOf, scriptText } from './report.ts';
 import type { RunReport } from './run-one.ts';
@@ -20,13 +20,18 @@ export function caseOf(outcome: RunReport): TestCase {
   return { ...common, kind: 'error', lines: [`${outcome.outcome}: ${why}`, ...end] };
 }
 
-/** A scenario that was not run, for it or another one cannot be used. */
+/** A scenario that was not run, because it or another one is invalid. */
 export function caseNotRun(attempt: Attempt): TestCase {
   const { file } = attempt;
   const common = { file, name: file, seconds: 0 };
   if ('open' in attempt) {
     const { name } = attempt.open.scenario;
-    return { ...common, name, kind: 'skipped', lines: ['the command ended before it'] };
+    return {
+      ...common,
+      name,
+      kind: 'skipped',
+      lines: ['the command ended before this scenario ran'],
+    };
   }
   const lines =
     'refusal' in attempt

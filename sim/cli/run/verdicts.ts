@@ -1,4 +1,4 @@
-/** The verdict of every invariant, and the one sentence that sums them up. */
+/** The verdict of each invariant, and the summary line. */
 import { handlersDoNotThrow } from '../../engine/index.ts';
 import { doubtsOfRun, mayViolate, openIn } from '../../run/index.ts';
 import type { RunReport } from './run-one.ts';
@@ -7,12 +7,12 @@ import { wrapper, type Session } from '../terminal/index.ts';
 import { list, ms } from '../../faults/index.ts';
 import { count, some } from '../../story/index.ts';
 
-/** So many of a group that hold are told in full; the most important come first. */
+/** In each group, this many invariants that hold get a full line. The most important come first. */
 const TOLD = 5;
-/** So many open invariants are named in a sentence. */
+/** The most untested invariants that the summary names. */
 const NAMED = 5;
 
-/** One line for each: how it ended, its id, its sentence. Of many that hold, the rest by name. */
+/** One line per invariant: verdict, id and title. If many hold, the rest are only named. */
 export function verdictTable({ prepared, run }: RunReport, session: Session, isWhole: boolean) {
   const { io, paint } = session;
   const titles = new Map(
@@ -37,14 +37,14 @@ export function verdictTable({ prepared, run }: RunReport, session: Session, isW
   const table = lines.map((line) => `${line.trimEnd()}\n`).join('');
   if (rest.length === 0) return table;
   const names = rest.map(({ id }) => id.slice(id.indexOf('/') + 1)).join(', ');
-  const more = `${rest.length} more ${isShort ? 'are untested' : 'hold'} (-v says what they are)`;
+  const more = `${rest.length} more ${isShort ? 'are untested' : 'hold'} (-v describes them)`;
   const sign = isShort ? signs.unknown : signs.holds;
   return `${table}${wrapper(session)(`  ${sign} `, `${more}: ${names}`)}`;
 }
 
 /**
- * What holds (or, of a run that was cut short, did so far), but for the first of each group; a
- * single one is not worth a line of its own.
+ * The verdicts to abbreviate: those that hold, beyond the first few of each group. In a run that
+ * was cut short, those that held so far. A single one is never abbreviated.
  */
 function lesser(verdicts: readonly Verdict[], unjudged: readonly string[]): readonly Verdict[] {
   const isShort = verdicts.every(({ outcome }) => outcome === 'unknown');
@@ -71,7 +71,7 @@ export function verdictLine(outcome: RunReport, { paint }: Session): string {
   }
 }
 
-/** What the verdict rests on. */
+/** The reason for the verdict. */
 export function whyOf({ outcome, run, prepared }: RunReport): string {
   const { verdicts, events, virtualUs, violation } = run;
   const ids = (word: string) =>
@@ -83,20 +83,20 @@ export function whyOf({ outcome, run, prepared }: RunReport): string {
     case 'failed': {
       const id = violation?.invariant;
       if (id !== undefined && !mayViolate(prepared.expectation, id)) return `${id} is violated`;
-      return `the scenario expects ${expected(prepared.expectation)} to be violated, and it is not`;
+      return `the scenario expects ${expected(prepared.expectation)} to be violated, but it is not`;
     }
     case 'inconclusive': {
       const doubts = run.reason === 'events' ? [] : doubtsOfRun(run, prepared);
       return doubts.join('\n  ') || openText(run, prepared);
     }
     case 'interrupted':
-      return `after ${count(events, 'event')}, at ${ms(virtualUs)}; nothing of this is final`;
+      return `after ${count(events, 'event')}, at ${ms(virtualUs)}; these results are not final`;
     case 'unusable':
       return 'its schedule cannot be performed';
   }
 }
 
-/** Why it cannot be told, and of what; first what the run has not put to the test at all. */
+/** Says why the run is inconclusive. Invariants that were never evaluated are listed first. */
 function openText(run: RunReport['run'], prepared: RunReport['prepared']): string {
   const { verdicts, reason, events, violation, world } = run;
   const open = openIn(prepared, verdicts, reason !== 'events');
@@ -108,15 +108,15 @@ function openText(run: RunReport['run'], prepared: RunReport['prepared']): strin
   }
   if (reason === 'events') {
     const nothing =
-      open.length === 0 ? 'nothing is violated yet' : `${names} ${are} still untested`;
+      open.length === 0 ? 'no invariant is violated yet' : `${names} ${are} still untested`;
     return `after ${count(events, 'event')} (max_events) ${nothing}`;
   }
-  return `the run ended before ${names} ${open.length === 1 ? 'was' : 'were'} put to the test`;
+  return `the run ended before ${names} ${open.length === 1 ? 'was' : 'were'} tested`;
 }
 
 function holding(holds: number, open: number): string {
-  if (holds + open === 0) return 'nothing was to be checked';
-  const untested = open === 0 ? '' : `, ${open} ${open === 1 ? 'was' : 'were'} not put to the test`;
+  if (holds + open === 0) return 'there was no invariant to check';
+  const untested = open === 0 ? '' : `, ${open} ${open === 1 ? 'was' : 'were'} not tested`;
   if (holds === 1) return `1 invariant holds${untested}`;
   return `${open === 0 ? 'all ' : ''}${holds} invariants hold${untested}`;
 }

@@ -1,12 +1,14 @@
 /** `schism schema`: the JSON Schema of scenarios, for editors. */
 import type { Command } from 'commander';
-import type { Io } from '../terminal/index.ts';
+import { helpAfterOptions, type Io } from '../terminal/index.ts';
 
 export function registerSchema(program: Command, io: Io): void {
   program
     .command('schema')
     .summary('print the JSON Schema of scenarios, for editors')
-    .description('Prints the JSON Schema of scenario files, options of all protocols included.')
+    .description(
+      'Prints the JSON Schema of scenario files, including the options of every protocol.',
+    )
     .addHelpText('after', help)
     .action(async () => {
       const { schemaText } = await import('./command.ts');
@@ -14,9 +16,10 @@ export function registerSchema(program: Command, io: Io): void {
     });
 }
 
-const help = `
-In a scenario file, this first line lets editors complete and check it:
-  # yaml-language-server: $schema=scenario.schema.json
-
-Example:
-  schism schema > scenario.schema.json`;
+const help = helpAfterOptions({
+  examples: [['Save the schema', 'schism schema > scenario.schema.json']],
+  notes: [
+    'To get completion and validation in your editor, start a scenario file with the comment ' +
+      '"# yaml-language-server: $schema=scenario.schema.json".',
+  ],
+});

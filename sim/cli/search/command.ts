@@ -1,4 +1,4 @@
-/** `schism search`: gives the pipeline its flags, and prints the result. */
+/** `schism search`: runs the search pipeline and prints the result. */
 import { checkPlace, doubtsIn, find, placeOf, save, summaryOf } from '../../pipeline/index.ts';
 import { throwWithTrace } from '../../pipeline/index.ts';
 import { ExitCode, Interruption, LiveLine, noteDeath, type Session } from '../terminal/index.ts';
@@ -21,12 +21,12 @@ export async function searchCommand(
   printSearchHead(plan, flags, session);
   const since = io.clock();
   const line = new LiveLine(io, flags.json === true);
-  const interruption = new Interruption(io, 'what was found is kept');
+  const interruption = new Interruption(io, 'saving the findings so far');
   const isOutOfTime = () => io.clock() - since >= plan.timeMs;
   const { ledger, shortest } = await find(plan, {
     runs: plan.runs,
     jobs: plan.jobs,
-    attempts: plan.polish,
+    attempts: plan.shrinkAttempts,
     signal: interruption.signal,
     isOutOfTime,
     onProgress: (seen) => line.show(() => progressText(plan, seen, io.clock() - since)),

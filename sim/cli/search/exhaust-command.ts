@@ -1,4 +1,4 @@
-/** `schism search --strategy exhaustive`: gives the pipeline its flags, and prints the result. */
+/** `schism search --strategy exhaustive`: runs the model checker and prints the result. */
 import { checkPlace, exhaust, expectsViolation, placeOf, save } from '../../pipeline/index.ts';
 import { mayViolate } from '../../run/index.ts';
 import { ExitCode, Interruption, LiveLine, number, RunError } from '../terminal/index.ts';
@@ -19,7 +19,7 @@ export async function exhaustCommand(
   const place = placeOf(file, plan.seed, flags.out);
   checkPlace(place, file);
   printSearchHead(plan, flags, session);
-  const interruption = new Interruption(io, 'what was explored is reported');
+  const interruption = new Interruption(io, 'reporting the states explored so far');
   const line = new LiveLine(io, flags.json === true);
   const until = io.clock() + plan.timeMs;
   try {

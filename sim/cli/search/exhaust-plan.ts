@@ -1,4 +1,4 @@
-/** What an exhaustive search is told to do, checked: its scenario and its bounds. */
+/** Validates the flags and scenario of an exhaustive search, and derives its bounds. */
 import { endingIn, isEventual, type Invariant } from '../../engine/index.ts';
 import { begin, type ExhaustTarget } from '../../pipeline/index.ts';
 import type { Subject } from '../../run/index.ts';
@@ -10,24 +10,24 @@ import type { SearchFlags } from './flags.ts';
 
 export interface ExhaustPlan extends ExhaustTarget {
   readonly file: string;
-  /** Wall-clock milliseconds; Infinity: however long it takes. */
+  /** The wall-clock limit in milliseconds, or Infinity. */
   readonly timeMs: number;
-  /** Invariants that a world in which time stands still says nothing of. */
+  /** Invariants that cannot be checked, because the model has no time. */
   readonly notAsked: readonly string[];
 }
 
 const defaults = { epochs: 2, requests: 1, crashes: 0, repeats: 0, states: 2_000_000 };
 type Bound = keyof typeof defaults;
 
-/** What a fingerprint set and a path of 32-bit numbers can hold. */
+/** The capacity of the fingerprint set and of the 32-bit parent links. */
 const MOST_STATES = 50_000_000;
-/** Beyond these nothing is ever explored to its end. */
+/** A search with larger bounds would never finish. */
 const MOST = 100;
 const MOST_NODES = 7;
-/** A timer that the protocol says nothing of fires so often, over all nodes. */
+/** How often a timer may fire, over all nodes, if the protocol gives no bound for it. */
 const FIRES = 2;
 
-/** Throws a UsageError that says all that is wrong with the flags, or with the scenario. */
+/** Throws one UsageError that lists all problems with the flags and the scenario. */
 export async function planExhaustion(
   file: string,
   flags: SearchFlags,
@@ -54,32 +54,30 @@ export async function planExhaustion(
   return { file, subject, seed, makeModel, maxStates, timeMs, notAsked };
 }
 
-/** Flags that mean something for a search by chance only. */
+/** Reports flags that apply only to a random search. */
 function superfluous(flags: SearchFlags): string[] {
-  const { runs, untilFail, jobs = '1', polish, coverage } = flags;
+  const { runs, untilFail, jobs = '1', shrinkAttempts, coverage } = flags;
   const given = {
     '--runs': runs !== undefined,
     '--until-fail': untilFail === true,
     '--jobs': jobs !== '1',
-    '--polish': polish !== '1',
+    '--shrink-attempts': shrinkAttempts !== '1',
     '--coverage': coverage === true,
     '--faults': flags.faults !== undefined,
   };
   return Object.entries(given).flatMap(([flag, isGiven]) =>
-    isGiven
-      ? [`${flag}: an exhaustive search has no such thing; --bounds says how far it goes`]
-      : [],
+    isGiven ? [`${flag}: does not apply to an exhaustive search; limit it with --bounds`] : [],
   );
 }
 
-/** Why this scenario cannot be explored whole. */
+/** The reasons why this scenario cannot be searched exhaustively. */
 function inexhaustible({ scenario, catalogue }: Subject): string[] {
   const problems: string[] = [];
   const protocol = catalogue.protocols.get(scenario.protocol)?.create(scenario.mutants);
   if (protocol?.onKill !== undefined || protocol?.streams !== undefined) {
     problems.push(
-      'exhaustive search does not know connections, whose parts keep their order: leave ' +
-        '`--strategy exhaustive` out',
+      'exhaustive search does not model ordered connections such as TCP: remove `--strategy ' +
+        'exhaustive`',
     );
   }
   if (scenario.state_machine !== undefined) {
@@ -87,16 +85,18 @@ function inexhaustible({ scenario, catalogue }: Subject): string[] {
   }
   const { nodes } = scenario.cluster_config;
   if (nodes > MOST_NODES) {
-    problems.push(`exhaustive search is for at most ${MOST_NODES} nodes, found ${nodes}`);
+    problems.push(`exhaustive search supports at most ${MOST_NODES} nodes, found ${nodes}`);
   }
   if ((scenario.schedule ?? []).length > 0) {
-    problems.push(`exhaustive search begins at the beginning: leave \`schedule\` out`);
+    problems.push('exhaustive search starts from the initial state: remove `schedule`');
   }
   if (scenario.allowed_faults !== undefined) {
-    problems.push('exhaustive search has no time and cannot keep to a fault model: use --bounds');
+    problems.push(
+      'exhaustive search does not model time, so it cannot follow a fault model: use --bounds',
+    );
   }
   if (scenario.network_assumptions.fifo) {
-    problems.push(`in exhaustive search links reorder: set \`fifo: false\``);
+    problems.push('exhaustive search always reorders messages: set `fifo: false`');
   }
   return problems;
 }
@@ -106,7 +106,7 @@ interface Bounds {
   readonly timers: Readonly<Record<string, number>>;
 }
 
-/** `epochs=2,requests=1,heartbeat=1`: bounds by name, and how often timers fire. */
+/** Parses `epochs=2,requests=1,heartbeat=1`: named bounds, and how often each timer may fire. */
 function boundsOf(text: string | undefined, subject: Subject): Bounds {
   const { scenario } = subject;
   const entry = subject.catalogue.protocols.get(scenario.protocol);
@@ -146,7 +146,7 @@ function mostOf(name: string): number {
   return name === 'states' ? MOST_STATES : MOST;
 }
 
-/** Time stands still, and nobody is a client: who judges by these has nothing to judge. */
+/** Separates the invariants that need time or clients, which the model does not have. */
 function partitioned(subject: Subject, seed: string) {
   const { invariants } = subject.prepare(seed).world;
   const isTimed = (one: Invariant) => isEventual(one) || /^(?:history|sometimes)\//.test(one.id);
@@ -171,7 +171,8 @@ function modelOf(
   const requests = Array.from({ length: numbers.requests }, (_, i) => {
     return { type: 'put', key: 'x', value: i + 1 };
   });
-  // Nodes that begin differently are told apart by their beginnings, so renaming stays sound.
+  // Symmetry reduction stays sound for nodes that start differently: their initial states
+  // distinguish them.
   return new WorldModel(
     { ...subject.prepare(seed).world, invariants },
     {

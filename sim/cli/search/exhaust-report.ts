@@ -1,4 +1,4 @@
-/** The result of an exhaustive search, for people and for machines. */
+/** The result of an exhaustive search, as text and as JSON. */
 import { PROGRAMS } from '../../scenario/index.ts';
 import { mayViolate } from '../../run/index.ts';
 import { expectsViolation, type Exhausted, type Saved } from '../../pipeline/index.ts';
@@ -19,12 +19,14 @@ export function printExhaustion(result: ExhaustResult, flags: SearchFlags, sessi
   if (result.saved?.paths) io.print(`\n${keptText(result.saved.paths, session)}`);
 }
 
-/** Whether the beginning was all there was, as where only signed requests are taken. */
+/**
+ * Whether the initial state was the only one, as in a protocol that accepts only signed requests.
+ */
 export function isIdle({ distinct }: ExhaustResult['exploration']): boolean {
   return distinct <= 1;
 }
 
-/** See the help of `schism search`. */
+/** The format is documented in docs/commands.md. */
 function exhaustionJson({ plan, exploration, violated, saved, falseClaim }: ExhaustResult): object {
   const { bounds, reason, distinct, generated, depth, violation } = exploration;
   const outcome = violated !== null ? 'violated' : reason === 'complete' ? 'none' : reason;
@@ -60,13 +62,13 @@ function violationText(result: ExhaustResult, session: Session): string {
   const { violation } = exploration;
   if (violated === null || violation === null) return '';
   const least =
-    `  A shortest path: ${count(violation.path.length, 'action')}; ` +
-    'none with fewer leads to a violation\n\n';
+    `  A shortest path: ${count(violation.path.length, 'action')}; no shorter path leads to a ` +
+    'violation\n\n';
   if (saved?.kept !== null && saved !== null) {
     return `${failureText(saved.kept.trace, isExpected(plan, violated), session)}\n${least}`;
   }
   const steps = violation.steps.map((step) => `    ${step}\n`).join('');
-  const why = '  No trace: the draws of the protocol in a run of its own are others\n';
+  const why = '  No trace: in a normal run, the protocol makes different random choices\n';
   return `  ${violated} violated\n${steps}\n${least}${why}\n`;
 }
 
@@ -82,20 +84,20 @@ function verdict({ plan, exploration, violated }: ExhaustResult, { paint }: Sess
     return `${open(why)}: no violation so far, but not everything within the bounds was explored`;
   }
   if (isIdle(exploration)) {
-    return open('inconclusive: nothing can happen within these bounds, so nothing is shown');
+    return open('inconclusive: no event is possible within these bounds, so nothing was tested');
   }
   const nothing = 'no violation within these bounds';
   return expectsViolation(plan)
-    ? `${open('inconclusive')}: ${nothing}, and the scenario expects one`
+    ? `${open('inconclusive')}: ${nothing}, but the scenario expects one`
     : `${paint.good(paint.yes)} ${nothing}`;
 }
 
 function explored({ plan, exploration, falseClaim }: ExhaustResult): string {
   const { bounds, reason, distinct, generated, depth } = exploration;
-  const whole = reason === 'complete' ? 'completely' : 'not to the end';
+  const whole = reason === 'complete' ? 'completely' : 'incomplete';
   const { faults: own, random_faults: random } = plan.subject.scenario;
   const hasFaults = own.length > 0 || random !== undefined;
-  const faults = hasFaults ? "the scenario's own faults (and whoever lies in them); " : '';
+  const faults = hasFaults ? "the scenario's own faults, including Byzantine nodes; " : '';
   const rows: (readonly [string, string])[] = [
     [
       'Explored',
@@ -105,24 +107,26 @@ function explored({ plan, exploration, falseClaim }: ExhaustResult): string {
     ['Bounds', bounds],
     [
       'Not tried',
-      'time: clocks stand still and every draw is the least; clients with retries; ' +
-        `${faults}more than the bounds`,
+      'timing (clocks are frozen, random choices take their lowest value); client retries; ' +
+        `${faults}anything beyond the bounds`,
     ],
   ];
   if (plan.subject.scenario.protocol === PROGRAMS) {
-    const why = 'what a running program holds cannot be compared, so no two of its states are one';
+    const why =
+      'the memory of running programs cannot be compared, so all their states count as distinct';
     rows.push(['Not merged', why]);
   }
-  if (plan.notAsked.length > 0) rows.push(['Not asked', `${plan.notAsked.join(', ')}: need time`]);
+  if (plan.notAsked.length > 0)
+    rows.push(['Unchecked', `${plan.notAsked.join(', ')} (time is not modelled)`]);
   if (falseClaim !== null) {
-    const first = 'first without messages that the protocol calls inert, but ';
-    rows.push(['Twice', `${first}${falseClaim}`]);
+    const first = 'the first search skipped messages that the protocol declares inert, but ';
+    rows.push(['Repeated', `${first}${falseClaim}`]);
   }
   return table(rows);
 }
 
 export interface ExhaustResult extends Omit<Exhausted, 'shortest'> {
   readonly plan: ExhaustPlan;
-  /** Null too when a schedule cannot repeat the path: it is then told in words only. */
+  /** Also null if no schedule reproduces the path. The report then lists its steps as text. */
   readonly saved: Saved | null;
 }

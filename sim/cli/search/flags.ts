@@ -10,7 +10,7 @@ export interface SearchFlags extends GlobalOptions {
   readonly faults?: string;
   readonly bounds?: string;
   readonly seed?: string;
-  readonly polish: string;
+  readonly shrinkAttempts: string;
   readonly coverage?: boolean;
   readonly out?: string;
   readonly json?: boolean;

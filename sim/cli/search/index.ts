@@ -1,29 +1,51 @@
-/** `schism search`: its options. */
+/** The options and help of `schism search`. */
 import type { Command } from 'commander';
-import { faultsOption, jobsOption, sessionOf, type Io } from '../terminal/index.ts';
+import {
+  helpAfterOptions,
+  faultsOption,
+  jobsOption,
+  sessionOf,
+  type Io,
+} from '../terminal/index.ts';
 import type { SearchFlags } from './flags.ts';
 
 export function registerSearch(program: Command, io: Io): void {
   program
     .command('search')
-    .summary('search for a schedule that violates an invariant, and shrink it')
+    .summary('search for faults and timings that violate an invariant')
     .description(
-      'Runs a scenario again and again, each time with other faults in another order,\n' +
-        'until an invariant is violated; then leaves out whatever is not needed.',
+      'Runs a scenario many times with different faults and event orders, until an invariant is ' +
+        'violated. Then shrinks the failing run, and saves it as a scenario and a trace.',
     )
-    .argument('<scenario>', 'a scenario file (YAML); - is the standard input')
-    .option('-n, --runs <number>', 'how many runs at most (default: 20000)')
-    .option('-t, --time <duration>', 'how long at most, such as 60s; what is found may vary then')
-    .option('--until-fail', 'no limit: search until something is violated')
+    .argument('<scenario>', 'a scenario file (YAML); - reads standard input')
+    .option('-n, --runs <number>', 'the maximum number of runs (default: 20000)')
+    .option(
+      '-t, --time <duration>',
+      'a time limit, such as 60s; the result then depends on machine speed',
+    )
+    .option('--until-fail', 'search without a limit until an invariant is violated')
     .option(...jobsOption)
     .option(...faultsOption)
-    .option('--strategy <name>', 'one strategy in place of the portfolio', 'portfolio')
-    .option('--bounds <list>', 'how far --strategy exhaustive goes: epochs=2,requests=1,crashes=1')
-    .option('-s, --seed <seed>', "a number (42, 0x2a) or any word; overrides the scenario's own")
-    .option('--polish <number>', 'shrink so many violations and keep the shortest', '1')
-    .option('--coverage', 'show what each strategy did, and how often each probe held')
-    .option('-o, --out <path>', 'where scenario and trace go: a folder, or a file (default: out/)')
-    .option('--json', 'print the result as JSON and nothing else')
+    .option('--strategy <name>', 'use only this search strategy', 'portfolio')
+    .option(
+      '--bounds <list>',
+      'limits for --strategy exhaustive, such as epochs=2,requests=1,crashes=1',
+    )
+    .option('-s, --seed <seed>', "a number (42, 0x2a) or any word; overrides the scenario's seed")
+    .option(
+      '--shrink-attempts <number>',
+      'find and shrink this many violations, and save the shortest',
+      '1',
+    )
+    .option(
+      '--coverage',
+      'show the runs of each strategy, and how often each probed state was reached',
+    )
+    .option(
+      '-o, --out <path>',
+      'the folder or file for the failing scenario and trace (default: out/)',
+    )
+    .option('--json', 'print only the result, as JSON')
     .addHelpText('after', help)
     .action(async (file: string, _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<SearchFlags>();
@@ -38,36 +60,41 @@ export function registerSearch(program: Command, io: Io): void {
     });
 }
 
-const help = `
-A run is some hundreds of events (the report says how many) with a few crashes, cuts, lost and
-repeated messages and client operations; its schedule (if the scenario has one) happens first. The
-lowest failing run wins. What the scenario leaves open differs from world to world: most have disks
-that sync at once, and options with which errors show sooner (small batches, early snapshots).
-
---faults states the only faults that a run may have, and what each may hit: kill,pause or
-kill:worker,partition or none. Every failure is then a timed run with those faults. Without it, and
-without a fault model in the scenario, any message or timer may be late by any amount.
-
---strategy exhaustive explores every order of events within --bounds, and finds a shortest path or
-says that there is none: the highest epoch (term, ballot, view), requests, crashes, repeats (of
-messages), states (at most so many), and how often timers fire, by their names. Left out, they are
-epochs=2,requests=1,crashes=0,repeats=0,states=2000000.
-
---json prints { "scenario", "outcome": "violated" | "none" | "interrupted", "seed", "runs",
-  "events", "states", "arms": { name: { "runs", "events", "hits" } }, "probes": { id: runs },
-  "fastCheck": { "seed", "path": for fc.assert over schedules() }, "lost": [],
-  "found": null or { "run", "strategy", "invariant", "message", "expected", "events",
-    "shrunkEvents", "minimal", "replays", "scenario": path, "trace": path } }
-and of an exhaustive search { "scenario", "outcome": "violated" | "none" | "states" | "interrupted",
-  "bounds", "distinct", "generated", "depth", "notAsked": [invariants], "falseClaim",
-  "found": null or { "invariant", "expected", "actions", "steps", "scenario", "trace" } }
-
-Exit codes: 0 nothing is violated, or what the scenario expects · 1 something else is violated ·
-2 the scenario cannot be used · 3 the budget ended first (an expected violation was not found, or
-nothing could happen at all) · 70 our own fault · 130 interrupted
-
-Examples:
-  schism search scenarios/split-brain.yaml --runs 100000
-  schism search service.yaml --faults kill:worker,partition
-  schism search my-protocol.yaml --until-fail --polish 5
-  schism search scenarios/raft/... --strategy exhaustive --bounds crashes=1`;
+const help = helpAfterOptions({
+  examples: [
+    ['Search 1,000 runs', 'schism search scenarios/split-brain.yaml --runs 1000'],
+    [
+      'Allow only crashes of n1, and partitions',
+      'schism search scenarios/split-brain.yaml --runs 100 --faults crash:n1,partition',
+    ],
+    [
+      'Search your own scenario until it fails, and save the shortest of 5 violations (exit ' +
+        'code 1)',
+      'schism search buggy.yaml --until-fail --shrink-attempts 5',
+    ],
+    [
+      'Check every order of events in a small cluster',
+      'schism search three-nodes.yaml --strategy exhaustive --bounds epochs=1,requests=0',
+    ],
+  ],
+  notes: [
+    'A typical run has a few hundred events, including crashes, partitions, lost and ' +
+      'duplicated messages, and client operations. If the scenario has a schedule, each run ' +
+      'starts with it. Options that the scenario does not set vary between runs, in favour of ' +
+      'values that expose bugs early, such as small batches.',
+    '--faults limits the kinds of faults and their targets: kill,pause or ' +
+      'kill:worker,partition or none. Every failure is then a timed run with only those ' +
+      'faults. Without a fault model, any message or timer may be delayed by any amount.',
+    '--strategy exhaustive explores every order of events within --bounds. It finds a ' +
+      'shortest path to a violation, or shows that there is none. The bounds are epochs (the ' +
+      'highest term, ballot or view), requests, crashes, repeats (duplicated messages), ' +
+      'states, and the name of any timer (how often it fires). The defaults are epochs=2, ' +
+      'requests=1, crashes=0, repeats=0 and states=2000000.',
+  ],
+  exitCodes: {
+    0: 'no violation, or only the expected one',
+    1: 'an unexpected violation was found',
+    2: 'invalid scenario or options',
+    3: 'inconclusive: for example, an expected violation was not found',
+  },
+});

@@ -1,4 +1,4 @@
-/** What a search is told to do, checked: its scenario, its budget, its strategies. */
+/** Validates the flags and scenario of a search, and derives its budget. */
 import {
   checkStrategy,
   DEFAULT_RUNS,
@@ -17,17 +17,17 @@ import type { SearchFlags } from './flags.ts';
 export interface SearchPlan extends Target {
   readonly file: string;
   readonly strategy: string;
-  /** Infinity: until something is violated, or the time is over. */
+  /** Infinity means until a violation or the time limit. */
   readonly runs: number;
-  /** Wall-clock milliseconds; Infinity: however long it takes. */
+  /** The wall-clock limit in milliseconds, or Infinity. */
   readonly timeMs: number;
   readonly jobs: Jobs;
-  readonly polish: number;
+  readonly shrinkAttempts: number;
 }
 
-const MOST_POLISH = 1000;
+const MOST_SHRINK_ATTEMPTS = 1000;
 
-/** Throws a UsageError that says all that is wrong with the flags, or with the scenario. */
+/** Throws one UsageError that lists all problems with the flags and the scenario. */
 export async function planSearch(
   file: string,
   flags: SearchFlags,
@@ -38,27 +38,37 @@ export async function planSearch(
   const attempt = attempts(problems);
   const budget = attempt(() => budgetOf(flags));
   const jobs = attempt(() => jobsOf(flags.jobs));
-  const polish = attempt(() => wholeNumber('--polish', flags.polish, MOST_POLISH));
+  const shrinkAttempts = attempt(() =>
+    wholeNumber('--shrink-attempts', flags.shrinkAttempts, MOST_SHRINK_ATTEMPTS),
+  );
   const portfolio = attempt(() => portfolioNamed(flags.strategy, [EXHAUSTIVE]));
   const written = await openSubject(file, session, problems, places);
   const subject = written && attempt(() => withFaultsFlag(written, flags.faults));
   if (subject !== null) attempt(() => checkStrategy(subject, flags.strategy));
   const own = written?.scenario.seed;
   const seed = attempt(() => chooseSeed(flags.seed, own, session.io.env['SCHISM_SEED']));
-  if (flags.bounds !== undefined) problems.push('--bounds: is for --strategy exhaustive only');
+  if (flags.bounds !== undefined) problems.push('--bounds: applies only to --strategy exhaustive');
   if (subject !== null && seed !== null) {
     problems.push(...unsearchable(subject, seed).map((why) => `${file}: ${why}`));
   }
-  if (problems.length > 0 || !budget || !subject || !portfolio || !jobs || !polish || !seed) {
+  if (
+    problems.length > 0 ||
+    !budget ||
+    !subject ||
+    !portfolio ||
+    !jobs ||
+    !shrinkAttempts ||
+    !seed
+  ) {
     throw new Mistakes(places, problems);
   }
-  return { file, subject, seed, strategy: flags.strategy, ...budget, jobs, polish };
+  return { file, subject, seed, strategy: flags.strategy, ...budget, jobs, shrinkAttempts };
 }
 
 function budgetOf(flags: SearchFlags): Pick<SearchPlan, 'runs' | 'timeMs'> {
   const { runs, time, untilFail } = flags;
   if (runs !== undefined && untilFail === true) {
-    throw new UsageError('--until-fail knows no limit: leave --runs out, or --until-fail');
+    throw new UsageError('--until-fail: cannot be combined with --runs; remove one of them');
   }
   const timeMs = time === undefined ? Infinity : milliseconds('--time', time);
   if (runs !== undefined) return { runs: wholeNumber('--runs', runs, MOST_RUNS), timeMs };

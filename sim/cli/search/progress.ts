@@ -1,4 +1,4 @@
-/** How far a search is, for people who wait for it. */
+/** The progress line of a search. */
 import type { Ledger } from '../../pipeline/index.ts';
 import type { SearchPlan } from './plan.ts';
 

@@ -1,4 +1,4 @@
-/** The result of a search for people. */
+/** The result of a search as text. */
 import { endingIn } from '../../engine/index.ts';
 import {
   begin,
@@ -17,6 +17,7 @@ import { list } from '../../faults/index.ts';
 import { count } from '../../story/index.ts';
 import type { SearchFlags } from './flags.ts';
 import type { SearchPlan } from './plan.ts';
+import { unreachedProbes } from './unreached.ts';
 
 export interface SearchResult {
   readonly plan: SearchPlan;
@@ -26,7 +27,7 @@ export interface SearchResult {
   readonly isOutOfTime: boolean;
 }
 
-/** What is known before the search: above all its seed. */
+/** Printed before the search starts, so that the seed is visible even if the search hangs. */
 export function printSearchHead(
   plan: Pick<SearchPlan, 'file' | 'subject' | 'seed'>,
   flags: SearchFlags,
@@ -74,7 +75,7 @@ function verdict(result: SearchResult, { paint }: Session): string {
   const why = isInterrupted ? 'interrupted' : isOutOfTime ? 'out of time' : '';
   const nothing = 'no violation within these bounds';
   if (expectsViolation(plan)) {
-    const text = `${nothing}, and the scenario expects one`;
+    const text = `${nothing}, but the scenario expects one`;
     return `${paint.warn(`${paint.open} ${why || 'inconclusive'}`)}: ${text}`;
   }
   if (why !== '' && isInterrupted) return `${paint.warn(`${paint.open} ${why}`)}: ${nothing}`;
@@ -83,11 +84,9 @@ function verdict(result: SearchResult, { paint }: Session): string {
   return `${paint.good(paint.yes)} ${nothing}`;
 }
 
-/** How much was looked at, and what was not. */
+/** What the search covered, and what it did not. */
 function explored({ ledger, plan, saved }: SearchResult): string {
-  const never = (searchFor(plan).probes ?? []).filter(
-    ({ id }) => (ledger.probes.get(id) ?? 0) === 0,
-  );
+  const never = unreachedProbes(searchFor(plan).probes ?? [], ledger.probes, ledger.tally);
   const timed = ['swarm', 'timelines', 'aimed', 'leader-changes'].reduce(
     (sum, arm) => sum + (ledger.arms.get(arm)?.runs ?? 0),
     0,
@@ -101,7 +100,7 @@ function explored({ ledger, plan, saved }: SearchResult): string {
       `${count(ledger.runs, 'run')}, ${number(ledger.events)} events` +
         (hasPrograms(plan.subject)
           ? ''
-          : `, ${number(ledger.states.size)} distinct abstract states at their ends`),
+          : `, ${number(ledger.states.size)} distinct abstract end states`),
     ],
     ...(saved === null ? coveredRows(coveredIn(plan, ledger)) : []),
     ['Bounds', boundsText(plan.subject, searchFor(plan))],
@@ -110,16 +109,17 @@ function explored({ ledger, plan, saved }: SearchResult): string {
       hasModel
         ? 'longer runs, and faults outside the model'
         : isInTime
-          ? 'longer runs, more faults; late or lost messages: the protocol assumes there are none'
-          : 'longer runs, more faults; pauses, clocks, disks and time itself' +
-            (timed === 0 ? '' : ` only in ${count(timed, 'timed run')}`),
+          ? 'longer runs, more faults; late or lost messages, which the protocol assumes never ' +
+            'occur'
+          : 'longer runs, more faults; pauses, clock faults, disk faults and timing' +
+            (timed === 0 ? '' : ` (except in ${count(timed, 'timed run')})`),
     ],
   ];
   const ending = endingIn(begin(plan.subject, plan.seed).world);
   if (ending.length > 0 && !hasModel) {
-    rows.push(['Not asked', `${ending.join(', ')}: of runs that these bounds cut short`]);
+    rows.push(['Unchecked', `${ending.join(', ')} (in runs that these bounds cut short)`]);
   }
-  if (never.length > 0) rows.push(['Never', never.map(({ title }) => title).join('; ')]);
+  if (never.length > 0) rows.push(['Unreached', never.map(({ title }) => title).join('; ')]);
   return table(rows);
 }
 

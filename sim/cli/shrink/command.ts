@@ -1,4 +1,4 @@
-/** `schism shrink`: gives the pipeline the run of a trace, and prints the result. */
+/** `schism shrink`: shrinks the failing run of a trace and prints the result. */
 import { basename } from 'node:path';
 import { checkPlace, failureIn, improve, lengthOf, minimize, save } from '../../pipeline/index.ts';
 import type { Failure, Saved, Target } from '../../pipeline/index.ts';
@@ -12,7 +12,7 @@ import type { Session } from '../terminal/index.ts';
 import { admitCode, jobsOf, readTraceFile, wholeNumber } from '../input/index.ts';
 import type { ShrinkFlags } from './flags.ts';
 
-/** A longer run is not told step by step: `schism explain` shows it. */
+/** A longer run is not listed step by step; `schism explain` shows it. */
 const TOLD = 40;
 
 /** Returns the exit code. */
@@ -23,14 +23,18 @@ export async function shrinkCommand(
 ): Promise<ExitCode> {
   const { io } = session;
   const problems: string[] = [];
-  const wanted = attempts(problems)(() => wholeNumber('--polish', flags.polish, 1000));
+  const wanted = attempts(problems)(() =>
+    wholeNumber('--shrink-attempts', flags.shrinkAttempts, 1000),
+  );
   const jobs = attempts(problems)(() => jobsOf(flags.jobs));
   if (wanted === null || jobs === null) throw new UsageError(problems.join('\n'));
   const { trace: given } = readTraceFile(path, session);
   admitCode(given, flags, session);
   const failure = await failureIn(given);
   if (failure === null) {
-    throw new UsageError(`${path}: no invariant is violated in this trace: nothing to shrink`);
+    throw new UsageError(
+      `${path}: no invariant is violated in this trace, so there is nothing to shrink`,
+    );
   }
   const { invariant } = failure.violation;
   const giveUp = (code: ExitCode, outcome: string, message: string) => {
@@ -46,7 +50,7 @@ export async function shrinkCommand(
   const place = { name: `${basename(path).replace(/\.msgpack$/, '')}-shrunk`, out: flags.out };
   checkPlace(place, path);
   if (flags.json !== true) io.print(`${path} · ${invariant}\n\n`);
-  const interruption = new Interruption(io, 'the best so far is kept');
+  const interruption = new Interruption(io, 'saving the shortest run so far');
   const { signal } = interruption;
   const line = new LiveLine(io, flags.json === true);
   const onShrink = (progress: ShrinkProgress) => line.show(() => shrinkProgressText(progress));
@@ -54,8 +58,12 @@ export async function shrinkCommand(
     const first = await minimize(failure, { jobs, signal, onShrink });
     if (first.shrunk === null) {
       return interruption.isOn
-        ? giveUp(ExitCode.interrupted, 'interrupted', 'interrupted before it was shorter')
-        : giveUp(ExitCode.diverged, 'diverged', `its events do not lead to ${invariant} here`);
+        ? giveUp(ExitCode.interrupted, 'interrupted', 'interrupted before a shorter run was found')
+        : giveUp(
+            ExitCode.diverged,
+            'diverged',
+            `replaying its events no longer violates ${invariant}`,
+          );
     }
     const shortest = await improve(
       { ...first, found: null, lengths: [lengthOf(first)] },
@@ -73,7 +81,7 @@ export async function shrinkCommand(
   }
 }
 
-/** The scenario without its schedule, which leads to the violation that is known. */
+/** The scenario without its schedule, which would only lead to the same violation again. */
 function searchable({ subject, seed }: Failure): Target {
   const text = editScenario(subject.text, [
     { path: ['schedule'], value: undefined },

@@ -3,7 +3,7 @@ import type { TrustOptions } from '../terminal/index.ts';
 
 export interface ShrinkFlags extends TrustOptions {
   readonly out?: string;
-  readonly polish: string;
+  readonly shrinkAttempts: string;
   readonly jobs?: string;
   readonly json?: boolean;
 }

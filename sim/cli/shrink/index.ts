@@ -1,22 +1,35 @@
-/** `schism shrink`: its options. */
+/** The options and help of `schism shrink`. */
 import type { Command } from 'commander';
-import { jobsOption, allowOutsideOption, sessionOf, type Io } from '../terminal/index.ts';
+import {
+  helpAfterOptions,
+  jobsOption,
+  allowOutsideOption,
+  sessionOf,
+  type Io,
+} from '../terminal/index.ts';
 import type { ShrinkFlags } from './flags.ts';
 
 export function registerShrink(program: Command, io: Io): void {
   program
     .command('shrink')
-    .summary('leave out of a violating trace whatever is not needed')
+    .summary('reduce a failing trace to a minimal one')
     .description(
-      'Leaves out of a trace whatever its violation does not need: faults, clients, nodes,\n' +
-        'events. Without any one of the events that are left nothing is violated in the end.',
+      'Removes the faults, clients, nodes and events that a violation does not need. In the ' +
+        'result, removing any single event makes the violation disappear.',
     )
-    .argument('<trace>', 'a trace (.msgpack) in which an invariant is violated')
-    .option('-o, --out <path>', 'where scenario and trace go (default: <trace>-shrunk in out/)')
-    .option('--polish <number>', 'search for others, shrink so many, keep the shortest', '1')
+    .argument('<trace>', 'a trace file (.msgpack) that contains a violation')
+    .option(
+      '-o, --out <path>',
+      'where to save the scenario and trace (default: out/<trace>-shrunk)',
+    )
+    .option(
+      '--shrink-attempts <number>',
+      'shrink this many violations, searching for more if needed, and save the shortest',
+      '1',
+    )
     .option(...jobsOption)
     .option(...allowOutsideOption)
-    .option('--json', 'print the result as JSON and nothing else')
+    .option('--json', 'print only the result, as JSON')
     .addHelpText('after', help)
     .action(async (path: string, _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<ShrinkFlags>();
@@ -25,16 +38,19 @@ export function registerShrink(program: Command, io: Io): void {
     });
 }
 
-const help = `
-Ctrl-C keeps the best so far.
-
---json prints { "trace", "outcome": "minimal" | "interrupted", "invariant", "before", "after",
-  "replays", "lengths", "steps": [{ "label", "needed": sentence }],
-  "shrunk": path, "scenario": path }
-
-Exit codes: 0 shrunk · 2 the file cannot be used, or nothing is violated in it ·
-3 the violated rule is a function in a test · 4 its steps do not lead to the violation here ·
-130 interrupted
-
-Example:
-  schism shrink out/split-brain-42.msgpack --polish 5`;
+const help = helpAfterOptions({
+  examples: [
+    [
+      'Record a trace that contains a violation',
+      'schism run scenarios/lessons/quorum-of-half.yaml --out out/bug.msgpack',
+    ],
+    ['Shrink it', 'schism shrink out/bug.msgpack'],
+  ],
+  notes: ['Ctrl-C saves the shortest run so far.'],
+  exitCodes: {
+    0: 'the trace was shrunk',
+    2: 'the trace is invalid, or contains no violation',
+    3: 'inconclusive: the violated rule is a function in a test',
+    4: 'the violation does not reproduce',
+  },
+});

@@ -1,14 +1,14 @@
-/** Remarks that GitHub shows beside a line of a pull request; elsewhere nothing is said. */
+/** GitHub annotations, shown beside a line of a pull request. Inactive outside GitHub Actions. */
 import { relative, resolve } from 'node:path';
 import type { UserProblem } from '../../io/index.ts';
 import type { Io } from './io.ts';
 
-/** GitHub shows so many errors of a step, and drops the rest without a word. */
+/** GitHub shows this many errors per step, and silently drops the rest. */
 const SHOWN = 10;
 
 /**
- * Workflow commands (`::error file=…`), for problems that have a file. They go to the error stream,
- * which GitHub reads as well.
+ * Prints a workflow command (`::error file=…`) for each problem that has a file. They go to
+ * standard error, which GitHub also reads.
  */
 export function annotate(io: Io, problems: readonly UserProblem[]): void {
   if (!isOnGitHub(io)) return;
@@ -24,7 +24,7 @@ export function annotate(io: Io, problems: readonly UserProblem[]): void {
   }
 }
 
-/** What is printed of the user's own texts must not be taken for a command to GitHub. */
+/** Escapes all output, so that GitHub cannot mistake a user's text for a workflow command. */
 export function withoutCommands(io: Io): Io {
   if (!isOnGitHub(io)) return io;
   return {
@@ -34,7 +34,7 @@ export function withoutCommands(io: Io): Io {
   };
 }
 
-/** Lines that begin with `::name`, and `##[name]` anywhere; a blank without width breaks them. */
+/** Inserts a zero-width space into a leading `::name`, and into `##[name]` anywhere. */
 function broken(text: string): string {
   return text.replaceAll(/^(\s*):(?=:)/gm, '$1\u200B:').replaceAll('##[', '##\u200B[');
 }
@@ -43,14 +43,14 @@ function isOnGitHub({ env }: Io): boolean {
   return env['GITHUB_ACTIONS'] === 'true';
 }
 
-/** Wherever the step runs, GitHub looks for files from the root of the repository. */
+/** GitHub resolves paths from the repository root, whatever the step's working directory. */
 function seenFromRoot(file: string, { env }: Io): string {
   const root = env['GITHUB_WORKSPACE'] ?? '';
   const path = root === '' ? '' : relative(root, resolve(file)).replaceAll('\\', '/');
   return path === '' || path.startsWith('../') ? file : path;
 }
 
-/** What would end a field or a command, as GitHub reads it. */
+/** Percent-encodes the characters that would end a field or a command. */
 function escaped(text: string, signs: RegExp): string {
   const code = (sign: string) => sign.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0');
   return text.replaceAll(signs, (sign) => `%${code(sign)}`);

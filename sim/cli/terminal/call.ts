@@ -1,9 +1,9 @@
-/** How we were called, so that commands to copy work where they are pasted. */
+/** Detects how Schism was started, so that printed commands can be pasted as they are. */
 import type { Io } from './io.ts';
 
 /**
- * `npm run sim --`, `npx --no schism` or `schism`. `script` is the file that Node runs. Without
- * `--no`, npx would fetch whatever has our name in the public registry where we are not installed.
+ * Returns `npm run sim --`, `npx --no schism` or `schism`. `script` is the file that Node runs.
+ * Without `--no`, npx would download any package named schism if ours is not installed.
  */
 export function callName({ env }: Pick<Io, 'env'>, script: string): string {
   if (env['npm_lifecycle_event'] === 'sim' || /\.ts$|[\\/]sim\.mjs$/.test(script))

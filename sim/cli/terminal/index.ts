@@ -1,4 +1,4 @@
-/** What every command has: streams, colours, files, exit codes. Loads no engine. */
+/** Shared by all commands: streams, colours, files and exit codes. Does not load the engine. */
 export {
   attempts,
   chooseSeed,
@@ -26,6 +26,7 @@ export {
 } from '../../io/index.ts';
 export type { Output, UserProblem } from '../../io/index.ts';
 export { annotate } from './annotations.ts';
+export { acceptFormerFlags, helpAfterOptions } from './help.ts';
 export { Interruption } from './interruption.ts';
 export type { Io } from './io.ts';
 export { faultsOption, jobsOption, noteDeath } from './jobs.ts';

@@ -1,20 +1,20 @@
-/** The outside world of the command line: streams, environment, signals. Tests bring their own. */
+/** The command line's access to streams, environment and signals. Tests supply a fake. */
 
 export interface Io {
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Whether a person looks at it, and how wide it is then. */
+  /** Whether standard output is a terminal, and its width. */
   readonly out: { readonly isTty: boolean; readonly columns: number };
   readonly err: { readonly isTty: boolean };
   print(text: string): void;
-  /** Narration, progress and complaints. */
+  /** Writes progress, warnings and errors to standard error. */
   note(text: string): void;
-  /** The standard input, whole or a little more than `atMost` bytes. */
+  /** Reads standard input, stopping soon after `atMost` bytes. */
   readInput(atMost: number): Uint8Array;
   /** Wall-clock milliseconds, for progress only. */
   clock(): number;
   /**
-   * Calls back at the first Ctrl-C or order to end, the next one kills; returns what ends the
-   * listening.
+   * Calls the listener on the first SIGINT, SIGTERM or SIGHUP; a second signal kills the process.
+   * Returns a function that removes the listener.
    */
   onInterrupt(listener: () => void): () => void;
   exit(code: number): void;

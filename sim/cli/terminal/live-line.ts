@@ -1,7 +1,7 @@
-/** One line on a terminal that changes while somebody waits. */
+/** A progress line that is updated in place on a terminal. */
 import type { Io } from './io.ts';
 
-/** Milliseconds of wall clock: before the first line, and between two. */
+/** Wall-clock milliseconds before the first update, and between updates. */
 const FIRST = 400;
 const BETWEEN = 100;
 
@@ -11,14 +11,14 @@ export class LiveLine {
   private next: number;
   private isDirty = false;
 
-  /** On a terminal, but not in CI. */
+  /** The line is shown only on a terminal, and never in CI. */
   constructor(io: Io, isQuiet = false) {
     this.io = io;
     this.isShown = io.err.isTty && !isQuiet && (io.env['CI'] ?? '') === '';
     this.next = io.clock() + FIRST;
   }
 
-  /** Shows the text, unless the last one was shown just now. */
+  /** Shows the text, unless the last update was too recent. */
   show(text: () => string): void {
     const clock = this.io.clock();
     if (!this.isShown || clock < this.next) return;

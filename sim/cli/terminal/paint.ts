@@ -1,17 +1,17 @@
-/** Colours and signs, where they can be shown. */
+/** Colours and symbols, if the terminal supports them. */
 import { styleText } from 'node:util';
 import type { Paint } from '../../io/index.ts';
 import type { Io } from './io.ts';
 
 /**
- * `color`: what --color or --no-color says, undefined when neither is given; then FORCE_COLOR, then
- * NO_COLOR, then whether somebody looks.
+ * Precedence: `color` (from --color or --no-color), FORCE_COLOR, NO_COLOR, and whether the output
+ * is a terminal.
  */
 export function paintFor({ env, out }: Io, color: boolean | undefined): Paint {
   const isColored = color ?? byEnvironment(env) ?? (out.isTty && env['TERM'] !== 'dumb');
   const paint = (format: Parameters<typeof styleText>[0]) => (text: string) =>
     isColored ? styleText(format, text, { validateStream: false }) : text;
-  // The Linux console and old Windows consoles have no such signs.
+  // These terminals cannot display the Unicode symbols.
   const isPlain = env['TERM'] === 'linux' || env['TERM'] === 'dumb';
   return {
     good: paint('green'),
@@ -25,7 +25,7 @@ export function paintFor({ env, out }: Io, color: boolean | undefined): Paint {
   };
 }
 
-/** In the order and with the words of Node, whose own output stands beside ours. */
+/** Follows Node's own rules, because Node's output appears beside ours. */
 function byEnvironment(env: Io['env']): boolean | undefined {
   const force = env['FORCE_COLOR'];
   if (force !== undefined) return ['', '1', 'true', '2', '3'].includes(force);

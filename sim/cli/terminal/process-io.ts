@@ -4,19 +4,19 @@ import { ExitCode } from '../../io/index.ts';
 import { codeOf, maskSecrets, readOpen, writingProblem } from '../../io/index.ts';
 import type { Io } from './io.ts';
 
-/** Ctrl-C, `timeout` and `docker stop`, a terminal that is closed. */
+/** Sent by Ctrl-C, by `timeout` or `docker stop`, and by a closed terminal. */
 const endings = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** The process itself. */
 export function processIo(): Io {
   const { stdout, stderr, env } = process;
   let interrupted: number = ExitCode.interrupted;
   for (const stream of [stdout, stderr]) {
     stream.on('error', (error: NodeJS.ErrnoException) => {
-      // Who reads us has seen enough (`| head`); but what was asked for is not done.
+      // The reader closed the pipe (`| head`). The command did not finish, so it must not exit with
+      // 0.
       if (error.code === 'EPIPE') process.exit(ExitCode.closedPipe);
       if (stream === stdout) {
-        stderr.write(`${writingProblem('the standard output', codeOf(error))}\n`);
+        stderr.write(`${writingProblem('standard output', codeOf(error))}\n`);
       }
       process.exit(ExitCode.usage);
     });
@@ -34,7 +34,7 @@ export function processIo(): Io {
         for (const signal of endings) process.off(signal, onSignal);
       };
       function onSignal(signal: NodeJS.Signals) {
-        // Without a listener the next one ends the process.
+        // Without a listener, the next signal kills the process.
         stop();
         interrupted = 128 + constants.signals[signal];
         listener();

@@ -1,4 +1,4 @@
-/** What every command is given: the outside world, and what the global options say. */
+/** The context of a command: its I/O, and the effect of the global options. */
 import { withoutCommands } from './annotations.ts';
 import { callName } from './call.ts';
 import type { Io } from './io.ts';
@@ -11,10 +11,10 @@ export interface GlobalOptions {
   readonly debug?: boolean;
 }
 
-/** The option of commands that run code which a trace or a queue names. */
+/** For commands that run code named by a trace or a queue. */
 export const allowOutsideOption = [
   '--allow-outside',
-  'run files outside this project, too',
+  'allow running code from outside this project',
 ] as const;
 
 export interface TrustOptions extends GlobalOptions {
@@ -23,10 +23,10 @@ export interface TrustOptions extends GlobalOptions {
 
 export interface Session {
   readonly io: Io;
-  /** The same without regard to who reads it: for files in a format, and for GitHub itself. */
+  /** Like `io`, but not escaped for GitHub: for machine-readable output and workflow commands. */
   readonly exact: Io;
   readonly paint: Paint;
-  /** `npm run sim --` or `schism`: what commands to copy begin with. */
+  /** The prefix of printed commands, such as `npm run sim --` or `schism`. */
   readonly call: string;
 }
 

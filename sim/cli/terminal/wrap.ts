@@ -1,7 +1,7 @@
-/** Long texts in lines that fit. */
+/** Word wrapping for terminal output. */
 import type { Session } from './session.ts';
 
-/** Breaks a text behind a lead-in into lines that fit; the following ones are indented as far. */
+/** Returns a function that wraps `text` after the prefix `lead`, with a hanging indent. */
 export function wrapper({ io }: Session): (lead: string, text: string) => string {
   const room = io.out.isTty ? Math.min(io.out.columns, 100) : 100;
   return (lead, text) => {

@@ -1,4 +1,7 @@
-/** Looks into traces. A damaged one is shown as far as it goes, and ends with exit code 2. */
+/**
+ * `schism trace info`, `diff` and `export`. For a damaged trace, they use the intact part and exit
+ * with 2.
+ */
 import { diffText, diffTraces, traceInfo } from '../../trace/index.ts';
 import { traceShiviz, type Trace } from '../../trace/index.ts';
 import { traceJsonLines, traceMermaid, traceText } from '../../trace/index.ts';

@@ -1,25 +1,32 @@
-/** `schism trace`: info, diff, export, refresh. */
+/** The subcommands, options and help of `schism trace`. */
 import { Option, type Command } from 'commander';
-import { allowOutsideOption, sessionOf, type GlobalOptions, type Io } from '../terminal/index.ts';
+import {
+  helpAfterOptions,
+  allowOutsideOption,
+  sessionOf,
+  type GlobalOptions,
+  type Io,
+} from '../terminal/index.ts';
 import { formats, type ExportFlags, type RefreshFlags } from './flags.ts';
 
 export function registerTrace(program: Command, io: Io): void {
   const trace = program
     .command('trace')
-    .summary('look into trace files: info, diff, export, refresh');
+    .summary('inspect, compare, export or update trace files')
+    .addHelpText('after', help);
   trace
     .command('info')
-    .description('Says what a trace is: where it comes from, how long it is, how it ended.')
-    .argument('<trace>', 'a trace (.msgpack)')
+    .description("Shows a trace's origin, length and result.")
+    .argument('<trace>', 'a trace file (.msgpack)')
     .action(async (path: string, _flags: object, command: Command) => {
       const { infoCommand } = await import('./command.ts');
       io.exit(infoCommand(path, sessionOf(io, command.optsWithGlobals<GlobalOptions>())));
     });
   trace
     .command('diff')
-    .description('Finds the first event in which two traces differ, and how. Exits with 1 then.')
-    .argument('<left>', 'a trace (.msgpack)')
-    .argument('<right>', 'another one')
+    .description('Shows the first event at which two traces differ. Exits with 1 if they differ.')
+    .argument('<left>', 'a trace file (.msgpack)')
+    .argument('<right>', 'the trace to compare it with')
     .action(async (left: string, right: string, _flags: object, command: Command) => {
       const { diffCommand } = await import('./command.ts');
       io.exit(diffCommand(left, right, sessionOf(io, command.optsWithGlobals<GlobalOptions>())));
@@ -27,13 +34,15 @@ export function registerTrace(program: Command, io: Io): void {
   trace
     .command('export')
     .description(
-      'Writes a trace as text, JSON lines, a Mermaid sequence diagram, a log for ShiViz, or a ' +
-        'test for vitest that fails until what is violated holds.',
+      'Exports a trace as text, JSON lines, a Mermaid sequence diagram, a ShiViz log, or a ' +
+        'Vitest regression test that fails until the bug is fixed.',
     )
-    .argument('<trace>', 'a trace (.msgpack)')
-    .addOption(new Option('-f, --format <format>', 'the form').choices(formats).default('text'))
+    .argument('<trace>', 'a trace file (.msgpack)')
+    .addOption(
+      new Option('-f, --format <format>', 'the output format').choices(formats).default('text'),
+    )
     .option(...allowOutsideOption)
-    .option('-o, --out <file>', 'where to write (default: the standard output)')
+    .option('-o, --out <file>', 'the output file (default: standard output)')
     .action(async (path: string, _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<ExportFlags>();
       const { exportCommand } = await import('./command.ts');
@@ -42,16 +51,36 @@ export function registerTrace(program: Command, io: Io): void {
   trace
     .command('refresh')
     .description(
-      'Brings stored traces up to date after a change of a protocol or of the engine: follows ' +
-        'their events by name, shrinks what still violates, and replaces the file. A trace whose ' +
-        'violation is gone is left as it is; exits with 4 then.',
+      "Updates stored traces after a protocol or the engine has changed. Replays each trace's " +
+        'order of events, shrinks the violation again, and replaces the file. If a violation no ' +
+        'longer reproduces, leaves that file unchanged and exits with 4.',
     )
-    .argument('<traces...>', 'traces (.msgpack)')
+    .argument('<traces...>', 'trace files (.msgpack)')
     .option(...allowOutsideOption)
-    .option('--dry-run', 'say what would become of them, write nothing')
+    .option('--dry-run', 'report what would change, without writing files')
     .action(async (paths: readonly string[], _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<RefreshFlags>();
       const { refreshCommand } = await import('./refresh.ts');
       io.exit(await refreshCommand(paths, flags, sessionOf(io, flags)));
     });
 }
+
+const help = helpAfterOptions({
+  examples: [
+    ['Record a trace', 'schism run scenarios/split-brain.yaml'],
+    ['Summarize it', 'schism trace info out/split-brain-42.msgpack'],
+    [
+      'Export a sequence diagram',
+      'schism trace export --format mermaid out/split-brain-42.msgpack',
+    ],
+    ['Record another seed', 'schism run scenarios/split-brain.yaml --seed 7'],
+    [
+      'Find the first difference (exit code 1)',
+      'schism trace diff out/split-brain-42.msgpack out/split-brain-7.msgpack',
+    ],
+    [
+      'Check whether a trace is out of date',
+      'schism trace refresh --dry-run out/split-brain-42.msgpack',
+    ],
+  ],
+});

@@ -1,4 +1,4 @@
-/** Brings stored traces up to date after a change of a protocol: followed by name, shrunk, kept. */
+/** `schism trace refresh`: updates stored traces after a protocol has changed. */
 import { failureIn, keepFailure, minimize, openTrace } from '../../pipeline/index.ts';
 import type { Subject } from '../../run/index.ts';
 import { packageVersion } from '../../package/index.ts';
@@ -9,14 +9,14 @@ import type { RefreshFlags } from './flags.ts';
 import { admitCode, readTraceFile } from '../input/index.ts';
 import { defaultJobs } from '../../threads/index.ts';
 
-/** What became of one trace. `bytes` is null when the file stays as it is. */
+/** The result for one trace. `bytes` is null if the file stays unchanged. */
 interface Refreshed {
   readonly outcome: 'same' | 'refreshed' | 'lost';
   readonly text: string;
   readonly bytes: Uint8Array | null;
 }
 
-/** Exits with 4 when a violation is not there any more; its file is left alone. */
+/** Exits with 4 if a violation no longer reproduces. That file is left unchanged. */
 export async function refreshCommand(
   paths: readonly string[],
   flags: RefreshFlags,
@@ -29,10 +29,10 @@ export async function refreshCommand(
     lost: paint.bad(paint.no),
   };
   const counts = { same: 0, refreshed: 0, lost: 0 };
-  // All of them are read before the first is written: a wrong name changes nothing.
+  // Read all traces before writing any, so that a mistyped name changes nothing.
   const traces = paths.map((path) => ({ path, trace: wholeTrace(path, session) }));
   for (const { trace } of traces) admitCode(trace, flags, session);
-  const interruption = new Interruption(io, 'what was refreshed is kept');
+  const interruption = new Interruption(io, 'the traces refreshed so far are saved');
   try {
     for (const { path, trace } of traces) {
       if (interruption.isOn) return ExitCode.interrupted;
@@ -40,18 +40,18 @@ export async function refreshCommand(
       counts[outcome]++;
       if (bytes !== null && flags.dryRun !== true) writeWhole(path, bytes);
       io.print(`${signs[outcome]} ${path}: ${text}\n`);
-      // Signals are heard only between turns of the event loop.
+      // Node delivers signals only between ticks of the event loop.
       await new Promise((resume) => setImmediate(resume));
     }
   } finally {
     interruption.ignore();
   }
   const verb = flags.dryRun === true ? 'would be refreshed' : 'refreshed';
-  io.print(`${counts.same} as they were, ${counts.refreshed} ${verb}, ${counts.lost} lost\n`);
+  io.print(`${counts.same} unchanged, ${counts.refreshed} ${verb}, ${counts.lost} lost\n`);
   return counts.lost > 0 ? ExitCode.diverged : ExitCode.ok;
 }
 
-/** Half a trace is half a run: what is missing cannot be followed. */
+/** Rejects a damaged trace, because its missing events cannot be replayed. */
 function wholeTrace(path: string, session: Session): Trace {
   const { trace, isWhole } = readTraceFile(path, session);
   if (!isWhole) throw new UsageError(`${path}: a damaged trace cannot be refreshed`);
@@ -68,17 +68,21 @@ async function refreshed(trace: Trace, signal: AbortSignal): Promise<Refreshed> 
   const minimized = await minimize(failure, { jobs: defaultJobs(), signal });
   const { invariant } = failure.violation;
   if (minimized.shrunk === null) {
-    const text = `its events do not lead to ${invariant} any more: ${divergence.message}`;
+    const text = `replaying its events no longer violates ${invariant}: ${divergence.message}`;
     return { outcome: 'lost', text, bytes: null };
   }
   const kept = keepFailure(minimized);
   if (kept === null)
-    return { outcome: 'lost', text: `no scenario leads to ${invariant}`, bytes: null };
+    return {
+      outcome: 'lost',
+      text: `no scenario reproduces the violation of ${invariant}`,
+      bytes: null,
+    };
   const text = `${invariant}, ${trace.events.length} → ${kept.trace.events.length} events`;
   return { outcome: 'refreshed', text, bytes: kept.bytes };
 }
 
-/** A run in which nothing was violated is the run of its scenario, whatever that is now. */
+/** A trace without a violation is refreshed by running its scenario again. */
 function ranAgain({ header, footer }: Trace, subject: Subject): Refreshed {
   const { seed, mutants, scenario } = header;
   const parts: Uint8Array[] = [];

@@ -1,4 +1,4 @@
-/** A trace as a test for vitest: what was violated has to hold from now on. */
+/** Exports a trace as a Vitest regression test, which asserts that the violated invariant holds. */
 import { dirname, relative } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
 import { editScenario, moduleNamedIn, stateMachineIn, PROGRAMS } from '../../scenario/index.ts';
@@ -7,16 +7,17 @@ import { UsageError } from '../terminal/index.ts';
 import { openTrace } from '../../pipeline/index.ts';
 
 /**
- * The scenario goes into the test as it is. Throws when it alone does not lead to the violation,
- * which only the events of the trace do then. `out`: where the test will be, null: nobody knows.
+ * The test embeds the scenario. Throws if the scenario alone, without the trace's events, does not
+ * reproduce the violation. `out` is the path of the test, or null for standard output.
  */
 export async function traceVitest(trace: Trace, out: string | null): Promise<string> {
   const { seed } = trace.header;
   const subject = await openTrace(trace);
   const { violation } = runScenario(subject.prepare(seed));
   if (violation === null) {
-    const why = 'its scenario alone violates nothing, so no test can be made of it';
-    throw new UsageError(`${why}; schism replay performs the events of the trace itself`);
+    const why =
+      "the trace's scenario alone violates no invariant, so it cannot be exported as a test";
+    throw new UsageError(`${why}; use schism replay to reproduce the recorded events`);
   }
   const text = editScenario(subject.text, [{ path: ['expect'], value: 'holds' }]);
   const named = moduleNamedIn(text) ?? stateMachineIn(text);
@@ -28,7 +29,7 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
       ? ['async () =>', 'await GeneratedScenario.open']
       : ['() =>', 'new GeneratedScenario'];
   return [
-    `/** What was wrong: ${violation.message.replaceAll('*/', '* /')}. */`,
+    `/** Regression test for: ${violation.message.replaceAll('*/', '* /')}. */`,
     "import { expect, test } from 'vitest';",
     "import { GeneratedScenario, runMatchers } from 'schism/property';",
     ...(module === null ? [] : [`import * as protocol from ${quoted(seenFrom(out, module))};`]),
@@ -45,7 +46,10 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
   ].join('\n');
 }
 
-/** A scenario names its module as it is seen from the folder in which tests run. */
+/**
+ * Converts the module's path, which is relative to the working directory, to an import from the
+ * test file.
+ */
 function seenFrom(out: string | null, module: string): string {
   if (out === null) return module;
   const path = relative(dirname(out), module).replaceAll('\\', '/');

@@ -24,7 +24,7 @@ export async function validateCommand(
   return isGood ? ExitCode.ok : ExitCode.usage;
 }
 
-/** A file that cannot be read has its problem at its beginning. */
+/** An unreadable file gets a problem at line 1, column 1. */
 function jsonOf(attempt: Attempt): object {
   const { file } = attempt;
   if ('open' in attempt) return { file, valid: true, problems: [] };

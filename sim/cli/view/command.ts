@@ -1,4 +1,4 @@
-/** Shows traces: writes a page, or serves one. */
+/** `schism view`: serves the viewer, or writes it as an HTML file. */
 import { resolve } from 'node:path';
 import { foreignFiles, learnSecrets } from '../../registry/index.ts';
 import { printable } from '../../values/index.ts';
@@ -11,7 +11,7 @@ import type { ViewFlags } from './flags.ts';
 import { requirePage } from './built-page.ts';
 import { admitCode, readTraceBytes, unusableTrace } from '../input/index.ts';
 
-/** Returns the exit code, when the page is written or the server has been stopped. */
+/** Resolves to the exit code once the file is written or the server is stopped. */
 export async function viewCommand(
   paths: readonly string[],
   flags: ViewFlags,
@@ -25,11 +25,11 @@ export async function viewCommand(
   if (paths.length === 0 && flags.html?.endsWith('.msgpack') === true) {
     const page = quoted(flags.html.replace(/msgpack$/, 'html'));
     const right = `${session.call} view --html ${page} ${quoted(flags.html)}`;
-    throw new UsageError(`--html: name the page to write before the trace: ${right}`);
+    throw new UsageError(`--html: name the HTML file before the trace: ${right}`);
   }
   if (paths.length === 0 || paths.length > 2) {
     throw new UsageError(
-      `name one trace to look at, or two to compare: ${session.call} view out/run.msgpack`,
+      `name one trace to view, or two to compare: ${session.call} view out/run.msgpack`,
     );
   }
   requirePage();
@@ -55,7 +55,10 @@ export async function viewCommand(
   return ExitCode.ok;
 }
 
-/** Tells one trace as it is when asked. Code that it names runs only with `--story`. */
+/**
+ * Returns a function that builds the story of the trace's current content. User code runs only with
+ * `--story`.
+ */
 async function storyOf(
   paths: readonly string[],
   flags: ViewFlags,
@@ -63,7 +66,7 @@ async function storyOf(
   read?: Uint8Array,
 ) {
   const [path = ''] = paths;
-  // Only under a server does the file change.
+  // The file can change only while it is being served.
   const kept = flags.html === undefined ? undefined : read;
   const bytes = () => kept ?? readBytes(path, io, '.msgpack');
   const catalogue = flags.story === true ? await catalogueOf(bytes()) : undefined;
@@ -73,24 +76,25 @@ async function storyOf(
   };
 }
 
-/** Options that say nothing about what is asked for would be forgotten without a word. */
+/** Rejects options that would otherwise be silently ignored. */
 function refuseContradictions(paths: readonly string[], flags: ViewFlags): void {
   const { html, port, lessons = false } = flags;
   const problems: string[] = [];
   if (html !== undefined && port !== undefined) {
-    problems.push('--port: with --html nothing is served; leave one of them out');
+    problems.push('--port: cannot be combined with --html; remove one of them');
   }
   if (lessons === true && html !== undefined) {
     problems.push('--html: name the lesson to write: --lessons <id>');
   }
   if (lessons !== false && paths.length > 0) {
-    problems.push(`--lessons: a lesson brings its own trace; leave ${paths.join(' ')} out`);
+    problems.push(`--lessons: a lesson has its own trace; remove ${paths.join(' ')}`);
   }
-  if (paths.includes('-')) problems.push('-: a trace is looked at as often as asked: name a file');
+  if (paths.includes('-'))
+    problems.push('-: the viewer cannot read standard input; name a trace file');
   if (problems.length > 0) throw new UsageError(problems.join('\n'));
 }
 
-/** A damaged trace is reported, and shown as far as it goes. */
+/** A damaged trace causes a warning, and its intact part is shown. */
 function open(path: string, session: Session) {
   const { store, problem } = openStore(readTraceBytes(path, session));
   if (store === null) throw unusableTrace(path, problem, session);
@@ -98,7 +102,10 @@ function open(path: string, session: Session) {
   return { path, store, problem };
 }
 
-/** The user's own protocol for the page, if a scenario names one, from the present folder. */
+/**
+ * Bundles the user's protocol for the viewer, if a scenario names one. Paths are relative to the
+ * working directory.
+ */
 async function ownModuleIn(
   scenarios: readonly string[],
   { allowOutside }: ViewFlags,
@@ -109,7 +116,10 @@ async function ownModuleIn(
     .find((one) => one !== null);
   if (name === undefined || name === null) return {};
   if (allowOutside !== true && foreignFiles([resolve(name)]).length > 0) {
-    io.note(`${printable(name)} is outside this project: --allow-outside puts it into the page\n`);
+    io.note(
+      `${printable(name)} is outside this project: add --allow-outside to include it in the ` +
+        'viewer\n',
+    );
     return {};
   }
   const { ownScript } = await import('../../viewer/index.ts');

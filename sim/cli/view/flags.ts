@@ -2,12 +2,12 @@
 import type { TrustOptions } from '../terminal/index.ts';
 
 export interface ViewFlags extends TrustOptions {
-  /** Write a page instead of serving one. */
+  /** Also build the story of user code, which runs that code. */
   readonly story?: boolean;
   readonly html?: string;
   /** False with --no-open. */
   readonly open: boolean;
   readonly port?: string;
-  /** List the lessons; with a name: play one. */
+  /** True lists the lessons; an id opens one. */
   readonly lessons?: boolean | string;
 }

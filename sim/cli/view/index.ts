@@ -1,25 +1,24 @@
-/** `schism view`: its options. */
+/** The options and help of `schism view`. */
 import type { Command } from 'commander';
-import { allowOutsideOption, sessionOf, type Io } from '../terminal/index.ts';
+import { helpAfterOptions, allowOutsideOption, sessionOf, type Io } from '../terminal/index.ts';
 import type { ViewFlags } from './flags.ts';
 
 export function registerView(program: Command, io: Io): void {
   program
     .command('view')
-    .summary('look at traces in a browser: step through, compare, change what happens')
+    .summary('step through, compare and fork traces in a browser')
     .description(
-      'Shows a trace, or two beside one another, in a page: a space-time diagram, states, logs,\n' +
-        'causes; from any step the run can be continued with other messages and faults.\n' +
-        'The page makes no request to anywhere. Without --html it is served on this machine\n' +
-        'alone, and follows the files when they change.',
+      'Opens one trace, or two side by side, in the viewer. It shows a space-time diagram, node ' +
+        'states, logs and causes. You can fork the run at any step and continue with different ' +
+        'messages and faults.',
     )
-    .argument('[traces...]', 'one or two traces (.msgpack)')
-    .option('--html <path>', 'write a self-contained page and end')
+    .argument('[traces...]', 'one or two trace files (.msgpack)')
+    .option('--html <path>', 'write a self-contained HTML file instead of starting a server')
     .option('--port <number>', 'serve on this port (default: a free one)')
-    .option('--story', 'tell the story of your own protocol or programs, too: this runs their code')
+    .option('--story', 'also show the story of your own protocol or programs; this runs their code')
     .option(...allowOutsideOption)
     .option('--no-open', 'do not open the browser')
-    .option('--lessons [id]', 'list the lessons; with an id: play one')
+    .option('--lessons [id]', 'list the lessons, or open the one with this id')
     .addHelpText('after', help)
     .action(async (paths: string[], _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<ViewFlags>();
@@ -28,12 +27,22 @@ export function registerView(program: Command, io: Io): void {
     });
 }
 
-const help = `
-Exit codes: 0 the page was written or served · 2 a trace cannot be read at all
-
-Examples:
-  schism view out/split-brain-42.msgpack
-  schism view --html out/run.html out/split-brain-42.msgpack
-  schism view before.msgpack after.msgpack
-  schism view --lessons
-  schism view --lessons raft/figure-8`;
+const help = helpAfterOptions({
+  examples: [
+    ['Record a trace', 'schism run scenarios/split-brain.yaml'],
+    ['Open it in the browser', 'schism view out/split-brain-42.msgpack'],
+    ['Write an HTML file to share', 'schism view --html out/run.html out/split-brain-42.msgpack'],
+    ['Record another seed', 'schism run scenarios/split-brain.yaml --seed 7'],
+    ['Compare the two runs', 'schism view out/split-brain-42.msgpack out/split-brain-7.msgpack'],
+    ['List the lessons', 'schism view --lessons'],
+    ['Open a lesson', 'schism view --lessons raft/figure-8'],
+  ],
+  notes: [
+    'The server accepts connections only from this machine, and reloads a trace when its ' +
+      'file changes. The viewer makes no other network requests.',
+  ],
+  exitCodes: {
+    0: 'the file was written, or the server was stopped',
+    2: 'a trace is unreadable, or the options are invalid',
+  },
+});

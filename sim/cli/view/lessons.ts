@@ -1,4 +1,4 @@
-/** Lessons on the command line: the list of them, one of them written or served as a page. */
+/** `schism view --lessons`: lists the shipped lessons, or opens one. */
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../package/index.ts';
 import { hint } from '../../scenario/index.ts';
@@ -7,7 +7,7 @@ import { ExitCode, UsageError, writeWhole, type Session } from '../terminal/inde
 import { requirePage } from './built-page.ts';
 import type { ViewFlags } from './flags.ts';
 
-/** The lessons that come with Schism; with an id one of them. */
+/** Returns the exit code. */
 export async function lessonCommand(flags: ViewFlags, session: Session): Promise<ExitCode> {
   const { io, call, paint } = session;
   const all = await lessonsIn(fileURLToPath(new URL('scenarios', packageRoot())));
@@ -17,13 +17,13 @@ export async function lessonCommand(flags: ViewFlags, session: Session): Promise
     for (const { id, lesson } of all) {
       io.print(`${id.padEnd(width)}  ${lesson.level.padEnd(5)}  ${paint.bold(lesson.title)}\n`);
     }
-    io.print(`\n${all.length} lessons; play one: ${call} view --lessons ${all[0]?.id ?? ''}\n`);
+    io.print(`\n${all.length} lessons; to open one: ${call} view --lessons ${all[0]?.id ?? ''}\n`);
     return ExitCode.ok;
   }
   const entry = all.find(({ id }) => id === wanted || id.endsWith(`/${wanted}`));
   if (entry === undefined) {
     const ids = all.map(({ id }) => id);
-    // The folder may be left out in a slip of the pen, too.
+    // The folder is optional in an id, so suggestions must work without it too.
     const known = wanted.includes('/') ? ids : ids.map((id) => id.slice(id.lastIndexOf('/') + 1));
     throw new UsageError(`there is no lesson "${wanted}"${hint(wanted, known, 'lessons are')}`);
   }

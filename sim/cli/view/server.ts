@@ -1,4 +1,4 @@
-/** Serves the viewer to this machine alone, and tells the page when a trace changes. */
+/** Serves the viewer on loopback, and notifies the browser when a trace changes. */
 import { createReadStream, statSync, unwatchFile, watchFile } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { spawn } from 'node:child_process';
@@ -8,10 +8,10 @@ import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import type { ViewFlags } from './flags.ts';
 
 const HOST = '127.0.0.1';
-/** Milliseconds between two looks at the files. */
+/** The interval at which the files are polled, in milliseconds. */
 const LOOK = 500;
 
-/** Serves until it is interrupted; `about` is what the page is told beside its traces. */
+/** Serves until interrupted. `about` is the viewer's data other than the traces. */
 export function serve(
   paths: readonly string[],
   { story, ...about }: Omit<PageSource, 'traces' | 'story'> & { story: () => PageSource['story'] },
@@ -37,7 +37,7 @@ export function serve(
   });
 }
 
-/** Serves one page and nothing else. */
+/** Serves a single static page. */
 export function servePage(page: string, flags: ViewFlags, session: Session): Promise<ExitCode> {
   return listen(flags, session, ({ url }, response) => {
     if (url === '/') sendPage(page, response);
@@ -50,7 +50,7 @@ type Answer = (request: IncomingMessage, response: ServerResponse) => void;
 /** Listens on loopback until it is interrupted. */
 function listen(flags: ViewFlags, { io }: Session, reply: Answer): Promise<ExitCode> {
   const server = createServer((request, response) => {
-    // A page of somebody else's must not read traces through a name that leads here.
+    // Prevents DNS rebinding: another website must not be able to read the traces.
     const host = (request.headers.host ?? '').replace(/:\d+$/, '');
     if (host !== HOST && host !== 'localhost') refuse(response, 403);
     else if (request.method !== 'GET') refuse(response, 405);
@@ -65,7 +65,7 @@ function listen(flags: ViewFlags, { io }: Session, reply: Answer): Promise<ExitC
       const port = typeof address === 'object' && address !== null ? address.port : 0;
       const url = `http://${HOST}:${port}/`;
       io.print(`${url}\n`);
-      io.note('Ctrl-C ends it\n');
+      io.note('press Ctrl-C to stop the server\n');
       if (flags.open && io.out.isTty && io.env['CI'] === undefined) open(url);
     });
     io.onInterrupt(() => {
@@ -103,7 +103,7 @@ function sendPage(page: string, response: ServerResponse): void {
   response.end(page);
 }
 
-/** Streams it: a trace may be larger than what a process likes to hold. */
+/** Streams the file, because a trace may be too large to hold in memory. */
 function sendFile(file: string, response: ServerResponse): void {
   try {
     const { size } = statSync(file);
@@ -113,7 +113,7 @@ function sendFile(file: string, response: ServerResponse): void {
       .on('error', () => response.destroy())
       .pipe(response);
   } catch {
-    // It was removed since; the page says what it can.
+    // The file has been removed. The viewer reports the 404.
     refuse(response, 404);
   }
 }
@@ -123,10 +123,8 @@ function refuse(response: ServerResponse, status: number): void {
 }
 
 function why({ code, message }: NodeJS.ErrnoException): string {
-  if (code === 'EADDRINUSE') return 'another program serves on that port; leave --port out';
-  return code === 'EACCES'
-    ? 'permission denied; a port from 1024 on needs none'
-    : (code ?? message);
+  if (code === 'EADDRINUSE') return 'the port is in use; remove --port to get a free one';
+  return code === 'EACCES' ? 'permission denied; use port 1024 or higher' : (code ?? message);
 }
 
 function portOf({ port }: ViewFlags): number {
@@ -136,7 +134,7 @@ function portOf({ port }: ViewFlags): number {
   throw new UsageError(`--port ${port}: expected a number from 0 to 65535`);
 }
 
-/** Opens the browser; whether there is one is not our business. */
+/** Opens the default browser, and ignores failure. */
 function open(url: string): void {
   const command =
     process.platform === 'darwin' ? 'open' : process.platform === 'win32' ? 'explorer' : 'xdg-open';

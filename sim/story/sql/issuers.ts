@@ -40,7 +40,8 @@ export class Issuers {
           const origins = writes.filter((one) => one.key === key).map(({ callers }) => callers);
           match(sent, origins, found);
         }
-        // The promise that gets the reply says more: a statement may have waited in a queue.
+        // Prefer the promise that receives the reply, because a statement may have waited in a
+        // queue before it was written.
         for (const [event, answered] of groupBy(statements, (one) => one.events.answered)) {
           if (event === undefined) continue;
           const settled = (inputs.get(event) ?? []).flatMap((input) => input.settled);
@@ -61,7 +62,10 @@ export class Issuers {
   }
 }
 
-/** One statement has the last origin. Several have a place only if each has its own origin. */
+/**
+ * A single statement gets the last origin. Several are matched only if there is one origin for
+ * each.
+ */
 function match(
   statements: readonly Exchange[],
   origins: readonly Callers[],

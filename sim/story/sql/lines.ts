@@ -133,7 +133,7 @@ export class SqlLines {
       return;
     }
     const names = [...(holders ?? [])].map((holder) => labels.get(holder) ?? 'another connection');
-    line.text = `${head}: waits for a lock${names.length === 0 ? '' : ` of ${list(names)}`}`;
+    line.text = `${head}: waits for a lock${names.length === 0 ? '' : ` held by ${list(names)}`}`;
     line.isTrouble = true;
     if (end === null) {
       if (line.isUnfinished !== true) line.text += `;${outcome.slice(1).replace(/ \(.*\)$/, '')}`;

@@ -1,7 +1,7 @@
-/** Which transactions a long story must show, and that it shows them whole. */
+/** Chooses the transactions that a long story must show, and shows them in full. */
 import type { Line } from '../timeline.ts';
 
-/** A statement outside a transaction block is one, too. */
+/** A statement outside a transaction block counts as its own transaction. */
 export interface Transaction {
   readonly connection: object;
   readonly server: number;
@@ -13,7 +13,7 @@ export interface Transaction {
 }
 
 const MOST_COMPARED = 300;
-/** Of a longer transaction, the usual scores choose the lines. */
+/** In a longer transaction, the normal scores choose the lines. */
 const MOST_LINES = 10;
 
 /** Marks the last two transactions that overlap: two writers if there are any, else one. */
@@ -32,7 +32,10 @@ export function markRace(transactions: readonly Transaction[]): void {
     for (const line of lines.slice(-MOST_LINES)) line.isRace = true;
 }
 
-/** The statements and states from before a race of two transaction blocks; it explains more. */
+/**
+ * The statements and states before a race of two transaction blocks. They are dropped in favour of
+ * the race.
+ */
 export function beforeRace(lines: readonly Line[]): Set<Line> {
   const race = lines.filter(({ isRace }) => isRace === true);
   const start = race[0]?.order ?? 0;

@@ -86,7 +86,7 @@ describe.each(backends)('on %s', (_name, backend) => {
 
   test.each([
     ['runs out of memory', 'leak.yaml --memory 128', /ran out of memory/],
-    ['never returns', 'loop.yaml --patience 3s', /did not end within 3 s/],
+    ['never returns', 'loop.yaml --run-timeout 3s', /did not end within 3 s/],
   ])('a protocol that %s is given up and named, and the rest goes on', async (_how, args, why) => {
     const both = start.replace('scenarios', `scenarios/sound.yaml ${args}`);
     const campaign = schism(project(), `${both} --jobs 3 --runs 320`);
@@ -101,6 +101,6 @@ describe.each(backends)('on %s', (_name, backend) => {
     const campaign = schism(project(), `${start} --time 1s`, SLOW);
     const { state, runs } = await campaign.result();
     expect([state, runs < 1000]).toEqual(['finished', true]);
-    expect(campaign.said.err).toContain('depend on how fast');
+    expect(campaign.said.err).toContain('depend on machine speed');
   });
 });

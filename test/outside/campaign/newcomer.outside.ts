@@ -68,7 +68,7 @@ test.skipIf(chromiumPath === null)('the page tells stories, and holds the traces
   await finding.getByText('Save the trace').click();
   await (await saved).saveAs(join(folder, 'saved.msgpack'));
   expect(shell('npx --no schism replay saved.msgpack', 0)).toContain('the same run');
-  await finding.getByText('Step through it').click();
+  await finding.getByText('Open in the viewer').click();
   await page.getByText('hold the lock').first().waitFor();
   expect(complaints).toEqual([]);
 });

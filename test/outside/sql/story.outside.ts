@@ -72,13 +72,13 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
       'a → db UPDATE t SET n = $1 WHERE id = 1 [1]: UPDATE 1 a:5',
       'b → db BEGIN b:3',
       'b → db SELECT n FROM t WHERE id = 1: 1 row (0) b:4',
-      'b → db UPDATE t SET n = $1 WHERE id = 1 [1]: waits for a lock of a b:5',
+      'b → db UPDATE t SET n = $1 WHERE id = 1 [1]: waits for a lock held by a b:5',
       'a → db COMMIT a:6',
       line(/^b has waited for \d+ ms: UPDATE 1$/),
       'b → db COMMIT b:6',
       'b state: bad = true',
       line(/^Violation of always\/ok/),
-      line(/^The end/),
+      line(/^Final state/),
       line(/^db is Postgres \d+\.\d+$/),
     ]);
     expect(out).not.toMatch(/Why|engine/);
@@ -114,8 +114,8 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
     expect(lines.slice(1, 6)).toEqual([
       'a#1 → db BEGIN; UPDATE t SET n = 1 WHERE id = 1: BEGIN, UPDATE 1 a:4',
       'a#2 → db BEGIN; UPDATE t SET n = 2 WHERE id = 2: BEGIN, UPDATE 1 a:5',
-      'a#1 → db DELETE FROM t WHERE id = 2: waits for a lock of a#2 a:6',
-      'a#2 → db DELETE FROM t WHERE id = 1: waits for a lock of a#1 a:7',
+      'a#1 → db DELETE FROM t WHERE id = 2: waits for a lock held by a#2 a:6',
+      'a#2 → db DELETE FROM t WHERE id = 1: waits for a lock held by a#1 a:7',
       line(/^a#1 has waited for 100\d ms: ERROR 40P01 deadlock detected$/),
     ]);
   });
@@ -143,7 +143,7 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
           await db.query('SET idle_session_timeout = 100');`,
     });
     expect(lines).toContainEqual(
-      line(/^b → db TABLE t: waits for a lock of a; no reply in \d+ ms/),
+      line(/^b → db TABLE t: waits for a lock held by a; no reply in \d+ ms/),
     );
     expect(lines).toContain('db → c notification news hello');
     expect(lines).toContainEqual(line(/^db → c ERROR 57P05 terminating connection/));
@@ -174,7 +174,7 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
       const lane = (n: number) => page.locator(`.sql td:nth-child(${n + 1})`).allTextContents();
       expect((await lane(1)).map((text) => text.slice(0, 3)).join()).toBe('BEG,SEL,UPD,,,,COM,,,');
       expect((await lane(2)).slice(5)).toEqual([
-        line(/^UPDATE .* \[1\] waits for a lock of a b\d+\.mjs:5$/),
+        line(/^UPDATE .* \[1\] waits for a lock held by a b\d+\.mjs:5$/),
         '',
         'ends → UPDATE 1',
         line(/^COMMIT b/),
