@@ -19,19 +19,22 @@ export async function comment(name: string, report: string, isFailure: boolean):
   const mark = `<!-- schism: ${name} -->`;
   const body = `${mark}\n${report}`;
   const earlier = await marked(pull.number, mark);
-  if (earlier !== undefined) await ask('PATCH', `comments/${earlier.id}`, body);
-  else if (isFailure) await ask('POST', `${pull.number}/comments`, body);
+  if (earlier !== undefined) await request('PATCH', `comments/${earlier.id}`, body);
+  else if (isFailure) await request('POST', `${pull.number}/comments`, body);
 }
 
 async function marked(pull: number, mark: string): Promise<Comment | undefined> {
   for (let page = 1; ; page++) {
-    const all = (await ask('GET', `${pull}/comments?per_page=${PAGE}&page=${page}`)) as Comment[];
+    const all = (await request(
+      'GET',
+      `${pull}/comments?per_page=${PAGE}&page=${page}`,
+    )) as Comment[];
     const own = all.find(({ body = '', user }) => user?.type === 'Bot' && body.startsWith(mark));
     if (own !== undefined || all.length < PAGE) return own;
   }
 }
 
-async function ask(method: string, path: string, body?: string): Promise<unknown> {
+async function request(method: string, path: string, body?: string): Promise<unknown> {
   const answer = await fetch(`${GITHUB_API_URL}/repos/${GITHUB_REPOSITORY}/issues/${path}`, {
     method,
     headers: {

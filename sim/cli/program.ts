@@ -5,7 +5,7 @@ import {
   helpAfterOptions,
   annotate,
   ExitCode,
-  ModuleMistake,
+  UserModuleError,
   RunError,
   UsageError,
 } from './terminal/index.ts';
@@ -39,7 +39,7 @@ export async function runCli(args: readonly string[], io: Io): Promise<void> {
   try {
     await createProgram(io).parseAsync(args, { from: 'user' });
   } catch (error) {
-    io.exit(complain(error, args, io));
+    io.exit(reportError(error, args, io));
   }
 }
 
@@ -86,23 +86,23 @@ export function createProgram(io: Io): Command {
 }
 
 /** Prints an error, and returns its exit code. */
-export function complain(error: unknown, args: readonly string[], io: Io): ExitCode {
+export function reportError(error: unknown, args: readonly string[], io: Io): ExitCode {
   if (error instanceof CommanderError) {
     if (error.exitCode === 0) return ExitCode.ok;
     // commander has already printed the message as text.
     const mistake = new UsageError(error.message.replace(/^error: /, ''));
-    if (args.includes('--json')) io.print(`${mistakesJson(mistake)}\n`);
+    if (args.includes('--json')) io.print(`${inputErrorJson(mistake)}\n`);
     return ExitCode.usage;
   }
   const cause = error instanceof RunError ? error.cause : error;
   const text = error instanceof Error ? error.message : String(error);
   // Compare by name: importing the class would load the engine even for --help.
   const isModule = cause instanceof Error && cause.name === 'ModuleError';
-  const mistake = isModule ? new ModuleMistake(cause, text) : error;
+  const mistake = isModule ? new UserModuleError(cause, text) : error;
   if (mistake instanceof UsageError) {
     annotate(io, mistake.problems);
     // With --json, errors are JSON too.
-    if (args.includes('--json')) io.print(`${mistakesJson(mistake)}\n`);
+    if (args.includes('--json')) io.print(`${inputErrorJson(mistake)}\n`);
     else io.note(`${mistake.message}\n`);
     if (isModule && args.includes('--debug')) io.note(`${cause.stack ?? ''}\n`);
     return ExitCode.usage;
@@ -119,7 +119,7 @@ export function complain(error: unknown, args: readonly string[], io: Io): ExitC
 }
 
 /** Has a top-level `file` if all problems are in one file, like the output of `schism validate`. */
-function mistakesJson({ problems }: UsageError): string {
+function inputErrorJson({ problems }: UsageError): string {
   const files = new Set(problems.map(({ file }) => file));
   const [file] = files;
   return JSON.stringify({ ...(files.size === 1 ? { file } : {}), valid: false, problems });

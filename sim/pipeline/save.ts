@@ -7,11 +7,11 @@ import { RunError } from '../io/index.ts';
 import { packageVersion } from '../package/index.ts';
 import { plannedOperations } from '../maelstrom/index.ts';
 import { movedText } from '../registry/index.ts';
-import { retold, writePageBeside, type KeptPaths, type Reported } from '../report/index.ts';
+import { replayStory, writeHtmlReport, type KeptPaths, type Reported } from '../report/index.ts';
 import { mayViolate, type Subject } from '../run/index.ts';
 import type { Catalogue } from '../scenario/index.ts';
 import { runsOfErrors, type Found } from '../search/index.ts';
-import type { Tale } from '../story/index.ts';
+import type { StoryData } from '../story/index.ts';
 import { joinParts, runScenario } from '../trace/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import type { Shortest } from './find.ts';
@@ -23,7 +23,7 @@ import { tunedOptionsIn } from './tuning.ts';
 
 interface KeptRun extends Pick<Kept, 'text' | 'hasSchedule' | 'bytes'> {
   /** For the page; null: no story. Left out, it comes of a replay, with `catalogue`. */
-  readonly tale?: Tale | null;
+  readonly storyData?: StoryData | null;
   readonly catalogue?: Catalogue;
 }
 
@@ -55,7 +55,7 @@ export function checkPlace(place: Place, input: string): void {
  * no place any more, which is said: what was found is reported all the same.
  */
 export function writeKept(
-  { text, hasSchedule, bytes, tale, catalogue }: KeptRun,
+  { text, hasSchedule, bytes, storyData, catalogue }: KeptRun,
   place: Place,
   style: Style,
 ): KeptPaths | null {
@@ -69,7 +69,11 @@ export function writeKept(
     style.io.note(`${error.message}\n`);
     return null;
   }
-  const page = writePageBeside(trace, tale === undefined ? retold(bytes, catalogue) : tale, style);
+  const page = writeHtmlReport(
+    trace,
+    storyData === undefined ? replayStory(bytes, catalogue) : storyData,
+    style,
+  );
   return { scenario, trace, page };
 }
 
@@ -116,7 +120,7 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
     tunedOptions: kept === null ? [] : tunedOptionsIn(subject, kept.text),
     machine: kept === null ? [] : machineNeeds(failure, kept.trace),
     kept,
-    tale: kept && retold(kept.bytes, subject.catalogue),
+    storyData: kept && replayStory(kept.bytes, subject.catalogue),
     paths: null,
   };
 }
@@ -124,8 +128,11 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
 /** Writes trace, scenario and page. `expecting`: the scenario whose `expect` counts. */
 export function save(shortest: Shortest, expecting: Subject, place: Place, style: Style): Saved {
   const saved = describe(shortest, expecting);
-  const { kept, tale } = saved;
-  return { ...saved, paths: kept && writeKept({ ...kept, ...(tale && { tale }) }, place, style) };
+  const { kept, storyData } = saved;
+  return {
+    ...saved,
+    paths: kept && writeKept({ ...kept, ...(storyData && { storyData }) }, place, style),
+  };
 }
 
 /**
@@ -159,7 +166,7 @@ export function saveLimit(
   } catch (again) {
     if (!(again instanceof EndlessError) || !hasBegun) return null;
   }
-  const kept = { text, hasSchedule: true, bytes: joinParts(parts), tale: null };
+  const kept = { text, hasSchedule: true, bytes: joinParts(parts), storyData: null };
   return writeKept(kept, place, style)?.trace ?? null;
 }
 

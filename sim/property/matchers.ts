@@ -38,16 +38,17 @@ type Checked = Parameters<typeof check>[1];
 
 /** Register these once with `expect.extend(historyMatchers)`, in a setup file or a test file. */
 export const historyMatchers = {
-  toBeLinearizable: (history: History, model: Checked) => judge(history, model, 'linearizable'),
-  toBeSequential: (history: History, model: Checked) => judge(history, model, 'sequential'),
-  toBeCausal: (history: History, model: Checked) => judge(history, model, 'causal'),
+  toBeLinearizable: (history: History, model: Checked) =>
+    checkHistory(history, model, 'linearizable'),
+  toBeSequential: (history: History, model: Checked) => checkHistory(history, model, 'sequential'),
+  toBeCausal: (history: History, model: Checked) => checkHistory(history, model, 'causal'),
   toBeIsolated: (history: History, model: TransactionModel, level = 'strict-serializable') =>
-    judge(history, model, level),
+    checkHistory(history, model, level),
   toHaveConsistency: (history: History, model: Checked, consistency: string) =>
-    judge(history, model, consistency),
+    checkHistory(history, model, consistency),
 };
 
-function judge(history: History, model: Checked, consistency: string): MatcherResult {
+function checkHistory(history: History, model: Checked, consistency: string): MatcherResult {
   const result = check(history, model, { consistency });
   if (result.verdict === 'unknown') {
     // Neither the assertion nor its negation may pass on an unknown verdict.

@@ -54,9 +54,9 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
   }
 
   generate(mrng: fc.Random): fc.Value<Schedule> {
-    let schedule = this.play(drawRunSeed(mrng));
+    let schedule = this.runSchedule(drawRunSeed(mrng));
     for (let i = 1; i < this.batch && schedule.holds(); i++) {
-      schedule = this.play(drawRunSeed(mrng));
+      schedule = this.runSchedule(drawRunSeed(mrng));
     }
     return new fc.Value(schedule, undefined);
   }
@@ -79,7 +79,7 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
     return fc.stream(candidates(value));
   }
 
-  private play(runSeed: number): Schedule {
+  private runSchedule(runSeed: number): Schedule {
     const { context, portfolio } = this;
     const arm = randomStrategyOf(portfolio, SHARED_SEED, runSeed);
     const outcome = arm.begin(context).run(runSeed);

@@ -12,7 +12,7 @@ import {
   type TraceEvent,
 } from '../trace/index.ts';
 import type { Style } from '../io/index.ts';
-import type { Tale } from '../story/index.ts';
+import type { StoryData } from '../story/index.ts';
 import { ms } from '../faults/index.ts';
 
 /** The number of events shown from the chain; `schism explain` shows all. */
@@ -26,7 +26,7 @@ export function failureText(
   trace: Trace,
   isWanted: boolean,
   { paint, io }: Style,
-  tale: Tale | null = null,
+  storyData: StoryData | null = null,
 ): string {
   const found = explain(trace);
   if (found === null) return '';
@@ -55,7 +55,7 @@ export function failureText(
   });
   const left = chain.length - shown.length;
   // A story lists SQL statements in the server's order, which makes the chain redundant.
-  const hasChain = tale?.moments.some(({ statement }) => statement !== undefined) !== true;
+  const hasChain = storyData?.moments.some(({ statement }) => statement !== undefined) !== true;
   const earlier = left > 0 ? [`           … ${left} earlier`] : [];
   return [
     alarm(

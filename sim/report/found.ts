@@ -3,10 +3,10 @@ import { OPERATIONS_END, type Violation } from '../engine/index.ts';
 import { list } from '../faults/index.ts';
 import { number, quoted, table, type Style } from '../io/index.ts';
 import type { Shrunk } from '../shrink/index.ts';
-import { count, type Tale } from '../story/index.ts';
+import { count, type StoryData } from '../story/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { failureText } from './failure.ts';
-import { taleText } from './tale.ts';
+import { formatStory } from './story-text.ts';
 
 export interface Reported {
   readonly violation: Violation;
@@ -33,7 +33,7 @@ export interface Reported {
   readonly machine: readonly string[];
   /** Null if no scenario reproduces the violation. */
   readonly kept: { readonly trace: Trace; readonly hasSchedule: boolean } | null;
-  readonly tale: Tale | null;
+  readonly storyData: StoryData | null;
 }
 
 export interface KeptPaths {
@@ -46,14 +46,14 @@ export interface KeptPaths {
 
 /** What was violated and why. */
 export function causeText(reported: Reported, style: Style): string {
-  const { violation, kept, tale, hasPrograms, faults, isExpected } = reported;
+  const { violation, kept, storyData, hasPrograms, faults, isExpected } = reported;
   if (kept === null) return `${headline(reported)}\n`;
-  const story = tale === null ? '' : `${taleText(tale, style)}\n`;
+  const story = storyData === null ? '' : `${formatStory(storyData, style)}\n`;
   // For a timed run of programs, the story is enough. A schedule also needs its order of events.
-  if (hasPrograms && faults !== undefined && tale !== null) {
+  if (hasPrograms && faults !== undefined && storyData !== null) {
     return `${headline(reported)}\n\n${story}${factsText(violation)}`;
   }
-  return `${story}${failureText(kept.trace, isExpected, style, tale)}\n`;
+  return `${story}${failureText(kept.trace, isExpected, style, storyData)}\n`;
 }
 
 /** How it was found and shrunk. */

@@ -1,8 +1,8 @@
 /** Describes a cluster at the start and end of a run: its leader, and whether the logs agree. */
 import type { LogView, World } from '../engine/index.ts';
-import { isLeaderless, leaderOf, type Seen } from './cuts.ts';
+import { isLeaderless, leaderOf, type Seen } from './partitions.ts';
 import { list, verb } from '../faults/index.ts';
-import { count, epochWord, some } from './words.ts';
+import { count, epochWord, some } from './format.ts';
 
 /** `n2 leads term 2; all 5 logs agree up to entry 98`; without leaders `all 3 nodes are up` */
 export function agreement({ nodeIds, protocol }: World, seen: readonly Seen[]): string {
@@ -23,13 +23,14 @@ export function agreement({ nodeIds, protocol }: World, seen: readonly Seen[]): 
 function logsText(ids: readonly string[], seen: readonly Seen[], leader: Seen): string {
   const log = leader?.log ?? null;
   if (log === null) return '';
-  const strange = ids.filter((_, node) => {
+  const diverging = ids.filter((_, node) => {
     const own = seen[node]?.log ?? null;
     if (own === null) return false;
-    return !isPartOf(own, log);
+    return !isPrefixOf(own, log);
   });
   const logs = seen.filter((one) => one !== null && one.log !== null);
-  if (strange.length > 0) return `; the log of ${list(strange)} still differs from the leader's`;
+  if (diverging.length > 0)
+    return `; the log of ${list(diverging)} still differs from the leader's`;
   // A node that only accepts entries never learns which are committed.
   const unaware = ids.filter((_, node) => seen[node]?.log && seen[node]?.decided === 0);
   const known = logs.flatMap((one) => one?.decided || []);
@@ -44,7 +45,7 @@ function logsText(ids: readonly string[], seen: readonly Seen[], leader: Seen): 
 }
 
 /** Whether `own` is a prefix of `log`, ignoring compacted entries. */
-export function isPartOf(own: LogView, log: LogView): boolean {
+export function isPrefixOf(own: LogView, log: LogView): boolean {
   if (own.lastIndex > log.lastIndex) return false;
   const first = Math.max(own.firstIndex, log.firstIndex);
   for (let i = own.lastIndex; i >= first; i--) if (own.termAt(i) !== log.termAt(i)) return false;
@@ -62,7 +63,7 @@ export function opening({ nodeIds, nodes, protocol }: World): string {
   const [first = null] = logs;
   const [length = 0] = lengths;
   const isSame = (log: LogView | null) =>
-    log !== null && first !== null && log.lastIndex === length && isPartOf(log, first);
+    log !== null && first !== null && log.lastIndex === length && isPrefixOf(log, first);
   if (logs.every(isSame) || lengths.every((each) => each === 0)) {
     const past =
       length === 0

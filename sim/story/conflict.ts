@@ -1,14 +1,14 @@
 /** Story lines for the conflicting client operations, each at its invocation time. */
 import type { Violation, WorldView } from '../engine/index.ts';
 import { historyOf, type ClientHistory } from '../history/index.ts';
-import type { Moment } from './tale.ts';
+import type { StoryLine } from './story-data.ts';
 import { ms } from '../faults/index.ts';
 
 /** One line for each fact of the violation that is a client operation, in time order. */
-export function conflictOf(world: WorldView, { facts }: Violation): Moment[] {
+export function conflictOf(world: WorldView, { facts }: Violation): StoryLine[] {
   const history = historyOf(world);
   return facts
-    .flatMap(({ text, event }): Moment[] => {
+    .flatMap(({ text, event }): StoryLine[] => {
       if (event === undefined) return [];
       const operation = history.find(
         ({ invokeEvent, completeEvent }) => event === (completeEvent ?? invokeEvent),

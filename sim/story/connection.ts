@@ -108,14 +108,14 @@ export class Connection {
       sender.inFlight.findIndex((one) => one.chunk === chunk) + 1,
     );
     // A side that has closed may still be reading; an HTTP client never is.
-    const isDeaf = receiver.hasClosed && (isRejected || this.decoder.isHttp);
-    const isHeard = !receiver.isGone && !isDeaf;
+    const ignoresData = receiver.hasClosed && (isRejected || this.decoder.isHttp);
+    const isReceived = !receiver.isGone && !ignoresData;
     for (const { chunk: one, messages, answered } of arrived) {
       for (const message of messages) {
-        if (isHeard) message.arrive();
+        if (isReceived) message.arrive();
         else if (!message.isRequest) message.fail('lost');
       }
-      if (isHeard) for (const request of answered) request.answer();
+      if (isReceived) for (const request of answered) request.answer();
       if (messages.length + answered.length > 0) receiver.activeAt = this.timeline.now;
       const isReset = one.stream.reset === true;
       if (!isReset && one.items?.includes(null) !== true) continue;

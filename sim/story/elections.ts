@@ -1,18 +1,18 @@
 /** Tracks leaders, failed elections, and stale leaders that have not noticed their successor. */
 import type { Observation, PendingEvent, WorldView } from '../engine/index.ts';
 import { list } from '../faults/index.ts';
-import { count, ranges, type Late } from './words.ts';
+import { count, ranges, type DeferredText } from './format.ts';
 
 /** What changed about leadership in one event. */
 export type Change =
-  | { readonly type: 'elected'; readonly text: string; readonly details: readonly Late[] }
+  | { readonly type: 'elected'; readonly text: string; readonly details: readonly DeferredText[] }
   | { readonly type: 'deposed'; readonly text: string };
 
 export class Elections {
   /** The epoch that each node leads, or null. */
   private readonly leads: (number | null)[];
   /** The last epoch in which each node was a candidate. */
-  private readonly stood: number[];
+  private readonly lastCandidacy: number[];
   /** Candidacies since the last successful election. */
   private attempts: { readonly node: string; readonly epoch: number }[] = [];
   private readonly won = new Set<number>();
@@ -21,7 +21,7 @@ export class Elections {
 
   constructor(nodes: number, word: string) {
     this.leads = Array.from({ length: nodes }, () => null);
-    this.stood = Array.from({ length: nodes }, () => -1);
+    this.lastCandidacy = Array.from({ length: nodes }, () => -1);
     this.word = word;
   }
 
@@ -38,15 +38,15 @@ export class Elections {
     const now = seen !== null && seen.leads ? seen.epoch : null;
     this.leads[node] = now;
     const name = world.nodeIds[node] as string;
-    if (seen !== null && now === null) this.stand(node, name, seen);
+    if (seen !== null && now === null) this.recordCandidacy(node, name, seen);
     if (now === before) return null;
     if (now !== null) return this.elected(world, node, now, from);
     // A crash does not count as stepping down.
     if (seen === null) return null;
-    const teller = world.nodeIds[from];
+    const sender = world.nodeIds[from];
     const why =
-      teller !== undefined && seen.epoch > (before ?? 0)
-        ? `learns of ${this.word} ${seen.epoch} from ${teller} and `
+      sender !== undefined && seen.epoch > (before ?? 0)
+        ? `learns of ${this.word} ${seen.epoch} from ${sender} and `
         : '';
     return { type: 'deposed', text: `${name} ${why}steps down` };
   }
@@ -88,9 +88,9 @@ export class Elections {
     return spans.map(([from, to]) => (from === to ? `${from}` : `${from}–${to}`)).join(', ');
   }
 
-  private stand(node: number, name: string, { role, epoch }: Observation): void {
-    if (role !== 'candidate' || this.stood[node] === epoch) return;
-    this.stood[node] = epoch;
+  private recordCandidacy(node: number, name: string, { role, epoch }: Observation): void {
+    if (role !== 'candidate' || this.lastCandidacy[node] === epoch) return;
+    this.lastCandidacy[node] = epoch;
     this.attempts.push({ node: name, epoch });
   }
 
@@ -111,7 +111,7 @@ export class Elections {
       const text = failed();
       return text === null ? null : `before that, ${text}`;
     };
-    const details: Late[] = [before];
+    const details: DeferredText[] = [before];
     const stale = this.leads.flatMap((other, i) =>
       other !== null && other < epoch && i !== node
         ? [`${world.nodeIds[i]} (${this.word} ${other})`]

@@ -27,7 +27,7 @@ export interface Found {
 }
 
 /** This many entries of each log are remembered, so that dropped ones can be described. */
-const REMEMBERED = 2048;
+const MAX_REMEMBERED = 2048;
 
 export class Entries {
   /** Each node's entries when it was last observed. */
@@ -116,9 +116,12 @@ export class Entries {
       keep--;
     }
     const lost = known.splice(keep);
-    const from = Math.max(log.firstIndex, (known.at(-1)?.index ?? log.lastIndex - REMEMBERED) + 1);
+    const from = Math.max(
+      log.firstIndex,
+      (known.at(-1)?.index ?? log.lastIndex - MAX_REMEMBERED) + 1,
+    );
     known.push(...entriesOf(log, from));
-    if (known.length > 2 * REMEMBERED) known.splice(0, known.length - REMEMBERED);
+    if (known.length > 2 * MAX_REMEMBERED) known.splice(0, known.length - MAX_REMEMBERED);
     return lost;
   }
 
@@ -129,7 +132,7 @@ export class Entries {
     const hidden = Math.max(from, this.decided + 1);
     if (hidden < log.firstIndex)
       runs.push({ from: hidden, to: log.firstIndex - 1, requests: null });
-    const first = Math.max(from, log.firstIndex, this.decided - 2 * REMEMBERED + 1);
+    const first = Math.max(from, log.firstIndex, this.decided - 2 * MAX_REMEMBERED + 1);
     for (let i = first; i <= Math.min(to, log.lastIndex); i++) {
       const entry = entryAt(log, i);
       if (this.wasDecided(entry)) continue;
@@ -146,7 +149,7 @@ export class Entries {
     const { index, term, request } = entry;
     if (this.left.has(keyOf(entry))) this.left.set(keyOf(entry), true);
     this.decidedTerms.set(index, [...(this.decidedTerms.get(index) ?? []), term]);
-    this.decidedTerms.delete(index - 2 * REMEMBERED);
+    this.decidedTerms.delete(index - 2 * MAX_REMEMBERED);
     if (request !== null && this.dropped.get(request.id) === null) {
       this.dropped.set(request.id, index);
     }
@@ -155,7 +158,7 @@ export class Entries {
   private find(id: string, logs: readonly (LogView | null)[]): number | null {
     for (const log of logs) {
       if (log === null) continue;
-      const first = Math.max(log.firstIndex, this.decided - REMEMBERED);
+      const first = Math.max(log.firstIndex, this.decided - MAX_REMEMBERED);
       for (let i = Math.min(this.decided, log.lastIndex); i >= first; i--) {
         const entry = entryAt(log, i);
         if (entry.request?.id === id && this.wasDecided(entry)) return i;

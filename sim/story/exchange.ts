@@ -88,7 +88,7 @@ export class Exchange {
       line.text = '';
       return;
     }
-    const outcome = this.isRequest ? this.outcome(to) : this.fate();
+    const outcome = this.isRequest ? this.outcome(to) : this.deliveryText();
     line.text = `${from} → ${to} ${text}${outcome}`;
     line.tag = `${reply?.name} ${reply?.text() === '0'}`;
     if (arrival === null) return;
@@ -97,7 +97,7 @@ export class Exchange {
     arrival.isTrouble = true;
   }
 
-  private fate(): string {
+  private deliveryText(): string {
     if (this.hasArrived) return '';
     return this.line.isUnfinished === true ? ' (in flight)' : ' (not received)';
   }

@@ -1,6 +1,6 @@
 /** Folds lines that repeat: polling, heartbeats, and one request sent to several servers. */
 import { list, ms } from '../faults/index.ts';
-import type { Moment } from './tale.ts';
+import type { StoryLine } from './story-data.ts';
 import type { Line } from './timeline.ts';
 
 /** Requests to several servers within this time were sent together. */
@@ -65,7 +65,7 @@ export function joinBroadcasts(lines: readonly Line[], names: readonly string[])
 export function fold(
   lines: readonly Line[],
   kept: ReadonlySet<Line>,
-): { moments: Moment[]; omitted: number } {
+): { moments: StoryLine[]; omitted: number } {
   const groups: Line[][] = [];
   const latest = new Map<string, Line[]>();
   const patterns = patternsOf(lines);
@@ -83,7 +83,7 @@ export function fold(
   return { moments: groups.map(momentOf), omitted };
 }
 
-function momentOf(group: readonly Line[]): Moment {
+function momentOf(group: readonly Line[]): StoryLine {
   const { at, text, place, statement } = group[0] as Line;
   const moment = {
     at,

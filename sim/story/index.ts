@@ -1,5 +1,5 @@
 /** Summarizes a run as a timeline of leaders, faults and messages. */
 export { ProgramStory } from './program-story.ts';
 export { Story } from './story.ts';
-export type { Moment, Tale } from './tale.ts';
-export { capital, count, some } from './words.ts';
+export type { StoryLine, StoryData } from './story-data.ts';
+export { capital, count, some } from './format.ts';

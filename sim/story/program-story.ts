@@ -16,14 +16,14 @@ import { JsonMessages } from './messages.ts';
 import { endText, waitTexts } from './places.ts';
 import { RAFT_FIELDS, RaftLines } from './raft-lines.ts';
 import { selectLines } from './select.ts';
-import { shownText, unchangedText, type View } from './shown.ts';
+import { shownText, unchangedText, type View } from './state-changes.ts';
 import { Issuers } from './sql/issuers.ts';
 import { SqlLines } from './sql/lines.ts';
-import type { Tale } from './tale.ts';
+import type { StoryData } from './story-data.ts';
 import { tallyLines, type Tally } from './tally.ts';
 import { Timeline, type Line } from './timeline.ts';
 import { Traffic } from './traffic.ts';
-import { count } from './words.ts';
+import { count } from './format.ts';
 
 /** A passing run with more lines than this shows only faults and exits. */
 const PAGE = 40;
@@ -108,7 +108,7 @@ export class ProgramStory implements RunObserver {
   }
 
   /** The story so far. */
-  finish(): Tale {
+  finish(): StoryData {
     const { world, timeline } = this;
     const { violation, nodeIds, now } = world;
     timeline.now = now;
@@ -132,7 +132,7 @@ export class ProgramStory implements RunObserver {
     }
     const left = violation === null ? lines.length - kept.size : omitted;
     if (left > 0) details.push(`… ${count(left, 'other line')} omitted`);
-    return { moments, ending: { at: now, text: standing(world), details }, nodeIds };
+    return { moments, ending: { at: now, text: finalState(world), details }, nodeIds };
   }
 
   /** A rule compares fields, so each node's last state line also gets those that did not change. */
@@ -202,8 +202,8 @@ export class ProgramStory implements RunObserver {
     if (state.shown === before.shown) return;
     const engine = state.life.isUserCode ? undefined : state.shown['engine'];
     if (typeof engine === 'string') this.engines.set(node, `${name} is ${engine}`);
-    const told = seen.log !== null ? RAFT_FIELDS : engine === undefined ? [] : ['engine'];
-    const news = shownText(isStart ? {} : before.shown, state.shown, told);
+    const omitted = seen.log !== null ? RAFT_FIELDS : engine === undefined ? [] : ['engine'];
+    const news = shownText(isStart ? {} : before.shown, state.shown, omitted);
     if (news === '') return;
     const line = timeline.add('state', [node], `${name} state: ${news}`);
     // State that a process recovers at startup must not be folded into a loop.
@@ -259,7 +259,7 @@ function overview(lines: readonly Line[]): Set<Line> {
 }
 
 /** `all 5 programs are running`, `setup has exited; redis-1 is down` */
-function standing({ nodes }: World): string {
+function finalState({ nodes }: World): string {
   const named = (test: (state: ProgramState | null) => boolean) =>
     nodes.filter(({ state }) => test(state as ProgramState | null)).map(({ id }) => id);
   const down = named((state) => state === null);

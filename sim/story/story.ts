@@ -8,14 +8,14 @@ import type { LogEvent } from '../engine/index.ts';
 import type { RunObserver } from '../trace/index.ts';
 import { familyOf, kindsWith, list } from '../faults/index.ts';
 import { conflictOf } from './conflict.ts';
-import { Cuts, leaderOf, type Seen } from './cuts.ts';
+import { Partitions, leaderOf, type Seen } from './partitions.ts';
 import { Elections } from './elections.ts';
 import { Entries, type Entry } from './entries.ts';
-import { Lies } from './lies.ts';
+import { ByzantineLines } from './byzantine.ts';
 import { Summaries } from './summaries.ts';
-import { agreement, isPartOf, opening } from './agreement.ts';
-import { count, epochWord, ranges, some, type Late } from './words.ts';
-import type { Moment, Tale } from './tale.ts';
+import { agreement, isPrefixOf, opening } from './agreement.ts';
+import { count, epochWord, ranges, some, type DeferredText } from './format.ts';
+import type { StoryLine, StoryData } from './story-data.ts';
 
 export class Story implements RunObserver {
   private readonly moments: Draft[] = [];
@@ -23,8 +23,8 @@ export class Story implements RunObserver {
   private seen: Seen[] = [];
   private entries = new Entries(0);
   private elections = new Elections(0, '');
-  private cuts!: Cuts;
-  private readonly lies = new Lies();
+  private partitions!: Partitions;
+  private readonly byzantine = new ByzantineLines();
   private readonly summaries = new Summaries();
   private fault: FaultAction | null = null;
   private readonly outcomes = { ok: 0, fail: 0, info: 0 };
@@ -38,18 +38,18 @@ export class Story implements RunObserver {
     this.seen = nodeIds.map(() => null);
     this.entries = new Entries(nodeIds.length);
     this.elections = new Elections(nodeIds.length, epochWord(world.protocol));
-    this.cuts = new Cuts(world, this.entries);
-    this.tell(0, opening(world));
-    nodeIds.forEach((_, node) => this.look(node, -1));
+    this.partitions = new Partitions(world, this.entries);
+    this.addLine(0, opening(world));
+    nodeIds.forEach((_, node) => this.observeNode(node, -1));
   }
 
   beforeEvent(event: PendingEvent): void {
     this.elections.before(this.world, event);
-    this.lies.before(this.world);
+    this.byzantine.before(this.world);
   }
 
   onLog(_node: number, event: LogEvent): void {
-    this.lies.onLog(event);
+    this.byzantine.onLog(event);
   }
 
   onFault(done: FaultAction): void {
@@ -63,61 +63,61 @@ export class Story implements RunObserver {
   afterEvent(_world: WorldView, { event }: EventRecord): void {
     if (event.kind === EventKind.fault) this.afterFault();
     else if (event.actor < this.seen.length)
-      this.look(event.actor, event.from, payloadType(event.payload));
+      this.observeNode(event.actor, event.from, payloadType(event.payload));
     else return;
     this.agreed();
   }
 
   /** The story so far. */
-  finish(): Tale {
+  finish(): StoryData {
     const { world } = this;
-    this.tell(world.now, this.elections.failed());
+    this.addLine(world.now, this.elections.failed());
     const { violation, nodeIds } = world;
-    if (violation !== null) this.tellViolation(violation);
-    const counts = [this.lies.summary(), this.afterlife(), this.operations()];
+    if (violation !== null) this.addViolation(violation);
+    const counts = [this.byzantine.summary(), this.retriesText(), this.operations()];
     const details = [...this.summaries.ending(world), ...counts].filter((line) => line !== null);
     const ending = { at: world.now, text: agreement(world, this.seen), details };
     const moments = this.moments.flatMap(completed);
     // Several link faults may end at once.
-    const isNew = ({ at, text, details }: Moment, i: number) =>
+    const isNew = ({ at, text, details }: StoryLine, i: number) =>
       moments[i - 1]?.at !== at || moments[i - 1]?.text !== text || details.length > 0;
     return { moments: this.summaries.onePage(moments.filter(isNew)), ending, nodeIds };
   }
 
   /** Adds the violation and, each at its own time, the conflicting operations. */
-  private tellViolation(violation: Violation): void {
+  private addViolation(violation: Violation): void {
     const { at, invariant, message } = violation;
     const operations = conflictOf(this.world, violation);
     this.moments.push(...operations);
     this.moments.sort((a, b) => a.at - b.at);
     const [first = '', ...more] = message.split(/(?<=\.) /);
-    if (more.length === 0) this.tell(at, `violation of ${invariant}: ${message}`);
-    else this.tell(at, `violation of ${invariant}`, [first, ...more]);
+    if (more.length === 0) this.addLine(at, `violation of ${invariant}: ${message}`);
+    else this.addLine(at, `violation of ${invariant}`, [first, ...more]);
   }
 
   private afterFault(): void {
     const { fault, seen } = this;
     this.fault = null;
-    if (fault === null || this.lies.isKnown(fault)) return;
-    const about = this.lies.describe(this.world, fault);
+    if (fault === null || this.byzantine.isKnown(fault)) return;
+    const about = this.byzantine.describe(this.world, fault);
     const before = seen.slice();
     if (about === null) return;
-    this.tell(this.world.now, this.elections.failed());
-    const isCut = isAboutCuts(fault);
-    const { text, details } = isCut
-      ? this.cuts.changed(fault, about, before)
+    this.addLine(this.world.now, this.elections.failed());
+    const isPartition = isPartitionChange(fault);
+    const { text, details } = isPartition
+      ? this.partitions.changed(fault, about, before)
       : { text: about, details: [] };
-    this.tell(this.world.now, `${text}${this.ledBy(fault, before)}`, details);
+    this.addLine(this.world.now, `${text}${this.leaderSuffix(fault, before)}`, details);
     if (fault.kind === 'wipe') {
       for (const name of fault['nodes'] as string[]) this.entries.forget(this.nodeOf(name));
     }
-    seen.forEach((_, node) => this.look(node, -1));
+    seen.forEach((_, node) => this.observeNode(node, -1));
     // If the logs already agree, there is no recovery to report.
     if (isEnd(fault)) this.awaited = this.agree(this.entries.decided) ? null : this.entries.decided;
   }
 
   /** A suffix that says that a fault has stopped the leader, or ''. */
-  private ledBy({ kind, nodes }: FaultAction, before: readonly Seen[]): string {
+  private leaderSuffix({ kind, nodes }: FaultAction, before: readonly Seen[]): string {
     if (!stopKinds.includes(kind)) return '';
     const leader = leaderOf(before);
     const name = this.world.nodeIds[leader];
@@ -128,24 +128,24 @@ export class Story implements RunObserver {
   }
 
   /** Observes one node, and adds lines for what has changed. */
-  private look(node: number, from: number, message = ''): void {
+  private observeNode(node: number, from: number, message = ''): void {
     const { world, entries } = this;
     const { state, status } = world.nodes[node] as World['nodes'][number];
     const seen = state === null || status === 'down' ? null : world.protocol.observe(state);
     this.seen[node] = seen;
     const change = this.elections.see(world, node, seen, from);
     if (change !== null) {
-      this.tell(world.now, change.text, change.type === 'elected' ? change.details : []);
+      this.addLine(world.now, change.text, change.type === 'elected' ? change.details : []);
     }
     if (seen === null) return;
     const stands = this.summaries.see(world, node);
     if (stands !== null) this.moments.push(stands);
     const { lost, snapshot, decided } = entries.see(node, seen);
-    this.cuts.decided(node, decided);
+    this.partitions.decided(node, decided);
     if (lost.length > 0) this.lost(node, lost);
     // A node that catches up and compacts its own log in one event did not receive a snapshot.
     if (snapshot > 0 && /Snapshot|^State$/.test(message)) {
-      this.tell(world.now, `${world.nodeIds[node]} installs a snapshot up to entry ${snapshot}`);
+      this.addLine(world.now, `${world.nodeIds[node]} installs a snapshot up to entry ${snapshot}`);
     }
   }
 
@@ -165,7 +165,7 @@ export class Story implements RunObserver {
         hasVote || !isHeld
           ? 'which was already committed'
           : 'which was committed; it is not a voter, and other nodes still have the data';
-      this.tell(world.now, `${name} loses ${which(committed)}, ${why}`);
+      this.addLine(world.now, `${name} loses ${which(committed)}, ${why}`);
     }
     if (others.length === 0) return;
     entries.drop(others, logs);
@@ -176,27 +176,27 @@ export class Story implements RunObserver {
     const words = others.flatMap(({ request }) => (request === null ? [] : [request.words]));
     const asked = words.length === 0 ? '' : some(words);
     if (asked !== '' && `${what} ${asked}` === this.lastDropped) {
-      this.tell(world.now, `${name} drops the same entries`);
+      this.addLine(world.now, `${name} drops the same entries`);
       return;
     }
     this.lastDropped = `${what} ${asked}`;
     // Another node may still have the entries and commit them later, as in Figure 8 of the Raft
     // paper.
     const ended = () => (entries.wereSaved(others) ? 'not committed so far' : 'never committed');
-    this.tell(world.now, () => `${name} drops ${what}, ${ended()}`, asked === '' ? [] : [asked]);
+    this.addLine(world.now, () => `${name} drops ${what}, ${ended()}`, asked === '' ? [] : [asked]);
   }
 
   /** After a fault has ended, adds one line when all logs agree again. */
   private agreed(): void {
     const { awaited, seen, world } = this;
-    if (awaited === null || this.cuts.any || !this.agree(awaited)) return;
+    if (awaited === null || this.partitions.any || !this.agree(awaited)) return;
     this.awaited = null;
     const all = seen.length === 1 ? 'its log has' : `all ${seen.length} logs agree again and have`;
     const what =
       awaited === 0
         ? 'nothing committed yet'
         : `everything that was committed, up to entry ${awaited}`;
-    this.tell(world.now, `${all} ${what}`);
+    this.addLine(world.now, `${all} ${what}`);
   }
 
   /** Whether every log is a prefix of the leader's, and every node has decided up to `decided`. */
@@ -206,12 +206,12 @@ export class Story implements RunObserver {
     if (log === null) return false;
     return seen.every((one) => {
       if (one === null || one.log === null || one.decided < decided) return false;
-      return isPartOf(one.log, log);
+      return isPrefixOf(one.log, log);
     });
   }
 
   /** Says whether the operations in dropped entries succeeded on a retry. */
-  private afterlife(): string | null {
+  private retriesText(): string | null {
     const { dropped } = this.entries;
     if (dropped.size === 0) return null;
     const found = [...dropped.values()].filter((place) => place !== null);
@@ -239,30 +239,30 @@ export class Story implements RunObserver {
     return this.world.nodeIds.indexOf(name);
   }
 
-  private tell(at: number, text: Late, details: readonly Late[] = []): void {
+  private addLine(at: number, text: DeferredText, details: readonly DeferredText[] = []): void {
     this.moments.push({ at, event: this.world.eventIndex, text, details });
   }
 }
 
 /** A line whose text may depend on how the run ends. */
-interface Draft extends Omit<Moment, 'text' | 'details'> {
-  readonly text: Late;
-  readonly details: readonly Late[];
+interface Draft extends Omit<StoryLine, 'text' | 'details'> {
+  readonly text: DeferredText;
+  readonly details: readonly DeferredText[];
 }
 
-function completed(draft: Draft): Moment[] {
-  const complete = (late: Late) => (typeof late === 'string' ? late : late());
+function completed(draft: Draft): StoryLine[] {
+  const complete = (late: DeferredText) => (typeof late === 'string' ? late : late());
   const text = complete(draft.text);
   const details = draft.details.map(complete).filter((line) => line !== null);
   if (text === null) return [];
   // Keep the same object if possible: `Summaries.onePage` recognizes its lines by identity.
   return text === draft.text && draft.details.length === 0
-    ? [draft as Moment]
+    ? [draft as StoryLine]
     : [{ ...draft, text, details }];
 }
 
 /** Whether a fault starts or ends a partition. */
-function isAboutCuts({ kind, what, healed }: FaultAction): boolean {
+function isPartitionChange({ kind, what, healed }: FaultAction): boolean {
   if (kind === 'end') return familyOf(what as string) === 'partitions';
   if (kind === 'heal') return 'partitions' in ((healed ?? {}) as object);
   return familyOf(kind) === 'partitions';

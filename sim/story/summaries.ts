@@ -1,16 +1,16 @@
 /** The protocol's own node summaries: every change in a short run, and the final state. */
 import type { World } from '../engine/index.ts';
-import type { Moment } from './tale.ts';
+import type { StoryLine } from './story-data.ts';
 
 /** A story with more lines than this shows only the final summaries. */
 const PAGE = 40;
 
 export class Summaries {
   private readonly latest = new Map<number, string>();
-  private readonly changes = new Set<Moment>();
+  private readonly changes = new Set<StoryLine>();
 
   /** Observes a running node. Returns a line if its summary changed and there is room. */
-  see({ protocol, nodeIds, nodes, now, eventIndex }: World, node: number): Moment | null {
+  see({ protocol, nodeIds, nodes, now, eventIndex }: World, node: number): StoryLine | null {
     const state = nodes[node]?.state ?? null;
     const text = state === null ? undefined : protocol.summary?.(state);
     if (text === undefined || text === this.latest.get(node)) return null;
@@ -22,7 +22,7 @@ export class Summaries {
   }
 
   /** Removes the summary changes if the story is too long. */
-  onePage(moments: readonly Moment[]): readonly Moment[] {
+  onePage(moments: readonly StoryLine[]): readonly StoryLine[] {
     return moments.length <= PAGE ? moments : moments.filter((one) => !this.changes.has(one));
   }
 

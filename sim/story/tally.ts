@@ -1,6 +1,6 @@
 /** The summary of a passing run: the requests, errors and restarts of each program. */
 import type { Exchange } from './exchange.ts';
-import { count } from './words.ts';
+import { count } from './format.ts';
 
 /** Each list has one node index per occurrence. */
 export interface Tally {

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ModuleMistake, thrownText } from '../../sim/cli/terminal/thrown.ts';
+import { UserModuleError, thrownText } from '../../sim/cli/terminal/thrown.ts';
 import { cli, main, temporaryFolder, tinyScenario } from './harness.ts';
 
 const folder = temporaryFolder();
@@ -98,7 +98,7 @@ test('a file that tsx has inlined is told by its name', () => {
 test('a mistake has its line also in a folder that is named like one of ours', () => {
   const error = new Error('no');
   error.stack = 'Error: no\n    at fail (node:internal/assert:1:1)\n    at f (/my/sim/a.js:9:5)';
-  expect(new ModuleMistake(error, 'no').problems).toMatchObject([
+  expect(new UserModuleError(error, 'no').problems).toMatchObject([
     { file: '/my/sim/a.js', line: 9 },
   ]);
 });

@@ -1,9 +1,9 @@
 /** Holds the story of a run of Raft against what a witness saw who does not know how it is told. */
-import type { Tale } from '../../sim/story/tale.ts';
+import type { StoryData } from '../../sim/story/story-data.ts';
 import type { Commit, Links, Witness } from './witness.ts';
 
 /** Every sentence that is not true; each with what is. */
-export function falseClaims({ moments, ending }: Tale, witness: Witness): string[] {
+export function falseClaims({ moments, ending }: StoryData, witness: Witness): string[] {
   const found: string[] = [];
   const claim = (text: string, isTrue: boolean, truth: unknown) => {
     if (!isTrue) found.push(`${text}   BUT ${JSON.stringify(truth)}`);

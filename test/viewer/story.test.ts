@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { retold } from '../../sim/report/retold.ts';
+import { replayStory } from '../../sim/report/replay-story.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { chromiumPath, launch, missing, openPage } from './browser.ts';
 
@@ -28,8 +28,10 @@ test.skipIf(chromiumPath === null)('a run that holds opens with its story', asyn
 
 test('a shrunk trace has its story, and a cut one has none', () => {
   const bytes = readFileSync('traces/raft/commit-old-term.msgpack');
-  expect(retold(bytes)?.moments.at(-1)?.text).toContain('violation of raft/leader-completeness');
-  expect(retold(bytes.subarray(0, -20))).toBeNull();
+  expect(replayStory(bytes)?.moments.at(-1)?.text).toContain(
+    'violation of raft/leader-completeness',
+  );
+  expect(replayStory(bytes.subarray(0, -20))).toBeNull();
 });
 
 test("a protocol of one's own is run for its story only with --story", async () => {

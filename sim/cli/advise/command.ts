@@ -27,9 +27,9 @@ import {
   writeWhole,
   type Session,
 } from '../terminal/index.ts';
-import { Mistakes, wholeNumber } from '../input/index.ts';
-import { rehearsalJson } from './rehearsal-json.ts';
-import { rehearsalText } from './rehearsal-text.ts';
+import { InputError, wholeNumber } from '../input/index.ts';
+import { rehearsalJson } from './simulation-json.ts';
+import { rehearsalText } from './simulation-text.ts';
 
 export async function adviseCommand(
   file: string,
@@ -40,10 +40,10 @@ export async function adviseCommand(
   const options = checked(flags);
   const text = decodeText(readBytes(file, io, '.yaml'));
   const loaded = loadContext(text, file);
-  if (!loaded.ok) throw new Mistakes(loaded.problems);
+  if (!loaded.ok) throw new InputError(loaded.problems);
   const advice = advise(loaded.context);
   const problems = mutantProblems(advice, options.mutants);
-  if (problems.length > 0) throw new Mistakes([], problems);
+  if (problems.length > 0) throw new InputError([], problems);
   if (flags.json !== true) io.print(adviceText(file, advice, session));
   const rehearsal = flags.simulate === true ? await rehearsed(advice, options, session) : null;
   if (rehearsal === 'interrupted') {

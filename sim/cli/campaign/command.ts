@@ -3,7 +3,7 @@ import { CampaignError, createCampaign, mergedEntries } from '../../campaign/ind
 import { mergedManifest, summaryOf, type Campaign } from '../../campaign/index.ts';
 import { codeOf, ExitCode, makeFolder, UsageError, writingProblem } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
-import { Mistakes } from '../input/index.ts';
+import { InputError } from '../input/index.ts';
 import { checkOutputs, conclude, printHead, printReview } from './conclude.ts';
 import { printLine, reviewJson } from './formats.ts';
 import { History, storeOf } from './history.ts';
@@ -51,7 +51,7 @@ const merge: Run = (folders, flags, session) => {
   const empty = sources.filter(({ all }) => all.length === 0);
   const problems = empty.map(({ store }) => `there is no campaign in ${store}`);
   const [first, ...others] = sources.flatMap(({ all }) => all);
-  if (first === undefined || problems.length > 0) throw new Mistakes([], problems);
+  if (first === undefined || problems.length > 0) throw new InputError([], problems);
   const manifest = mergedManifest(first, others);
   const history = new History(storeOf(flags), session);
   const baseline = history.baseline(manifest, flags.since);

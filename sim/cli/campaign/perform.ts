@@ -19,7 +19,7 @@ export async function perform(
   subject: Subject,
   onRun: () => void,
 ): Promise<JobResult> {
-  if (job.shrink === undefined) return play(job, subject, onRun);
+  if (job.shrink === undefined) return runBatch(job, subject, onRun);
   const { run } = job.shrink;
   const beat = () => {
     onRun();
@@ -39,7 +39,7 @@ export async function perform(
     return { type: 'lost', why, isOurs: false };
   }
   const saved = describe(shortest, subject);
-  const { violation, isExpected, shrunk, kept, tale } = saved;
+  const { violation, isExpected, shrunk, kept, storyData } = saved;
   return {
     type: 'shrunk',
     invariant: violation.invariant,
@@ -54,12 +54,12 @@ export async function perform(
       hasSchedule: kept.hasSchedule,
       trace: Buffer.from(kept.bytes).toString('base64'),
       story: causeText({ ...saved, isExpected: false }, plainStyle()),
-      ...(tale && { tale }),
+      ...(storyData && { tale: storyData }),
     },
   };
 }
 
-async function play(job: Job, subject: Subject, onRun: () => void): Promise<Played> {
+async function runBatch(job: Job, subject: Subject, onRun: () => void): Promise<Played> {
   const since = process.cpuUsage();
   const { expectation } = subject.prepare(job.seed);
   const failures = new Map<string, Failure>();

@@ -18,7 +18,7 @@ export interface Reviewed extends Finding {
 }
 
 /** A reason why a campaign without findings is inconclusive. */
-export interface Doubt {
+export interface InconclusiveReason {
   /** Null if it concerns the whole campaign. */
   readonly file: string | null;
   readonly text: string;
@@ -70,21 +70,21 @@ export class Review {
     return this.summary.isFinished ? 'finished' : 'stopped';
   }
 
-  get doubts(): Doubt[] {
+  get doubts(): InconclusiveReason[] {
     const { manifest, scenarios, lost, damage, isCutShort, findings } = this.summary;
     const whole = [
       ...damage,
       ...(manifest.merged?.missingShards ?? []).map((shard) => `shard ${shard} is missing`),
       ...(isCutShort ? ['the campaign is not finished'] : []),
     ];
-    const met = new Set(
+    const seen = new Set(
       findings.all.flatMap(({ isExpected, job }) => (isExpected ? job.file : [])),
     );
     return [
       ...whole.map((text) => ({ file: null, text })),
       ...lost.map((one) => ({ file: one.job.file, text: lostText(one) })),
       ...[...scenarios].flatMap(([file, coverage]) => {
-        const text = doubtOf(coverage, met.has(file));
+        const text = inconclusiveReason(coverage, seen.has(file));
         return text === null ? [] : [{ file, text }];
       }),
     ];
@@ -107,7 +107,12 @@ export class Review {
     const { kept = null } = finding.shrunk ?? {};
     if (kept !== null) {
       const place = { name: finding.id, out: `${this.stemOf(finding)}.msgpack` };
-      writeKept({ ...kept, bytes: Buffer.from(kept.trace, 'base64') }, place, this.session);
+      const bytes = Buffer.from(kept.trace, 'base64');
+      writeKept(
+        { ...kept, bytes, ...(kept.tale && { storyData: kept.tale }) },
+        place,
+        this.session,
+      );
     }
     return this.reviewed(finding);
   }
@@ -152,7 +157,7 @@ function flagsOf({ arm, seed }: Job, faults?: string): string {
   return `--strategy ${arm} --seed ${quoted(seed)}${model}`;
 }
 
-function doubtOf(
+function inconclusiveReason(
   { isRetired, runs, target, happened, failures }: Coverage,
   isMet: boolean,
 ): string | null {

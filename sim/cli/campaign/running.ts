@@ -14,7 +14,7 @@ import {
   writingProblem,
   type Session,
 } from '../terminal/index.ts';
-import { Mistakes } from '../input/index.ts';
+import { InputError } from '../input/index.ts';
 import { count, some } from '../../story/index.ts';
 import { admittedFiles } from './admit.ts';
 import type { CampaignFlags, Run } from './flags.ts';
@@ -27,7 +27,7 @@ import { planOf, queueAddress, settingsOf, type Settings } from './settings.ts';
 import { targetsOf } from './targets.ts';
 import { Watch } from './watch.ts';
 
-interface Order extends Settings {
+interface RunOptions extends Settings {
   readonly manifest: Manifest;
   readonly baseline: Baseline;
   /** Called after all validation has passed. */
@@ -43,12 +43,12 @@ export const start: Run = async (paths, flags, session) => {
   const history = new History(storeOf(flags), session);
   const baseline = attempts(problems)(() => history.baseline(manifest, flags.since));
   if (baseline === null || problems.length + places.length > 0)
-    throw new Mistakes(places, problems);
+    throw new InputError(places, problems);
   const open = () => {
     makeFolder(history.store);
     return createCampaign(history.store, manifest);
   };
-  return sit({ ...settings, manifest, baseline, open }, flags, session);
+  return runCampaign({ ...settings, manifest, baseline, open }, flags, session);
 };
 
 export const resume: Run = async ([id], flags, session) => {
@@ -64,10 +64,10 @@ export const resume: Run = async ([id], flags, session) => {
     );
   }
   if (campaign === null || baseline === null || problems.length > 0)
-    throw new Mistakes([], problems);
+    throw new InputError([], problems);
   const { manifest } = campaign;
   await checkCode(manifest);
-  return sit({ ...settings, manifest, baseline, open: () => campaign }, flags, session);
+  return runCampaign({ ...settings, manifest, baseline, open: () => campaign }, flags, session);
 };
 
 export const work: Run = async (_none, flags, { io }) => {
@@ -76,7 +76,7 @@ export const work: Run = async (_none, flags, { io }) => {
   const { queue, once = false } = flags;
   if (queue === undefined) problems.push('--queue is required, such as --queue redis://host:6379');
   if (pool.size === 0) problems.push('--jobs: "campaign work" needs at least 1 worker');
-  if (queue === undefined || problems.length > 0) throw new Mistakes([], problems);
+  if (queue === undefined || problems.length > 0) throw new InputError([], problems);
   const server = await connect(queueAddress(queue, io), (text) => io.note(`${text}\n`));
   const interruption = new Interruption(io, 'running jobs are handed back to the queue');
   try {
@@ -115,7 +115,11 @@ export async function manifestOf(
   };
 }
 
-async function sit(order: Order, flags: CampaignFlags, session: Session): Promise<ExitCode> {
+async function runCampaign(
+  order: RunOptions,
+  flags: CampaignFlags,
+  session: Session,
+): Promise<ExitCode> {
   const { manifest, pool, timeMs } = order;
   const isJson = flags.json === true;
   const line = new LiveLine(session.io, isJson);
@@ -164,7 +168,7 @@ async function sit(order: Order, flags: CampaignFlags, session: Session): Promis
   }
 }
 
-function remarksOn({ summary, mended }: Sitting, { manifest, timeMs, pool }: Order): string[] {
+function remarksOn({ summary, mended }: Sitting, { manifest, timeMs, pool }: RunOptions): string[] {
   const skipped = manifest.skipped.map(({ file }) => file);
   const isTimed = (timeMs ?? manifest.timeMs) !== null;
   const isUsedUp = timeMs === null && summary.atMs >= (manifest.timeMs ?? Infinity);

@@ -11,8 +11,8 @@ import type { Shrunk } from '../../shrink/index.ts';
  */
 export function shapeOf(shrunk: Shrunk | null): string {
   if (shrunk === null) return 'could not be shrunk';
-  const met = shrunk.steps.map(({ fault }) => fault && rowOf(fault.kind)?.need);
-  const needed = needs.filter((need) => met.includes(need));
+  const seen = shrunk.steps.map(({ fault }) => fault && rowOf(fault.kind)?.need);
+  const needed = needs.filter((need) => seen.includes(need));
   if (needed.length === 0) return 'needs at most delay or loss';
   return `needs ${list(needed)}`;
 }

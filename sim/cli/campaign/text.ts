@@ -2,7 +2,7 @@
 import { addTally, coveredBy, coveredRows, type Tally } from '../../run/index.ts';
 import type { Finding, Manifest, Summary } from '../../campaign/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
-import type { Doubt, Review, Reviewed } from './review.ts';
+import type { InconclusiveReason, Review, Reviewed } from './review.ts';
 
 /** The terminal shows this many reasons for "inconclusive"; the HTML report shows all. */
 const SHOWN = 12;
@@ -90,7 +90,7 @@ export function goneText({ kind, job, shrunk, failures }: Finding, now: Summary)
   return `${kind} in ${job.file}${shape}: not seen in ${runs}; previously seen in ${number(failures)}`;
 }
 
-export function doubtText({ file, text }: Doubt): string {
+export function doubtText({ file, text }: InconclusiveReason): string {
   return file === null ? text : `${file}: ${text}`;
 }
 

@@ -21,7 +21,7 @@ export class Watch {
   private readonly watched: Watched;
   private readonly session: Session;
   /** The ids of the findings that have been printed. */
-  private readonly told: Set<string>;
+  private readonly printed: Set<string>;
   private marks: { readonly atMs: number; readonly runs: number }[] = [];
   private newest: string | undefined;
   private publishAtMs = 0;
@@ -30,7 +30,7 @@ export class Watch {
     const { all } = watched.sitting.summary.findings;
     this.watched = watched;
     this.session = session;
-    this.told = new Set(all.map(({ id }) => id));
+    this.printed = new Set(all.map(({ id }) => id));
   }
 
   onEntry(entry: Entry): void {
@@ -41,17 +41,17 @@ export class Watch {
     if (outcome.type === 'lost') {
       const { file, arm: strategy, seed, runs } = job;
       const fields = { scenario: file, strategy, seed, runs, why: outcome.why };
-      this.tell('lost', fields, `${file}: ${lostText({ ...outcome, job })}`);
+      this.report('lost', fields, `${file}: ${lostText({ ...outcome, job })}`);
       return;
     }
     const shortest = review.summary.findings.all.find(({ shrunk }) => shrunk === outcome);
     if (shortest === undefined) return;
     const finding = review.keep(shortest);
-    if (this.told.has(finding.id)) return;
-    this.told.add(finding.id);
+    if (this.printed.has(finding.id)) return;
+    this.printed.add(finding.id);
     this.newest = finding.invariant;
     const text = `${labelOf(finding)}: ${finding.kind} in ${job.file}, ${outcome.shape}`;
-    this.tell('finding', findingJson(finding), text);
+    this.report('finding', findingJson(finding), text);
   }
 
   onTick(): void {
@@ -95,7 +95,7 @@ export class Watch {
     ].join('  ');
   }
 
-  private tell(type: string, fields: object, text: string): void {
+  private report(type: string, fields: object, text: string): void {
     const { isJson, sitting } = this.watched;
     if (isJson) printLine(type, fields, this.session);
     else this.session.io.note(`  ${timeText(sitting.atMs).padStart(9)} ${text}\n`);

@@ -74,14 +74,14 @@ function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
   try {
     const seconds = flags.seconds ?? secondsForVerdict;
     const before = process.cpuUsage();
-    const judge = (options: CheckRequest): CheckResult =>
+    const checkWith = (options: CheckRequest): CheckResult =>
       checkAsRead(read, flags.initial !== undefined, (history) => check(history, model, options));
-    const quick = judge({ ...request, counterexample: false, mayContinue: within(seconds) });
+    const quick = checkWith({ ...request, counterexample: false, mayContinue: within(seconds) });
     const cpuMs = cpuMsSince(before);
     const mayContinue = within(cpuMs / 1000 + secondsForCounterexample);
-    const told = quick.verdict === 'invalid' ? judge({ ...request, mayContinue }) : quick;
+    const detailed = quick.verdict === 'invalid' ? checkWith({ ...request, mayContinue }) : quick;
     // The second check may run out of time. In that case, keep the first verdict.
-    const result = told.verdict === quick.verdict ? told : quick;
+    const result = detailed.verdict === quick.verdict ? detailed : quick;
     return { file, read, model, modelName, consistency, result, cpuMs };
   } catch (error) {
     if (error instanceof ConsistencyError) throw new UsageError(`--consistency ${error.message}`);

@@ -23,8 +23,8 @@ export function readHistories(
     const text = attempts(problems)(() => textOf(file, io));
     if (text === null) return [];
     const read = readHistory(text, format as FormatName | undefined, model);
-    const told = read.problems.slice(0, mostProblems);
-    problems.push(...told.map(({ line, message }) => `${file}:${line}: ${message}`));
+    const detailed = read.problems.slice(0, mostProblems);
+    problems.push(...detailed.map(({ line, message }) => `${file}:${line}: ${message}`));
     if (read.problems.length >= mostProblems) {
       problems.push(`${file}: these are the first ${mostProblems} problems; there may be more`);
     }

@@ -73,9 +73,9 @@ function conflictLines(
 ): string[] {
   const isInConflict = new Set(conflict);
   const lineOf = (operation: Operation): string => `    ${operationLine(operation, model)}`;
-  const isMeant = (place: number): boolean => isInConflict.has(positions[place] ?? -1);
-  const inConflict = history.filter((_, place) => isMeant(place)).map(lineOf);
-  const beside = history.filter((_, place) => !isMeant(place)).map(lineOf);
+  const isConflicting = (place: number): boolean => isInConflict.has(positions[place] ?? -1);
+  const inConflict = history.filter((_, place) => isConflicting(place)).map(lineOf);
+  const beside = history.filter((_, place) => !isConflicting(place)).map(lineOf);
   const size = inConflict.length;
   const what = size === 1 ? 'This operation' : `These ${size} operations`;
   const quality = minimal ? 'minimal' : 'not proven minimal';

@@ -5,7 +5,7 @@ import type { Subject } from '../../run/index.ts';
 import { readSource } from '../../scenario/index.ts';
 import { ExitCode, Interruption, parseSeed, wrapper, type Session } from '../terminal/index.ts';
 import type { DoctorFlags } from './flags.ts';
-import { Mistakes, mistakesIn, openEach } from '../input/index.ts';
+import { InputError, inputErrorOf, openEach } from '../input/index.ts';
 
 export async function doctorCommand(
   file: string,
@@ -15,7 +15,7 @@ export async function doctorCommand(
   const { io } = session;
   const attempts = await openEach([file], session);
   const [attempt] = attempts;
-  if (attempt === undefined || !('open' in attempt)) throw mistakesIn(attempts);
+  if (attempt === undefined || !('open' in attempt)) throw inputErrorOf(attempts);
   const { scenario } = attempt.open;
   const seed = parseSeed(flags.seed ?? String(scenario.seed ?? 1));
   const interruption = new Interruption(io, 'printing the checks that have finished');
@@ -62,7 +62,7 @@ function* findingsOf(
       at: 'value',
       message: `step ${step + 1} of the schedule cannot be performed: ${message}`,
     });
-    throw new Mistakes([problem]);
+    throw new InputError([problem]);
   }
 }
 

@@ -10,7 +10,7 @@ import {
   UsageError,
   type Session,
 } from '../terminal/index.ts';
-import { Mistakes } from './mistakes.ts';
+import { InputError } from './input-error.ts';
 
 /** An opened scenario, its validation problems, or the reason why the file is unreadable. */
 export type Attempt =
@@ -43,10 +43,10 @@ export async function openEach(files: readonly string[], session: Session): Prom
 }
 
 /** Combines the problems of all files into one error. */
-export function mistakesIn(attempts: readonly Attempt[]): Mistakes {
+export function inputErrorOf(attempts: readonly Attempt[]): InputError {
   const refusals = attempts.flatMap((attempt) => ('refusal' in attempt ? [attempt.refusal] : []));
   const problems = attempts.flatMap((attempt) => ('problems' in attempt ? attempt.problems : []));
-  return new Mistakes(problems, refusals);
+  return new InputError(problems, refusals);
 }
 
 /** Reads a scenario file, and rejects a trace that was passed by mistake. */

@@ -23,7 +23,7 @@ export function readTraceFile(path: string, session: Session): TraceFile {
  * Call this before running the code that a trace names. It lists the files, or rejects untrusted
  * ones.
  */
-export function admitCode(
+export function authorizeCode(
   { header }: Pick<Trace, 'header'>,
   { allowOutside }: TrustOptions,
   { io }: Session,

@@ -8,7 +8,7 @@ import { causeText, keptText, shrinkProgressText, shrinkText } from '../../repor
 import { openScenario } from '../../run/index.ts';
 import type { MaelstromConfig } from '../../scenario/index.ts';
 import { count } from '../../story/index.ts';
-import { Mistakes, MOST_RUNS, wholeNumber } from '../input/index.ts';
+import { InputError, MOST_RUNS, wholeNumber } from '../input/index.ts';
 import { attempts, chooseSeed, ExitCode, Interruption, LiveLine } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
 import type { MaelstromFlags } from './flags.ts';
@@ -27,10 +27,10 @@ export async function maelstromCommand(
   const text = scenarioOf(args, flags, problems);
   const runs = attempt(() => wholeNumber('--test-count', flags.testCount, MOST_RUNS));
   const chosen = attempt(() => chooseSeed(flags.seed, undefined, io.env['SCHISM_SEED']));
-  if (text === null || runs === null || chosen === null) throw new Mistakes([], problems);
+  if (text === null || runs === null || chosen === null) throw new InputError([], problems);
   const file = flags.bin as string;
   const opened = await openScenario(text, 'maelstrom.yaml', catalogue);
-  if (!opened.ok) throw new Mistakes([], [...new Set(opened.problems.map((one) => one.message))]);
+  if (!opened.ok) throw new InputError([], [...new Set(opened.problems.map((one) => one.message))]);
   const subject = opened.open;
   const config = subject.scenario.maelstrom as MaelstromConfig;
   const seed = String(integerSeed(chosen) >>> 0);

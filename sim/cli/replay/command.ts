@@ -9,7 +9,7 @@ import { inspect } from './inspect.ts';
 import type { ReplayFlags } from './flags.ts';
 import { count } from '../../story/index.ts';
 import { openTrace } from '../../pipeline/index.ts';
-import { admitCode, readTraceFile } from '../input/index.ts';
+import { authorizeCode, readTraceFile } from '../input/index.ts';
 import { packageVersion } from '../../package/index.ts';
 
 /** Returns the exit code. */
@@ -24,7 +24,7 @@ export async function replayCommand(
   if (header.engine !== version) {
     session.io.note(`the trace was recorded by schism ${header.engine}; this is ${version}\n`);
   }
-  admitCode(trace, flags, session);
+  authorizeCode(trace, flags, session);
   const inspection = flags.inspect === true ? await inspect(trace, flags, session) : null;
   if (flags.at !== undefined && inspection === null) {
     throw new UsageError('--at: sets the event at which the debugger stops; add --inspect');
@@ -60,7 +60,8 @@ function strict(
     io.print(`${paint.bad(`${paint.no} diverged`)} ${divergedText(divergence)}\n`);
     io.print(`seed ${seed} · the first ${count(events, 'event')} are the same\n`);
     // A WebAssembly module cannot reach the real clock or real randomness.
-    if (moduleNamedIn(trace.header.scenario.text)?.endsWith('.wasm') === false) io.print(unsteady);
+    if (moduleNamedIn(trace.header.scenario.text)?.endsWith('.wasm') === false)
+      io.print(nondeterminismHint);
   } else {
     const all = isWhole ? 'the same run' : 'the intact part is the same run';
     const sign = isWhole && notAsked === null ? paint.good(paint.yes) : paint.warn(paint.open);
@@ -78,7 +79,7 @@ function strict(
 }
 
 /** The likely reasons why a user's protocol diverges from its trace. */
-const unsteady = `
+const nondeterminismHint = `
 Either the protocol has changed, or a handler is not deterministic: it reads Date, Math.random
 or a variable outside its state. Use effects.now() and effects.choose() instead.
 `;

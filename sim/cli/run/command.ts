@@ -14,13 +14,13 @@ import {
   writeWhole,
 } from '../terminal/index.ts';
 import type { Output, Session, UserProblem } from '../terminal/index.ts';
-import { junitText, writePageBeside, type TestCase } from '../../report/index.ts';
+import { junitText, writeHtmlReport, type TestCase } from '../../report/index.ts';
 import { caseNotRun, caseOf } from './test-cases.ts';
 import { MOST_RUNS, runMany } from './many-seeds.ts';
 import {
   jobsOf,
-  Mistakes,
-  mistakesIn,
+  InputError,
+  inputErrorOf,
   openEach,
   wholeNumber,
   type Usable,
@@ -119,9 +119,9 @@ async function many(
 /**
  * Writes the HTML report beside the trace, unless the trace went to a pipe and cannot be read back.
  */
-function keepPage({ plan: { trace }, tale }: RunReport, session: Session): void {
+function keepPage({ plan: { trace }, storyData }: RunReport, session: Session): void {
   const page =
-    trace !== null && isFile(trace.path) ? writePageBeside(trace.path, tale, session) : null;
+    trace !== null && isFile(trace.path) ? writeHtmlReport(trace.path, storyData, session) : null;
   if (page !== null) session.io.note(`HTML report: ${page}\n`);
 }
 
@@ -134,7 +134,7 @@ async function openAll(
   const attempts = await openEach(files, session);
   const usable = attempts.filter((attempt) => 'open' in attempt);
   if (usable.length === attempts.length) return usable;
-  const mistakes = mistakesIn(attempts);
+  const mistakes = inputErrorOf(attempts);
   try {
     if (junit !== undefined) writeWhole(junit, junitText(attempts.map(caseNotRun)), files);
   } catch (error) {
@@ -178,7 +178,7 @@ function planAll(
     };
   });
   const results = junit === undefined ? null : attempt(() => openOutput(junit, files));
-  if (problems.length > 0) throw new Mistakes([], [...new Set(problems)]);
+  if (problems.length > 0) throw new InputError([], [...new Set(problems)]);
   return { plans, junit: results };
 }
 
@@ -221,15 +221,15 @@ const codes = {
 } as const;
 
 /** The first of these outcomes that occurs determines the exit code. */
-const gravity = ['interrupted', 'unusable', 'failed', 'inconclusive', 'passed'] as const;
+const severity = ['interrupted', 'unusable', 'failed', 'inconclusive', 'passed'] as const;
 
 function worst(outcomes: readonly RunReport[]): ExitCode {
-  const found = gravity.find((word) => outcomes.some(({ outcome }) => outcome === word));
+  const found = severity.find((word) => outcomes.some(({ outcome }) => outcome === word));
   return found === undefined ? ExitCode.interrupted : codes[found];
 }
 
 function summary(outcomes: readonly RunReport[]): string {
-  const counts = gravity
+  const counts = severity
     .toReversed()
     .map((word) => [word, outcomes.filter(({ outcome }) => outcome === word).length] as const)
     .filter(([, number]) => number > 0)

@@ -29,14 +29,14 @@ export function registerRun(program: Command, io: Io): void {
     .addHelpText('after', help)
     .action(async (files: string[], _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<RunFlags>();
-      suspectCommand(files[0] as string, program);
+      rejectMisspelledCommand(files[0] as string, program);
       const { runCommand } = await import('./command.ts');
       io.exit(await runCommand(files, flags, sessionOf(io, flags)));
     });
 }
 
 /** `run` is the default command, so it also receives misspelled command names. */
-function suspectCommand(word: string, program: Command): void {
+function rejectMisspelledCommand(word: string, program: Command): void {
   if (!/^\w+$/.test(word) || existsSync(word)) return;
   const names = program.commands.map((command) => command.name());
   const near = closest(word, names);

@@ -2,7 +2,7 @@
 import { quoted, table, thrownText, type Session } from '../terminal/index.ts';
 import { coveredBy, coveredRows, tallyRun } from '../../run/index.ts';
 import { eventLines } from './event-lines.ts';
-import { failureText, taleText } from '../../report/index.ts';
+import { failureText, formatStory } from '../../report/index.ts';
 import type { RunFlags } from './flags.ts';
 import type { RunReport, Plan } from './run-one.ts';
 import { list, ms } from '../../faults/index.ts';
@@ -31,14 +31,14 @@ export function reasonOf({ run: { violation } }: Pick<RunReport, 'run'>): string
 
 export function printResult(outcome: RunReport, flags: RunFlags, session: Session): void {
   const { io, paint } = session;
-  const { plan, run, tale, trace } = outcome;
+  const { plan, run, storyData, trace } = outcome;
   if (run.script !== null) io.note(`${plan.file}: ${scriptText(plan.open, run)}\n`);
   const thrown = thrownText(run.world.thrown);
   if (thrown !== '' && (flags.json === true || flags.quiet === true)) io.note(thrown.trimStart());
   if (flags.json === true) return;
   if (flags.quiet === true) {
     io.print(
-      `${verdictLine(outcome, session)}  ${paint.dim(`${plan.file} · ${receipt(outcome)}`)}\n`,
+      `${verdictLine(outcome, session)}  ${paint.dim(`${plan.file} · ${runIdLine(outcome)}`)}\n`,
     );
     return;
   }
@@ -46,9 +46,11 @@ export function printResult(outcome: RunReport, flags: RunFlags, session: Sessio
     for (const line of eventLines(trace, flags.verbose > 1)) io.print(line);
     io.print('\n');
   }
-  io.print(`${taleText(tale, session)}\n${verdictTable(outcome, session, flags.verbose > 0)}`);
+  io.print(
+    `${formatStory(storyData, session)}\n${verdictTable(outcome, session, flags.verbose > 0)}`,
+  );
   if (run.violation !== null && trace !== null) {
-    io.print(`\n${failureText(trace, outcome.outcome === 'passed', session, tale)}`);
+    io.print(`\n${failureText(trace, outcome.outcome === 'passed', session, storyData)}`);
   }
   io.print(thrown);
   io.print(`\n${verdictLine(outcome, session)}\n\n`);
@@ -56,7 +58,7 @@ export function printResult(outcome: RunReport, flags: RunFlags, session: Sessio
     io.print(table(coveredRows(coveredBy(tallyRun(plan.open.scenario, run.world))), 8));
   }
   io.print(commands(outcome, flags, session));
-  io.print(`\n${receipt(outcome)}\n`);
+  io.print(`\n${runIdLine(outcome)}\n`);
 }
 
 /** Follow-up commands, ready to copy. */
@@ -74,7 +76,7 @@ function commands({ plan, run }: RunReport, flags: RunFlags, { call }: Session):
 }
 
 /** The last line of the report, which identifies the run. */
-function receipt({ plan, run }: RunReport): string {
+function runIdLine({ plan, run }: RunReport): string {
   const { events, virtualUs, hash } = run;
   return `seed ${plan.seed} · ${count(events, 'event')} · ${ms(virtualUs)} · hash ${hash}`;
 }

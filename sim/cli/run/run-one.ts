@@ -8,7 +8,7 @@ import { joinParts, reopen, runInSlices, runScenario } from '../../trace/index.t
 import type { RunObserver, ScenarioRun, Sink, Trace } from '../../trace/index.ts';
 import { isFile, keep, RunError, TextOutput, UsageError, writeBytes } from '../terminal/index.ts';
 import type { Output, Session } from '../terminal/index.ts';
-import { ProgramStory, Story, type Tale } from '../../story/index.ts';
+import { ProgramStory, Story, type StoryData } from '../../story/index.ts';
 import { Progress } from './progress.ts';
 import type { RunFlags } from './flags.ts';
 import { packageVersion } from '../../package/index.ts';
@@ -28,7 +28,7 @@ export interface RunReport {
   readonly prepared: Prepared;
   readonly run: ScenarioRun;
   readonly outcome: RunEnding;
-  readonly tale: Tale;
+  readonly storyData: StoryData;
   /** Wall-clock time. */
   readonly seconds: number;
   /** Set only if the report needs it: for a violation, or with -v. */
@@ -62,13 +62,13 @@ export async function runOne(
     reports.end();
     for (const output of [trace, plan.log, plan.metrics]) if (output !== null) keep(output);
     const outcome = outcomeOf(run, prepared);
-    const isTold = run.violation !== null || flags.verbose > 0;
+    const needsTrace = run.violation !== null || flags.verbose > 0;
     // A trace that went to a pipe cannot be read back.
     const isKept = trace !== null && isFile(trace.path);
     const read = () => reopen(isKept ? readFileSync(trace.path) : again());
-    const tale = story.finish();
+    const storyData = story.finish();
     const seconds = (io.clock() - began) / 1000;
-    return { plan, prepared, run, outcome, tale, seconds, trace: isTold ? read() : null };
+    return { plan, prepared, run, outcome, storyData, seconds, trace: needsTrace ? read() : null };
   } catch (error) {
     if (error instanceof UsageError) throw error;
     if (error instanceof EndlessError && world !== null && trace !== null) {

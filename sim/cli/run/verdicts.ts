@@ -8,7 +8,7 @@ import { list, ms } from '../../faults/index.ts';
 import { count, some } from '../../story/index.ts';
 
 /** In each group, this many invariants that hold get a full line. The most important come first. */
-const TOLD = 5;
+const MAX_DESCRIBED = 5;
 /** The most untested invariants that the summary names. */
 const NAMED = 5;
 
@@ -18,17 +18,17 @@ export function verdictTable({ prepared, run }: RunReport, session: Session, isW
   const titles = new Map(
     [...prepared.world.invariants, handlersDoNotThrow].map(({ id, title }) => [id, title]),
   );
-  const rest = isWhole ? [] : lesser(run.verdicts, run.world.unjudged);
-  const told = run.verdicts.filter((verdict) => !rest.includes(verdict));
+  const rest = isWhole ? [] : abbreviated(run.verdicts, run.world.unjudged);
+  const described = run.verdicts.filter((verdict) => !rest.includes(verdict));
   const isShort = rest[0]?.outcome === 'unknown';
-  const width = Math.max(0, ...told.map(({ id }) => id.length));
+  const width = Math.max(0, ...described.map(({ id }) => id.length));
   const room = io.out.isTty ? Math.max(20, io.out.columns - width - 16) : Infinity;
   const signs = {
     holds: paint.good(paint.yes),
     violated: paint.bad(paint.no),
     unknown: paint.warn(paint.open),
   };
-  const lines = told.map(({ id, outcome }) => {
+  const lines = described.map(({ id, outcome }) => {
     const title = titles.get(id) ?? '';
     const text = title.length > room ? `${title.slice(0, room - 1)}…` : title;
     const words = { holds: 'holds', violated: 'violated', unknown: 'untested' }[outcome];
@@ -46,14 +46,17 @@ export function verdictTable({ prepared, run }: RunReport, session: Session, isW
  * The verdicts to abbreviate: those that hold, beyond the first few of each group. In a run that
  * was cut short, those that held so far. A single one is never abbreviated.
  */
-function lesser(verdicts: readonly Verdict[], unjudged: readonly string[]): readonly Verdict[] {
+function abbreviated(
+  verdicts: readonly Verdict[],
+  unjudged: readonly string[],
+): readonly Verdict[] {
   const isShort = verdicts.every(({ outcome }) => outcome === 'unknown');
   const holding = verdicts.filter(({ id, outcome }) =>
     isShort ? !unjudged.includes(id) : outcome === 'holds',
   );
   const groups = holding.map(({ id }) => id.slice(0, id.indexOf('/')));
   const rest = holding.filter(
-    (_, i) => groups.slice(0, i).filter((group) => group === groups[i]).length >= TOLD,
+    (_, i) => groups.slice(0, i).filter((group) => group === groups[i]).length >= MAX_DESCRIBED,
   );
   return rest.length > 1 ? rest : [];
 }

@@ -5,7 +5,7 @@ import type { Subject } from '../../run/index.ts';
 import { nearest, type Problem } from '../../scenario/index.ts';
 import { WorldModel } from '../../model-checker/index.ts';
 import { attempts, chooseSeed, UsageError, type Session } from '../terminal/index.ts';
-import { milliseconds, Mistakes, openSubject, wholeNumber } from '../input/index.ts';
+import { milliseconds, InputError, openSubject, wholeNumber } from '../input/index.ts';
 import type { SearchFlags } from './flags.ts';
 
 export interface ExhaustPlan extends ExhaustTarget {
@@ -33,7 +33,7 @@ export async function planExhaustion(
   flags: SearchFlags,
   session: Session,
 ): Promise<ExhaustPlan> {
-  const problems = superfluous(flags);
+  const problems = inapplicableFlags(flags);
   const places: Problem[] = [];
   const attempt = attempts(problems);
   const { time } = flags;
@@ -42,20 +42,20 @@ export async function planExhaustion(
   const own = subject?.scenario.seed;
   const seed = attempt(() => chooseSeed(flags.seed, own, session.io.env['SCHISM_SEED']));
   if (subject !== null) {
-    problems.push(...inexhaustible(subject).map((why) => `${file}: ${why}`));
+    problems.push(...unsupportedFeatures(subject).map((why) => `${file}: ${why}`));
   }
   const bounds = subject && attempt(() => boundsOf(flags.bounds, subject));
   if (problems.length > 0 || !subject || !seed || !bounds || timeMs === null) {
-    throw new Mistakes(places, problems);
+    throw new InputError(places, problems);
   }
   const { states: maxStates } = bounds.numbers;
-  const { asked, notAsked } = partitioned(subject, seed);
+  const { asked, notAsked } = splitInvariants(subject, seed);
   const makeModel = (forgetful: boolean) => modelOf(subject, seed, bounds, asked, forgetful);
   return { file, subject, seed, makeModel, maxStates, timeMs, notAsked };
 }
 
 /** Reports flags that apply only to a random search. */
-function superfluous(flags: SearchFlags): string[] {
+function inapplicableFlags(flags: SearchFlags): string[] {
   const { runs, untilFail, jobs = '1', shrinkAttempts, coverage } = flags;
   const given = {
     '--runs': runs !== undefined,
@@ -71,7 +71,7 @@ function superfluous(flags: SearchFlags): string[] {
 }
 
 /** The reasons why this scenario cannot be searched exhaustively. */
-function inexhaustible({ scenario, catalogue }: Subject): string[] {
+function unsupportedFeatures({ scenario, catalogue }: Subject): string[] {
   const problems: string[] = [];
   const protocol = catalogue.protocols.get(scenario.protocol)?.create(scenario.mutants);
   if (protocol?.onKill !== undefined || protocol?.streams !== undefined) {
@@ -147,7 +147,7 @@ function mostOf(name: string): number {
 }
 
 /** Separates the invariants that need time or clients, which the model does not have. */
-function partitioned(subject: Subject, seed: string) {
+function splitInvariants(subject: Subject, seed: string) {
   const { invariants } = subject.prepare(seed).world;
   const isTimed = (one: Invariant) => isEventual(one) || /^(?:history|sometimes)\//.test(one.id);
   const ending = endingIn(begin(subject, seed).world);

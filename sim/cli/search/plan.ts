@@ -10,7 +10,7 @@ import type { Target } from '../../pipeline/index.ts';
 import type { Problem } from '../../scenario/index.ts';
 import type { Jobs } from '../../threads/index.ts';
 import { attempts, chooseSeed, UsageError, type Session } from '../terminal/index.ts';
-import { jobsOf, milliseconds, Mistakes, MOST_RUNS, openSubject } from '../input/index.ts';
+import { jobsOf, milliseconds, InputError, MOST_RUNS, openSubject } from '../input/index.ts';
 import { wholeNumber, withFaultsFlag } from '../input/index.ts';
 import type { SearchFlags } from './flags.ts';
 
@@ -60,7 +60,7 @@ export async function planSearch(
     !shrinkAttempts ||
     !seed
   ) {
-    throw new Mistakes(places, problems);
+    throw new InputError(places, problems);
   }
   return { file, subject, seed, strategy: flags.strategy, ...budget, jobs, shrinkAttempts };
 }

@@ -59,7 +59,7 @@ export function printSearch(result: SearchResult, flags: SearchFlags, session: S
   if (flags.coverage === true) io.print(`\n${coverage(result)}`);
   io.print(`\n${explored(result)}`);
   if (saved?.paths) io.print(`\n${keptText(saved.paths, session)}`);
-  io.print(`\n${receipt(result)}\n`);
+  io.print(`\n${searchIdLine(result)}\n`);
 }
 
 function verdict(result: SearchResult, { paint }: Session): string {
@@ -136,6 +136,6 @@ function coverage({ ledger, plan }: SearchResult): string {
   return `${table(rows, 16)}\n${table(probes, 16)}`;
 }
 
-function receipt({ plan, ledger }: SearchResult): string {
+function searchIdLine({ plan, ledger }: SearchResult): string {
   return `seed ${plan.seed} · ${plan.strategy} · ${count(ledger.runs, 'run')}`;
 }

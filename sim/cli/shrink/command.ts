@@ -9,11 +9,11 @@ import { editScenario } from '../../scenario/index.ts';
 import { storyOf, storyText, type Shrunk } from '../../shrink/index.ts';
 import { attempts, ExitCode, Interruption, LiveLine, UsageError } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
-import { admitCode, jobsOf, readTraceFile, wholeNumber } from '../input/index.ts';
+import { authorizeCode, jobsOf, readTraceFile, wholeNumber } from '../input/index.ts';
 import type { ShrinkFlags } from './flags.ts';
 
 /** A longer run is not listed step by step; `schism explain` shows it. */
-const TOLD = 40;
+const MAX_LISTED_STEPS = 40;
 
 /** Returns the exit code. */
 export async function shrinkCommand(
@@ -29,7 +29,7 @@ export async function shrinkCommand(
   const jobs = attempts(problems)(() => jobsOf(flags.jobs));
   if (wanted === null || jobs === null) throw new UsageError(problems.join('\n'));
   const { trace: given } = readTraceFile(path, session);
-  admitCode(given, flags, session);
+  authorizeCode(given, flags, session);
   const failure = await failureIn(given);
   if (failure === null) {
     throw new UsageError(
@@ -116,7 +116,7 @@ function report(
     io.print(`${JSON.stringify(result)}\n`);
     return;
   }
-  const byStep = faults === undefined && !hasPrograms && shrunk.steps.length <= TOLD;
+  const byStep = faults === undefined && !hasPrograms && shrunk.steps.length <= MAX_LISTED_STEPS;
   io.print(`${byStep ? `${storyText(shrunk)}\n` : causeText(saved, session)}${shrinkText(saved)}`);
   if (paths !== null) io.print(`\n${keptText(paths, session)}`);
 }

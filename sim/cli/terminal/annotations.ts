@@ -29,13 +29,13 @@ export function withoutCommands(io: Io): Io {
   if (!isOnGitHub(io)) return io;
   return {
     ...io,
-    print: (text) => io.print(broken(text)),
-    note: (text) => io.note(broken(text)),
+    print: (text) => io.print(neutralize(text)),
+    note: (text) => io.note(neutralize(text)),
   };
 }
 
 /** Inserts a zero-width space into a leading `::name`, and into `##[name]` anywhere. */
-function broken(text: string): string {
+function neutralize(text: string): string {
   return text.replaceAll(/^(\s*):(?=:)/gm, '$1\u200B:').replaceAll('##[', '##\u200B[');
 }
 

@@ -33,6 +33,6 @@ export { faultsOption, jobsOption, noteDeath } from './jobs.ts';
 export { LiveLine } from './live-line.ts';
 export { processIo } from './process-io.ts';
 export { sessionOf, type GlobalOptions, type Session } from './session.ts';
-export { isInOurs, ModuleMistake, thrownText } from './thrown.ts';
+export { isInOurs, UserModuleError, thrownText } from './thrown.ts';
 export { wrapper } from './wrap.ts';
 export { allowOutsideOption, type TrustOptions } from './session.ts';

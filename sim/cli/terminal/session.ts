@@ -31,9 +31,9 @@ export interface Session {
 }
 
 export function sessionOf(io: Io, { color }: GlobalOptions): Session {
-  const tame = withoutCommands(io);
+  const escaped = withoutCommands(io);
   return {
-    io: tame,
+    io: escaped,
     exact: io,
     paint: paintFor(io, color),
     call: callName(io, process.argv[1] ?? ''),

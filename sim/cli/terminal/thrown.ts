@@ -15,7 +15,7 @@ export function thrownText(thrown: unknown): string {
 }
 
 /** An error in a user's module, with its source position. */
-export class ModuleMistake extends UsageError {
+export class UserModuleError extends UsageError {
   override readonly problems: readonly UserProblem[];
 
   /** `text` is the message of the error, or of the run in which it was thrown. */

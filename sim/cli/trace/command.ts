@@ -8,7 +8,7 @@ import { traceJsonLines, traceMermaid, traceText } from '../../trace/index.ts';
 import { ExitCode, writeWhole, type Session } from '../terminal/index.ts';
 import type { ExportFlags } from './flags.ts';
 import { traceVitest } from './test-text.ts';
-import { admitCode, readTraceFile } from '../input/index.ts';
+import { authorizeCode, readTraceFile } from '../input/index.ts';
 
 export function infoCommand(path: string, session: Session): ExitCode {
   const { trace, isWhole } = readTraceFile(path, session);
@@ -40,7 +40,7 @@ export async function exportCommand(
   session: Session,
 ): Promise<ExitCode> {
   const { trace, isWhole } = readTraceFile(path, session);
-  if (flags.format === 'vitest') admitCode(trace, flags, session);
+  if (flags.format === 'vitest') authorizeCode(trace, flags, session);
   const text = await writers[flags.format](trace, flags.out ?? null);
   if (flags.out === undefined) session.exact.print(text);
   else writeWhole(flags.out, text, [path]);

@@ -6,7 +6,7 @@ import { joinParts, replayPrepared, runScenario, type Trace } from '../../trace/
 import { ExitCode, Interruption, UsageError, writeWhole } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
 import type { RefreshFlags } from './flags.ts';
-import { admitCode, readTraceFile } from '../input/index.ts';
+import { authorizeCode, readTraceFile } from '../input/index.ts';
 import { defaultJobs } from '../../threads/index.ts';
 
 /** The result for one trace. `bytes` is null if the file stays unchanged. */
@@ -31,7 +31,7 @@ export async function refreshCommand(
   const counts = { same: 0, refreshed: 0, lost: 0 };
   // Read all traces before writing any, so that a mistyped name changes nothing.
   const traces = paths.map((path) => ({ path, trace: wholeTrace(path, session) }));
-  for (const { trace } of traces) admitCode(trace, flags, session);
+  for (const { trace } of traces) authorizeCode(trace, flags, session);
   const interruption = new Interruption(io, 'the traces refreshed so far are saved');
   try {
     for (const { path, trace } of traces) {

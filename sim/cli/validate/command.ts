@@ -1,6 +1,6 @@
 /** Checks scenario files and reports on each. */
 import { annotate, ExitCode, type Session } from '../terminal/index.ts';
-import { mistakesIn, openEach, type Attempt } from '../input/index.ts';
+import { inputErrorOf, openEach, type Attempt } from '../input/index.ts';
 import type { ValidateFlags } from './flags.ts';
 
 export async function validateCommand(
@@ -11,7 +11,7 @@ export async function validateCommand(
   const { io, paint } = session;
   const attempts = await openEach(files, session);
   const isGood = attempts.every((attempt) => 'open' in attempt);
-  const mistakes = mistakesIn(attempts);
+  const mistakes = inputErrorOf(attempts);
   annotate(session.exact, mistakes.problems);
   if (flags.json === true) {
     io.print(`${JSON.stringify(attempts.map(jsonOf))}\n`);

@@ -6,10 +6,10 @@ import { moduleNamedIn, stateMachineIn } from '../../scenario/index.ts';
 import { embedded, openStore, pageOf } from '../../viewer/index.ts';
 import { ExitCode, isFile, quoted, readBytes, UsageError, writeWhole } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
-import { catalogueOf, retold, taleLines } from '../../report/index.ts';
+import { catalogueOf, replayStory, storyLines } from '../../report/index.ts';
 import type { ViewFlags } from './flags.ts';
 import { requirePage } from './built-page.ts';
-import { admitCode, readTraceBytes, unusableTrace } from '../input/index.ts';
+import { authorizeCode, readTraceBytes, unusableTrace } from '../input/index.ts';
 
 /** Resolves to the exit code once the file is written or the server is stopped. */
 export async function viewCommand(
@@ -17,7 +17,7 @@ export async function viewCommand(
   flags: ViewFlags,
   session: Session,
 ): Promise<ExitCode> {
-  refuseContradictions(paths, flags);
+  rejectConflictingFlags(paths, flags);
   if (flags.lessons !== undefined && flags.lessons !== false) {
     const { lessonCommand } = await import('./lessons.ts');
     return lessonCommand(flags, session);
@@ -34,7 +34,7 @@ export async function viewCommand(
   }
   requirePage();
   const files = paths.map((path) => open(path, session));
-  if (flags.story === true) for (const { store } of files) admitCode(store, flags, session);
+  if (flags.story === true) for (const { store } of files) authorizeCode(store, flags, session);
   const own = await ownModuleIn(
     files.map(({ store }) => store.header.scenario.text),
     flags,
@@ -71,13 +71,13 @@ async function storyOf(
   const bytes = () => kept ?? readBytes(path, io, '.msgpack');
   const catalogue = flags.story === true ? await catalogueOf(bytes()) : undefined;
   return () => {
-    const tale = paths.length === 1 && isFile(path) ? retold(bytes(), catalogue) : null;
-    return tale && taleLines(tale);
+    const storyData = paths.length === 1 && isFile(path) ? replayStory(bytes(), catalogue) : null;
+    return storyData && storyLines(storyData);
   };
 }
 
 /** Rejects options that would otherwise be silently ignored. */
-function refuseContradictions(paths: readonly string[], flags: ViewFlags): void {
+function rejectConflictingFlags(paths: readonly string[], flags: ViewFlags): void {
   const { html, port, lessons = false } = flags;
   const problems: string[] = [];
   if (html !== undefined && port !== undefined) {

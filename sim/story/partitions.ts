@@ -2,7 +2,7 @@
 import type { FaultAction, Observation, World } from '../engine/index.ts';
 import { activePartitions, decidersOf, groups, list, type Fault } from '../faults/index.ts';
 import type { Decided, Entries } from './entries.ts';
-import { count, ranges } from './words.ts';
+import { count, ranges } from './format.ts';
 
 /** A node as the story sees it; null while it is down. */
 export type Seen = Observation | null;
@@ -13,12 +13,12 @@ interface Side {
   readonly decided: Decided[];
 }
 
-export interface Told {
+export interface Description {
   readonly text: string;
   readonly details: readonly string[];
 }
 
-export class Cuts {
+export class Partitions {
   private readonly world: World;
   private readonly entries: Entries;
   /** The current sides. Empty if there is no partition, or if it has no clear sides. */
@@ -46,7 +46,7 @@ export class Cuts {
   /**
    * Describes the network after a partition started or ended. `text` describes that fault alone.
    */
-  changed(fault: FaultAction, text: string, seen: readonly Seen[]): Told {
+  changed(fault: FaultAction, text: string, seen: readonly Seen[]): Description {
     const { sides: before } = this;
     const left = activePartitions(this.world).length;
     const isEnd = fault.kind === 'end' || fault.kind === 'heal';
@@ -54,13 +54,14 @@ export class Cuts {
     const sides = this.sidesNow();
     const isSame = namesOf(this.world, sides) === namesOf(this.world, before);
     const head = this.isPart || others > 0 ? 'until then' : 'meanwhile';
-    const deeds = isSame || this.since === this.world.now ? [] : this.deeds(head, seen);
+    const commitsBySide =
+      isSame || this.since === this.world.now ? [] : this.commitsBySide(head, seen);
     if (!isSame) {
       this.sides = sides.map((nodes) => ({ nodes, decided: [] }));
       this.since = this.world.now;
     }
     this.isPart = others > 0;
-    const details = isEnd ? deeds : [...this.leader(seen), ...deeds];
+    const details = isEnd ? commitsBySide : [...this.leader(seen), ...commitsBySide];
     if (isSame && !isEnd && sides.length > 0) {
       return {
         text: `another partition leaves the sides unchanged: ${namesOf(this.world, sides)}`,
@@ -109,7 +110,7 @@ export class Cuts {
   }
 
   /** What each side committed since the sides last changed. */
-  private deeds(head: string, seen: readonly Seen[]): string[] {
+  private commitsBySide(head: string, seen: readonly Seen[]): string[] {
     const { sides, world } = this;
     if (sides.length < 2 || isLeaderless(seen)) return [];
     const decides = decidersOf(world);

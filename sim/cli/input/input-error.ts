@@ -3,7 +3,7 @@ import { formatProblems, type Problem } from '../../scenario/index.ts';
 import { UsageError } from '../terminal/index.ts';
 
 /** All problems with the files and flags of a command. */
-export class Mistakes extends UsageError {
+export class InputError extends UsageError {
   override readonly problems: UsageError['problems'];
 
   /** `places` are problems at a position in a file; `sentences` are all others. */

@@ -2,7 +2,7 @@
 import { list } from '../faults/index.ts';
 
 /** Text that may be known only when the run ends. Null means that there is nothing to say. */
-export type Late = string | (() => string | null);
+export type DeferredText = string | (() => string | null);
 
 /** `1 entry`, `3 entries`. */
 export function count(n: number, one: string, many = `${one}s`): string {

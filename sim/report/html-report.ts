@@ -2,16 +2,16 @@
 import { readFileSync } from 'node:fs';
 import { embedded, isBuilt, pageOf } from '../viewer/index.ts';
 import { quoted, UsageError, writeWhole, type Style } from '../io/index.ts';
-import type { Tale } from '../story/index.ts';
-import { taleLines } from './tale.ts';
+import type { StoryData } from '../story/index.ts';
+import { storyLines } from './story-text.ts';
 
 /**
  * Call this after `trace` is written. Returns the report's path, or null if it could not be
  * written.
  */
-export function writePageBeside(
+export function writeHtmlReport(
   trace: string,
-  tale: Tale | null,
+  storyData: StoryData | null,
   { io, call }: Style,
 ): string | null {
   // The viewer may not be built if the development dependencies are missing.
@@ -19,7 +19,7 @@ export function writePageBeside(
   const path = `${trace.replace(/\.msgpack$/, '')}.html`;
   try {
     const traces = [embedded(trace, readFileSync(trace))];
-    const story = tale && taleLines(tale);
+    const story = storyData && storyLines(storyData);
     writeWhole(path, pageOf({ traces, story, replay: `${call} replay ${quoted(trace)}` }));
     return path;
   } catch (error) {

@@ -1,7 +1,6 @@
 /** Formats a story as text, with times on the left and events on the right. */
-import type { StoryLine } from '../viewer/index.ts';
 import type { Style } from '../io/index.ts';
-import { capital, type Moment, type Tale } from '../story/index.ts';
+import { capital, type StoryLine, type StoryData } from '../story/index.ts';
 
 /** A story with more lines than this is printed without its middle. */
 const PAGE = 45;
@@ -10,17 +9,17 @@ const HEAD = 30;
 const ALIGNED = 80;
 
 /** All lines of the story, for both the terminal and the viewer. */
-export function taleLines({ moments, ending, nodeIds }: Tale): StoryLine[] {
+export function storyLines({ moments, ending, nodeIds }: StoryData): StoryLine[] {
   const all = [...moments, { ...ending, text: `final state: ${ending.text}` }];
   return all.map((moment) => ({ ...moment, text: capital(moment.text, nodeIds) }));
 }
 
-export function taleText(tale: Tale, { paint }: Style): string {
-  const all = taleLines(tale);
+export function formatStory(storyData: StoryData, { paint }: Style): string {
+  const all = storyLines(storyData);
   const width = Math.max(...all.map(({ at }) => time(at).length));
   const placed = all.filter(({ place, text }) => place !== undefined && text.length <= ALIGNED);
   const column = Math.max(0, ...placed.map(({ text }) => text.length));
-  const text = ({ at, text: words, details, place }: Moment) => {
+  const text = ({ at, text: words, details, place }: StoryLine) => {
     const margin = ' '.repeat(width + 4);
     const from =
       place === undefined

@@ -1,7 +1,7 @@
 /** A story as data: lines in time order, and the final state. */
 
 /** One line of a story. Times are in microseconds. */
-export interface Moment {
+export interface StoryLine {
   readonly at: number;
   /** The index of the event that it describes; -1 is the start. */
   readonly event?: number;
@@ -13,10 +13,10 @@ export interface Moment {
   readonly statement?: string;
 }
 
-export interface Tale {
-  readonly moments: readonly Moment[];
+export interface StoryData {
+  readonly moments: readonly StoryLine[];
   /** The final state. */
-  readonly ending: Moment;
+  readonly ending: StoryLine;
   /** Names that are not capitalized at the start of a line. */
   readonly nodeIds: readonly string[];
 }

@@ -3,13 +3,13 @@ import { catalogue as shipped, catalogueFor } from '../registry/index.ts';
 import { loadScenario, prepare, PROGRAMS, type Catalogue } from '../scenario/index.ts';
 import { runScenario } from '../trace/index.ts';
 import { openStore } from '../viewer/index.ts';
-import { ProgramStory, Story, type Tale } from '../story/index.ts';
+import { ProgramStory, Story, type StoryData } from '../story/index.ts';
 
 /** Replaying more events than this would noticeably delay the viewer. */
 const MOST_EVENTS = 100_000;
 
 /** Null if the trace is damaged or too long, or if its scenario now produces a different run. */
-export function retold(bytes: Uint8Array, catalogue: Catalogue = shipped): Tale | null {
+export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): StoryData | null {
   const { store } = openStore(bytes);
   if (store === null || store.footer === null || store.count > MOST_EVENTS) return null;
   const { seed, scenario } = store.header;
