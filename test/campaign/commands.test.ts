@@ -35,7 +35,7 @@ test('a folder without scenarios and a store without campaigns say how to begin'
   const folder = fresh();
   writeFileSync(join(folder, 'compose.yaml'), 'services: { web: { protocol: tcp } }');
   expect((await cli(['campaign', 'start', folder])).err).toMatch(
-    /init writes one\n.*is no scenario/,
+    /init writes one\n.*not a scenario/,
   );
   expect((await cli(['campaign', 'resume', '--store', folder])).err).toContain('campaign start');
 });

@@ -118,7 +118,8 @@ test('a rehearsal is told behind the advice; 0 says that all promises were kept'
 });
 
 test('--simulate --json adds what was measured', async () => {
-  const args = ['advise', '-', '--simulate', '--runs', '1', '--json'];
+  // --rehearse is the former name of --simulate.
+  const args = ['advise', '-', '--rehearse', '--runs', '1', '--json'];
   const { out } = await cli(args, { input: small });
   const { rehearsal } = JSON.parse(out) as { rehearsal: object };
   expect(rehearsal).toMatchObject({

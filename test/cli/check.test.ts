@@ -86,7 +86,8 @@ test('the page needs no other file and shows text as text', async () => {
   ]
     .map((each) => `${JSON.stringify({ ...each, outcome: 'ok', output: null })}\n`)
     .join('');
-  const { code } = await cli(['check', '-', '--html', path('page.html')], { input });
+  // --page is the former name of --html.
+  const { code } = await cli(['check', '-', '--page', path('page.html')], { input });
   expect(code).toBe(1);
   const page = readFileSync(path('page.html'), 'utf8');
   expect(page).toContain('&lt;b&gt;');

@@ -125,7 +125,7 @@ test('all mistakes are reported at once, with what was meant', async () => {
   expect(err).toContain('no bound "requsts"; did you mean requests?');
   expect(err).toContain('--bounds crashes: expected a whole number from 0 to 100, found "1=2"');
   expect(err).toContain('--bounds states: expected a whole number from 1 ');
-  expect(err).toContain('leave `schedule` out');
+  expect(err).toContain('remove `schedule`');
 });
 
 test('--bounds means nothing to a search by chance, nor exhaustive to mutants', async () => {

@@ -41,9 +41,13 @@ const cases: readonly (readonly [string, readonly string[], string])[] = [
   ['a trace beside a lesson', ['view', '--lessons', 'x', 'y'], 'a lesson has its own trace'],
   ['a page of no lesson', ['view', '--lessons', '--html', 'x'], 'name the lesson to write'],
   ['a trace where the page goes', ['view', '--html', 'x.msgpack'], '--html x.html x.msgpack'],
-  ['a port for no server', ['view', 'x', '--html', 'y', '--port', '1'], 'nothing is served'],
+  [
+    'a port for no server',
+    ['view', 'x', '--html', 'y', '--port', '1'],
+    'cannot be combined with --html',
+  ],
   ['a trace from a pipe', ['view', '-'], 'the viewer cannot read standard input'],
-  ['--out without folder for two', ['run', tiny, tiny, '-o', 'x'], 'name a folder, x/'],
+  ['--out without folder for two', ['run', tiny, tiny, '-o', 'x'], 'name a folder, such as x/'],
 ];
 
 test.each(cases)('%s is explained', async (_name, args, sentence) => {
@@ -138,10 +142,21 @@ test('help that is asked for goes to the output and ends with 0', async () => {
 
 test('every command has a sentence in the help', async () => {
   const { out } = await cli(['--help']);
-  const lines = out.slice(out.indexOf('Commands:')).split('\n').slice(1);
+  const lines = out.slice(out.indexOf('Commands:'), out.indexOf('Examples:')).split('\n').slice(1);
   const commands = lines.filter((line) => /^ {2}\w/.test(line));
   expect(commands.length).toBeGreaterThan(9);
   for (const line of commands) expect(line).toMatch(/^ {2}\w+.* {2}\w/);
+});
+
+test.each([
+  ['search', '--polish', '--shrink-attempts', ['search', 'x.yaml']],
+  ['shrink', '--polish', '--shrink-attempts', ['shrink', 'x.msgpack']],
+  ['campaign start', '--patience', '--run-timeout', ['campaign', 'start', 'x.yaml']],
+])('%s still accepts %s, but its help shows only %s', async (command, former, flag, args) => {
+  const { out } = await cli([...command.split(' '), '--help']);
+  expect(out).toContain(flag);
+  expect(out).not.toContain(former);
+  expect((await cli([...args, former, 'many'])).err).toMatch(new RegExp(`${flag}: .*many`));
 });
 
 test('the version is that of the package and of the trace format', async () => {

@@ -122,7 +122,7 @@ test('a replay that parts says that a protocol may have read what no seed decide
   const trace = join(folder, 'calls.msgpack');
   await cli([locked('calls', `let calls = 0;\n${wanting(count)}`), '--out', trace]);
   const { code, out } = await cli(['replay', trace]);
-  expect(out).toContain('Either the protocol has changed since, or a handler reads something');
+  expect(out).toContain('Either the protocol has changed, or a handler is not deterministic');
   expect(code).toBe(4);
 });
 

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { Ledger } from '../../sim/pipeline/index.ts';
 import { progressText } from '../../sim/cli/search/progress.ts';
+import { unreachedProbes } from '../../sim/cli/search/unreached.ts';
 import { cli, temporaryFolder } from './harness.ts';
 
 const folder = temporaryFolder();
@@ -101,7 +102,7 @@ mutants: [commit-old-term]
 `;
     const open = file('open.yaml', text);
     const { out } = await cli(['search', open, '--seed', '3', '--out', `${folder}/open/`]);
-    expect(out).toContain('Needs max_entries: 1, which the scenario leaves open');
+    expect(out).toContain('Needs max_entries: 1, which the scenario does not set');
     const kept = readFileSync(`${folder}/open/open-3.yaml`, 'utf8');
     expect(kept).toMatch(/^options:\n {2}max_entries: 1\n\w/m);
   });
@@ -153,6 +154,16 @@ test('a search says when no operation of a client has ever succeeded', async () 
   const never = /Unreached .*an operation of a client succeeds/;
   expect(await search('')).not.toMatch(never);
   expect(await search('schedule: [pause n1, pause n2]')).toMatch(never);
+});
+
+test('a restart counts as unreached only in a search in which a node went down', async () => {
+  const args = ['search', clean, '--runs', '3', '--seed', '1', '--faults', 'none'];
+  const { out } = await cli(args);
+  expect(out).toContain('Unreached');
+  expect(out).not.toContain('up again');
+  const probes = [{ id: 'restart' }];
+  expect(unreachedProbes(probes, new Map(), { 'fault partition': 2 })).toEqual([]);
+  expect(unreachedProbes(probes, new Map(), { 'fault kill': 1 })).toEqual(probes);
 });
 
 test('a standstill is kept with the request that is on its way when faults end', async () => {
@@ -261,7 +272,7 @@ seed: 5
   const args = ['search', mortal, '--runs=1030', '--strategy=pos', '--json', '--out', folder];
   const result = await cli([...args, '--jobs', '2']);
   expect(existsSync(join(folder, 'died'))).toBe(true);
-  expect(result.err).toMatch(/a worker died over runs 1024 to 1029 of seed 5: .*code 9/);
+  expect(result.err).toMatch(/a worker died during runs 1024 to 1029 of seed 5: .*code 9/);
   expect(result.err).toContain('the other threads take over its work');
   expect(result.code).toBe(0);
   const again = await cli(args);

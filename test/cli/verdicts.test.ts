@@ -155,6 +155,6 @@ test('a run is not passed by an invariant that it never put to the test', async 
     .replace('duration: 5s\n', '')
     .replace(/^workload.*\n/m, '');
   const { code, out } = await cli([file('never.yaml', text), '--no-trace', '--quiet']);
-  expect(out).toContain('the run ended before raft/liveness was put to the test');
+  expect(out).toContain('the run ended before raft/liveness was tested');
   expect(code).toBe(3);
 });

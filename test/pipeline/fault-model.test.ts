@@ -213,7 +213,7 @@ seed: 1
         name,
       ]);
       expect(code).toBe(2);
-      expect(err).toContain('cannot keep to a fault model');
+      expect(err).toContain('cannot follow a fault model');
     },
   );
 

@@ -62,6 +62,6 @@ const help = helpAfterOptions({
     0: 'every history is valid',
     1: 'a history is invalid',
     2: 'unreadable file or invalid options',
-    3: 'unknown: a limit was reached before a verdict',
+    3: 'unknown: a history could not be decided, for example within --seconds',
   },
 });

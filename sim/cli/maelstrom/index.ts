@@ -8,6 +8,7 @@ export function registerMaelstrom(program: Command, io: Io): void {
     .command('maelstrom')
     .summary('test a JavaScript or TypeScript node that was written for Maelstrom')
     .description("Runs nodes that speak Maelstrom's protocol, on virtual time.")
+    .addHelpText('afterAll', help)
     .command('test')
     .summary('run a workload against a node')
     .description(
@@ -53,7 +54,6 @@ export function registerMaelstrom(program: Command, io: Io): void {
     .option('-s, --seed <seed>', 'the seed of the first run')
     .option('-o, --out <path>', 'where to save the files of a failure (default: out/)')
     .option('--json', 'print only the result, as JSON')
-    .addHelpText('after', help)
     .action(async (args: string[], _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<MaelstromFlags>();
       const { maelstromCommand } = await import('./command.ts');

@@ -14,7 +14,7 @@ export const faultsOption = [
 /** Reports that a worker thread died. `partOf` names its work item, such as `seed 7`. */
 export function noteDeath<Part>(io: Io, partOf: (part: Part) => string) {
   return (why: string, part: Part | null): void => {
-    const over = part === null ? '' : ` while running ${partOf(part)}`;
+    const over = part === null ? '' : ` during ${partOf(part)}`;
     io.note(`a worker died${over}: ${why}; the other threads take over its work\n`);
   };
 }
