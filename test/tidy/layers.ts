@@ -138,7 +138,7 @@ export const layers: readonly Layer[] = [
     may: ['sim/scenario'],
     packages: ['bullmq', 'esbuild', 'ioredis', 'zod'],
   },
-  { folder: 'sim/cli/terminal', may: sim('io package') },
+  { folder: 'sim/cli/terminal', may: sim('io package'), packages: ['commander'] },
   {
     folder: 'sim/cli',
     may: everything,

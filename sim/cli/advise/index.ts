@@ -9,7 +9,7 @@ export function registerAdvise(program: Command, io: Io): void {
     .summary('recommend a protocol and configuration for your requirements')
     .description(
       'Reads your requirements (a distributed_context in YAML or JSON) and recommends a ' +
-        'protocol and its configuration. Lists the likely failures, how to recover from each, and ' +
+        'protocol and its configuration. Lists likely failures, how to recover from each, and ' +
         'the reason for every choice.',
     )
     .argument('<file>', 'the context file; - reads standard input')

@@ -155,7 +155,8 @@ async function runCampaign(
     interruption.passOn(() => sitting.interrupt());
     const ending = await running.catch((error: NodeJS.ErrnoException) => {
       if (error.syscall === undefined) throw error;
-      const advice = `The findings reported so far are saved. To resume: ${resumeCall(manifest, flags, session)}`;
+      const call = resumeCall(manifest, flags, session);
+      const advice = `The findings reported so far are saved. To resume: ${call}`;
       throw new UsageError(`${writingProblem(folder, codeOf(error))}\n${advice}`);
     });
     watch.publish();

@@ -87,7 +87,7 @@ export function factsText({ shrunk, failures, job }: Finding): string {
 export function goneText({ kind, job, shrunk, failures }: Finding, now: Summary): string {
   const runs = many(now.scenarios.get(job.file)?.runs ?? 0, 'run');
   const shape = shrunk === null ? '' : ` (${shrunk.shape})`;
-  return `${kind} in ${job.file}${shape}: not seen in ${runs}; previously seen in ${number(failures)}`;
+  return `${kind} in ${job.file}${shape}: not seen in ${runs}; earlier in ${number(failures)}`;
 }
 
 export function doubtText({ file, text }: InconclusiveReason): string {

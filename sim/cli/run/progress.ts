@@ -19,7 +19,7 @@ export class Progress {
     this.line.show(() => {
       const percent = Math.min(100, Math.floor((100 * now) / this.untilUs));
       const speed = Math.round(counters.events / (this.io.clock() - this.since));
-      return `${percent} %   ${counters.events.toLocaleString('en')} events   ${speed},000 per second`;
+      return `${percent} %   ${counters.events.toLocaleString('en')} events   ${speed},000/s`;
     });
   }
 

@@ -8,6 +8,7 @@ import {
   expectsViolation,
   hasPrograms,
   searchFor,
+  unreachedProbes,
 } from '../../pipeline/index.ts';
 import type { Ledger, Saved } from '../../pipeline/index.ts';
 import { causeText, keptText, shrinkText } from '../../report/index.ts';
@@ -17,7 +18,6 @@ import { list } from '../../faults/index.ts';
 import { count } from '../../story/index.ts';
 import type { SearchFlags } from './flags.ts';
 import type { SearchPlan } from './plan.ts';
-import { unreachedProbes } from './unreached.ts';
 
 export interface SearchResult {
   readonly plan: SearchPlan;

@@ -7,7 +7,7 @@ import { packageRoot } from '../../package/index.ts';
 import { UsageError, type UserProblem } from '../../io/index.ts';
 
 /**
- * Returns a line such as `thrown at want (lock.ts:52:7)` for the innermost frame outside the engine, or ''.
+ * Returns `thrown at want (lock.ts:52:7)` for the innermost frame outside the engine, or ''.
  */
 export function thrownText(thrown: unknown): string {
   const call = innermost(thrown, ['sim/engine', 'sim/registry', 'sim/trace', 'sim/cli']);

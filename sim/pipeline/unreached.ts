@@ -1,6 +1,6 @@
 /** The probed states that a search or campaign reports as never reached. */
-import { endsProcess, type FaultName } from '../../faults/index.ts';
-import { countsOf, type Tally } from '../../run/index.ts';
+import { endsProcess, type FaultName } from '../faults/index.ts';
+import { countsOf, type Tally } from '../run/index.ts';
 
 /** Leaves out the restart probe if no node ever went down: it could not have been reached. */
 export function unreachedProbes<Probe extends { readonly id: string }>(
