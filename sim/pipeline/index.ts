@@ -36,4 +36,3 @@ export {
 export { coveredIn, doubtsIn, summaryOf } from './summary.ts';
 export { tuned } from './tuning.ts';
 export { variantWorld } from './variants.ts';
-export { unreachedProbes } from './unreached.ts';

@@ -6,3 +6,4 @@ export { junitText, type TestCase } from './junit.ts';
 export { writeHtmlReport } from './html-report.ts';
 export { catalogueOf, replayStory } from './replay-story.ts';
 export { storyLines, formatStory } from './story-text.ts';
+export { unreachedProbes } from './unreached.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { Ledger } from '../../sim/pipeline/index.ts';
 import { progressText } from '../../sim/cli/search/progress.ts';
-import { unreachedProbes } from '../../sim/pipeline/unreached.ts';
+import { unreachedProbes } from '../../sim/report/unreached.ts';
 import { cli, temporaryFolder } from './harness.ts';
 
 const folder = temporaryFolder();

@@ -8,10 +8,9 @@ import {
   expectsViolation,
   hasPrograms,
   searchFor,
-  unreachedProbes,
 } from '../../pipeline/index.ts';
 import type { Ledger, Saved } from '../../pipeline/index.ts';
-import { causeText, keptText, shrinkText } from '../../report/index.ts';
+import { causeText, keptText, shrinkText, unreachedProbes } from '../../report/index.ts';
 import { coveredRows } from '../../run/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
