@@ -1,9 +1,9 @@
 /** Fingerprints of code: a seed means the same run only where the code is the same. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, extname, join, resolve } from 'node:path';
+import { extname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'esbuild';
-import { filesNamedIn } from '../scenario/index.ts';
+import { codeNamedIn } from '../registry/index.ts';
 import { CampaignError, digest, type Manifest } from './records.ts';
 
 let own: string | undefined;
@@ -22,9 +22,7 @@ export function engineCode(): string {
 /** Of a scenario, the files that it names, all that those import, and their packages' versions. */
 export async function scenarioCode(file: string): Promise<string> {
   const files = new Set([resolve(file)]);
-  const entryPoints = filesNamedIn(readFileSync(file, 'utf8')).map((one) =>
-    resolve(dirname(file), one),
-  );
+  const entryPoints = await codeNamedIn(readFileSync(file, 'utf8'), file);
   if (entryPoints.length > 0) {
     const { build } = await import('esbuild');
     const output = { bundle: true, write: false, outdir: '.', entryNames: '[hash]' };

@@ -11,7 +11,7 @@ export interface Service {
   /** It ends with the first campaign that does, and when only campaigns of other code run. */
   readonly isOnce: boolean;
   /** The files that a campaign will load; throws a `CampaignError` to refuse it. */
-  readonly admit: (manifest: Manifest) => readonly string[];
+  readonly admit: (manifest: Manifest) => Promise<readonly string[]>;
   readonly signal: AbortSignal;
 }
 
@@ -88,7 +88,7 @@ export async function serve(server: Server, service: Service): Promise<void> {
 
 /** Whether the campaign has come to an end. */
 async function serveOne(server: Server, manifest: Manifest, service: Service): Promise<boolean> {
-  const files = service.admit(manifest);
+  const files = await service.admit(manifest);
   await checkCode(manifest);
   const refusal = new AbortController();
   const leave = joinQueue(server, manifest, service.pool, (error) => refusal.abort(error));

@@ -94,7 +94,7 @@ function mountsOf(service: Service, { files }: Context): Copied[] {
     source === null ? [] : [{ source, target: posix.resolve('/', target) }],
   );
   const configs = (service.configs ?? []).flatMap(({ source = '', target = source }) => {
-    const file = files.get(`configs/${source}`);
+    const file = files.get(source);
     return file === undefined ? [] : [{ source: file, target: posix.resolve('/', target) }];
   });
   return [...bound, ...configs];

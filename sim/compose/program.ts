@@ -5,7 +5,7 @@ import { readLaunch } from './command/launch.ts';
 import type { Launch } from './command/state.ts';
 import { joinWords } from './command/words.ts';
 import { containerOf, placeOf, type Container, type Context } from './container.ts';
-import type { Service } from './file/service.ts';
+import { NOT_APPLIED, type Service } from './file/service.ts';
 import { Findings, own, type Env } from './findings.ts';
 import { repositoryOf, standInFor, unsupportedIn } from './image/stand-ins.ts';
 import type { Options } from './image/server.ts';
@@ -84,6 +84,9 @@ export function programOf(
     return { name, reason: `${unsupported} is not supported`, unsupported };
   }
   for (const problem of found.problems) context.found.problems.add(problem);
+  for (const key of NOT_APPLIED.filter((one) => one in service.places)) {
+    found.notes.add(`${key} is not applied`);
+  }
   for (const note of found.notes) {
     context.found.notes.add(note.startsWith(`${name}: `) ? note : `${name}: ${note}`);
   }

@@ -89,6 +89,12 @@ export function resolvePrograms(
   return { programs, steps, containers: new Set(containers), notes: [...found.notes] };
 }
 
+/** The entry files and preloads of the project that the commands run. */
+export const filesOf = ({ steps }: Resolved): string[] =>
+  [...steps.values()]
+    .flat()
+    .flatMap(({ file, preloads }) => (file === waitFile ? [] : [...preloads, file]));
+
 function launchOf(
   name: string,
   { run, args, env, cwd }: ProgramConfig,

@@ -45,15 +45,20 @@ export function projectPathsIn({ compose, programs }: ProgramsSection) {
   return [...folders, ...files].flatMap(({ path, value }) => (value ? [{ path, value }] : []));
 }
 
-/** Reads the env files behind a scenario, so that their values are masked. It runs no code. */
-export async function learnSecrets(text: string, file: string): Promise<void> {
-  const section = programsIn(text);
-  if (section === null) return;
-  const { ComposeError, resolvePrograms } = await import('../compose/index.ts');
+/**
+ * The files that the commands of a scenario would run. Reading them runs no code, and makes the
+ * values of their env files known to the masking.
+ */
+export async function commandFilesIn(text: string, file: string): Promise<string[]> {
+  const filled = await withServices(text, file);
+  const section = typeof filled === 'string' ? programsIn(filled) : null;
+  if (section === null) return [];
+  const { ComposeError, filesOf, resolvePrograms } = await import('../compose/index.ts');
   try {
-    resolvePrograms(section.programs, section.compose, dirname(file));
+    return filesOf(resolvePrograms(section.programs, section.compose, dirname(file)));
   } catch (error) {
-    // A trace can be viewed without its project.
-    if (!(error instanceof ComposeError)) throw error;
+    // Such a scenario cannot be opened, so none of its code runs.
+    if (error instanceof ComposeError) return [];
+    throw error;
   }
 }

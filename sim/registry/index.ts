@@ -4,7 +4,7 @@ export { catalogue, invariants, mutants } from './catalogue.ts';
 export { faults } from './faults.ts';
 export { mutantScenario } from './mutant-scenarios.ts';
 export { scenarioFiles } from './scenarios.ts';
-export { learnSecrets, withServices } from './compose.ts';
+export { commandFilesIn, withServices } from './compose.ts';
 export { catalogueFor, entryOf, movedText, withCluster, withEntry } from './user-modules.ts';
 export { codeNamedIn, foreignFiles, outsideProject, rememberChosen } from './named-code.ts';
 export { withStateMachine } from './state-machine/entry.ts';

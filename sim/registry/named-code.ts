@@ -3,10 +3,12 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { filesNamedIn } from '../scenario/index.ts';
+import { commandFilesIn } from './compose.ts';
 
 /** The absolute paths of its protocol, programs and rules; `file` is where the scenario lies. */
-export function codeNamedIn(text: string, file: string): string[] {
-  return [...new Set(filesNamedIn(text).map((name) => resolve(dirname(file), name)))];
+export async function codeNamedIn(text: string, file: string): Promise<string[]> {
+  const named = filesNamedIn(text).map((name) => resolve(dirname(file), name));
+  return [...new Set([...named, ...(await commandFilesIn(text, file))])];
 }
 
 /** Those of the paths that lead out of the project, by `..` or by a link. */

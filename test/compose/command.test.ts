@@ -72,6 +72,17 @@ test.each([
   ['cd apps/web && yarn start | pino-pretty', ['apps/web/web.js']],
   ['dumb-init sh entry.sh node server.js', ['wait db:5432', 'server.js']],
   ['SEED=yes sh entry.sh node server', ['wait db:5432', 'first.js', 'server.js']],
+  ['npm run build && node server & wait $!', ['server.js']],
+  [
+    'echo $(date); dockerize -wait tcp://db:5432 -timeout 9s node server',
+    ['wait db:5432', 'server.js'],
+  ],
+  ['while ! pg_isready -h db; do sleep 1; done; node server', ['wait db:5432', 'server.js']],
+  [
+    'w() { for i in $(seq 9); do psql -h db -c "\\q" && return; done; exit 1; }; w; node server',
+    ['wait db:5432', 'server.js'],
+  ],
+  ['R=job; case $R in web) node server;; j*|x) eval "node first";; esac', ['first.js']],
   ['wait-for-it db:5432 -t 30 -- node server.js', ['wait db:5432', 'server.js']],
   ['wait-for-it gone:1 && sleep 2 && node server.js', ['wait', 'wait 2', 'server.js']],
 ])('%s', (run, lines) => expect(linesOf(stepsOf(run), folder)).toEqual(lines));
@@ -106,6 +117,9 @@ test('a failure ends the command after && and set -e, but not after ; or || true
   expect(next('set -e; node first; node server')).toEqual(['end', 'end']);
   expect(next('node first && node first; node server')).toEqual([2, 2, 'end']);
   expect(next('node first || true && node server')).toEqual([1, 'end']);
+  expect(next('if ! node first; then exit 1; fi; node server')).toEqual(['end', 'end']);
+  expect(next('node first; if [ $? -ne 0 ]; then exit 1; fi; node server')).toEqual(['end', 'end']);
+  expect(next('until node first; do echo again; done; node server')).toEqual([0, 0, 'end']);
   expect(next('node first || exit 1; node server')).toEqual(['end', 'end']);
 });
 

@@ -100,8 +100,12 @@ test('a failure replays, and its report, page and scenario have no secrets', asy
   const shared = [message, html, embedded.toString(), readFileSync(scenario, 'utf8')].join();
   expect(SECRETS.filter((secret) => shared.includes(secret))).toEqual([]);
   expect(embedded.toString()).toContain('redis://:***@cache ***');
-  expect(await cli(['replay', trace])).toMatchObject({ code: 0 });
+  // The command's file is outside of this project, and the user has not run the scenario yet.
+  expect((await cli(['replay', trace], { isWary: true })).err).toMatch(
+    /code outside this project: \S+api\.mjs/,
+  );
   expect((await cli(['run', scenario, '--no-trace', '--no-html'])).out).toContain('-NOAUTH');
+  expect(await cli(['replay', trace])).toMatchObject({ code: 0 });
 });
 
 test('a scenario file names a Compose file, and changes one of its services', async () => {

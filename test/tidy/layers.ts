@@ -135,7 +135,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/campaign',
-    may: ['sim/scenario'],
+    may: sim('registry scenario'),
     packages: ['bullmq', 'esbuild', 'ioredis', 'zod'],
   },
   { folder: 'sim/cli/terminal', may: sim('io package'), packages: ['commander'] },

@@ -7,7 +7,10 @@ import { printable } from '../../values/index.ts';
 import { isFile } from '../terminal/index.ts';
 
 /** Returns the code files that the scenarios name. Throws if one is outside the project. */
-export function admittedFiles({ id, targets }: Manifest, allowsOutside: boolean): string[] {
+export async function admittedFiles(
+  { id, targets }: Manifest,
+  allowsOutside: boolean,
+): Promise<string[]> {
   const refuseOutside = (paths: string[]) => {
     const outside = allowsOutside ? [] : outsideProject(paths);
     if (outside.length === 0) return paths;
@@ -17,6 +20,8 @@ export function admittedFiles({ id, targets }: Manifest, allowsOutside: boolean)
     );
   };
   const scenarios = refuseOutside(targets.map(({ file }) => resolve(file))).filter(isFile);
-  const code = scenarios.flatMap((file) => codeNamedIn(readFileSync(file, 'utf8'), file));
-  return refuseOutside([...new Set(code)]);
+  const code = await Promise.all(
+    scenarios.map((file) => codeNamedIn(readFileSync(file, 'utf8'), file)),
+  );
+  return refuseOutside([...new Set(code.flat())]);
 }

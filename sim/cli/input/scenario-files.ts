@@ -21,7 +21,7 @@ export type Attempt =
 /** By naming this scenario, the user agreed to run the code that it refers to. */
 async function openChosen(text: string, file: string): ReturnType<typeof openScenario> {
   const opened = await openScenario(text, file, catalogue);
-  if (opened.ok) rememberChosen(codeNamedIn(text, file));
+  if (opened.ok) rememberChosen(await codeNamedIn(text, file));
   return opened;
 }
 

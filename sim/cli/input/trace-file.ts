@@ -23,12 +23,12 @@ export function readTraceFile(path: string, session: Session): TraceFile {
  * Call this before running the code that a trace names. It lists the files, or rejects untrusted
  * ones.
  */
-export function authorizeCode(
+export async function authorizeCode(
   { header }: Pick<Trace, 'header'>,
   { allowOutside }: TrustOptions,
   { io }: Session,
-): void {
-  const files = codeNamedIn(header.scenario.text, header.scenario.file);
+): Promise<void> {
+  const files = await codeNamedIn(header.scenario.text, header.scenario.file);
   const list = (paths: string[]) => printable(paths.map((path) => relative('.', path)).join(', '));
   const outside = allowOutside === true ? [] : foreignFiles(files);
   if (outside.length > 0) {

@@ -24,7 +24,7 @@ export async function replayCommand(
   if (header.engine !== version) {
     session.io.note(`the trace was recorded by schism ${header.engine}; this is ${version}\n`);
   }
-  authorizeCode(trace, flags, session);
+  await authorizeCode(trace, flags, session);
   const inspection = flags.inspect === true ? await inspect(trace, flags, session) : null;
   if (flags.at !== undefined && inspection === null) {
     throw new UsageError('--at: sets the event at which the debugger stops; add --inspect');

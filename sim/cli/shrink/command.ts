@@ -29,7 +29,7 @@ export async function shrinkCommand(
   const jobs = attempts(problems)(() => jobsOf(flags.jobs));
   if (wanted === null || jobs === null) throw new UsageError(problems.join('\n'));
   const { trace: given } = readTraceFile(path, session);
-  authorizeCode(given, flags, session);
+  await authorizeCode(given, flags, session);
   const failure = await failureIn(given);
   if (failure === null) {
     throw new UsageError(

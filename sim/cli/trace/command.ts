@@ -40,7 +40,7 @@ export async function exportCommand(
   session: Session,
 ): Promise<ExitCode> {
   const { trace, isWhole } = readTraceFile(path, session);
-  if (flags.format === 'vitest') authorizeCode(trace, flags, session);
+  if (flags.format === 'vitest') await authorizeCode(trace, flags, session);
   const text = await writers[flags.format](trace, flags.out ?? null);
   if (flags.out === undefined) session.exact.print(text);
   else writeWhole(flags.out, text, [path]);

@@ -31,7 +31,7 @@ export async function refreshCommand(
   const counts = { same: 0, refreshed: 0, lost: 0 };
   // Read all traces before writing any, so that a mistyped name changes nothing.
   const traces = paths.map((path) => ({ path, trace: wholeTrace(path, session) }));
-  for (const { trace } of traces) authorizeCode(trace, flags, session);
+  for (const { trace } of traces) await authorizeCode(trace, flags, session);
   const interruption = new Interruption(io, 'the traces refreshed so far are saved');
   try {
     for (const { path, trace } of traces) {

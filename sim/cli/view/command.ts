@@ -1,6 +1,6 @@
 /** `schism view`: serves the viewer, or writes it as an HTML file. */
 import { resolve } from 'node:path';
-import { foreignFiles, learnSecrets } from '../../registry/index.ts';
+import { foreignFiles, commandFilesIn } from '../../registry/index.ts';
 import { printable } from '../../values/index.ts';
 import { moduleNamedIn, stateMachineIn } from '../../scenario/index.ts';
 import { embedded, openStore, pageOf } from '../../viewer/index.ts';
@@ -34,20 +34,22 @@ export async function viewCommand(
   }
   requirePage();
   const files = paths.map((path) => open(path, session));
-  if (flags.story === true) for (const { store } of files) authorizeCode(store, flags, session);
+  if (flags.story === true)
+    for (const { store } of files) await authorizeCode(store, flags, session);
   const own = await ownModuleIn(
     files.map(({ store }) => store.header.scenario.text),
     flags,
     session,
   );
+  // The env files are read even if no code may run, so that the page masks their values.
+  for (const { store } of files) {
+    await commandFilesIn(store.header.scenario.text, store.header.scenario.file);
+  }
   const source = { replay: replayCommand(paths, session), ...own };
   const story = await storyOf(paths, flags, session, files[0]?.store.bytes);
   if (flags.html === undefined) {
     const { serve } = await import('./server.ts');
     return serve(paths, { ...source, story }, flags, session);
-  }
-  for (const { store } of files) {
-    await learnSecrets(store.header.scenario.text, store.header.scenario.file);
   }
   const traces = files.map((file) => embedded(file.path, file.store.bytes, file));
   writeWhole(flags.html, pageOf({ traces, ...source, story: story() }), paths);

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { isFile, isFolder } from '../../io/index.ts';
 import { assign, type Frame, type Shell } from './state.ts';
-import { CommandError } from './words.ts';
+import { CommandError, expectKnown } from './words.ts';
 
 /** Whether the command succeeds; null if it is no builtin. */
 export function builtin(words: readonly string[], frame: Frame, shell: Shell): boolean | null {
@@ -46,9 +46,18 @@ export function builtin(words: readonly string[], frame: Frame, shell: Shell): b
       return succeeds;
     }
     case 'exit':
-      frame.isOver = true;
+      frame.leaving = name;
       if (Number(first) > 0) throw new CommandError(`the script ends here with exit ${first}`);
       return true;
+    case 'return':
+    case 'break':
+    case 'continue':
+      frame.leaving = name;
+      return name !== 'return' || !(Number(first) > 0);
+    case 'command':
+    case 'which':
+      // The image is taken to have the tools that its scripts look for.
+      return name === 'which' || first === '-v' || null;
     case '[':
     case 'test':
       return holds(name === '[' ? args.slice(0, -1) : args, places);
@@ -62,6 +71,7 @@ export function builtin(words: readonly string[], frame: Frame, shell: Shell): b
 function holds(args: readonly string[], places: (path: string) => string[]): boolean {
   const [first = '', second = '', third = ''] = args;
   if (first === '!' && args.length > 1) return !holds(args.slice(1), places);
+  if (!/^-[nz]$/.test(first)) expectKnown(args);
   if (args.length < 2) return first !== '';
   if (args.length === 2) {
     if (first === '-z' || first === '-n') return (second === '') === (first === '-z');
@@ -70,8 +80,10 @@ function holds(args: readonly string[], places: (path: string) => string[]): boo
   } else if (args.length === 3) {
     if (/^(?:==?|-eq)$/.test(second)) return first === third;
     if (/^(?:!=|-ne)$/.test(second)) return first !== third;
-    if (second === '-gt') return Number(first) > Number(third);
-    if (second === '-lt') return Number(first) < Number(third);
+    if (second === '-gt' || second === '-le')
+      return Number(first) > Number(third) === (second === '-gt');
+    if (second === '-lt' || second === '-ge')
+      return Number(first) < Number(third) === (second === '-lt');
   }
   throw new CommandError("this test needs a real shell: give the service's command as `run`");
 }

@@ -10,7 +10,7 @@ import { runScript } from './shell.ts';
 import { frameOf, type Call, type Frame, type Launch, type Shell, type Step } from './state.ts';
 import { isSkipped, tools } from './tools.ts';
 import { waitArguments, waitFile } from './waiting.ts';
-import { CommandError } from './words.ts';
+import { CommandError, expectKnown } from './words.ts';
 
 interface Start extends Pick<Call, 'env' | 'cwd'> {
   /** Left out, the command runs outside of a container. */
@@ -28,6 +28,10 @@ export function readLaunch({ value, place }: Written, start: Start, found: Findi
     if (!(error instanceof CommandError)) throw error;
     found.problem(place, error.message);
   }
+  const { background, steps } = shell;
+  if (background !== undefined && steps.length > background.steps) {
+    found.problem(background.place, 'a program is one process: make what `&` starts a program too');
+  }
   return shell;
 }
 
@@ -38,6 +42,7 @@ class Reader implements Shell {
   readonly steps: Step[] = [];
   readonly sql: Launch['sql'] = [];
   frontEnd?: string;
+  background?: NonNullable<Shell['background']>;
   readonly locate: Locate;
   readonly found: Findings;
   private depth = 0;
@@ -62,6 +67,7 @@ class Reader implements Shell {
     const [command, ...args] = words;
     if (command === undefined) return true;
     return this.nested(() => {
+      expectKnown([command]);
       const name = basename(command).replace(/\.sh$/, '');
       const isOwn = /^(?!.*node_modules\/).*\//.test(command) && !name.startsWith('wait-');
       const file = this.find(command, call);
@@ -120,6 +126,10 @@ class Reader implements Shell {
     const args = waitArguments(probe, env);
     if (args.length > 0) this.steps.push({ file: waitFile, args, env: {}, preloads: [], cwd });
     else this.found.notes.add('a wait for a server is skipped, since it names no host');
+  }
+
+  sleep(seconds: number, { cwd }: Pick<Call, 'cwd'>): void {
+    this.steps.push({ file: waitFile, args: [String(seconds)], env: {}, preloads: [], cwd });
   }
 
   nested(follow: () => boolean): boolean {

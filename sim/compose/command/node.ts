@@ -9,7 +9,7 @@ import { readText, shown, type Env } from '../findings.ts';
 import { takeFlags, valuesOf } from './flags.ts';
 import type { Call, Shell } from './state.ts';
 import { manifestIn, runPackageScript } from './packages.ts';
-import { CommandError, splitWords } from './words.ts';
+import { CommandError, expectKnown, splitWords } from './words.ts';
 
 const WITH_VALUE = new RegExp(
   '^(?:-[rCPO]|--(?:require|import|(?:experimental-)?loader|env-file(?:-if-exists)?|conditions' +
@@ -42,6 +42,7 @@ export function runNode(args: readonly string[], call: Call, shell: Shell, known
   // As in Node, the environment wins over the files.
   const env = Object.assign({}, ...fromFiles, call.env) as Env;
   const flags = [...takeFlags(splitWords(env['NODE_OPTIONS'] ?? '') ?? [], WITH_VALUE)[0], ...own];
+  expectKnown([...args, ...Object.values(env)]);
   const file = known ?? moduleAt(entry, call, shell);
   const folders = shell.folders(call);
   const cwd =

@@ -71,6 +71,7 @@ export function runManager(manager: string, args: readonly string[], given: Call
   const [workspace] = valuesOf(flags, /^(?:-[wF]|--(?:workspace|filter))$/);
   let call = { ...given, cwd: resolve(given.cwd, folder) };
   if (workspace !== undefined) call = { ...call, cwd: workspaceIn(workspace, call, shell) };
+  if (/^build(?::|$)/.test(name)) return void shell.skip(manager, ['build']);
   const has = own(packageOf(call, shell)?.manifest.scripts ?? {}, name) !== undefined;
   if (!has && flags.some(([flag]) => flag === '--if-present')) return undefined;
   const isBin = manager !== 'npm' && !has && findBin(name, shell.folders(call)) !== undefined;

@@ -1,18 +1,21 @@
 /** Follows a shell script on paper, and passes each simple command to `Shell.run`. */
 import { parse, type Command, type Statement, type SyntaxNode } from 'unbash';
 import { lineAt } from '../findings.ts';
-import { argumentsOf, CommandError, valueOf, wordsOf } from './words.ts';
+import { argumentsOf, CommandError, expectKnown, valueOf, wordsOf } from './words.ts';
+import { matchesPattern } from '../image/files.ts';
+import { isWait } from './waiting.ts';
 import { builtin } from './builtins.ts';
 import { assign, type Frame, type Shell } from './state.ts';
 
 /** Where a script is written: `file:line` for each of its lines. */
 type Origin = (line: number) => string;
 
-const WAITS = /\b(?:nc|ncat|netcat|pg_isready|psql|redis-cli|curl|wget)\b|\/dev\/tcp\//;
+const GIVES_UP = /\bexit\b(?!\s+0)/;
 
 /** Returns whether the script succeeds, given that each Node process does. */
 export function runScript(text: string, origin: Origin, frame: Frame, shell: Shell): boolean {
   const placeOf = ({ pos }: { readonly pos: number }) => origin(lineAt(text, pos));
+  const sourceOf = ({ pos, end }: SyntaxNode) => text.slice(pos, end);
   const script = parse(text);
   const [error] = script.errors ?? [];
   if (error !== undefined) {
@@ -25,7 +28,7 @@ export function runScript(text: string, origin: Origin, frame: Frame, shell: She
     for (const [index, statement] of statements.entries()) {
       const from = shell.steps.length;
       succeeds = visit(statement);
-      if (frame.isOver) break;
+      if (frame.leaving !== null) break;
       if (!frame.stopsOnError && index < statements.length - 1) shell.mayFail(from);
     }
     return succeeds;
@@ -33,7 +36,7 @@ export function runScript(text: string, origin: Origin, frame: Frame, shell: She
 
   function visit(node: SyntaxNode): boolean {
     try {
-      return frame.isOver || follow(node);
+      return frame.leaving !== null || follow(node);
     } catch (thrown) {
       if (!(thrown instanceof CommandError)) throw thrown;
       shell.found.problem(placeOf(node), thrown.message);
@@ -42,11 +45,15 @@ export function runScript(text: string, origin: Origin, frame: Frame, shell: She
   }
 
   function follow(node: SyntaxNode): boolean {
-    const source = text.slice(node.pos, node.end);
+    const source = sourceOf(node);
     switch (node.type) {
-      case 'Statement':
-        if (node.background !== true) return visit(node.command);
-        throw new CommandError('a program is one process: make what `&` starts a program too');
+      case 'Statement': {
+        const succeeds = visit(node.command);
+        // `node app & wait` forwards signals, and is still one process.
+        if (node.background)
+          shell.background ??= { place: placeOf(node), steps: shell.steps.length };
+        return succeeds;
+      }
       case 'CompoundList':
         return list(node.commands);
       case 'BraceGroup':
@@ -56,7 +63,7 @@ export function runScript(text: string, origin: Origin, frame: Frame, shell: She
       case 'Subshell': {
         const { env, cwd } = frame;
         const succeeds = visit(node.body);
-        Object.assign(frame, { env, cwd, isOver: false });
+        Object.assign(frame, { env, cwd, leaving: null });
         return succeeds;
       }
       case 'Function':
@@ -69,8 +76,8 @@ export function runScript(text: string, origin: Origin, frame: Frame, shell: She
           const isFallback = node.operators[index - 1] === '||';
           if (isFallback !== succeeds) succeeds = visit(next);
           else if (isFallback && shell.steps.length > from) {
-            const fallback = text.slice(next.pos, next.end);
-            shell.mayFail(from, /\bexit\b(?!\s+0)/.test(fallback) ? Infinity : shell.steps.length);
+            const fallback = sourceOf(next);
+            shell.mayFail(from, GIVES_UP.test(fallback) ? Infinity : shell.steps.length);
             if (!/^[({\s]*(?:true|:|echo|exit)\b/.test(fallback)) {
               shell.found.notes.add(`${placeOf(next)}: the command after || is never run`);
             }
@@ -86,28 +93,44 @@ export function runScript(text: string, origin: Origin, frame: Frame, shell: She
         return node.prefixes.some(({ type }) => type === 'Negation') ? !succeeds : succeeds;
       }
       case 'If': {
+        const from = shell.steps.length;
         const taken = [node, ...node.elif].find(({ clause }) => visit(clause))?.then ?? node.else;
-        return taken === undefined || visit(taken);
+        const other = taken === node.then ? node.else : node.then;
+        const gives = GIVES_UP.test(other === undefined ? '' : sourceOf(other));
+        const checked = sourceOf(node.clause).includes('$?') ? shell.steps[from - 1] : undefined;
+        if (checked !== undefined && gives) checked.onFailure = Infinity;
+        const conditions = shell.steps.slice(from);
+        const succeeds = taken === undefined || visit(taken);
+        for (const step of conditions) step.onFailure ??= gives ? Infinity : shell.steps.length;
+        return succeeds;
+      }
+      case 'Case': {
+        const word = valueOf(node.word, frame);
+        expectKnown([word]);
+        const item = node.items.find(({ pattern }) =>
+          pattern.some((one) =>
+            matchesPattern(word.replaceAll('/', ' '), valueOf(one, frame).replaceAll('/', ' ')),
+          ),
+        );
+        return item === undefined || visit(item.body);
       }
       case 'TestCommand':
         return runScript(`[ ${source.slice(2, -2)} ]`, () => placeOf(node), frame, shell);
       case 'For':
         for (const item of node.wordlist?.flatMap((word) => wordsOf(word, frame)) ?? []) {
           assign(frame, node.name.value, item);
-          visit(node.body);
+          if (!iterate(node.body)) break;
         }
         return true;
       case 'While': {
-        // A loop around a probe waits for a server, and the probe's step does that by itself.
-        const clause = text.slice(node.clause.pos, node.clause.end);
-        if (!WAITS.test(clause)) break;
-        const variables = /\$\{?(\w+)(?::-([^}]*))?\}?/g;
-        shell.waitFor(
-          clause.replaceAll(variables, (_all, name: string, usual = '') =>
-            String(frame.env[name] ?? frame.params[Number(name)] ?? usual),
-          ),
-          frame,
-        );
+        // A loop waits for a server or retries a command. The step of a probe waits by itself.
+        const isRetry = node.kind === 'until' || sourceOf(node.clause).startsWith('!');
+        if (!isRetry && !/\b(?:break|return)\b/.test(source)) break;
+        const from = shell.steps.length;
+        shell.sleep(1, frame);
+        if (visit(node.clause) === (node.kind === 'while')) iterate(node.body);
+        if (shell.steps.slice(from).every(isWait)) shell.steps.splice(from, 1);
+        else for (const step of shell.steps.slice(from)) step.onFailure = from;
         return true;
       }
       case 'Command':
@@ -116,6 +139,14 @@ export function runScript(text: string, origin: Origin, frame: Frame, shell: She
     }
     const [word] = source.split(/\s/);
     throw new CommandError(`\`${word}\` needs a real shell: give the service's command as \`run\``);
+  }
+
+  /** One turn of a loop. Returns whether the loop goes on. */
+  function iterate(body: SyntaxNode): boolean {
+    shell.nested(() => visit(body));
+    const { leaving } = frame;
+    if (leaving === 'break' || leaving === 'continue') frame.leaving = null;
+    return leaving === null || leaving === 'continue';
   }
 
   function simple(command: Command): boolean {
@@ -127,6 +158,16 @@ export function runScript(text: string, origin: Origin, frame: Frame, shell: She
       if (words.length === 0) assign(frame, one.name, assigned[one.name] as string);
     }
     const [name] = words;
+    const socket = /\/dev\/tcp\/\S+/.exec(
+      command.redirects
+        .map((one) => (one.type === 'Redirect' && one.target ? valueOf(one.target, frame) : ''))
+        .join(' '),
+    );
+    if (socket !== null) shell.waitFor(socket[0], frame);
+    if (name === 'eval')
+      return shell.nested(() =>
+        runScript(words.slice(1).join(' '), () => placeOf(command), frame, shell),
+      );
     if (name === undefined) return true;
     const body = frame.functions.get(name);
     if (body !== undefined) {
@@ -134,6 +175,7 @@ export function runScript(text: string, origin: Origin, frame: Frame, shell: She
       frame.params = [params[0] ?? 'sh', ...words.slice(1)];
       const succeeds = shell.nested(() => visit(body));
       frame.params = params;
+      if (frame.leaving === 'return') frame.leaving = null;
       return succeeds;
     }
     const status = builtin(words, frame, shell);
@@ -143,7 +185,7 @@ export function runScript(text: string, origin: Origin, frame: Frame, shell: She
     const document = command.redirects.find((one) => one.type === 'HereDoc')?.body;
     const input = document && valueOf({ parts: document.parts, value: document.text }, frame);
     const call = { env, cwd: frame.cwd, place: placeOf(command), input };
-    frame.isOver = name === 'exec' && words.length > 1;
+    if (name === 'exec' && words.length > 1) frame.leaving = 'exit';
     return shell.run(name === 'exec' ? words.slice(1) : words, call);
   }
 

@@ -37,6 +37,8 @@ export interface Launch {
 export interface Shell extends Launch {
   readonly locate: Locate;
   readonly found: Findings;
+  /** The `&` after which no further process may start, and the number of steps up to it. */
+  background?: { readonly place: string; readonly steps: number };
   run(words: readonly string[], call: Call): boolean;
   /** Runs a file of the project, or the program of an installed package. */
   execute(command: string, args: readonly string[], call: Call): boolean;
@@ -54,9 +56,14 @@ export interface Shell extends Launch {
   mayFail(from: number, next?: number): void;
   /** Adds a step that waits for the servers that a probe such as `nc -z db 5432` names. */
   waitFor(probe: string, call: Pick<Call, 'env' | 'cwd'>): void;
+  /** Adds a step that lets time pass. */
+  sleep(seconds: number, call: Pick<Call, 'cwd'>): void;
   /** Guards against a script that calls itself. */
   nested(follow: () => boolean): boolean;
 }
+
+/** Follows one tool. Returns 'other' for a use of the tool that it does not know. */
+export type Tool = (args: readonly string[], call: Call, shell: Shell) => unknown;
 
 /** The state of one `sh` process. */
 export interface Frame {
@@ -70,8 +77,8 @@ export interface Frame {
   stopsOnError: boolean;
   /** `set -a` */
   exportsAll: boolean;
-  /** After `exit` or `exec`. */
-  isOver: boolean;
+  /** The command that is leaving the script, a function or a loop. */
+  leaving: 'exit' | 'return' | 'break' | 'continue' | null;
 }
 
 export const frameOf = (env: Env, cwd: string, params: readonly string[]): Frame => ({
@@ -82,7 +89,7 @@ export const frameOf = (env: Env, cwd: string, params: readonly string[]): Frame
   functions: new Map(),
   stopsOnError: false,
   exportsAll: false,
-  isOver: false,
+  leaving: null,
 });
 
 export function assign(frame: Frame, name: string, value: string): void {

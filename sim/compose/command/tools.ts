@@ -1,18 +1,12 @@
 /** What the usual tools of start scripts do, as far as it decides which Node process starts. */
-import { readdirSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
-import { isFolder } from '../../io/index.ts';
 import { substitute } from '../file/substitute.ts';
-import { own, readText, type Env } from '../findings.ts';
+import { own, type Env } from '../findings.ts';
 import { takeFlags, valuesOf } from './flags.ts';
-import { frameOf, type Call, type Shell } from './state.ts';
+import { frameOf, type Tool } from './state.ts';
 import { envFileOf, findModule, runNode } from './node.ts';
 import { manifestIn, runManager, runPackageScript } from './packages.ts';
-import { waitFile } from './waiting.ts';
+import { drizzleKit, prisma, psql } from './databases.ts';
 import { CommandError, joinWords } from './words.ts';
-
-/** Returns 'other' for a use of the tool that it does not know. */
-type Tool = (args: readonly string[], call: Call, shell: Shell) => unknown;
 
 const NONE = /^$/;
 
@@ -117,50 +111,6 @@ const nest: Tool = ([verb, ...args], call, shell) => {
   return runNode([...envFiles, file], call, shell);
 };
 
-/** Prisma migrates with a native engine, so its SQL files are given to the database directly. */
-const prisma: Tool = (args, call, shell) => {
-  const verb = args.slice(0, 2).join(' ');
-  if (verb === 'db seed') {
-    const config = readText(shell.find('prisma.config.ts', call) ?? '') ?? '';
-    const listed = manifestIn(shell.find('package.json', call))?.['prisma'] as { seed?: string };
-    const seed = /\bseed:\s*(['"`])(.*?)\1/.exec(config)?.[2] ?? listed?.seed;
-    return seed === undefined || shell.line(seed, call);
-  }
-  if (!/^(?:migrate (?:deploy|dev|reset)|db push)$/.test(verb)) return 'other';
-  const [schema = 'prisma/schema.prisma'] = valuesOf(
-    takeFlags(args.slice(2), /^--(?:schema|name)$/)[0],
-    /^--schema$/,
-  );
-  const folder = shell.locate(resolve(call.cwd, dirname(schema), 'migrations')).find(isFolder);
-  if (folder === undefined) {
-    throw new CommandError(
-      `prisma ${verb} needs a native engine, and there is no ${dirname(schema)}/migrations to ` +
-        'apply in its place: create it with prisma migrate dev',
-    );
-  }
-  const url = call.env['DATABASE_URL'];
-  for (const name of readdirSync(folder).toSorted((a, b) => (a < b ? -1 : 1))) {
-    const file = join(folder, name, 'migration.sql');
-    shell.sql.push({ file, text: readText(file) ?? '', url });
-  }
-  return shell.found.notes.add(
-    `\`prisma ${verb}\`: the database starts with its migrations applied`,
-  );
-};
-
-const psql: Tool = (args, call, shell) => {
-  const after = (names: RegExp) => args.filter((_word, index) => names.test(args[index - 1] ?? ''));
-  const url = args.find((word) => word.includes('://'));
-  const file = call.place.replace(/:\d+$/, '');
-  for (const path of after(/^(?:-f|--file)$/)) {
-    const found = shell.find(path, call);
-    if (found === undefined) throw new CommandError(`there is no file ${path}`);
-    shell.sql.push({ file: found, text: readText(found) ?? '', url });
-  }
-  const texts = [...after(/^(?:-\w*c|--command)$/), ...(call.input ? [call.input] : [])];
-  shell.sql.push(...texts.map((text) => ({ file, text, url })));
-};
-
 const waitFor: Tool = (args, call, shell) => {
   const end = args.includes('--') ? args.indexOf('--') : args.length;
   shell.waitFor(
@@ -172,6 +122,16 @@ const waitFor: Tool = (args, call, shell) => {
   );
   return shell.run(args.slice(end + 1), call);
 };
+
+/** These clients can also change data, which would be lost in silence. */
+const probe =
+  (name: string): Tool =>
+  (args, call, shell) => {
+    const line = `${name} ${args.join(' ')}`;
+    const writes = /\s(?:-[XdFT]|--(?:request|data|form|json|post|upload))/.test(line);
+    const isProbe = name === 'redis-cli' ? /\bping\b/i.test(line) : !writes;
+    return isProbe ? shell.waitFor(line, call) : 'other';
+  };
 
 const frontEnd =
   (name: string, serves = /^/): Tool =>
@@ -196,6 +156,11 @@ export const tools: Readonly<Record<string, Tool>> = {
   ...named('dumb-init tini docker-entrypoint corepack', () => wrapper()),
   ...named('gosu su-exec', () => wrapper(NONE, 1)),
   ...named('wait-for-it wait-for wait-on wait-port', () => waitFor),
+  ...named(
+    'nc ncat netcat pg_isready',
+    (name) => (args, call, shell) => shell.waitFor(`${name} ${args.join(' ')}`, call),
+  ),
+  ...named('redis-cli curl wget', probe),
   ...named('vite react-scripts ng vue-cli-service webpack-dev-server serve http-server', frontEnd),
   ...named('concurrently run-p', () => several),
   ...named('typeorm-ts-node-commonjs typeorm-ts-node-esm', () => typeorm),
@@ -216,10 +181,16 @@ export const tools: Readonly<Record<string, Tool>> = {
     const rest = args.includes('--') ? args.slice(args.indexOf('--') + 1) : [];
     return shell.run([...(/^(?:npm|yarn)$/.test(file) ? [] : ['node']), file, ...rest], call);
   },
-  sleep([time = '0'], { cwd }, shell) {
-    const args = [String(Math.min(Number.parseFloat(time) || 2e6, 2e6))];
-    shell.steps.push({ file: waitFile, args, env: {}, preloads: [], cwd });
+  // `sleep infinity` keeps a container alive; a timer cannot be that long.
+  sleep: ([time = ''], call, shell) =>
+    shell.sleep(time === 'infinity' ? 2e6 : Math.min(Number.parseFloat(time) || 1, 2e6), call),
+  timeout: wrapper(/^-[sk]$/, 1),
+  dockerize(args, call, shell) {
+    const [flags, words] = takeFlags(args, /^-(?:wait|timeout|template|wait-retry-interval)$/);
+    shell.waitFor(valuesOf(flags, /^-wait$/).join(' '), call);
+    return shell.run(words, call);
   },
+  'drizzle-kit': drizzleKit,
   nodemon,
   nest,
   prisma,

@@ -6,6 +6,8 @@ export const waitFile = fileURLToPath(
   new URL(`./wait.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url),
 );
 
+export const isWait = ({ file }: { readonly file: string }): boolean => file === waitFile;
+
 const PORTS: Env = { postgres: '5432', postgresql: '5432', redis: '6379', https: '443' };
 
 /** The `host:port` of each server that a probe names. */

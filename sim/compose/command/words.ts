@@ -18,6 +18,14 @@ const BREAK = '\0';
 /** Keeps a quoted empty word. */
 const EMPTY = '\u0001';
 
+/** Encloses what only a real shell could expand. That is a problem only if the value is needed. */
+const UNKNOWN = '\u0002';
+
+export function expectKnown(texts: readonly string[]): void {
+  const [, source] = texts.join(' ').split(UNKNOWN);
+  if (source !== undefined) throw new CommandError(`${source} needs a real shell: write its value`);
+}
+
 export function wordsOf(word: Pick<Word, 'parts' | 'value'>, scope: Scope): string[] {
   return joined(word, scope, false)
     .split(BREAK)
@@ -70,7 +78,7 @@ function textOf(part: WordPart, scope: Scope, isQuoted: boolean): string {
       return part.text;
     default:
   }
-  throw new CommandError(`${part.text} needs a real shell: write its value in its place`);
+  return UNKNOWN + part.text.replaceAll(UNKNOWN, '') + UNKNOWN;
 }
 
 function variable(name: string, { env, params, cwd }: Scope): string | undefined {

@@ -25,7 +25,7 @@ export function withOverride(file: string): string[] {
 
 export interface Project {
   readonly services: Map<string, Service>;
-  /** The files of the top-level `configs` and `secrets`, as `configs/name`. */
+  /** The files of the top-level `configs`, by name. */
   readonly files: Map<string, string>;
 }
 
@@ -60,7 +60,6 @@ const topLevel = z.object(
       .array(z.union([paths, z.object({ path: paths }).transform((o) => o.path)]))
       .nullish(),
     configs: sources.nullish(),
-    secrets: sources.nullish(),
   },
   { error: 'expected a mapping with `services`' },
 );
@@ -88,10 +87,8 @@ function addFile(file: string, folder: string, place: string, reading: Reading):
     const at = yaml.placeOf(['include', index]);
     for (const one of included) addFile(resolve(folder, one), home, at, inner);
   }
-  for (const kind of ['configs', 'secrets'] as const) {
-    for (const [name, one] of Object.entries(top[kind] ?? {})) {
-      if (one?.file !== undefined) reading.files.set(`${kind}/${name}`, resolve(folder, one.file));
-    }
+  for (const [name, one] of Object.entries(top.configs ?? {})) {
+    if (one?.file !== undefined) reading.files.set(name, resolve(folder, one.file));
   }
   for (const name of Object.keys(top.services ?? {})) {
     const tag = yaml.tagOf(['services', name]);
@@ -130,7 +127,6 @@ function serviceIn(
   if (!isMapping(written)) check(schema, written, yaml, at, found);
   for (const [key, value] of Object.entries(isMapping(written) ? written : {})) {
     const place = yaml.placeOf([...at, key]);
-    if (NOT_APPLIED.includes(key)) found.notes.add(`${name}: ${key} is not applied`);
     if (!known.includes(key) && !key.startsWith('x-')) {
       const near = hint(key, known);
       found.problem(place, `${name} has the unknown key "${key}"${near[0] === ';' ? near : ''}`);
