@@ -1,4 +1,4 @@
-/** Where the engine takes a shorter way, it comes to the same. */
+/** The engine's fast paths give the same results as its general ones. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { pass, pick, run } from '../../sim/engine/index.ts';
 import { copierOf } from '../../sim/engine/nodes/copier.ts';
@@ -7,7 +7,7 @@ import { raftWorld } from '../helpers/worlds/raft.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
-test('a rule that lets every message pass changes nothing of a run (seed 1)', () => {
+test('a rule that passes every message does not change a run (seed 1)', () => {
   const rule = { name: 'idle', judge: () => pass, fork: () => rule };
   const [plain, ruled] = [false, true].map((hasRule) => {
     const observer = new Digest();

@@ -1,4 +1,4 @@
-/** Nodes as processes: they are killed, asked to end, end themselves, and are updated. */
+/** Nodes as processes: SIGKILL, SIGTERM, exit and upgrade. */
 import { expect, test } from 'vitest';
 import { Choices, EventKind, run, World } from '../../sim/engine/index.ts';
 import type { AnyProtocol, FaultAction } from '../../sim/engine/index.ts';
@@ -22,14 +22,14 @@ function until(world: World, ms: number): void {
 const stop = (world: World) => inject(world, { kind: 'stop', nodes: ['n1'], graceUs: 50_000 });
 const statusOf = (world: World) => world.nodes[0]?.status;
 
-test('a process that does not know the question ends at once', () => {
+test('a process without a SIGTERM handler ends immediately', () => {
   const world = worldOf({});
   stop(world);
   expect(statusOf(world)).toBe('down');
   expect(world.schedule.size).toBe(0);
 });
 
-test('a process that is asked to end has its time, and is killed then', () => {
+test('a process that gets SIGTERM is killed after its grace period', () => {
   const world = worldOf({ onStop() {} });
   stop(world);
   until(world, 49);
@@ -38,7 +38,7 @@ test('a process that is asked to end has its time, and is killed then', () => {
   expect(statusOf(world)).toBe('down');
 });
 
-test('a process may end itself in time, and the next one is not killed for it', () => {
+test('a process may exit within the grace period, and its successor is not killed', () => {
   const world = worldOf({ onStop: (_state, effects) => effects.exit?.() });
   stop(world);
   expect(statusOf(world)).toBe('down');
@@ -47,7 +47,7 @@ test('a process may end itself in time, and the next one is not killed for it', 
   expect(statusOf(world)).toBe('up');
 });
 
-test('a process that ends itself in an event leaves the choices of a search right', () => {
+test('a search has the right choices after a process exits during an event', () => {
   const protocol: Partial<AnyProtocol> = {
     onMessage: { ...lockd.onMessage, Note: (_state, _from, _message, effects) => effects.exit?.() },
   };
@@ -67,7 +67,7 @@ test('a process that ends itself in an event leaves the choices of a search righ
   expect(seen.slice(seen.indexOf('Note') + 1)).toContain('restart');
 });
 
-test('an update starts the next version, as long as there is one', () => {
+test('an upgrade starts the next version, if there is one', () => {
   const versions: (number | undefined)[] = [];
   const world = worldOf({
     versions: 3,
@@ -82,7 +82,7 @@ test('an update starts the next version, as long as there is one', () => {
   expect(versions).toEqual([0, 1, 2, 2]);
 });
 
-test('a search kills, breaks and updates only where there are processes', () => {
+test('a search injects kills, broken connections and upgrades only for processes', () => {
   const kindsIn = (protocol: AnyProtocol): Set<string> => {
     const kinds = new Set<string>();
     for (let seed = 0; seed < 40; seed++) {

@@ -1,4 +1,4 @@
-/** A refusal that comes twice may be taken for the refusal of an attempt that has landed. */
+/** A duplicated refusal can be mistaken for the refusal of an attempt that succeeded. */
 import { expect, test } from 'vitest';
 import { EventKind, retransmit, timed, World } from '../../sim/engine/index.ts';
 import { subject } from '../../sim/run/index.ts';
@@ -24,6 +24,6 @@ function outcome(repeats: boolean): string | undefined {
   return outcomes[0];
 }
 
-test('an operation has surely failed only if none of its refusals was repeated', () => {
+test('an operation has certainly failed only if none of its refusals was duplicated', () => {
   expect([outcome(false), outcome(true)]).toEqual(['fail', 'info']);
 });

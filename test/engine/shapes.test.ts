@@ -1,4 +1,4 @@
-/** What is copied again and again keeps a fixed shape in V8: a search is slower without. */
+/** Frequently copied objects keep a fixed V8 shape, because a search is slower otherwise. */
 import { setFlagsFromString } from 'node:v8';
 import { runInThisContext } from 'node:vm';
 import { expect, test } from 'vitest';
@@ -12,11 +12,14 @@ const { isFast, isAlike } = runInThisContext(`({
 })`) as { isFast: (one: unknown) => boolean; isAlike: (one: unknown, other: unknown) => boolean };
 setFlagsFromString('--no-allow-natives-syntax');
 
-test.each(['raft', 'multi-paxos', 'pbft'])('a copied state of %s is no hash table', (protocol) => {
-  expect(isFast(entryWorld({ protocol, nodes: 4 }).fork().own(0).state)).toBe(true);
-});
+test.each(['raft', 'multi-paxos', 'pbft'])(
+  'a copied state of %s is not a hash table',
+  (protocol) => {
+    expect(isFast(entryWorld({ protocol, nodes: 4 }).fork().own(0).state)).toBe(true);
+  },
+);
 
-test('timers that were armed anew are events of the same shape as messages (seed 1)', () => {
+test('the events of re-armed timers have the same shape as messages (seed 1)', () => {
   const world = entryWorld({ protocol: 'raft' });
   run(world, { untilUs: Infinity, maxEvents: 100 });
   const timers = world.nodes.flatMap((node) => [...node.timers.values()]);

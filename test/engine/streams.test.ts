@@ -16,7 +16,7 @@ import { lockdState, lockdWorld, type LockdSetup } from '../helpers/lockd.ts';
 
 const KEY = 'n2:1';
 
-/** n2 says something to n1 on its connection. */
+/** n2 sends data to n1 on its connection. */
 function note(world: World, number: number, key = KEY): void {
   const message = { type: 'Note', number, stream: { key, up: true } };
   world.transmit(EventKind.message, 1, 0, message);
@@ -35,7 +35,7 @@ const idle = (setup: LockdSetup = {}) => lockdWorld({ idle: true, ...setup });
 const heard = (world: World, key = KEY) => lockdState(world, 0).notes[key];
 const upTo = (count: number) => Array.from({ length: count }, (_, i) => i);
 
-/** Notes from 0 on, one each so many milliseconds. */
+/** Sends numbered notes from 0 on, at a fixed interval. */
 function talk(world: World, count: number, everyMs: number): void {
   for (const number of upTo(count)) {
     note(world, number);
@@ -43,7 +43,7 @@ function talk(world: World, count: number, everyMs: number): void {
   }
 }
 
-/** A message that is no part of a stream. */
+/** A message outside any stream. */
 const forget = (key: string) => ({ type: 'Forget', key });
 
 describe('parts of a stream', () => {
@@ -58,7 +58,7 @@ describe('parts of a stream', () => {
     expect(heard(world)).toEqual(upTo(100));
   });
 
-  test('that come in one event may be chosen in any order, and arrive in theirs', () => {
+  test('may be chosen in any order, and still arrive in the order of sending', () => {
     const world = idle();
     for (const number of upTo(5)) note(world, number);
     note(world, 7, 'n2:2');
@@ -105,7 +105,7 @@ describe('parts of a stream', () => {
     expect(heard(world)).toEqual([0, 1, 2, 3]);
   });
 
-  test('wait for a pause of a cut that flaps', () => {
+  test('wait until a flapping link is up', () => {
     const world = idle();
     const sides = [['n1'], ['n2']];
     inject(world, { kind: 'flapping', sides, downUs: 300_000, upUs: 100_000 });
@@ -116,7 +116,7 @@ describe('parts of a stream', () => {
     expect(heard(world)).toEqual([0]);
   });
 
-  test('that wait behind a cut are in the fingerprint, and a fork has its own', () => {
+  test('that a partition holds back are in the fingerprint, and a fork has its own', () => {
     const [one, other] = [idle(), idle()];
     for (const world of [one, other]) inject(world, { kind: 'isolate', nodes: ['n1'] });
     note(one, 0);
@@ -139,13 +139,13 @@ describe('parts of a stream', () => {
   });
 });
 
-test('a search delays parts of streams, but neither loses nor doubles them', () => {
+test('a search delays stream parts, but neither drops nor duplicates them', () => {
   const scope = { ...defaultScope, crashes: 0, drops: 50, duplicates: 50 };
   const faults = new Set<string>();
   for (let seed = 0; seed < 20; seed++) {
     const world = idle({ nodes: 2 }).fork(new RandomWalk(seed));
     for (const number of upTo(30)) note(world, number);
-    // Plain messages beside them are lost and doubled as ever.
+    // Ordinary messages are still dropped and duplicated.
     for (const key of ['a', 'b']) world.transmit(EventKind.message, 0, 1, forget(key));
     world.observer = {
       afterEvent: (_, { event: { kind, payload } }) => {
@@ -163,7 +163,7 @@ test('a search delays parts of streams, but neither loses nor doubles them', () 
 });
 
 describe('a node that is down', () => {
-  test('refuses what comes for a killed process, and the sender learns of it', () => {
+  test('refuses data for a killed process, and the sender gets a reset', () => {
     const world = idle();
     inject(world, { kind: 'kill', nodes: ['n1'] });
     talk(world, 2, 50);
@@ -173,7 +173,7 @@ describe('a node that is down', () => {
     expect(heard(world)).toBeUndefined();
   });
 
-  test('is silent without power, and the next process gets what has come', () => {
+  test('is silent without power, and the next process receives the waiting data', () => {
     const world = idle();
     inject(world, { kind: 'crash', nodes: ['n1'] });
     talk(world, 3, 50);
@@ -183,7 +183,7 @@ describe('a node that is down', () => {
     expect(heard(world)).toEqual([0, 1, 2]);
   });
 
-  test('resets its connections when it is killed, as soon as a cut lets it', () => {
+  test('resets its connections when it is killed, once the partition heals', () => {
     const world = lockdWorld({ nodes: 2 });
     until(world, 500);
     const [key] = Object.keys(lockdState(world, 1).open) as [string];
@@ -196,7 +196,7 @@ describe('a node that is down', () => {
     expect(lockdState(world, 1).resets).toContain(key);
   });
 
-  test('takes with it, when it loses power, what it had not got through a cut', () => {
+  test('loses the parts that a partition held back when it loses power', () => {
     const world = idle();
     inject(world, { kind: 'isolate', nodes: ['n2'] });
     note(world, 0);
@@ -220,7 +220,7 @@ describe('a broken connection', () => {
     expect(lockdState(world, 2).open).toHaveProperty([third]);
   });
 
-  test('loses what was on its way', () => {
+  test('loses the data in flight', () => {
     const world = lockdWorld({ nodes: 2 });
     until(world, 500);
     const [key] = Object.keys(lockdState(world, 1).open) as [string];

@@ -1,4 +1,4 @@
-/** Liveness is owed only by a cluster that gets its messages. */
+/** Liveness is required only of a cluster whose messages are delivered. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** Byzantine nodes: every behaviour shows, every lie has a name, no signature is forged. */
+/** Byzantine nodes: every behaviour has an effect, every lie is named, no signature is forged. */
 import { describe, expect, test } from 'vitest';
 import {
   fingerprintText,
@@ -21,13 +21,13 @@ function play(run_: OathRun, ms = 2000): OathRun {
   return run_;
 }
 
-/** Lies that were told, in the manner of one behaviour. */
+/** The lies of one behaviour. */
 function lies({ faults }: OathRun, how?: string): number {
   const told = faults.filter((done) => done.kind === 'lie' && !('skipped' in done));
   return told.filter((done) => how === undefined || done['how'] === how).length;
 }
 
-/** What correct nodes have heard of n2. */
+/** The messages from n2 that correct nodes have received. */
 function heardOf2(world: World, node: number): Heard[] {
   return oathState(world, node).heard.filter(({ from }) => from === 'n2');
 }
@@ -36,7 +36,7 @@ function refused(world: World): number {
   return correct.reduce((sum, node) => sum + oathState(world, node).refused, 0);
 }
 
-/** Whether n2 said one digest for each sequence number to everybody, as a correct node does. */
+/** Whether n2 sent all nodes the same digest for each sequence number, as a correct node does. */
 function isConsistent(world: World): boolean {
   const digests = new Map<string, string>();
   return correct
@@ -49,7 +49,7 @@ function isConsistent(world: World): boolean {
     });
 }
 
-test('without a liar nothing is refused and everybody hears the same', () => {
+test('without a Byzantine node nothing is rejected and all nodes receive the same', () => {
   const { world } = play(oathWorld({ seed: 'honest', behaviours: ['collude'], liars: [] }));
   expect(refused(world)).toBe(0);
   expect(isConsistent(world)).toBe(true);
@@ -61,18 +61,20 @@ const spoken = behaviourNames.filter(
 );
 
 describe.each(spoken)('%s', (name) => {
-  test('is told by name, and ends with a heal', () => {
-    const liar = play(oathWorld({ seed: `shows ${name}`, behaviours: [name], ppm: 500_000 }));
-    expect(lies(liar, name)).toBeGreaterThan(5);
-    liar.world.perform(liar.world.scheduleFault(liar.world.now, { kind: 'heal', what: 'liars' }));
-    const before = lies(liar);
-    play(liar, 3000);
-    expect(lies(liar)).toBe(before);
+  test('is reported by name, and ends with a heal', () => {
+    const cluster = play(oathWorld({ seed: `shows ${name}`, behaviours: [name], ppm: 500_000 }));
+    expect(lies(cluster, name)).toBeGreaterThan(5);
+    cluster.world.perform(
+      cluster.world.scheduleFault(cluster.world.now, { kind: 'heal', what: 'liars' }),
+    );
+    const before = lies(cluster);
+    play(cluster, 3000);
+    expect(lies(cluster)).toBe(before);
     expect(behaviours[name].title).not.toBe('');
   });
 });
 
-/** Lies that a liar signs itself are believed; these need somebody else's secret. */
+/** Lies that the sender can sign are accepted. These need another node's secret. */
 const refusedKinds: readonly BehaviourName[] = ['forge', 'partial-mac'];
 const believedKinds: readonly BehaviourName[] = [
   'equivocate',
@@ -84,15 +86,15 @@ const believedKinds: readonly BehaviourName[] = [
   'invent',
 ];
 
-test.each(refusedKinds)('%s is refused by whoever verifies', (name) => {
+test.each(refusedKinds)('%s is rejected by a node that verifies it', (name) => {
   const { world } = play(oathWorld({ seed: `refused ${name}`, behaviours: [name] }));
   expect(refused(world)).toBeGreaterThan(5);
   expect(isConsistent(world)).toBe(true);
 });
 
-test.each(believedKinds)('%s is signed with the secret of the liar, and believed', (name) => {
-  const liar = play(oathWorld({ seed: `believed ${name}`, behaviours: [name] }));
-  const all = correct.flatMap((node) => heardOf2(liar.world, node));
+test.each(believedKinds)("%s is signed with the sender's secret, and accepted", (name) => {
+  const cluster = play(oathWorld({ seed: `believed ${name}`, behaviours: [name] }));
+  const all = correct.flatMap((node) => heardOf2(cluster.world, node));
   const honest = ({ view, sequence, digest }: Heard) =>
     view === Math.floor(sequence / 10) && digest === `d${sequence}`;
   const repeated = all.length > new Set(all.map((heard) => JSON.stringify(heard))).size * 3;
@@ -121,7 +123,7 @@ test('a colluder signs for those it colludes with; others cannot', () => {
   for (const together of [true, false]) {
     const behaviour: readonly BehaviourName[] = together ? ['own', 'collude'] : ['own'];
     const attempts: (object | null)[] = [];
-    const liar = oathWorld({
+    const cluster = oathWorld({
       seed: 'together',
       behaviours: behaviour,
       liars: ['n2', 'n3'],
@@ -132,7 +134,7 @@ test('a colluder signs for those it colludes with; others cannot', () => {
         return [message];
       },
     });
-    play(liar, 400);
+    play(cluster, 400);
     const [friends, strangers] = [
       attempts.filter((_, i) => i % 2 === 0),
       attempts.filter((_, i) => i % 2 === 1),
@@ -144,12 +146,12 @@ test('a colluder signs for those it colludes with; others cannot', () => {
 });
 
 test("the protocol's own lies replace its messages", () => {
-  const liar = oathWorld({
+  const cluster = oathWorld({
     seed: 'own lies',
     behaviours: ['own'],
     own: (message) => [{ ...message, sequence: 4711 } as typeof message],
   });
-  const { world } = play(liar);
+  const { world } = play(cluster);
   expect(heardOf2(world, 0).some(({ sequence }) => sequence === 4711)).toBe(true);
 });
 
@@ -157,7 +159,7 @@ test('a lie cannot bring a signature that its owner has never made in this run',
   const { world } = oathWorld({ seed: 'no such oath', behaviours: ['collude'] });
   run(world, { untilUs: 51_000, maxEvents: 1000 });
   const statement = { view: 9, sequence: 99, digest: 'd99' };
-  // What n3 would sign if it ever came so far: nobody but n3 can know it now.
+  // A message that n3 has not signed yet, so that only n3 could create its signature.
   const signature = signAs(world, 'n3', statement);
   const message = 'n1<-n2 ViewChange';
   const instead = {
@@ -171,7 +173,7 @@ test('a lie cannot bring a signature that its owner has never made in this run',
   expect(oathState(world, 0).refused).toBe(1);
 });
 
-test('whoever lies inside of what it has signed signs from the inside out', () => {
+test('nested signatures are renewed from the inside out', () => {
   const { world } = oathWorld({ seed: 'inside out', behaviours: ['collude'] });
   const memory = new Memory();
   const sign = (content: Plain) => {
@@ -187,7 +189,7 @@ test('whoever lies inside of what it has signed signs from the inside out', () =
   expect(signature).toEqual(signAs(world, 'n2', { votes }));
 });
 
-test('a delayed message comes just before the timeout of its receiver, or just behind it', () => {
+test('a delayed message arrives just before or just after the timeout of its receiver', () => {
   const { world } = play(oathWorld({ seed: 'late', behaviours: ['delay'] }), 1000);
   const { heard, at } = oathState(world, 0);
   const late = at.filter((_, i) => heard[i]?.from === 'n2' && (heard[i]?.sequence ?? 0) > 6);
@@ -200,27 +202,30 @@ function toEdge(ms: number, every: number): number {
   return Math.abs(ms - Math.round(ms / every) * every);
 }
 
-test('amnesia leaves nothing on the disk, and the node goes on', () => {
-  const liar = oathWorld({ seed: 'forgets', behaviours: ['amnesia'] });
-  play(liar);
-  const forgot = liar.faults.filter(({ kind }) => kind === 'amnesia').length;
+test('amnesia empties the disk, and the node restarts', () => {
+  const cluster = oathWorld({ seed: 'forgets', behaviours: ['amnesia'] });
+  play(cluster);
+  const forgot = cluster.faults.filter(({ kind }) => kind === 'amnesia').length;
   expect(forgot).toBeGreaterThan(0);
-  expect(liar.world.nodes[1]?.incarnation).toBe(forgot);
-  expect(oathState(liar.world, 1).sequence).toBeLessThan(oathState(liar.world, 0).sequence);
+  expect(cluster.world.nodes[1]?.incarnation).toBe(forgot);
+  expect(oathState(cluster.world, 1).sequence).toBeLessThan(oathState(cluster.world, 0).sequence);
 });
 
 test('twins with one identity drift apart and contradict each other', () => {
-  const liar = oathWorld({ seed: 'twins', behaviours: ['twins'] });
-  play(liar);
-  const { twin, state } = liar.world.nodes[1] as { twin: { state: object } | null; state: object };
+  const cluster = oathWorld({ seed: 'twins', behaviours: ['twins'] });
+  play(cluster);
+  const { twin, state } = cluster.world.nodes[1] as {
+    twin: { state: object } | null;
+    state: object;
+  };
   expect(twin).not.toBe(null);
   expect(twin?.state).not.toEqual(state);
-  const numbers = heardOf2(liar.world, 0).filter(({ type }) => type === 'Oath');
+  const numbers = heardOf2(cluster.world, 0).filter(({ type }) => type === 'Oath');
   expect(new Set(numbers.map(({ sequence }) => sequence)).size).toBeLessThan(numbers.length);
-  expect(refused(liar.world)).toBe(0);
+  expect(refused(cluster.world)).toBe(0);
 });
 
-test('the same seed tells the same lies, and a fork goes on with the same ones', () => {
+test('the same seed gives the same lies, also in a fork', () => {
   const all = behaviourNames.filter((name) => name !== 'silent');
   const make = () => oathWorld({ seed: 'again', behaviours: all, liars: ['n2', 'n4'] });
   const [one, other] = [play(make(), 800), play(make(), 800)];
@@ -233,7 +238,7 @@ test('the same seed tells the same lies, and a fork goes on with the same ones',
   expect(other.faults).toEqual(one.faults);
 });
 
-test('a lie about a message that is not on its way, or that changes nothing, is skipped', () => {
+test('a lie is skipped if its message is not in flight or would not change', () => {
   const { world, faults } = oathWorld({ seed: 'skipped', behaviours: ['collude'] });
   run(world, { untilUs: 51_000, maxEvents: 1000 });
   const tell = (lie: object) => {

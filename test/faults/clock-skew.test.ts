@@ -1,4 +1,4 @@
-/** A clock that is wrong makes timers wrong by exactly as much. */
+/** A wrong clock shifts timers by exactly its error. */
 import { expect, test } from 'vitest';
 import { echoWorld, inject, runUntil, stateOf } from '../helpers/worlds/echo.ts';
 
@@ -9,7 +9,7 @@ test.each([
   [0, 100],
 ])('with a drift of %i ppm a timer of 10 ms fires %i times in a second', (ppm, times) => {
   const { world } = runWith(ppm);
-  // The timer that was armed before keeps its time, so the count may be one off.
+  // A timer that is already armed keeps its deadline, so the count may be off by one.
   expect(Math.abs(stateOf(world, 'n1').sent - times)).toBeLessThanOrEqual(1);
   expect(stateOf(world, 'n2').sent).toBe(100);
 });
@@ -21,7 +21,7 @@ function runWith(ppm: number) {
   return run;
 }
 
-test('a fast clock shows more time than has passed, and its end stops the gain only', () => {
+test('a fast clock runs ahead, and keeps its offset when the drift ends', () => {
   const run = echoWorld();
   const action = { kind: 'clock-drift', nodes: ['n1'], ppm: 100_000, forUs: 1_000_000 };
   run.world.perform(run.world.scheduleFault(0, action));
@@ -52,7 +52,7 @@ test('a step moves the clock that the protocol reads, and no timer', () => {
   expect(stateOf(run.world, 'n1').pingedAt).toEqual([100, 130, 230, 400]);
 });
 
-test('the monotonic clock of a protocol drifts with the other, but never jumps', () => {
+test('the monotonic clock drifts with the wall clock, but never jumps', () => {
   const run = echoWorld({ nodes: 2 });
   const clock = () => run.world.own(0).clock;
   const seen: number[] = [];

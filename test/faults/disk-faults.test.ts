@@ -10,7 +10,7 @@ const disk = (problem: DiskFault['problem'], byUs?: number): DiskFault => ({
   ...(byUs === undefined ? {} : { byUs }),
 });
 
-/** The last value that a client was told, or 0. */
+/** The last value that was acknowledged to a client, or 0. */
 function acknowledged({ notes }: EchoRun): number {
   const values = notes.completions.map((completion) =>
     completion.type === 'ok' ? Number(completion.value) : 0,
@@ -108,7 +108,7 @@ test('losing what is unsynced is a crash in the middle of a write', () => {
   expect(stateOf(run.world, 'n1').count).toBe(1);
 });
 
-test('a corrupted entry shows at the next start, however much was written meanwhile', () => {
+test('a corrupted entry appears at the next start, despite later writes', () => {
   const run = echoWorld({ clients: 1 });
   runUntil(run.world, 200);
   inject(run, disk('corrupt-entry'));
@@ -149,7 +149,7 @@ test('a full disk holds answers back also where a sync takes no time', () => {
   expect(acknowledged(run)).toBeGreaterThan(0);
 });
 
-test('a slow disk makes every answer later by as much', () => {
+test('a slow disk delays every response by its extra latency', () => {
   const firstAnswer = (byUs: number) => {
     const run = echoWorld({ clients: 1 });
     if (byUs > 0) inject(run, disk('slow', byUs));

@@ -1,4 +1,4 @@
-/** A link fault does to the messages of its links what it says, as often as it says. */
+/** A link fault has its stated effect, at its stated rate, on its own links. */
 import { expect, test } from 'vitest';
 import { EventKind } from '../../sim/engine/index.ts';
 import type { MessageFault } from '../../sim/faults/index.ts';
@@ -26,7 +26,7 @@ test('loss of 10 % loses between 8 and 12 % of 10,000 messages', () => {
   expect(world.counters.dropped).toBeLessThan(1200);
 });
 
-test('two losses lose more than one: each has its say', () => {
+test('two loss faults lose more messages than one', () => {
   const { world } = deliver(10_000, [
     { kind: 'loss', ppm: 100_000 },
     { kind: 'loss', ppm: 200_000, between: ['n2'] },
@@ -47,7 +47,7 @@ test('duplicates of 10 % deliver between 8 and 12 % of 10,000 messages twice', (
   expect(new Set(heard).size).toBe(10_000);
 });
 
-test('delay comes on top of the latency of the link, with the median that it names', () => {
+test('a delay fault adds its median to the latency of the link', () => {
   const { late } = deliver(2001, [{ kind: 'delay', medianUs: 40_000, shape: 'heavy-tail' }]);
   const sorted = late.toSorted((a, b) => a - b);
   expect(sorted[0]).toBeGreaterThanOrEqual(10 + 24);
@@ -75,7 +75,7 @@ test('a FIFO link stays in order under reordering and duplicates', () => {
   expect(heard).toEqual(heard.toSorted((a, b) => a - b));
 });
 
-test('an old packet comes again 4 to 200 latencies later, about as often as it says', () => {
+test('an old packet is replayed 4 to 200 latencies later, at about the stated rate', () => {
   const { heard, late } = deliver(10_000, [{ kind: 'replay-old', ppm: 50_000 }]);
   const old = late.filter((ms) => ms > 10);
   expect(heard.length).toBe(10_000 + old.length);
@@ -86,7 +86,7 @@ test('an old packet comes again 4 to 200 latencies later, about as often as it s
   expect(Math.max(...old)).toBeLessThanOrEqual(2000);
 });
 
-test('a link fault that sets in during a cut carries nothing over it', () => {
+test('a link fault that starts during a partition carries nothing across it', () => {
   const run = echoWorld({ nodes: 2 });
   inject(run, { kind: 'isolate', nodes: ['n1'] });
   inject(run, { kind: 'duplicate', ppm: 1_000_000 });
@@ -95,7 +95,7 @@ test('a link fault that sets in during a cut carries nothing over it', () => {
   expect(stateOf(run.world, 'n2').heard).toEqual({});
 });
 
-test('the loss that is configured goes on under another link fault', () => {
+test('the configured loss continues under another link fault', () => {
   const { world } = deliver(10_000, [{ kind: 'duplicate', ppm: 100_000 }], {
     network: { lossPpm: 100_000 },
   });

@@ -1,4 +1,4 @@
-/** Whom the placeholders mean. */
+/** How placeholders resolve to nodes. */
 import { expect, test } from 'vitest';
 import { namesOf, resolve } from '../../sim/faults/nodes.ts';
 import { echoWorld, inject, runUntil, type EchoRun } from '../helpers/worlds/echo.ts';
@@ -15,11 +15,11 @@ function led(leader: string, nodes = 5): EchoRun {
 
 const meant = ({ world }: EchoRun, ...refs: string[]) => namesOf(world, resolve(world, refs));
 
-test('the leader is the one of the highest epoch, also while a deposed one believes', () => {
+test('the leader is that of the highest epoch, even if a deposed one still claims to lead', () => {
   expect(meant(led('n4'), '{leader}')).toEqual(['n4']);
 });
 
-test('a leader that is down leads nobody; a paused one still does', () => {
+test('a leader that is down is no longer {leader}; a paused one still is', () => {
   const run = led('n4');
   inject(run, { kind: 'pause', nodes: ['n4'] });
   expect(meant(run, '{leader}')).toEqual(['n4']);
@@ -27,7 +27,7 @@ test('a leader that is down leads nobody; a paused one still does', () => {
   expect(meant(run, '{leader}')).toEqual(['n1']);
 });
 
-test('without a leader nobody is meant, and everybody that is up follows', () => {
+test('without a leader, {leader} is empty and all nodes that are up are followers', () => {
   const run = echoWorld({ nodes: 3 });
   inject(run, { kind: 'crash', nodes: ['n2', '{leader}'] });
   expect(meant(run, '{leader}')).toEqual([]);
@@ -44,6 +44,6 @@ test.each([
   expect(meant(run, '{majority}')).toEqual(many);
 });
 
-test('clients and nodes go by their names, each once; strangers are ignored', () => {
+test('clients and nodes resolve by name, once each; unknown names are ignored', () => {
   expect(meant(led('n2'), 'c1', 'n9', '{leader}', 'n2', '{region:eu}')).toEqual(['c1', 'n2']);
 });

@@ -1,10 +1,10 @@
-/** Which messages a cut loses, and what the network says of it. */
+/** Which messages a partition drops, and what the network logs about it. */
 import { expect, test } from 'vitest';
 import { EventKind } from '../../sim/engine/index.ts';
 import type { PartitionFault } from '../../sim/faults/index.ts';
 import { echoWorld, inject, openLinks, runUntil } from '../helpers/worlds/echo.ts';
 
-/** Who hears whom under a cut of so many nodes, as `n1: n2 n3`. */
+/** The senders that each node can hear under a partition, as `n1: n2 n3`. */
 function hears(fault: PartitionFault, nodes = 5, seed = 'cuts'): string[] {
   const run = echoWorld({ nodes, seed });
   inject(run, fault);
@@ -29,7 +29,7 @@ test('a partition loses what crosses it, both ways, and nothing else', () => {
   ]);
 });
 
-test('a node on no side of a partition hears everybody', () => {
+test('a node on no side of a partition hears all nodes', () => {
   expect(hears({ kind: 'partition', sides: [['n1'], ['n2']] }, 3)).toEqual([
     'n1: n3',
     'n2: n3',
@@ -46,7 +46,7 @@ test('isolated nodes do not hear one another either', () => {
   ]);
 });
 
-test('a one-way cut lets the other way pass', () => {
+test('a one-way partition leaves the other direction open', () => {
   expect(hears({ kind: 'one-way', from: ['n1'], to: ['n2', 'n3'] }, 3)).toEqual([
     'n1: n2 n3',
     'n2: n3',
@@ -54,7 +54,7 @@ test('a one-way cut lets the other way pass', () => {
   ]);
 });
 
-test('the sides of a bridge meet only on it', () => {
+test('the sides of a bridge reach only the bridge', () => {
   const sides = [
     ['n1', 'n2'],
     ['n4', 'n5'],
@@ -69,7 +69,7 @@ test('the sides of a bridge meet only on it', () => {
 });
 
 test.each([3, 4, 5, 6, 7, 8, 9, 10, 15, 22])(
-  'in a majorities ring of %i everybody sees a majority, no two the same, and nobody sees all',
+  'in a majorities ring of %i each node sees a different majority, and none sees all',
   (nodes) => {
     const views = hears({ kind: 'majorities-ring' }, nodes).map((line) => {
       const seen = line.split(/:? /).filter((name) => name !== '');
@@ -91,7 +91,7 @@ test('random halves are halves, and differ from seed to seed', () => {
   expect(new Set(drawn.map((sides) => JSON.stringify(sides))).size).toBeGreaterThan(8);
 });
 
-test('random partitions come in every shape, and never under another cut', () => {
+test('random partitions have every shape, and never overlap another partition', () => {
   const kinds = new Set<string>();
   for (let i = 0; i < 60; i++) {
     const run = echoWorld({ seed: `shapes ${i}` });
@@ -113,7 +113,7 @@ test('a region that is cut off hears itself only', () => {
   expect(us).toEqual(['n3>n4', 'n4>n3']);
 });
 
-test('a flapping cut is cut and whole in turns', () => {
+test('a flapping partition alternates between down and up', () => {
   const run = echoWorld({ nodes: 2 });
   const sides = [['n1'], ['n2']];
   inject(run, { kind: 'flapping', sides, downUs: 30_000, upUs: 20_000 });
@@ -138,7 +138,7 @@ test('a client keeps its links unless it is named', () => {
   expect([passes('c1', 'n1'), passes('c1', 'n2'), passes('c1', 'n3')]).toEqual([true, false, true]);
 });
 
-test('the network tells who is outside the largest group, and when all are back', () => {
+test('the network logs the nodes outside the largest group, and the heal', () => {
   const run = echoWorld();
   inject(run, { kind: 'isolate', nodes: ['n2'] });
   inject(run, { kind: 'one-way', from: ['n5'], to: ['n1', 'n2', 'n3', 'n4'] });
@@ -152,7 +152,7 @@ test('the network tells who is outside the largest group, and when all are back'
   ]);
 });
 
-test('the end of one cut leaves another in force', () => {
+test('ending one partition leaves another active', () => {
   const run = echoWorld({
     timeline: [
       {
@@ -167,7 +167,7 @@ test('the end of one cut leaves another in force', () => {
   expect(run.world.network.inForce.map(({ name }) => name)).toEqual(['cut: isolated n2']);
 });
 
-test('a placeholder means whom it meant when the cut began, also when the cut ends', () => {
+test('a partition ends with the nodes that its placeholders resolved to at its start', () => {
   const run = echoWorld();
   const lead = (node: string, epoch: number) =>
     inject(run, { kind: 'request', node, command: { type: 'lead', epoch } });

@@ -1,4 +1,4 @@
-/** Random fault plans are drawn from their rates, and end when they say. */
+/** Random fault plans follow their rates and end on time. */
 import { expect, test } from 'vitest';
 import { fingerprintText } from '../../sim/engine/index.ts';
 import { faultsBlockProgress } from '../../sim/faults/blocks-progress.ts';
@@ -17,7 +17,7 @@ const everything = (nodes: number): PlanConfig => ({
   healAtUs: 30_000_000,
 });
 
-test('a partition begins about as often as its probability says, while none is in force', () => {
+test('partitions begin at about their stated probability while none is active', () => {
   const faults = [{ ...randomPartitions(0.1), leastUs: 1, mostUs: 1 }];
   const director = new Plan({ faults, healAtUs: 2_000_000_000 });
   const { world, notes } = echoWorld({ director, everyMs: 2000, seed: 'probability' });
@@ -39,7 +39,7 @@ test('with probability 1 and long partitions there is one at a time', () => {
   });
 });
 
-test.each(['a', 'b', 'c', 'd', 'e'])('under plan %s all is whole when it ends', (seed) => {
+test.each(['a', 'b', 'c', 'd', 'e'])('under plan %s all faults are healed at its end', (seed) => {
   const { world, notes } = echoWorld({ director: new Plan(everything(5)), seed, clients: 1 });
   let stopped = 0;
   for (let ms = 0; ms < 30_000; ms += 50) {
@@ -59,7 +59,7 @@ test.each(['a', 'b', 'c', 'd', 'e'])('under plan %s all is whole when it ends', 
   expect(world.lastFaultAt).toBeLessThanOrEqual(30_000_000);
 });
 
-test('the same seed draws the same plan and the same run; another seed does not', () => {
+test('the same seed gives the same plan and the same run; another seed does not', () => {
   const runs = ['x', 'x', 'y'].map((seed) => {
     const run = echoWorld({ director: new Plan(everything(5)), seed, clients: 1 });
     runUntil(run.world, 10_000);
@@ -71,7 +71,7 @@ test('the same seed draws the same plan and the same run; another seed does not'
   expect(third).not.toBe(first);
 });
 
-test('taking one fault out of a plan shifts nothing of the others', () => {
+test('removing one fault from a plan does not shift the others', () => {
   const { world } = echoWorld({ seed: 'shift' });
   const config = everything(5);
   const all = drawPlan(world, config);
@@ -80,7 +80,7 @@ test('taking one fault out of a plan shifts nothing of the others', () => {
   expect(without.length).toBeLessThan(all.length);
 });
 
-test('nothing of a plan lasts beyond its end', () => {
+test('no fault of a plan lasts beyond its end', () => {
   const { world } = echoWorld({ seed: 'end' });
   for (const { trigger, forUs = 0 } of drawPlan(world, everything(5))) {
     expect(trigger.type === 'at' && trigger.us + forUs <= 30_000_000).toBe(true);

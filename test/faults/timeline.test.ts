@@ -31,7 +31,7 @@ function happened({ notes }: EchoRun): string[] {
     .map((name) => name.replace(/^(\d+)000 fault ([\w-]+).*/, '$1 $2'));
 }
 
-test('faults happen at their times, in any order of writing, and end after their length', () => {
+test('faults happen at their times, in whatever order they are listed, and end on time', () => {
   const run = echoWorld({ timeline: [at(300, crash('n1')), at(100, isolate('n2'), 50)] });
   runUntil(run.world, 1000);
   expect(happened(run)).toEqual(['100 isolate', '150 end', '300 crash']);
@@ -89,7 +89,7 @@ test('decided, epoch, event and converged fire when they first hold', () => {
   expect(first({ type: 'decided', position: 3 })).toBeUndefined();
 });
 
-test('converged waits until all nodes that are up have decided as much', () => {
+test('converged waits until all nodes that are up have decided the same position', () => {
   const increment = (node: string): Fault => ({
     kind: 'request',
     node,
@@ -107,7 +107,7 @@ test('converged waits until all nodes that are up have decided as much', () => {
   expect(happened(run).at(-1)).toBe('130 heal');
 });
 
-test('pending counts what is to come and what harms, and is zero when faults are over', () => {
+test('pending counts future faults and those that block progress, and ends at zero', () => {
   const run = echoWorld({
     timeline: [
       at(100, isolate('n1'), 100),
@@ -147,7 +147,7 @@ test.each<[string, Fault[], boolean]>([
   ],
   ['a clock that jumped', [{ kind: 'clock-step', nodes: ['n1'], byUs: 1000 }], false],
   ['a clock that drifts', [{ kind: 'clock-drift', nodes: ['n1'], ppm: 10 }], true],
-])('%s, for ever: harm is %s', (_name, faults, harmed) => {
+])('%s, permanently: blocks progress is %s', (_name, faults, harmed) => {
   const run = echoWorld();
   for (const fault of faults) inject(run, fault);
   runUntil(run.world, 500);
@@ -166,7 +166,7 @@ test('two timelines direct one world together', () => {
   expect(run.world.faultsPending).toBe(0);
 });
 
-test('a timeline that waits goes on waiting in a fork, each world by itself', () => {
+test('a waiting timeline keeps waiting in a fork, independently in each world', () => {
   const timeline = [when({ type: 'leader-elected' }, 20, crash('n1'))];
   const run = echoWorld({ timeline });
   runUntil(run.world, 100);

@@ -1,7 +1,7 @@
-/** Histories as people really record them, and the levels that they ask for. */
+/** Histories as users record them, and the levels that they ask for. */
 import { expect, test } from 'vitest';
 import { cli } from '../cli/harness.ts';
-import { type Row, edn, expectVerdicts, inTurn, same } from './judged.ts';
+import { type Row, edn, expectVerdicts, inTurn, same } from './check-cases.ts';
 
 const logged = (logger: string, ...rows: string[]): string =>
   rows.map((row) => `${logger} ${row.replaceAll(' ', '\t')}\n`).join('');
@@ -62,7 +62,7 @@ expectVerdicts([
     inTurn(...queued, '1 drain nil => [4 4]'),
     '--model=total-queue',
   ],
-  ['a queue that nobody drained', 'unknown', inTurn(...queued), '--model=total-queue'],
+  ['a queue that was never drained', 'unknown', inTurn(...queued), '--model=total-queue'],
   ['a failed add that is read', 'invalid', failedAdd, '--model=g-set'],
   [
     'a first element that stays',

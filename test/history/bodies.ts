@@ -52,7 +52,7 @@ export const queueBody: Body = {
   },
 };
 
-/** Nothing is enqueued twice, and now and then a dequeue finds nothing. */
+/** Nothing is enqueued twice, and some dequeues find nothing. */
 export const uniqueQueueBody: Body = {
   ...queueBody,
   input: (random, count) =>
@@ -81,7 +81,7 @@ export const growingSetBody: Body = {
   },
 };
 
-/** Every add does the same. */
+/** All adds are equal. */
 export const countingBody = (by: number): Body => ({
   ...counterBody,
   input: (random) => (random(2) === 0 ? { type: 'read' } : { type: 'add', by }),
@@ -122,7 +122,7 @@ export const bankBody: Body = {
   },
 };
 
-/** The same money with nothing said of what there was at first, nor whether it sufficed. */
+/** The same transfers, without opening balances or results. */
 export const accountsBody: Body = {
   initial: bankBody.initial,
   input(random, client) {
@@ -139,7 +139,7 @@ export const accountsBody: Body = {
     type === 'read' ? bankBody.perturb(random, { type: 'balances' } as never, output) : output,
 };
 
-/** Identifiers are drawn from so few that some come twice. */
+/** Identifiers come from a small range, so some repeat. */
 export const idsBody: Body = {
   initial: null as never,
   input: (random) => ({ type: 'generate', id: random(8) }),

@@ -1,4 +1,4 @@
-/** The library: what a verdict says, small examples of each level, and scale without a clock. */
+/** The checker library: verdicts, small examples of each level, and scaling measured in steps. */
 import { expect, test } from 'vitest';
 import {
   casRegister,
@@ -15,7 +15,7 @@ import { registerHistory } from '../bench/histories.ts';
 
 expect.extend(historyMatchers);
 
-/** `[client, from, to, input, output]`; to null: nobody knows. */
+/** `[client, from, to, input, output]`. With `to` null, the outcome is unknown. */
 type Row = readonly [string, number, number | null, object, unknown?];
 
 const history = (...rows: Row[]): History =>
@@ -37,7 +37,7 @@ test('a stale read is not linearizable, but sequential', () => {
   ]);
 });
 
-test('a write that nobody answered may take effect at any later time, or never', () => {
+test('a write without a response may take effect at any later time, or never', () => {
   const crashed = ['a', 1, null, write(1)] as const;
   expect(history(crashed, ['b', 5, 6, read, null], ['b', 8, 9, read, 1])).toBeLinearizable(
     casRegister(),
@@ -47,7 +47,7 @@ test('a write that nobody answered may take effect at any later time, or never',
   );
 });
 
-test('an operation of a moment is concurrent with one invoked at that moment', () => {
+test('an operation that completes when another is invoked is concurrent with it', () => {
   const touching = history(['a', 1, 3, write(1), null], ['b', 3, 4, read, null]);
   expect(touching).toBeLinearizable(casRegister());
 });
@@ -71,7 +71,7 @@ test('a user writes a model of three lines', () => {
   expect(history(['a', 1, 2, { type: 'open' }])).not.toBeLinearizable(latch);
 });
 
-test('a state that is not plain data is refused instead of confused', () => {
+test('a state that is not plain data is rejected, not confused with another', () => {
   const odd = { name: 'odd', initial: new Map(), step: () => new Map() };
   expect(() => check(history(['a', 1, 2, { type: 'x' }]), odd)).toThrow(/keyOf/);
 });
@@ -90,7 +90,7 @@ test('sequential consistency is not local: two keys that are each fine are not t
 });
 
 test('causal levels tell apart the litmus histories of POPL 2017', () => {
-  // Two sessions see two concurrent writes in different orders, and go on seeing them so.
+  // Two sessions see two concurrent writes in different orders, and keep seeing them that way.
   const split = history(
     ['a', 1, 2, write(1), null],
     ['b', 1, 2, write(2), null],
@@ -117,7 +117,7 @@ test('write skew is snapshot isolated and not serializable', () => {
   expect(checkListAppend(skew).anomalies).toEqual(['G2-item']);
 });
 
-test('two snapshots that append to one list conflict, even if nobody reads it', () => {
+test('two snapshots that append to one list conflict, even if it is never read', () => {
   const conflict = history(
     txn('a', 1, ['r', 'y', []], ['append', 'x', 1], ['append', 'k', 1]),
     txn('b', 1, ['r', 'x', []], ['append', 'y', 2], ['append', 'k', 2]),

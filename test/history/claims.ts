@@ -1,4 +1,4 @@
-/** Looks up in a history what the explanation of a counterexample says of it. */
+/** Verifies the sentences of a counterexample against the history. */
 import type { History, Operation } from '../../sim/history/operation.ts';
 import type { MicroOperation } from '../../sim/history/vocabulary.ts';
 
@@ -30,7 +30,7 @@ const misses: Claim = (reader, writer, key) =>
 const precedes: Claim = (first, second) =>
   first.completedAt !== null && first.completedAt < second.invokedAt;
 
-/** Sentences about two operations, where `#` stands for one; then what they say. */
+/** Sentences about two operations, each written as `#`, and the fact that they claim. */
 const claims: readonly (readonly [RegExp, Claim])[] = [
   [/^# completed before # was invoked\.$/, precedes],
   [/# comes before #: it completed before the other was invoked/, precedes],
@@ -55,8 +55,8 @@ const claims: readonly (readonly [RegExp, Claim])[] = [
 ];
 
 /**
- * The sentences that name an operation which the history does not have as it is named, or say of
- * two what is not so. `nameOf` is how an explanation names an operation.
+ * The sentences that name an operation that the history lacks, or make a false claim about two.
+ * `nameOf` formats an operation as an explanation does.
  */
 export function falseClaims(
   because: readonly string[],

@@ -1,4 +1,4 @@
-/** Others' histories with known verdicts; skipped, with a notice, where they are not at hand. */
+/** Third-party histories with known verdicts. Skipped with a notice if they are not available. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { models } from '../../invariants/history/index.ts';

@@ -18,7 +18,7 @@ import { checkRwRegister } from '../../invariants/history/transactions/check-rw-
 import { weakenFor, weakenReads } from '../../invariants/history/weaken.ts';
 import type { History, Operation } from '../../sim/history/operation.ts';
 import { falseClaims } from './claims.ts';
-import { fileDuels } from './file-duels.ts';
+import { fileComparisons } from './file-comparisons.ts';
 import { isLinearizable, isSequential } from './oracles/linearizable.ts';
 import { randomHistory } from './random.ts';
 import { kinds, transactionShape, weakShape } from './shapes.ts';
@@ -28,7 +28,7 @@ import { converges, isCausal, keepsSession } from './oracles/weak.ts';
 /** Checks the case of one seed; returns whether it is valid. Throws when something differs. */
 export type Differential = (seed: number) => boolean;
 
-interface Duel {
+interface Comparison {
   readonly history: (seed: number) => History;
   readonly check: (history: History) => CheckResult;
   readonly oracle: (history: History) => boolean;
@@ -43,7 +43,7 @@ function differential({
   oracle,
   weaken,
   nameOf = (operation) => label(operation, registers),
-}: Duel): Differential {
+}: Comparison): Differential {
   return (seed) => {
     const history = make(seed);
     const expected = oracle(history);
@@ -67,7 +67,7 @@ function differential({
     }
     const [untrue] = falseClaims(counterexample.because, counterexample.history, nameOf);
     if (untrue !== undefined) fail(`the history does not say: ${untrue}`);
-    // A rule may give a plain reason that names more than it takes; then it must say so.
+    // A rule may name more operations than needed, but must then not claim to be minimal.
     if (!counterexample.minimal && algorithm === 'intervals') return false;
     if (!counterexample.minimal) fail('the counterexample is not claimed to be minimal');
     if (counterexample.because.length === 0) fail('the counterexample is not explained');
@@ -147,7 +147,7 @@ function ofTransactions(
   );
 }
 
-/** All duels by name. */
+/** All comparisons by name. */
 export const differentials: Readonly<Record<string, Differential>> = Object.fromEntries([
   ...ofModels('linearizable', (h, m) => checkLinearizable(h, m), isLinearizable),
   ...ofModels('sequential', (h, m) => checkSequential(h, m), isSequential),
@@ -169,12 +169,12 @@ export const differentials: Readonly<Record<string, Differential>> = Object.from
     'convergence',
     (history) => {
       const result = checkConvergence(history, registers, { quiescentAt: 6 });
-      // Nobody read after quiescence: nothing contradicts convergence, which is all we compare.
+      // Without a read after quiescence, nothing contradicts convergence.
       return result.verdict === 'unknown' ? { ...result, verdict: 'valid' } : result;
     },
     (history) => converges(history, 6),
   ),
   ...ofTransactions('list-append', 'append', (h, level) => checkListAppend(h, { level })),
   ...ofTransactions('rw-register', 'w', (h, level) => checkRwRegister(h, { level })),
-  ...fileDuels,
+  ...fileComparisons,
 ]);

@@ -1,4 +1,4 @@
-/** The words of Elle: what it calls anomalies and consistency models works here alike. */
+/** Elle's names for anomalies and consistency models mean the same here. */
 import { expect, test } from 'vitest';
 import { casRegister, checkListAppend } from '../../invariants/history/index.ts';
 import { check } from '../../invariants/history/check.ts';
@@ -143,7 +143,7 @@ test('cursor stability of registers forbids lost updates, however the writes are
   expect(verdictOf('[[:w :a 1] [:r :b 2]]', '[[:w :b 2] [:r :a 1]]')).toBe('invalid');
 });
 
-test('strict-serializable is another word for linearizable where operations are single', () => {
+test('strict-serializable means linearizable for single operations', () => {
   const stale = ['invoke :write 4', 'ok :write 4', 'invoke :read nil', 'ok :read 3'].map(
     (line) =>
       `{:process 0, :type :${line.replace(' ', ', :f ').replace(/ (\S+)$/, ', :value $1')}}`,

@@ -1,7 +1,7 @@
-/** What others' histories mean: each form as the tool that writes it documents it. */
+/** Histories of other tools are read as those tools document them. */
 import { expect, test } from 'vitest';
 import { cli } from '../cli/harness.ts';
-import { type Row, edn, expectVerdicts, inTurn, judge, same } from './judged.ts';
+import { type Row, edn, expectVerdicts, inTurn, judge, same } from './check-cases.ts';
 
 const keyed: readonly Row[] = [
   [
@@ -52,7 +52,7 @@ const keyed: readonly Row[] = [
 
 const queues: readonly Row[] = [
   [
-    'a queue of which nobody said that it has an order',
+    'a queue that is not declared to be FIFO',
     'valid',
     inTurn(same(0, 'enqueue', '4'), same(0, 'enqueue', '6'), '1 dequeue nil => 6'),
   ],
@@ -144,7 +144,7 @@ const told: readonly Row[] = [
     inTurn('0 txn [[:append :x 1]] => [[:append :x 2]]'),
   ],
   [
-    'a write of which nobody ever says what it wrote',
+    'a write whose value is never reported',
     'its value is unknown',
     inTurn('0 write nil => 3') + edn('1 invoke write nil', '1 info write nil'),
   ],
@@ -173,7 +173,7 @@ const told: readonly Row[] = [
 
 const models: readonly Row[] = [
   [
-    'transfers between accounts that nobody had read before',
+    'transfers between accounts that have not been read before',
     'valid',
     inTurn(same(0, 'transfer', '{:from 1, :to 2, :amount 5}'), '1 read nil => {1 0, 2 5}'),
   ],
@@ -226,12 +226,12 @@ test('history.txt and jepsen.log say the same, whatever other lines they have', 
   );
 });
 
-test('an array of JSON tells the lines of its members', async () => {
+test('a JSON array reports the lines of its members', async () => {
   const array = JSON.stringify([{ process: 0, type: 'ivoke', f: 'read' }], null, 2);
   expect(await judge(array)).toContain('-:2: :type ivoke');
 });
 
-test('two drains at once that lack one of a hundred elements are found out', async () => {
+test('two concurrent drains that lack one of a hundred elements are detected', async () => {
   const elements = Array.from({ length: 100 }, (_, element) => element);
   const drains = (lost: number) => [
     ...[0, 1].map((process) => `${process} invoke drain nil`),
@@ -245,7 +245,7 @@ test('two drains at once that lack one of a hundred elements are found out', asy
   expect(await judge(queue + edn(...drains(57)))).toBe('invalid');
 });
 
-test('only the first problems are told, however many there are', async () => {
+test('only the first problems are reported, however many there are', async () => {
   const said = await judge('{:process 0}\n'.repeat(5000));
   expect(said.split('\n').length).toBeLessThan(110);
   expect(said).toContain('the first 100 problems');

@@ -1,4 +1,4 @@
-/** What the readers of histories make of good and of bad text. */
+/** The history readers, on valid and invalid text. */
 import { expect, test } from 'vitest';
 import { readHistory } from '../../sim/history/formats/index.ts';
 import { writeJsonLines } from '../../sim/history/formats/json-lines.ts';
@@ -56,7 +56,7 @@ test('our JSON lines come back as they were written', () => {
   });
 });
 
-test('the operations tell the model unless they fit several', () => {
+test('the model is detected from the operations unless they fit several', () => {
   const one = (f: string, value: string): string =>
     ['invoke', 'ok']
       .map((type) => `{:process 0, :type :${type}, :f :${f}, :value ${value}}\n`)
@@ -69,7 +69,7 @@ test('the operations tell the model unless they fit several', () => {
   expect(modelOf(one('add', '1'))).toBe(null);
 });
 
-/** So often that the stack would not be long enough. */
+/** Deep enough to overflow the stack. */
 function deep(text: string): string {
   return text.repeat(100_000);
 }
@@ -120,7 +120,7 @@ const bad: Readonly<
   prose: ['Once upon a time'],
 };
 
-test('every problem is told with its line and what was expected', async () => {
+test('every problem is reported with its line and what was expected', async () => {
   const told = Object.entries(bad).map(([what, [text, format, model]]) => {
     const { problems } = readHistory(text, format, model);
     expect(problems.length, what).toBeGreaterThan(0);

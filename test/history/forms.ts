@@ -58,9 +58,9 @@ const lines = (history: History, write: (event: Event) => string, between = '\n'
 
 export interface Form {
   readonly write: (history: History) => string | Uint8Array;
-  /** Makes of a history one that the form can hold. */
+  /** Adapts a history to what the format can express. */
   readonly fit?: (history: History) => History;
-  /** The models that it can hold, where not all. */
+  /** The models that it can express. Default: all. */
   readonly only?: RegExp;
 }
 
@@ -73,7 +73,7 @@ export const forms: Readonly<Record<string, Form>> = {
     write: (history) => Buffer.from(`\uFEFF${lines(history, map, '\r\n')}`, 'utf16le'),
   },
   'EDN with keys': {
-    // The same once more under another key: judged as one object, the two would disturb each other.
+    // Repeats the history under a second key. As one object, the two copies would conflict.
     write: (history) =>
       [7, 8]
         .map((key) => lines(history, (event) => map({ ...event, value: [key, event.value] })))
@@ -101,7 +101,7 @@ export const forms: Readonly<Record<string, Form>> = {
       lines(history, (event) => `12:00\tINFO\t[worker] jepsen.print: ${row(event)}`),
   },
   'the log of etcd': {
-    // There a swap that failed has seen another value.
+    // In this format a failed swap has seen another value.
     fit: (history) =>
       history.map((operation) =>
         operation.outcome === 'fail' && (operation.input as Fields).type === 'cas'
@@ -121,7 +121,7 @@ export const forms: Readonly<Record<string, Form>> = {
   },
 };
 
-/** Without what logs do not tell: owners, the sum after an add, what a failed swap saw. */
+/** Drops what logs do not record: owners, the sum after an add, what a failed swap saw. */
 export function asLogged(operation: Operation, process: number): Operation {
   const { owner: _owner, ...input } = operation.input as Fields;
   const { output, ...rest } = { ...operation, client: `${process}`, input };

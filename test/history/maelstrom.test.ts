@@ -1,5 +1,5 @@
-/** The workloads of Maelstrom, each held to what its documentation promises. */
-import { edn, expectVerdicts, inTurn, same } from './judged.ts';
+/** Maelstrom's workloads, each checked against what its documentation promises. */
+import { edn, expectVerdicts, inTurn, same } from './check-cases.ts';
 
 expectVerdicts([
   [
@@ -13,7 +13,7 @@ expectVerdicts([
     inTurn(same(0, 'broadcast', '6'), '1 read nil => [6]', '1 read nil => []'),
   ],
   [
-    'a set that converges, with an element that nobody added',
+    'a set that converges, with an element that was never added',
     'invalid',
     inTurn(same(0, 'add', '6'), '1 read nil => [6 7]'),
     '--model=g-set',
@@ -50,7 +50,7 @@ expectVerdicts([
   ],
 ]);
 
-/** Reads that Maelstrom marks, for the end. */
+/** Reads that Maelstrom marks as final. */
 function finalReads(...answers: readonly string[]): string {
   return inTurn(...answers.map((answer) => `1 read nil => ${answer}`)).replaceAll(
     '}\n',

@@ -36,7 +36,7 @@ test('an unordered queue whose dequeues time out needs no search', () => {
   expect(result).toMatchObject({ verdict: 'valid', configurations: 0 });
 });
 
-test('a set with removals and a last read is judged element by element', () => {
+test('a set with removals and a last read is checked element by element', () => {
   let held: number[] = [];
   const body: Body = {
     ...setBody,

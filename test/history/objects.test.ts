@@ -1,4 +1,4 @@
-/** Queues, sets, counters and banks: what contradicts what, and that large histories are judged. */
+/** Queues, sets, counters and banks: their explanations, and large histories. */
 import { describe, expect, test } from 'vitest';
 import { models, type Model } from '../../invariants/history/index.ts';
 import { check } from '../../invariants/history/check.ts';
@@ -55,7 +55,7 @@ test('a counter says how much had been added, not more', () => {
   expect(reasonOf('counter', high)).toContain('cannot be more than 10.');
 });
 
-test('a queue gives what came first, and nothing only when there is nothing', () => {
+test('a queue is FIFO, and returns nothing only when it is empty', () => {
   expect(reasonOf('queue', inTurn(enqueue(1), enqueue(2), dequeue(2)))).toContain('2 overtook 1');
   expect(reasonOf('queue', inTurn(enqueue(1), dequeue(1), dequeue(1)))).toContain('enqueued once');
   expect(reasonOf('queue', inTurn(enqueue(1), dequeue(null)))).toContain(
@@ -78,7 +78,7 @@ test('a bank neither makes money nor loses it', () => {
   expect(reasonOf('accounts', unopened)).toContain('c1\'s read → {"a":6,"b":6} sums to 12.');
 });
 
-test('a bank of 50 clients that lost one transfer is found out at the end', () => {
+test('one lost transfer in a bank of 50 clients is detected', () => {
   const history = objectHistory('bank', 1, 50, 2000);
   const held: Record<string, number> = {};
   for (const { input, output } of history) {
@@ -117,7 +117,7 @@ test('a dequeue without an answer may have taken an element that is missed, but 
   expect(check([crashed, crashed, ...rest], modelOf('queue')).verdict).toBe('valid');
 });
 
-describe('10,000 operations of 50 clients are judged without running out of anything', () => {
+describe('10,000 operations of 50 clients are checked within the limits', () => {
   test.each(['queue', 'set', 'counter'])('a %s', (kind) => {
     const history = objectHistory(kind, 1, 50, 10_000);
     const { verdict, configurations } = check(history, modelOf(kind), { counterexample: false });

@@ -1,4 +1,4 @@
-/** What programs record by `operation` is judged in the words that they use. */
+/** Histories that programs record with `operation` are checked in the forms that programs use. */
 import { expect, test } from 'vitest';
 import { recordedHistory } from '../../invariants/history/of-programs.ts';
 import type { Plain, WorldView } from '../../sim/engine/index.ts';
@@ -39,7 +39,7 @@ test.each<[string, string, string, Call[]]>([
   ],
   ['a counter', 'linearizable', 'held', [give('add', 2), give('add', 2), ask('read', 4)]],
   ['a set that lacks an element', 'eventual', 'violated', [give('add', 2), ask('read', [])]],
-  ['adds that nobody has read yet', 'linearizable', 'open', [give('add', 2)]],
+  ['adds that have not been read yet', 'linearizable', 'open', [give('add', 2)]],
   ['a read before the first add', 'linearizable', 'open', [ask('read', 0)]],
   ['a message that comes twice', 'linearizable', 'violated', twice],
   ['a message that comes twice', 'eventual', 'held', twice],
@@ -48,7 +48,7 @@ test.each<[string, string, string, Call[]]>([
   expect(verdictOf(consistency, calls)).toBe(verdict);
 });
 
-test("what cannot be judged is the user's mistake, and no violation", () => {
+test('a history that cannot be checked is a usage error, not a violation', () => {
   expect(() => verdictOf('linearizable', [give('buy', 1)])).toThrow(
     /^shop: .*buy.*expected a type/,
   );

@@ -1,4 +1,4 @@
-/** The parsers of histories against texts that chance wrote. The seeds are fixed. */
+/** Fuzzes the history parsers with random texts, from fixed seeds. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { models } from '../../invariants/history/index.ts';
@@ -53,7 +53,7 @@ test('what is printed as EDN is read back', () => {
   );
 });
 
-test('what is written as JSON is read back, with the lines it stands on', () => {
+test('what is written as JSON is read back, with its line numbers', () => {
   fc.assert(
     fc.property(fc.array(anyValue, { minLength: 1, maxLength: 5 }), (values) => {
       const read: [number, unknown][] = [];
@@ -90,7 +90,7 @@ const word = fc.constantFrom(
   ',',
 );
 
-test('a damaged history is refused or judged, and crashes nothing', () => {
+test('a damaged history is rejected or checked, and never crashes the reader', () => {
   const damage = fc.record({
     at: fc.nat(300),
     length: fc.nat(12),

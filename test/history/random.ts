@@ -1,7 +1,7 @@
 /** Random histories from a seed, for the differential tests of the checkers. */
 import type { History, Operation } from '../../sim/history/operation.ts';
 
-/** Integers from a seed (xorshift32), so that a failing case can be had again. */
+/** Integers from a seed (xorshift32), so that a failing case can be reproduced. */
 export function randomFrom(seed: number): (bound: number) => number {
   let x = Math.imul(seed + 1, 0x9e3779b1) || 1;
   return (bound) => {
@@ -15,7 +15,7 @@ export function randomFrom(seed: number): (bound: number) => number {
 export interface HistoryShape<State> {
   readonly clients: number;
   readonly operations: number;
-  /** One in so many operations crashes, another one in so many fails. */
+  /** One operation in this many crashes, and as many fail. */
   readonly crashOneIn: number;
   readonly initial: State;
   /** The next operation: its input. */
@@ -27,7 +27,7 @@ export interface HistoryShape<State> {
   ) => { readonly state: State; readonly output: unknown };
   /** An answer that may be wrong. */
   readonly perturb: (random: (bound: number) => number, input: never, output: unknown) => unknown;
-  /** One in so many answers is perturbed. */
+  /** One result in this many is perturbed. */
   readonly perturbOneIn: number;
 }
 
@@ -79,7 +79,7 @@ export function randomHistory<State>(seed: number, shape: HistoryShape<State>): 
     history[slot] = { ...base, outcome: 'ok', output, completedAt: time };
   };
   while (history.length < shape.operations || open.some((operation) => operation !== null)) {
-    // Now and then two events share a moment: then they are concurrent.
+    // Sometimes two events share a time, which makes them concurrent.
     time += random(5) === 0 ? 0 : 1;
     const client = random(shape.clients);
     const operation = open[client] ?? null;

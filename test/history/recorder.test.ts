@@ -9,7 +9,7 @@ const get = { type: 'get', key: 'k1' };
 const put = (value: number) => ({ type: 'put', key: 'k1', value });
 const ok = (value: number | null) => ({ type: 'ok', value }) as const;
 
-test('each outcome is written down with its times, events and error', () => {
+test('each outcome is recorded with its times, events and error', () => {
   const recorder = new Recorder();
   recorder.invoked(0, 1, put(1), 10, 3);
   recorder.invoked(1, 1, get, 20, 4);

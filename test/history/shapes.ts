@@ -27,11 +27,11 @@ import { type HistoryShape, randomFrom } from './random.ts';
 
 interface Kind {
   readonly model: Model;
-  /** What the oracle goes by; where the model partitions, an object of all keys at once. */
+  /** The oracle's model. For a partitioned model, it holds all keys at once. */
   readonly whole: Model;
   readonly shape: (seed: number) => HistoryShape<never>;
 }
-/** Size and trouble vary with the seed. */
+/** Size and fault rates vary with the seed. */
 function sized(body: (random: Random) => Body): (seed: number) => HistoryShape<never> {
   return (seed) => {
     const random = randomFrom(seed ^ 0x5bd1e995);
@@ -172,7 +172,7 @@ export const kinds: Readonly<Record<string, Kind>> = {
   'fenced-lock': kind(fencedLock(), () => lockBody(true)),
 };
 
-/** Reads and unique writes on two keys that are wrong now and then: for the weaker levels. */
+/** Reads and unique writes on two keys, with some wrong results, for the weaker levels. */
 export function weakShape(seed: number, operations: number): HistoryShape<never> {
   const random = randomFrom(seed ^ 0x2545f491);
   const body = registerBody(0, 2, true, true);
@@ -231,7 +231,7 @@ export function transactionShape(
         if (kind !== 'r' || draw(2) === 0) return [kind, key, what];
         if (f === 'w') return [kind, key, draw(3) === 0 ? null : 1 + draw(value)];
         const list = what as unknown[];
-        // Now and then it sees what it appends itself, but only later.
+        // Sometimes it reads its own later append.
         const own = ops.slice(place).find(([other, its]) => other === f && its === key);
         if (own !== undefined && draw(6) === 0) return [kind, key, [...list, own[2]]];
         return [kind, key, draw(6) === 0 ? list.toReversed() : list.slice(0, -1)];

@@ -1,11 +1,11 @@
-/** Transactions: what single reads may return, and that a reason names what is in the history. */
+/** Transactions: what single reads may return, and that explanations match the history. */
 import { expect, test } from 'vitest';
 import { checkListAppend } from '../../invariants/history/index.ts';
 import { check } from '../../invariants/history/check.ts';
 import type { History, Operation } from '../../sim/history/operation.ts';
 import type { MicroOperation, Value } from '../../sim/history/vocabulary.ts';
 
-/** A transaction from one time to another; of what it did, the reads say what they returned. */
+/** A transaction between two times. Its reads include their results. */
 const txn = (client: string, from: number, to: number, ...ops: MicroOperation[]): Operation => {
   const asked = ops.map(([f, key, value]) => [f, key, f === 'r' ? null : value]);
   const input = { type: 'txn', ops: asked };
@@ -70,7 +70,7 @@ test('a transaction does not read what it appends only later', () => {
   expect(checkListAppend(between, { level: 'read-committed' }).verdict).toBe('invalid');
 });
 
-test('a second read of a list is judged like the first', () => {
+test('a second read of a list is checked like the first', () => {
   const dirty = [
     failed(txn('a', 1, 2, ['append', 'k', 5])),
     txn('b', 3, 4, ['r', 'k', []], ['r', 'k', [5]]),
@@ -90,7 +90,7 @@ test('what was read too early is shown with its writer', () => {
     expect(counterexample?.because.join('\n')).toContain(
       `b's {read k → ${f === 'w' ? 7 : '[7]'}} comes before a's {`,
     );
-    expect(counterexample?.because.join('\n')).not.toContain('nobody');
+    expect(counterexample?.because.join('\n')).not.toContain('no one');
   }
 });
 

@@ -1,4 +1,4 @@
-/** Workloads: what clients ask, and when. */
+/** Workloads: which operations clients issue, and when. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Command, Plain } from '../../sim/engine/protocol.ts';
@@ -43,7 +43,7 @@ function written(command: Command): Plain[] {
   return ops.filter(([kind]) => kind === 'append').map(([, , value]) => value);
 }
 
-test('no value is written twice, whoever writes it', () => {
+test('no value is written twice, by any client', () => {
   const property = fc.property(
     fc.constantFrom(...kinds),
     fc.integer({ min: 1, max: 7 }),
@@ -71,7 +71,7 @@ test.each(kinds)('the same seed gives the same run, another one another ($kind)'
   expect(history.every(({ outcome }) => outcome === 'ok')).toBe(true);
 });
 
-test('the read share and the hot keys get what they are promised', () => {
+test('the read percentage and the hot keys get their configured shares', () => {
   const config = { ...defaultMap, readPercent: 80, keys: 10, hotKeys: 2, hotPercent: 90 };
   const list = commands(config, 4, 2_500, 3);
   const reads = list.filter(({ type }) => type === 'get').length;
@@ -120,7 +120,7 @@ test('money is neither made nor lost', () => {
   }
 });
 
-test('lists stay short, for clients turn to new ones', () => {
+test('lists stay short, because clients switch to new ones', () => {
   const { history } = runClients({
     seed: 'lists',
     workload: { clients: 4, limit: 200, operations: defaultListAppend },
@@ -145,7 +145,7 @@ test('a fixed rate is kept by all clients together, whatever the latency', () =>
   );
 });
 
-test('an arrival that finds its client busy begins with the answer', () => {
+test('an arrival whose client is busy starts when the response arrives', () => {
   const arrivals = { kind: 'fixed-rate', perSecond: 1000 } as const;
   const { history } = runClients({
     seed: 'busy',
@@ -185,7 +185,7 @@ test('von Neumann draws have mean, spread and tail of the exponential distributi
   expect(draws.filter((draw) => draw > 3_000).length / draws.length).toBeCloseTo(0.0498, 2);
 });
 
-test('exponential draws end under a strategy that always answers least or most', () => {
+test('exponential draws terminate under a strategy that always draws an extreme', () => {
   expect(exponential(1_000, () => 0)).toBe(0);
   expect(exponential(1_000, (bound) => bound - 1)).toBe(999);
 });

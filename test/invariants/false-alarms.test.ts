@@ -14,13 +14,16 @@ function run(scenario: object) {
   return runScenario(subjectOf(JSON.stringify(all), 'test.yaml', catalogue).prepare('1'), {});
 }
 
-test.each(['raft', 'multi-paxos', 'pbft'])('%s owes no progress when most is lost', (protocol) => {
-  const workload = { clients: 1, operations: 'register' };
-  const { verdicts } = run({ protocol, workload, network_assumptions: { loss: 0.95 } });
-  expect(verdicts.find(({ id }) => id === `${protocol}/liveness`)?.outcome).toBe('unknown');
-});
+test.each(['raft', 'multi-paxos', 'pbft'])(
+  '%s need not make progress when most messages are lost',
+  (protocol) => {
+    const workload = { clients: 1, operations: 'register' };
+    const { verdicts } = run({ protocol, workload, network_assumptions: { loss: 0.95 } });
+    expect(verdicts.find(({ id }) => id === `${protocol}/liveness`)?.outcome).toBe('unknown');
+  },
+);
 
-test('raft owes no progress when a round trip outlasts its election timeout', () => {
+test('raft need not make progress when a round trip outlasts its election timeout', () => {
   const { violation } = run({
     protocol: 'raft',
     options: { election_timeout_ms: [150, 300] },

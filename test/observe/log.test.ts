@@ -25,7 +25,7 @@ const schema = z.strictObject({
   context: z.record(z.string(), z.unknown()),
 });
 
-/** Split brain with the seed that its file says: a leader is cut off for two seconds. */
+/** Split brain with its own seed: a leader is cut off for two seconds. */
 const { lines } = logOf(readFileSync('scenarios/split-brain.yaml', 'utf8'), '42');
 
 function logOf(text: string, seed: string): { lines: LogLine[] } {

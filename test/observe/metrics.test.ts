@@ -19,7 +19,7 @@ function metricsOf(text: string, seed: string) {
   return { exposed, families, value, world };
 }
 
-/** Split brain with the seed that its file says. */
+/** Split brain with its own seed. */
 const split = metricsOf(readFileSync('scenarios/split-brain.yaml', 'utf8'), '42');
 
 test('a parser finds the four metrics with their types', () => {
@@ -39,7 +39,7 @@ describe('leader_elections_total', () => {
     expect(counts).toEqual([2, 0, 0]);
   });
 
-  test('tells split votes from candidates that nobody hears', () => {
+  test('distinguishes split votes from candidates that time out alone', () => {
     const together = metricsOf(readFileSync('scenarios/raft/split-vote.yaml', 'utf8'), '1');
     expect(together.value('leader_elections_total', { result: 'split_vote' })).toBeGreaterThan(0);
     const alone = metricsOf(
@@ -57,7 +57,7 @@ invariants: [raft/election-safety]
   });
 });
 
-test('partition_events_total counts the cut and its end', () => {
+test('partition_events_total counts the partition and its heal', () => {
   expect(split.value('partition_events_total', { type: 'detected' })).toBe(1);
   expect(split.value('partition_events_total', { type: 'healed' })).toBe(1);
 });
@@ -89,6 +89,6 @@ test('consensus_latency_seconds has the specified buckets and every confirmed op
   expect(bounds).toEqual([...own, ...own]);
   const counts = [...split.exposed.matchAll(/_count\{operation_type="(\w+)"\} (\d+)/g)];
   expect(counts.map(([, type]) => type)).toEqual(['get', 'put']);
-  // "160 operations confirmed to clients", says the story of this run.
+  // The story of this run reports 160 confirmed operations.
   expect(counts.reduce((sum, [, , count]) => sum + Number(count), 0)).toBe(160);
 });

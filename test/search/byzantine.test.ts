@@ -1,4 +1,4 @@
-/** Searching where nodes may lie: lies are choices, bounded, told by name, and shrunk. */
+/** Searches with Byzantine nodes: lies are choices, with a budget and a name, and are shrunk. */
 import { expect, test } from 'vitest';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 import { ChoiceClass, Choices, timed, valueOf, type Enabled } from '../../sim/engine/index.ts';
@@ -18,7 +18,7 @@ import {
 import { byzantineRounds } from '../../sim/search/portfolio.ts';
 import { ByzantineRounds } from '../../sim/search/strategies/byzantine-rounds.ts';
 
-const liar = `
+const withByzantine = `
 name: a leader of four servers may lie
 protocol: raft
 cluster_config: { nodes: 4 }
@@ -28,13 +28,13 @@ invariants: [raft/election-safety, raft/log-matching, raft/state-machine-safety]
 expect: violates
 beyond_tolerance: true
 `;
-const honest = liar.replace('[n2]', 'false');
+const honest = withByzantine.replace('[n2]', 'false');
 
 function subject(text: string) {
   return subjectOf(text, 'test.yaml', catalogue);
 }
 
-/** Plays one run that chooses everything evenly; what was enabled at each step is seen. */
+/** Performs one run with uniform choices, and records what was enabled at each step. */
 function play(text: string, seed: number, see: (enabled: Enabled) => void): void {
   const { makeWorld, scope } = searchOf(subject(text), { seed: '1' });
   const walk = new RandomWalk(seed, weightsOf({ deliver: 50, timer: 20, client: 10, lie: 30 }));
@@ -55,14 +55,14 @@ function liesIn({ ends }: Enabled): number {
   return (ends[ChoiceClass.lie] as number) - (ends[ChoiceClass.lie - 1] as number);
 }
 
-test('where nobody may lie no lie is offered', () => {
+test('without Byzantine nodes no lie is offered', () => {
   for (let seed = 0; seed < 5; seed++) {
     play(honest, seed, (enabled) => expect(liesIn(enabled)).toBe(0));
   }
 });
 
-test('lies are offered about what the liar has sent, until the budget is used up', () => {
-  const { makeWorld, scope } = searchOf(subject(liar), { seed: '1' });
+test('lies are offered for the messages of a Byzantine node, until the budget is spent', () => {
+  const { makeWorld, scope } = searchOf(subject(withByzantine), { seed: '1' });
   const bounds = new ScopedBounds({ ...scope, lies: 2 });
   const world = makeWorld('1', timed);
   const choices = new Choices(bounds).begin(world);
@@ -81,7 +81,7 @@ test('lies are offered about what the liar has sent, until the budget is used up
   expect(told).toBe(2);
 });
 
-test('round plans are an arm only where nodes may lie', () => {
+test('round plans are in the portfolio only if there are Byzantine nodes', () => {
   const about = {
     leansOnClocks: false,
     promisesProgress: false,
@@ -96,7 +96,7 @@ test('round plans are an arm only where nodes may lie', () => {
   expect(portfolioFor(only(byzantineRounds), liveness).arms).toHaveLength(1);
 });
 
-test('a round plan has at most two cuts and one to three lies, the same for the same seed', () => {
+test('a round plan has at most two partitions and one to three lies, fixed by its seed', () => {
   for (let seed = 0; seed < 50; seed++) {
     const plan = new ByzantineRounds(seed);
     const lies = plan.lies.filter((variant) => variant >= 0).length;
@@ -108,21 +108,28 @@ test('a round plan has at most two cuts and one to three lies, the same for the 
   }
 });
 
-test.each(['portfolio', 'byzantine-rounds'])('%s finds what one liar does to Raft', (name) => {
-  const portfolio = name === 'portfolio' ? defaultPortfolio : only(byzantineRounds);
-  const found = explore(searchOf(subject(liar), { seed: '7', portfolio }), { runs: 1024 }).found;
-  expect(found).not.toBe(null);
-  const again = explore(searchOf(subject(liar), { seed: '7', portfolio }), { runs: 1024 }).found;
-  expect(again).toEqual(found);
-});
+test.each(['portfolio', 'byzantine-rounds'])(
+  '%s finds what one Byzantine node does to Raft',
+  (name) => {
+    const portfolio = name === 'portfolio' ? defaultPortfolio : only(byzantineRounds);
+    const found = explore(searchOf(subject(withByzantine), { seed: '7', portfolio }), {
+      runs: 1024,
+    }).found;
+    expect(found).not.toBe(null);
+    const again = explore(searchOf(subject(withByzantine), { seed: '7', portfolio }), {
+      runs: 1024,
+    }).found;
+    expect(again).toEqual(found);
+  },
+);
 
-test('of a run full of lies the shrinker keeps those that are needed, made small', () => {
-  const hunted = subject(liar);
-  const { found } = explore(searchOf(hunted, { seed: '3', portfolio: only(byzantineRounds) }), {
+test('the shrinker keeps only the necessary lies, and simplifies them', () => {
+  const target = subject(withByzantine);
+  const { found } = explore(searchOf(target, { seed: '3', portfolio: only(byzantineRounds) }), {
     runs: 1024,
   });
   if (found === null) throw new Error('nothing found');
-  const shrunk = shrink(shrinkRequestOf(failureOf(hunted, found)));
+  const shrunk = shrink(shrinkRequestOf(failureOf(target, found)));
   const lies = (shrunk?.steps ?? []).filter(({ fault }) => fault?.kind === 'lie');
   expect(shrunk?.isMinimal).toBe(true);
   expect(lies.length).toBeGreaterThan(0);

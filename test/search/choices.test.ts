@@ -1,4 +1,4 @@
-/** The list of what may happen next is kept up to date, and is what a fresh look would find. */
+/** The incrementally updated choices equal those of a full scan. */
 import { describe, expect, test } from 'vitest';
 import { ChoiceClass, Choices, enabled, run, type World } from '../../sim/engine/index.ts';
 import { ordinaryFaults, Plan, planParts } from '../../sim/faults/index.ts';
@@ -34,7 +34,7 @@ function listed(list: ReturnType<typeof enabled>): unknown[] {
 }
 
 describe('the choices of a world', () => {
-  test.each([1, 2, 3, 4])('are what a fresh look finds, after every event (seed %i)', (seed) => {
+  test.each([1, 2, 3, 4])('equal those of a full scan, after every event (seed %i)', (seed) => {
     const faults = ordinaryFaults(5, planParts, 1);
     const world = raftWorld({
       seed: `choices ${seed}`,
@@ -81,7 +81,7 @@ describe('the choices of a world', () => {
     expect([...kinds.keys()].toSorted((a, b) => a.localeCompare(b))).toEqual(all);
   });
 
-  test('let nobody but leaders fire timers once the highest epoch is reached', () => {
+  test('fire only the timers of leaders once the highest epoch is reached', () => {
     const scope = { ...defaultScope, maxEpoch: 3 };
     let reached = 0;
     for (let seed = 0; seed < 20; seed++) {

@@ -1,4 +1,4 @@
-/** No false alarm: the default search accuses no protocol that is as its paper has it. */
+/** No false alarms: the default search finds nothing in protocols that follow their papers. */
 import { expect, test } from 'vitest';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { explore } from '../../sim/search/index.ts';

@@ -4,7 +4,7 @@ import { ChoiceClass, EventKind } from '../../sim/engine/index.ts';
 import { CrashPoints, SearchContext } from '../../sim/search/index.ts';
 import { raftSearch } from '../helpers/raft-search.ts';
 
-test('who crashes is mostly a node whose disk is writing', () => {
+test('crashes mostly hit a node with a pending write', () => {
   const { makeWorld, scope } = raftSearch({ diskSyncUs: 500 });
   const context = new SearchContext(makeWorld, scope, 'writes');
   let [crashes, atWrites] = [0, 0];

@@ -1,4 +1,4 @@
-/** Exhaustive search of Raft while its membership changes: small, but all of it. */
+/** Exhaustive search of Raft during a membership change, within small bounds. */
 import { expect, test } from 'vitest';
 import { exhaustive } from '../models/explore.ts';
 import { boundedRaft } from '../helpers/exhaustive-raft.ts';

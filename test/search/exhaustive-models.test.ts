@@ -34,7 +34,7 @@ describe('two-phase commit', () => {
     },
   );
 
-  test('a limit of depth or states is not taken for the end', () => {
+  test('a limit of depth or states is not reported as complete', () => {
     const shallow = exhaustive(twoPhaseCommit(3), { maxDepth: 5 });
     expect(shallow).toMatchObject({ reason: 'depth', violation: null });
     expect(exhaustive(twoPhaseCommit(3), { maxStates: 100 })).toMatchObject({

@@ -4,7 +4,7 @@ import { finish } from '../../sim/engine/index.ts';
 import { StateSet } from '../../sim/model-checker/state-set.ts';
 import { Renamings } from '../../sim/model-checker/symmetry.ts';
 
-test('a set of 100,000 states knows each again, by both lanes', () => {
+test('a set of 100,000 states recognizes each one, by both lanes', () => {
   const set = new StateSet();
   for (let i = 0; i < 100_000; i++) {
     if (!set.add(finish(i), i & 7, i - 1, 3)) throw new Error(`${i} was taken for an earlier one`);

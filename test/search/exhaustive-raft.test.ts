@@ -1,4 +1,6 @@
-/** Exhaustive search of Raft: mutants by shortest paths, clean Raft and the controls silent. */
+/**
+ * Exhaustive search of Raft finds mutants by shortest paths, and passes clean Raft and controls.
+ */
 import { describe, expect, test } from 'vitest';
 import { raftMutants } from '../../protocols/raft/mutants/index.ts';
 import { runPrefix, valueOf, type World } from '../../sim/engine/index.ts';
@@ -50,7 +52,7 @@ describe.each(shortest)('%s', (id, bounds, invariant, length) => {
   });
 });
 
-/** Each is explored whole; what is left out can be said in a few words. */
+/** Each is explored completely, within the bounds given. */
 const silent: readonly (readonly [what: string, RaftBounds])[] = [
   ['clean Raft: two elections', { elections: 2 }],
   ['clean Raft: two elections, a crash, one term', { elections: 2, crashes: 1, terms: 1 }],
@@ -76,7 +78,7 @@ test.each(silent)('%s: no violation, explored completely', (_what, bounds) => {
   expect(model.auditInert()).toBeNull();
 });
 
-test('dup-vote-count breaks four servers with two repeated messages, and not with one', () => {
+test('dup-vote-count breaks four servers with two duplicated messages, and not with one', () => {
   const bounds = { mutants: ['dup-vote-count'], nodes: 4, terms: 1, elections: 2 };
   const violated = (repeats: number) =>
     exhaustive(boundedRaft({ ...bounds, repeats, forgetInert: true })).violation?.path.length;

@@ -1,4 +1,4 @@
-/** Searches: the same result however the work is shared, and told so that it can be done again. */
+/** A search gives the same result however its work is shared, and records reproducible runs. */
 import { describe, expect, test } from 'vitest';
 import { eventIdentity } from '../../sim/engine/index.ts';
 import {
@@ -52,7 +52,7 @@ describe('a search', () => {
     expect(shared).toEqual(whole);
   });
 
-  test('accounts for every run by its arm', () => {
+  test('counts every run under its strategy', () => {
     const { arms: accounts, runs, events } = explore(raftSearch({ seed: 'sum' }), { runs: 600 });
     const sum = [...accounts.values()];
     expect(sum.reduce((total, account) => total + account.runs, 0)).toBe(runs);
@@ -75,14 +75,12 @@ describe('a search', () => {
     expect(runs).toBe(2 * BLOCK);
   });
 
-  test('insists that a batch begins with a block', () => {
+  test('requires a batch to start at a block boundary', () => {
     expect(() => exploreBatch(raftSearch(), 1, 10)).toThrow('begins where a block begins');
   });
 });
 
-/**
- * Runs within which each error has to be seen by the portfolio; about ten times what was needed.
- */
+/** The runs within which the portfolio must find each bug: about ten times the measured number. */
 const soon: readonly [string, number][] = [
   ['dup-vote-count', 4000],
   ['stale-vote-reply', 600],
@@ -104,7 +102,7 @@ const soon: readonly [string, number][] = [
 
 describe('the portfolio', () => {
   test.each(soon)(
-    'catches %s within %i runs, and tells a run that can be followed',
+    'catches %s within %i runs, and records a run that can be replayed',
     (mutant, runs) => {
       const [search, found] = find({ mutant, seed: 'soon' }, runs);
       const world = worldOf(search, found);
@@ -128,7 +126,7 @@ const learning: readonly SearchStrategy[] = [
 ];
 
 describe.each([...learning, swarm].map((arm) => [arm.name, arm] as const))('%s', (_name, arm) => {
-  test('tells its runs from the beginning of the world', () => {
+  test('records its runs from the initial state', () => {
     const mutant = arm === swarm ? 'vote-skip-log-check' : 'append-without-conflict-check';
     const wanted = { mutant, portfolio: only(arm) };
     const [search, found] = find(wanted, 4 * BLOCK);
@@ -140,7 +138,7 @@ describe.each([...learning, swarm].map((arm) => [arm.name, arm] as const))('%s',
   });
 });
 
-describe('names of a told run', () => {
+describe('names in a recorded run', () => {
   test('are those of the events that happened', () => {
     const [search, found] = find({ mutant: 'truncate-on-stale-ae', seed: 'names' }, 500);
     const world = worldOf(search, found);
@@ -155,7 +153,7 @@ describe('names of a told run', () => {
 });
 
 describe('liveness', () => {
-  test('is demanded after faults have ended: a cluster that can be blocked is found out', () => {
+  test('is checked after faults have ended, and a cluster that can get stuck is detected', () => {
     const [, found] = find(
       { mutant: 'vote-componentwise', portfolio: only(livenessStrategy()) },
       4000,
@@ -163,7 +161,7 @@ describe('liveness', () => {
     expect(found.violation.message).toContain('no leader committed a new entry within 3000 ms');
   });
 
-  test('is seen through observe() where no invariant speaks of it', () => {
+  test('is checked through observe() if no invariant covers it', () => {
     const wanted = {
       mutant: 'vote-componentwise',
       invariants: [],
@@ -173,13 +171,13 @@ describe('liveness', () => {
     expect(found.violation.invariant).toBe('liveness/core-makes-progress');
   });
 
-  test('entries that nobody decided count for nothing: they may be dropped when faults end', () => {
+  test('undecided entries are not required: they may be dropped when faults end', () => {
     // Run 4832 ends with four entries on one server only, which its new leader does not have.
     const search = raftSearch({ seed: '1', portfolio: only(livenessStrategy()) });
     expect(exploreBatch(search, 4096, 4864).found).toBeNull();
   });
 
-  test('is demanded after a few of the walks and phases, and no other run changes for it', () => {
+  test('is checked after a few of the walks and phases, and no other run changes', () => {
     const about = {
       mayLie: false,
       leansOnClocks: false,
@@ -199,7 +197,7 @@ describe('liveness', () => {
     expect(demands).toBeLessThan(255);
   });
 
-  test('takes no more time than it needs to be seen, however much clients ask', () => {
+  test('ends as soon as progress is seen, however busy the clients are', () => {
     const wanted = { nodes: 3, clients: 6, seed: 'busy', portfolio: only(livenessStrategy()) };
     const { found, events, runs } = explore(raftSearch(wanted), { runs: 40 });
     expect(found).toBeNull();

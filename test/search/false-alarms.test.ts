@@ -1,4 +1,4 @@
-/** Schedules in which an invariant once accused a protocol that had done nothing wrong. */
+/** Schedules in which an invariant once raised a false alarm. */
 import { expect, test } from 'vitest';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/run/subject.ts';
@@ -14,13 +14,13 @@ interface FalseAlarm {
   readonly syncMs: number;
   readonly seed?: string;
   readonly steps: string;
-  /** Time goes on by itself behind the steps. */
+  /** The run continues in timed order after the steps. */
   readonly goesOn?: boolean;
 }
 
 const falseAlarms: readonly FalseAlarm[] = [
   {
-    what: 'a primary that has lost in a crash what nobody had heard of puts something else there',
+    what: 'a primary reuses the position of an unreplicated write that it lost in a crash',
     protocol: 'replication',
     nodes: 1,
     syncMs: 0.5,
@@ -184,7 +184,7 @@ const falseAlarms: readonly FalseAlarm[] = [
       - deliver n1<-n2 AppendEntriesReply term=1 ok`,
   },
   {
-    what: 'one backup gives the primary up for a request that nobody else has heard of',
+    what: 'one backup suspects the primary over a request that no other node has seen',
     protocol: 'pbft',
     nodes: 4,
     syncMs: 0,
@@ -277,7 +277,7 @@ after_schedule: ${goesOn ? 'continue' : 'stop'}
   expect(world.violation).toBeNull();
 });
 
-test('who chooses an option that promises less is held to less, unless the scenario asks', () => {
+test('an option with weaker guarantees is checked against those, unless the scenario asks', () => {
   const idsOf = (text: string) => {
     const scenario = `name: what is promised\ncluster_config: { nodes: 3 }\n${text}`;
     const { world } = subject(scenario).prepare('1');
@@ -295,7 +295,7 @@ test('who chooses an option that promises less is held to less, unless the scena
   expect(clocks('hybrid')).toContain('conflict-resolution/own-write-wins');
 });
 
-test('a search does not repeat what a client asks, or its refusal would prove nothing', () => {
+test('a search does not duplicate client requests, which would make refusals meaningless', () => {
   const raft = subject(`
 name: a write that is refused once and performed once
 protocol: raft

@@ -1,4 +1,4 @@
-/** Protocols in which nobody leads: what starts them is a request, and anyone takes it. */
+/** Leaderless protocols: a request starts them, and any node accepts it. */
 import { expect, test } from 'vitest';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/run/subject.ts';
@@ -10,7 +10,7 @@ import { raft } from '../../protocols/raft/index.ts';
 import { paperRules } from '../../protocols/raft/rules.ts';
 
 test.each(['broadcast-no-context', 'broadcast-no-numbers'])(
-  'requests reach nodes that do not lead, and only the error shows: %s',
+  'requests reach nodes that do not lead, and only the mutant fails: %s',
   (id) => {
     const mutant = mutants().find((one) => one.id === id) as MutantEntry;
     const entry = catalogue.protocols.get(mutant.protocol) as ProtocolEntry;

@@ -1,4 +1,4 @@
-/** In untimed order a lease ends in time, or protocols that are right would seem to be wrong. */
+/** In untimed order a lease expires on time. Otherwise correct protocols would fail. */
 import { expect, test } from 'vitest';
 import { historyInvariants } from '../../invariants/history/monitor.ts';
 import { Choices, run, World, type Enabled, type Violation } from '../../sim/engine/index.ts';
@@ -10,7 +10,7 @@ import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import { defaultScope, explore, Follow, ScopedBounds } from '../../sim/search/index.ts';
 import { entryWorld } from '../helpers/worlds/entry.ts';
 
-/** Random, but the end of a lease is never what it wants to happen next. */
+/** A random walk that never chooses the expiry of a lease. */
 class LateLeases extends Follow {
   override choose(enabled: Enabled): number {
     for (;;) {
@@ -75,7 +75,7 @@ function searched(mutants: readonly string[]): Violation | undefined {
   return explore(searchOf(subject, { seed: '1' }), { runs: 2048 }).found?.violation;
 }
 
-test('a search finds what a lease without a margin does where clocks run apart', () => {
+test('a search finds that a lease without a margin fails under clock drift', () => {
   expect(searched(['paxos-master-lease-skew'])?.invariant).toBe('history/linearizable');
   expect(searched([])).toBeUndefined();
 });

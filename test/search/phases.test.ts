@@ -1,4 +1,4 @@
-/** Phases reach what lies many rounds deep, and what they find can be followed again. */
+/** `phases` finds bugs that are many rounds deep, and its runs can be replayed. */
 import { expect, test } from 'vitest';
 import { EventKind, type Observer, type Request, type World } from '../../sim/engine/index.ts';
 import { historyOf } from '../../sim/history/index.ts';
@@ -31,12 +31,12 @@ test.each([
 test.each([
   ['paxos-nack-missing', 'multi-paxos/liveness'],
   ['pbft-backup-timer-not-started', 'pbft/liveness'],
-])('a demand after phases finds that %s violates %s', (id, invariant) => {
+])('a liveness check after phases finds that %s violates %s', (id, invariant) => {
   const { found } = explore(searchFor(id, phasesLiveness), { runs: 500 });
   expect(found?.violation.invariant).toBe(invariant);
 });
 
-test('phases have no fault of which the scope allows none', () => {
+test('phases inject no fault that the scope forbids', () => {
   const { makeWorld, seed } = searchOf(cleanProtocol('raft'), { seed: '1' });
   const runs = phases.begin(new SearchContext(makeWorld, faultless, seed));
   const notes = new StepNotes();
@@ -69,7 +69,7 @@ test.each(['raft', 'pbft', 'percolator', 'quorum-register'])(
   },
 );
 
-test('a core owes no progress when a change of members has left it without a quorum', () => {
+test('a core need not progress if a membership change has left it without a quorum', () => {
   const text = `
 name: the leader removes itself
 protocol: raft
@@ -84,7 +84,7 @@ after_schedule: stop
   expect(demandProgress(runText(text, '1'), [0, 2])).toBeNull();
 });
 
-test('a demand sets no clock back under a lease, which would keep a server from voting', () => {
+test('a liveness check sets no clock back under a lease, which would block voting', () => {
   const leased = cleanProtocol('raft', {
     options: { async_storage: true, max_inflight: 4, reads: 'lease' },
     workload: { clients: 3, operations: 'register' },

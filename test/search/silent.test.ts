@@ -5,7 +5,7 @@ import { raftSearch, type RaftSearch } from '../helpers/raft-search.ts';
 
 const EVENTS = 2_000_000;
 
-/** Worlds that ask something of every part of the protocol. */
+/** Worlds that exercise every part of the protocol. */
 const worlds: readonly RaftSearch[] = [
   { nodes: 3 },
   { nodes: 5, diskSyncUs: 500, options: { snapshotThreshold: 1, snapshotChunkSize: 60 } },

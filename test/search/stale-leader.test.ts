@@ -1,4 +1,4 @@
-/** Errors of time: leases, clocks that run apart, and leaders that are the last to know. */
+/** Timing bugs: leases, clock drift and stale leaders. */
 import { expect, test } from 'vitest';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
@@ -42,13 +42,13 @@ test('finds a promise that is forgotten at a restart, while the leader counts on
   expect(found?.violation.invariant).toBe('history/linearizable');
 });
 
-test('finds nothing wrong with leases whose clocks keep to the bound', () => {
+test('finds nothing wrong with leases whose clocks stay within the bound', () => {
   const { found, events } = explore(leases('lease-no-vote-guard', true), { events: 30_000 });
   expect(found).toBeNull();
   expect(events).toBeGreaterThanOrEqual(30_000);
 });
 
-test('clocks run apart only where safety leans on them, and as far as it allows', () => {
+test('clocks drift only if safety depends on them, and only within the bound', () => {
   const driftsIn = ({ makeWorld, scope, seed }: Search) => {
     const context = new SearchContext(makeWorld, scope, seed);
     const world = context.copy(1, new StaleLeader(1, context.bounds));

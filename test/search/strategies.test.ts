@@ -29,7 +29,7 @@ function context(): SearchContext {
 
 type Look = (choice: number, enabled: Enabled, step: number) => void;
 
-/** Plays one run and looks at each choice. */
+/** Performs one run and inspects each choice. */
 function play(strategy: Strategy, look: Look): void {
   const choose = strategy.choose.bind(strategy);
   strategy.choose = (enabled, step) => {
@@ -51,7 +51,7 @@ const all: readonly [string, (seed: number) => Strategy][] = [
 ];
 
 describe.each(all)('%s', (_name, create) => {
-  test('plays the same run for the same seed, and another for another', () => {
+  test('gives the same run for the same seed, and another for another', () => {
     const tapeOf = (seed: number) => {
       const tape: number[] = [];
       play(create(seed), (choice) => tape.push(choice));
@@ -61,7 +61,7 @@ describe.each(all)('%s', (_name, create) => {
     expect(new Set([1, 2, 3, 4, 5].map(tapeOf)).size).toBe(5);
   });
 
-  test('chooses only what there is', () => {
+  test('chooses only enabled events', () => {
     for (let seed = 0; seed < 20; seed++) {
       play(create(seed), (choice, { count }) => {
         expect(choice).toBeGreaterThanOrEqual(0);
@@ -72,7 +72,7 @@ describe.each(all)('%s', (_name, create) => {
 });
 
 describe('random-walk', () => {
-  test('draws classes by their weights and members evenly', () => {
+  test('picks classes by weight and members uniformly', () => {
     const ends = new Int32Array([4, 4, 6, 6, 6, 6, 6, 6, 6, 6]);
     const enabled = { ends, count: 6 } as unknown as Enabled;
     const rng = new Rng(3);
@@ -101,7 +101,7 @@ describe('pct', () => {
 });
 
 describe('rounds', () => {
-  test('deliver until nothing is on its way when every link is open and no quota is set', () => {
+  test('deliver until nothing is in flight when every link is open and no quota is set', () => {
     let actions = 0;
     for (let seed = 0; seed < 60; seed++) {
       let open = true;
@@ -109,7 +109,7 @@ describe('rounds', () => {
       play(strategy, (choice, { ends }) => {
         const deliveries = ends[ChoiceClass.deliver] as number;
         if (choice < deliveries) return;
-        // What begins a round after a round without mask and quota finds nothing on its way.
+        // After a round without mask and quota, nothing is in flight.
         if (open && strategy.begun > 1) expect(deliveries).toBe(0);
         open = strategy.isUnhindered;
         actions++;
@@ -145,7 +145,7 @@ describe('follow', () => {
 });
 
 describe('pos', () => {
-  test('draws anew for events that race: one choice does not settle all that follow', () => {
+  test('gives racing events new priorities, so one choice does not fix all later ones', () => {
     // Without it, two runs of one seed would deliver equal backlogs in one order.
     const orders = new Set<string>();
     for (let seed = 0; seed < 50; seed++) {
@@ -160,7 +160,7 @@ describe('pos', () => {
 });
 
 describe('quorums', () => {
-  test('deliver among a bare majority, and let every node be of it in turn', () => {
+  test('deliver within a bare majority, and include every node at some time', () => {
     let messages = 0;
     for (let seed = 0; seed < 20; seed++) {
       const strategy = new Quorums(seed, 2);
@@ -217,8 +217,8 @@ describe('an abstract state', () => {
   });
 });
 
-describe('dice', () => {
-  test('fall evenly and by weight', () => {
+describe('random choices', () => {
+  test('are uniform, or follow their weights', () => {
     const rng = new Rng(1);
     const hits = [0, 0, 0];
     for (let i = 0; i < 9000; i++) (hits[entryAt([1, 2, 6], rng.below(9))] as number)++;
@@ -227,7 +227,7 @@ describe('dice', () => {
     expect(hits[2]).toBeGreaterThan(5800);
   });
 
-  test('draw a core of a bare majority', () => {
+  test('pick a core of a bare majority', () => {
     for (let seed = 0; seed < 20; seed++) {
       expect(new Set(drawCore(raftWorld({ nodes: 5 }), new Rng(seed))).size).toBe(3);
       expect(drawCore(raftWorld({ nodes: 4 }), new Rng(seed))).toHaveLength(3);
@@ -236,7 +236,7 @@ describe('dice', () => {
 });
 
 describe('a tape', () => {
-  test('plays a run again', () => {
+  test('replays a run', () => {
     const tape: number[] = [];
     const field = context();
     const strategy = new RandomWalk(21);

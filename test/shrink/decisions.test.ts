@@ -1,4 +1,4 @@
-/** Runs over connections are told anew by their decisions: what remains is what a person reads. */
+/** Runs over connections are rebuilt from their decisions, which leaves a readable run. */
 import { expect, test } from 'vitest';
 import { Choices, eventIdentity, EventKind, run, World } from '../../sim/engine/index.ts';
 import type { FaultAction } from '../../sim/engine/index.ts';
@@ -37,8 +37,8 @@ function found(servers: number, seed: number): ShrinkRequest {
 }
 
 /**
- * Two clients have to connect, ask, teach and be lent the lock: seven events each with one server,
- * thirteen with a majority of three; in between a server forgets, which is two.
+ * Two clients must connect, ask, load a script and get the lock. That takes seven events each with
+ * one server, and thirteen with a majority of three. A server's restart in between takes two.
  */
 test.each([
   [1, 1, 90, 16],
@@ -54,7 +54,7 @@ test.each([
   expect(shrunk?.steps.length).toBeLessThanOrEqual(most);
 });
 
-test('a run without connections is not told anew', () => {
+test('a run without connections is not rebuilt', () => {
   const shrunk = shrink(violatingRun('prev-index-only', { from: 1 }));
   expect(shrunk?.passes.map(({ name }) => name)).not.toContain('decisions');
 });

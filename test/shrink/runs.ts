@@ -5,7 +5,7 @@ import { raftMutants } from '../../protocols/raft/mutants/index.ts';
 import { findViolation, type Hunt } from '../helpers/random-schedule.ts';
 import { raftWorld, type RaftWorld } from '../helpers/worlds/raft.ts';
 
-/** The invariants that schedules alone put to the test: time has no part in them. */
+/** The invariants that depend only on the order of events, not on time. */
 function safetyOf(id: string): readonly string[] {
   const mutant = raftMutants.find((one) => one.id === id);
   return mutant?.violates.filter((invariant) => invariant !== 'raft/liveness') ?? [];

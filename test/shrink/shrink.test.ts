@@ -1,4 +1,4 @@
-/** Shrinking: what it keeps, what it takes away, and that nobody needs to trust it. */
+/** Shrinking: what it keeps and removes, verified by independent replays. */
 import { describe, expect, test } from 'vitest';
 import { figure3 } from '../../protocols/raft/invariants/index.ts';
 import { run, timed, World, type Monitor, type Violation } from '../../sim/engine/index.ts';
@@ -94,7 +94,7 @@ describe('a shrink', () => {
     expect(shrink({ ...request, violation: other })).toBeNull();
   });
 
-  test('replaces clients that wait and retry by what they ask', () => {
+  test('replaces clients that wait and retry with their requests', () => {
     const { variant, steps } = shrinkOrFail(request);
     expect(variant.clients).toBe(0);
     expect(steps.filter(({ identity }) => /^c\d/.test(identity))).toEqual([]);
@@ -147,7 +147,7 @@ describe('a shrink', () => {
   });
 });
 
-describe('what chance and time brought about', () => {
+describe('a violation that came from randomness and timing', () => {
   test('a timed run of thousands of events under random faults comes down to a dozen', () => {
     const wanted = {
       seed: 't12',
@@ -181,7 +181,7 @@ describe('what chance and time brought about', () => {
     expect(shrunk.variant).toEqual({ nodes: 3, clients: 0, weather: 'calm', instantDisk: true });
   });
 
-  test('stays when chance is taken away: a world in which every message comes twice', () => {
+  test('is kept without randomness, in a world that duplicates every message', () => {
     const wanted = { nodes: 4, network: { duplicatePpm: 300_000, lossPpm: 50_000 } };
     const hunt = { from: 57, maxEvents: 60, weights: { ...electing, crash: 0 } };
     const shrunk = shrinkOrFail(violatingRun('dup-vote-count', hunt, wanted));
@@ -190,14 +190,14 @@ describe('what chance and time brought about', () => {
     expect(shrunk.steps.length).toBeLessThan(14);
   });
 
-  test('disks that take time are made instant when the error is not about them', () => {
+  test('slow disks become instant if the bug does not involve them', () => {
     const wanted = { diskSyncUs: 500 };
     const shrunk = shrinkOrFail(violatingRun('match-regress', { from: 1 }, wanted));
     expect(shrunk.variant.instantDisk).toBe(true);
     expect(shrunk.steps.some(({ identity }) => identity.endsWith(' disk'))).toBe(false);
   });
 
-  test('disks that take time keep it when the error is about them', () => {
+  test('slow disks stay slow if the bug involves them', () => {
     const wanted = { diskSyncUs: 500 };
     const hunt = { from: 1226, maxEvents: 60, weights: electing };
     const shrunk = shrinkOrFail(violatingRun('vote-reply-before-fsync', hunt, wanted));
@@ -205,7 +205,7 @@ describe('what chance and time brought about', () => {
     expect(shrunk.steps.length).toBe(10);
   });
 
-  test('faults that name nodes by their role name them by their own in the end', () => {
+  test('placeholders in faults are replaced by node names', () => {
     const config = raftWorld({ mutants: ['vote-not-persisted'], diskSyncUs: 0 }).config;
     const [crash, restart] = [
       { kind: 'crash', nodes: ['n2', 'n1'], limit: 2 },
@@ -233,7 +233,7 @@ describe('what chance and time brought about', () => {
       invariants: [
         {
           id: 'test/no-second-term',
-          title: 'nobody is in term 2 when the run ends',
+          title: 'no node is in term 2 when the run ends',
           source: 'this test',
           create: () => atStop,
         },
@@ -277,12 +277,12 @@ test('a fault that would come too soon keeps its time', () => {
 
 const electing = { deliver: 6, client: 0, election: 1, timer: 0, crash: 0.6 };
 
-/** Sees when a run stops whether somebody is in term 2. */
+/** Reports when a run stops whether any node is in term 2. */
 const atStop: Monitor = {
   afterEvent: () => null,
   atStop: ({ nodes }) => {
     const late = nodes.some(({ state }) => (state as { currentTerm: number }).currentTerm >= 2);
-    return late ? { message: 'somebody is in term 2', facts: [] } : null;
+    return late ? { message: 'a node is in term 2', facts: [] } : null;
   },
   fork: () => atStop,
 };

@@ -1,4 +1,4 @@
-/** What is made of a shrunk run: a schedule in words, a scenario, a strict trace, a story. */
+/** The outputs of a shrunk run: a schedule, a scenario, a strict trace and a story. */
 import { describe, expect, test } from 'vitest';
 import { timed, World, type Violation } from '../../sim/engine/index.ts';
 import {
@@ -32,7 +32,7 @@ const steps = [
 const text = scenarioOf('stale-vote-reply', 3);
 const { world: config } = subject(text).prepare('1');
 
-/** A cluster that has the error, and nothing left to chance that could be in the way. */
+/** A cluster with the bug, and without random faults that could interfere. */
 function scenarioOf(mutant: string, nodes: number): string {
   return [
     `name: a Raft that has the error ${mutant}`,
@@ -126,7 +126,7 @@ describe('a shrunk run', () => {
   });
 });
 
-test('a message that a fault repeats is named in words, and is another when its run is', () => {
+test('a duplicated message is named by its label, which follows the shrunk run', () => {
   const own = scenarioOf('dup-vote-count', 4);
   const { world: four } = subject(own).prepare('1');
   const named = (list: readonly string[]) => list.map((identity) => ({ identity }));
@@ -135,7 +135,7 @@ test('a message that a fault repeats is named in words, and is another when its 
     fault: { kind: 'repeat', message },
   });
   const all = [
-    // The first term is for nothing: without it every message of the run says something else.
+    // The first term is unnecessary, but removing it changes the content of every message.
     ...named(['n1 election', 'n3 election', 'n1 election', 'n3 election']),
     ...named(['n2<-n1 RequestVote', 'n2<-n1 RequestVote', 'n4<-n3 RequestVote']),
     ...named(['n4<-n3 RequestVote', 'n1<-n2 RequestVoteReply', 'n3<-n4 RequestVoteReply']),
@@ -171,6 +171,6 @@ function shrunkRun(interrupted = () => false): Shrunk {
   const violation = world.violation as Violation;
   let asked = 0;
   const request = requestFor(config, { steps, violation });
-  // The first question comes before the run is performed at all.
+  // The first poll comes before the run is performed at all.
   return shrink({ ...request, interrupted: () => asked++ > 0 && interrupted() }) as Shrunk;
 }

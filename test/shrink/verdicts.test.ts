@@ -1,4 +1,4 @@
-/** A shrink that shares its verdicts with other threads ends as one that is alone. */
+/** A shrink that is shared between threads gives the same result as a single thread. */
 import { expect, test, vi } from 'vitest';
 import { sharedVerdicts, shrink } from '../../sim/shrink/index.ts';
 import { Session } from '../../sim/shrink/session.ts';
@@ -19,7 +19,7 @@ test('a thread that comes second skips most candidates, and counts them all the 
   expect(shrink({ ...short, verdicts })).toEqual(shrink(short));
 });
 
-test('candidates that others have taken and never judge change nothing', () => {
+test('candidates that other threads take and never finish change nothing', () => {
   const verdicts = sharedVerdicts();
   const others = new Verdicts(verdicts);
   for (let slot = 0; slot < 10_000; slot += 3) others.take(slot, slot + 1);

@@ -16,7 +16,7 @@ const back = (value: unknown) => {
   return traceDecoder().decode(bytes);
 };
 
-/** Any code units, halves of pairs too, short or long enough for the library's other ways. */
+/** Any code units, including lone surrogates, at lengths that reach all of the library's paths. */
 const anyText = fc
   .tuple(
     fc.constantFrom('', '\uFEFF', '__proto__'),
@@ -25,7 +25,7 @@ const anyText = fc
   )
   .map(([begin, units, times]) => begin + units.join('').repeat(times));
 
-test('texts come back as values, in lists, as fields and as names of fields', () => {
+test('strings are preserved as values, in lists, in fields and as field names', () => {
   const value = fc.tuple(anyText, anyText, anyText).map(([a, b, name]) => ({
     a,
     list: [1, b, { b }, [a]],

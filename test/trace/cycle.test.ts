@@ -21,7 +21,7 @@ function recorded(yaml: string): Trace {
   return readTrace(Buffer.concat(chunks)).trace as Trace;
 }
 
-test('three servers that stand at once again and again are the cycle, once each', () => {
+test('the cycle has one timeout of each of three servers that keep splitting the vote', () => {
   const cycle = cycleOf(recorded(text));
   const timers = cycle?.events.filter(({ kind }) => kind === 'timer').map(({ stem }) => stem);
   expect(timers?.toSorted((a, b) => (a < b ? -1 : 1))).toEqual([
@@ -33,7 +33,7 @@ test('three servers that stand at once again and again are the cycle, once each'
   expect(cycle?.lastUs).toBe(150_000);
 });
 
-test('nothing goes round where the violation is one of safety, or nothing is violated', () => {
+test('there is no cycle for a safety violation, or without a violation', () => {
   expect(cycleOf(recorded(readFileSync('scenarios/raft/figure-8.yaml', 'utf8')))).toBeNull();
   const clean = text.replace('mutants: [fixed-timeout]\n', '').replace('violates', 'holds');
   expect(cycleOf(recorded(clean))).toBeNull();

@@ -1,4 +1,4 @@
-/** Whatever happens to a file, reading it gives a sentence and what is left, not an exception. */
+/** Reading a damaged file gives a message and the usable part, never an exception. */
 import { encode } from '@msgpack/msgpack';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -173,7 +173,7 @@ test('every single flipped bit is noticed', () => {
   }
 });
 
-test('a cut long trace keeps its full frames', () => {
+test('a truncated long trace keeps its full frames', () => {
   const { trace, problem } = readTrace(long.subarray(0, long.length - 4000));
   expect(trace?.events.length).toBe(500);
   expect(problem).toContain('500 events can be used');

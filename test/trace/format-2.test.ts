@@ -1,6 +1,6 @@
 /**
- * Traces as the first version with format 2 wrote them (the folder beside this file): whatever
- * changes, they can be looked at. They are never written anew.
+ * Traces from the first version with format 2, in the folder next to this file. They must stay
+ * readable and are never regenerated.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** What a user's protocol keeps: data comes back from a trace, all else is refused by its cause. */
+/** Plain data in a user's state survives a trace. Anything else is rejected with a reason. */
 import { expect, test } from 'vitest';
 import { subject } from '../../sim/run/subject.ts';
 import { joinParts, readTrace, stateAt } from '../../sim/trace/index.ts';
@@ -70,7 +70,7 @@ test('any data comes back from a trace, which replays', () => {
   expect(replayPrepared(trace, own.prepare('1')).divergence).toBeNull();
 });
 
-test('what lies in a frozen value cannot be changed behind the back of the disk', () => {
+test('the contents of a frozen value cannot be changed without the disk noticing', () => {
   const own = keeper((state) => {
     state['kept'] ??= Object.freeze({ entries: [] as number[] });
     (state['kept'] as { entries: number[] }).entries.push(1);

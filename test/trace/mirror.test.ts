@@ -26,7 +26,7 @@ const { value } = fc.letrec((tie) => ({
   ),
 }));
 
-/** Makes `old` say what `now` says, in place where it may. */
+/** Makes `old` equal to `now`, in place where possible. */
 function rewritten(old: unknown, now: unknown): unknown {
   if (Object.isFrozen(old) || typeof now !== 'object' || now === null) return now;
   if (!Array.isArray(old) && !Array.isArray(now)) {
@@ -95,7 +95,7 @@ test('compiled comparisons give the patches of the loop (seed 8)', () => {
   fc.assert(property, { seed: 8, numRuns: 100 });
 });
 
-test('a frozen table by numbers gives the patches of a mutable one (seed 9)', () => {
+test('a frozen table with numeric keys gives the patches of a mutable one (seed 9)', () => {
   const name = fc.oneof(fc.integer({ min: 15, max: 45 }), fc.constantFrom(500, 'a', '041'));
   const steps = fc.array(fc.array(fc.tuple(name, fc.constantFrom(1, 2, undefined))));
   const property = fc.property(steps, (list) => {

@@ -1,4 +1,4 @@
-/** What a protocol of one's own may hold and do comes back from its trace. */
+/** Unusual values in a user's protocol survive a trace. */
 import { expect, test } from 'vitest';
 import { erase, run, timed, World, type Protocol } from '../../sim/engine/index.ts';
 import { joinParts, readTrace, Recorder } from '../../sim/trace/index.ts';
@@ -38,7 +38,7 @@ function recorded(items: Items, take: (state: { items: Items }, items: Items) =>
     recorder,
   );
   recorder.begin(world);
-  // So many that the reader compiles its schema.
+  // Enough events for the reader to compile its schema.
   recorder.finish(run(world, { untilUs: Number.MAX_SAFE_INTEGER, maxEvents: 2100 }).reason);
   return readTrace(joinParts(parts));
 }

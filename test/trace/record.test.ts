@@ -1,4 +1,4 @@
-/** A recorded run is written down completely, and always in the same bytes. */
+/** A run is recorded completely, and always with the same bytes. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { run, timed, type Strategy } from '../../sim/engine/index.ts';
@@ -38,7 +38,7 @@ test('the same run gives the same bytes, another seed gives others', () => {
   expect(recordPinger({ ...setup, seed: '2' }, 400).hash).not.toBe(first.hash);
 });
 
-test('a trace says nothing of the machine: no folder of the scenario file', () => {
+test("a trace reveals nothing about the machine, such as the scenario's folder", () => {
   const { bytes } = recordPinger({ seed: '1' }, 20);
   expect(traceOf(bytes).header.scenario.file).toBe('pinger.yaml');
   expect(new TextDecoder().decode(bytes)).not.toContain('some/where');
@@ -206,7 +206,7 @@ test('a fork of a recorded world leaves the recording alone', () => {
   expect(Buffer.from(joinParts(parts)).equals(alone.bytes)).toBe(true);
 });
 
-test('draws that the seed explains are not written, others are', () => {
+test("only draws that differ from the seed's values are recorded", () => {
   const plain = traceOf(recordPinger({ seed: '9' }, 100).bytes);
   expect(plain.events.some(({ draws }) => draws !== undefined)).toBe(false);
   const steered = traceOf(recordPinger({ seed: '9', strategy: odd() }, 100).bytes);

@@ -26,7 +26,7 @@ function replayIn(other: PingerSetup, told = trace) {
   return replayTrace(told, (strategy, observer) => makePinger(other, strategy, observer));
 }
 
-/** Any pending event may be next; a little generator of its own chooses. */
+/** Chooses any pending event, with its own random generator. */
 function wild(seed: number): Strategy {
   let state = seed;
   const next = (bound: number) => {
@@ -182,7 +182,7 @@ test('following all names of a run performs exactly that run', () => {
   expect(world.now).toBe(trace.events.at(-1)?.at);
 });
 
-test('a name left out leaves the others their names; what it would have caused is skipped', () => {
+test('omitting a step skips the events that it caused and leaves the others their names', () => {
   const steps = trace.events.map(stepOf);
   const pong = trace.events.findIndex(({ stem }) => stem.endsWith(' Pong'));
   const at = trace.events[pong]?.cause ?? -1;
@@ -191,7 +191,7 @@ test('a name left out leaves the others their names; what it would have caused i
   expect(followed.performed.length).toBeGreaterThan(trace.events.length / 2);
 });
 
-test('a name with another content takes the oldest of the same sort', () => {
+test('a name with other content matches the oldest event of the same type', () => {
   const world = pingerWorld({ seed: '1' });
   const { performed, inexact, skipped } = followSteps(world, [
     { identity: 'n1 beat' },

@@ -1,4 +1,4 @@
-/** What people read: differences, explanations, exports. */
+/** The text output of traces: differences, explanations and exports. */
 import { expect, test } from 'vitest';
 import { diffText, diffTraces } from '../../sim/trace/diff.ts';
 import { differences } from '../../sim/trace/difference.ts';
@@ -18,7 +18,7 @@ function record(other: Partial<PingerSetup> = {}, forMs = 400): Trace {
   return readTrace(recordPinger({ ...setup, ...other }, forMs).bytes).trace as Trace;
 }
 
-test('the texts of one small trace are those that a person found right', () => {
+test('the texts of one small trace match the golden file', () => {
   const trace = record();
   const parts = {
     info: traceInfo(trace),
@@ -117,7 +117,7 @@ test('texts have one line for each event and no control characters', () => {
   expect(Array.from(all).filter((sign) => sign < ' ' && sign !== '\n')).toEqual([]);
 });
 
-test('changes of a state are told with the value before', () => {
+test('state changes are shown with the previous value', () => {
   const change = {
     node: 0,
     patches: [

@@ -11,7 +11,7 @@ interface Op {
   readonly isCrashed: boolean;
 }
 
-/** Crashed writes that nobody read never happened; null when a read saw what nobody wrote. */
+/** Drops crashed writes that were never read. Null if a read saw a value that was never written. */
 function happened(history: History): { ops: Op[]; source: (op: Op) => Op | null } | null {
   const all = history
     .filter(({ outcome }) => outcome !== 'fail')
@@ -162,7 +162,7 @@ export function keepsSession(history: History, asked: readonly SessionGuarantee[
   );
 }
 
-/** Reads invoked from `quiescentAt` on agree per key, on nothing or on what somebody wrote. */
+/** Reads invoked from `quiescentAt` on agree per key, on null or on a written value. */
 export function converges(history: History, quiescentAt: number): boolean {
   const late = history.filter(
     ({ input, outcome, invokedAt }) =>

@@ -1,4 +1,4 @@
-/** Figure 3 against states made by hand: silent when it holds, exact when it does not. */
+/** Figure 3's properties on constructed states: no false alarms, and exact reports. */
 import { describe, expect, test } from 'vitest';
 import {
   electionSafety,
@@ -39,7 +39,7 @@ describe('Election Safety', () => {
 });
 
 describe('Leader Append-Only', () => {
-  test('a leader may append, a follower may cut, and a new leader may begin with any log', () => {
+  test('a leader may append, a follower may truncate, and a new leader may have any log', () => {
     const cluster = new Cluster(2, leaderAppendOnly);
     cluster.append(0, 1, 1);
     expect(cluster.elect(0, 2)).toBeNull();
@@ -71,7 +71,7 @@ describe('Leader Append-Only', () => {
     ]);
   });
 
-  test('a deleted entry is told from an overwritten one', () => {
+  test('a deleted entry is distinguished from an overwritten one', () => {
     const cluster = new Cluster(2, leaderAppendOnly);
     cluster.elect(0, 2);
     cluster.append(0, 2);
@@ -85,14 +85,14 @@ describe('Leader Append-Only', () => {
 });
 
 describe('Log Matching', () => {
-  test('logs that share entries share what is before them, whoever copied them', () => {
+  test('logs that share an entry share all earlier ones, whichever server copied them', () => {
     const cluster = new Cluster(3, logMatching);
     expect(cluster.append(0, 1, put(1, 7), 2)).toBeNull();
     expect(cluster.append(1, noOp(1), put(1, 7), noOp(2))).toBeNull();
     expect(cluster.append(2, 1, put(3, 8))).toBeNull();
   });
 
-  test('two contents of one entry are both told', () => {
+  test('two contents of one entry are both reported', () => {
     const cluster = new Cluster(3, logMatching);
     cluster.append(0, 1, put(1, 7));
     expect(told(cluster.append(2, 1, put(1, 9)))).toEqual([
@@ -102,7 +102,7 @@ describe('Log Matching', () => {
     ]);
   });
 
-  test('an equal entry behind another predecessor is a violation', () => {
+  test('an equal entry after another predecessor is a violation', () => {
     const cluster = new Cluster(3, logMatching);
     cluster.append(0, 1, 3);
     expect(told(cluster.append(1, 2, 3))).toEqual([
@@ -112,7 +112,7 @@ describe('Log Matching', () => {
     ]);
   });
 
-  test('what was cut is read again when it is replaced', () => {
+  test('truncated entries are checked again when they are replaced', () => {
     const cluster = new Cluster(2, logMatching);
     cluster.append(0, 1, put(1, 7));
     cluster.append(1, 1, put(2, 8));
@@ -122,7 +122,7 @@ describe('Log Matching', () => {
     );
   });
 
-  test('the first entry behind a compacted prefix is compared by the term of the prefix', () => {
+  test('the first entry after a compacted prefix is compared by the term of the prefix', () => {
     const cluster = new Cluster(2, logMatching);
     cluster.append(0, 1, 2);
     cluster.state(1).log.reset(1, 1);
@@ -214,7 +214,7 @@ describe('Leader Completeness', () => {
     );
   });
 
-  test('a commit seen late is compared with the leaders of the meantime', () => {
+  test('a commit seen late is compared with the leaders elected in the meantime', () => {
     const cluster = new Cluster(3, leaderCompleteness);
     cluster.elect(0, 1);
     cluster.append(0, 1);
@@ -247,7 +247,7 @@ describe('State Machine Safety', () => {
     expect(cluster.apply(1, 2)).toBeNull();
   });
 
-  test('two entries applied at one index are both told', () => {
+  test('two entries applied at one index are both reported', () => {
     const cluster = new Cluster(3, stateMachineSafety);
     cluster.append(0, 1, put(1, 7));
     cluster.append(1, 1, put(2, 9));

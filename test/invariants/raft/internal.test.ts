@@ -1,4 +1,4 @@
-/** What must hold inside a server, against states made by hand. */
+/** The invariants within one server, on constructed states. */
 import { describe, expect, test } from 'vitest';
 import {
   monotonicCommitIndex,
@@ -23,7 +23,7 @@ const fields: readonly (readonly ['currentTerm' | 'commitIndex' | 'lastApplied',
 describe.each(fields)('%s', (field, invariant) => {
   const set = (value: number): Partial<RaftState> => ({ [field]: value });
 
-  test('may stay and grow, and fall only in another life', () => {
+  test('may stay or grow, and fall only after a restart', () => {
     const cluster = new Cluster(2, invariant);
     expect(cluster.event(0, set(4))).toBeNull();
     expect(cluster.event(0)).toBeNull();
@@ -31,7 +31,7 @@ describe.each(fields)('%s', (field, invariant) => {
     expect(cluster.restart(0, set(2))).toBeNull();
   });
 
-  test('is told from what to what it fell', () => {
+  test('is reported with both values when it falls', () => {
     const cluster = new Cluster(2, invariant);
     cluster.event(0, set(4));
     cluster.event(0);
@@ -57,7 +57,7 @@ function progress(matchIndex: number, nextIndex: number): RaftState['progress'] 
 }
 
 describe('matchIndex', () => {
-  test('may stay and grow, and begins anew with each leadership', () => {
+  test('may stay or grow, and is reset with each leadership', () => {
     const cluster = new Cluster(2, monotonicMatchIndex);
     cluster.elect(0, 1);
     expect(cluster.event(0, { progress: progress(3, 9) })).toBeNull();
@@ -68,7 +68,7 @@ describe('matchIndex', () => {
     ).toBeNull();
   });
 
-  test('is told from what to what it fell', () => {
+  test('is reported with both values when it falls', () => {
     const cluster = new Cluster(2, monotonicMatchIndex);
     cluster.elect(0, 1);
     cluster.event(0, { progress: progress(3, 9) });
@@ -114,7 +114,7 @@ describe('a term', () => {
     expect(cluster.event(2, { role: 'pre-candidate', currentTerm: 1 })).toBeNull();
   });
 
-  test('that a pre-candidate has begun is told with the last one that had a candidate', () => {
+  test('that a pre-candidate has begun is reported with the last one that had a candidate', () => {
     const cluster = new Cluster(3, stableTerm);
     cluster.event(0, { role: 'candidate', currentTerm: 1 });
     expect(told(cluster.event(2, { role: 'pre-candidate', currentTerm: 2 }))).toEqual([
@@ -124,7 +124,7 @@ describe('a term', () => {
     ]);
   });
 
-  test('that comes from nowhere is told even before the first election', () => {
+  test('that no candidate has begun is reported even before the first election', () => {
     const cluster = new Cluster(3, stableTerm);
     expect(told(cluster.event(1, { currentTerm: 3 }))).toEqual([
       'n2 is in term 3, for which no server has stood',

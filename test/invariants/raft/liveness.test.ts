@@ -1,4 +1,4 @@
-/** Bounded liveness against states made by hand; its bound here is 10 timeouts of 300 ms. */
+/** Bounded liveness on constructed states. The bound here is 10 timeouts of 300 ms. */
 import { describe, expect, test } from 'vitest';
 import { liveness, livenessWithin } from '../../../protocols/raft/invariants/liveness.ts';
 import { run } from '../../../sim/engine/index.ts';
@@ -62,7 +62,7 @@ describe('once the last fault has ended', () => {
     expect(cluster.monitor.judged).toBe(true);
   });
 
-  test('a cluster that elects nobody is shown server by server', () => {
+  test('a cluster that elects no leader is reported server by server', () => {
     const cluster = settled();
     cluster.event(0, { role: 'follower' });
     heal(cluster, 1000);
@@ -91,7 +91,7 @@ describe('once the last fault has ended', () => {
     );
   });
 
-  test('a leader that nobody asks for anything is silent', () => {
+  test('a leader without requests is no violation', () => {
     const cluster = settled();
     heal(cluster, 1000);
     cluster.now = 1001 + BOUND_US;
@@ -118,7 +118,7 @@ describe('once the last fault has ended', () => {
     expect(cluster.monitor.judged).toBe(false);
   });
 
-  test('a new fault begins the time anew', () => {
+  test('a new fault restarts the bound', () => {
     const cluster = settled();
     cluster.event(0, { role: 'follower' });
     heal(cluster, 1000);
@@ -129,7 +129,7 @@ describe('once the last fault has ended', () => {
     expect(cluster.event(1)).not.toBeNull();
   });
 
-  test('a run that ends too early does not judge, one that ends quietly does', () => {
+  test('a run that ends too early is not checked, but one that runs out of events is', () => {
     const cluster = settled();
     cluster.event(0, { role: 'follower' });
     heal(cluster, 1000);
@@ -157,7 +157,7 @@ describe('in runs (seed 1)', () => {
     );
   });
 
-  test('servers that all use the same timeout never get on', () => {
+  test('servers that all use the same timeout never elect a leader', () => {
     const options = { electionTimeoutMinMs: 200, electionTimeoutMaxMs: 200 };
     const mutants = ['fixed-timeout'];
     const network = { shape: 'fixed' } as const;

@@ -1,4 +1,4 @@
-/** Who may lead and how configurations follow one another, against states made by hand. */
+/** The rules for leaders and for changes of configuration, on constructed states. */
 import { describe, expect, test } from 'vitest';
 import {
   configurationChange,
@@ -11,7 +11,7 @@ import { votersOnly } from '../../../protocols/raft/membership/configuration.ts'
 import type { RaftState } from '../../../protocols/raft/state.ts';
 import { Cluster, told } from '../../helpers/raft-cluster.ts';
 
-/** A state in whose log these configurations stand, at these indices. */
+/** A state whose log has these configurations at these indices. */
 function using(...list: readonly (readonly [number, string, string?])[]): Partial<RaftState> {
   const configurations = list.map(([index, voters, outgoing = '']) => ({
     index,
@@ -44,7 +44,7 @@ describe('a leader', () => {
     ]);
   });
 
-  test('that never had a vote is told at once', () => {
+  test('that never had a vote is reported immediately', () => {
     const cluster = new Cluster(3, leaderInConfiguration);
     cluster.elect(0, 1);
     expect(cluster.event(0, { ...using([0, 'n2'], [2, 'n2 n3']), commitIndex: 1 })).not.toBeNull();
@@ -66,14 +66,17 @@ describe('a configuration', () => {
     ['n1 n2 n3', 'n1 n2 n3 n4 n5'],
     ['n1', 'n2'],
     ['n1 n2 n3', 'n1 n4 n5'],
-  ])('whose majorities need not meet the old ones is told: %s, then %s', (before, after) => {
-    const cluster = new Cluster(5, configurationChange);
-    expect(told(cluster.event(0, using([0, before], [2, after])))).toEqual([
-      'n1: the configuration of index 2 has majorities that do not meet those of index 0',
-      `0: n1 has ${before} at index 0`,
-      `0: n1 has ${after} at index 2`,
-    ]);
-  });
+  ])(
+    'whose majorities need not intersect the old ones is reported: %s, then %s',
+    (before, after) => {
+      const cluster = new Cluster(5, configurationChange);
+      expect(told(cluster.event(0, using([0, before], [2, after])))).toEqual([
+        'n1: the configuration of index 2 has majorities that do not meet those of index 0',
+        `0: n1 has ${before} at index 0`,
+        `0: n1 has ${after} at index 2`,
+      ]);
+    },
+  );
 
   test('may change by any number through a joint one', () => {
     const cluster = new Cluster(5, configurationChange);
@@ -81,7 +84,7 @@ describe('a configuration', () => {
     expect(cluster.event(1, joint)).toBeNull();
   });
 
-  test('that a leader changes again before it is committed is told', () => {
+  test('that a leader changes again before it is committed is reported', () => {
     const cluster = new Cluster(3, configurationChange);
     cluster.elect(0, 1);
     cluster.append(0, 1, 1, 1);
@@ -112,7 +115,7 @@ describe('a transfer', () => {
     expect(cluster.event(0, using([0, 'n1 n2']))).toBeNull();
   });
 
-  test('to a server that loses its vote is told', () => {
+  test('to a server that loses its vote is reported', () => {
     const cluster = new Cluster(3, transferTarget);
     cluster.elect(0, 1);
     cluster.event(0, { transfer });
@@ -130,7 +133,7 @@ describe('a server that is to take over', () => {
     progress: { n3: { nextIndex: matchIndex + 1, matchIndex, active: true, snapshot: null } },
   });
 
-  test('may lack something until it is told, and nothing from then on', () => {
+  test('may lack entries until it is told to start, but none after that', () => {
     const cluster = new Cluster(3, transferOfWholeLog);
     cluster.elect(0, 1);
     cluster.append(0, 1, 1);
@@ -182,7 +185,7 @@ describe('a joint configuration that is left by itself', () => {
     );
   });
 
-  test('stays while it waits for a word, or for another leader', () => {
+  test('stays while it waits for an explicit request, or for another leader', () => {
     const transfer = { to: 'n2', request: { client: 'c1', sequence: 1 }, isTold: true };
     for (const state of [joint, { configurations, transfer }]) {
       const cluster = new Cluster(2, jointIsLeft);

@@ -6,7 +6,7 @@ import { run, type World } from '../../../sim/engine/index.ts';
 import { Cluster, noOp } from '../../helpers/raft-cluster.ts';
 import { raftWorld } from '../../helpers/worlds/raft.ts';
 
-/** How many objects hang on a value. */
+/** The number of objects reachable from a value. */
 function reachable(root: unknown): number {
   const seen = new Set<object>();
   const open: unknown[] = [root];
@@ -20,7 +20,7 @@ function reachable(root: unknown): number {
   return seen.size;
 }
 
-/** The most that the monitors of a world hold while so many events happen. */
+/** The peak size of a world's monitors over the given number of events. */
 function peak(world: World, events: number): number {
   let most = 0;
   for (let i = 0; i < 20; i++) {

@@ -12,7 +12,7 @@ const SERVERS = 3;
 const server = fc.nat(SERVERS - 1);
 const small = fc.nat(3);
 
-/** Steps of a protocol that is Raft in outline, and wrong wherever the draw says so. */
+/** Steps of a rough Raft that makes random mistakes. */
 const step = fc.oneof(
   fc.record({
     kind: fc.constant('elect' as const),
@@ -139,7 +139,7 @@ describe(`over random states (seed ${SEED})`, () => {
   });
 
   test.each(figure3.map((invariant) => [invariant.id, invariant] as const))(
-    '%s: a fork goes on as its parent would have, and leaves its parent alone',
+    '%s: a fork continues as its parent would have, and does not affect it',
     (_id, invariant) => {
       fc.assert(
         fc.property(steps, steps, steps, (start, one, other) => {

@@ -1,4 +1,4 @@
-/** Several invariants share one look at a server, and still answer each for itself. */
+/** Several invariants share one monitor, and each still reports its own violations. */
 import { describe, expect, test } from 'vitest';
 import { figure3, raftInvariants } from '../../../protocols/raft/invariants/index.ts';
 import { logMatching, stateMachineSafety } from '../../helpers/figure3.ts';
@@ -22,7 +22,7 @@ describe('invariants watched together', () => {
     }
   });
 
-  test('ids and titles are different and say what could be false', () => {
+  test('ids and titles are unique, and each title states a property', () => {
     expect(new Set(raftInvariants.map(({ id }) => id)).size).toBe(raftInvariants.length);
     for (const { id, title, source } of raftInvariants) {
       expect(id).toMatch(/^raft\/[a-z-]+$/);

@@ -1,4 +1,6 @@
-/** Histories as other tools write them, from a few words, and what `schism check` says of them. */
+/**
+ * Builds histories in other tools' formats from a short notation, and runs `schism check` on them.
+ */
 import { expect, test } from 'vitest';
 import { cli } from '../cli/harness.ts';
 
@@ -26,7 +28,7 @@ export function inTurn(...operations: readonly string[]): string {
 export const same = (process: number, f: string, value: string): string =>
   `${process} ${f} ${value} => ${value}`;
 
-/** The verdict by its exit code, or what the refusal says. */
+/** The verdict, from the exit code, or the error message. */
 export async function judge(input: string, ...options: string[]): Promise<string> {
   const { err, code } = await cli(['check', '-', ...options], { input });
   return ['valid', 'invalid', err, 'unknown'][code] ?? `exit ${code}`;
@@ -38,7 +40,7 @@ export type Row = readonly [what: string, verdict: string, history: string, ...o
 export function expectVerdicts(rows: readonly Row[]): void {
   test.each(rows)('%s: %s', async (_what, verdict, history, ...options) => {
     const said = await judge(history, ...options);
-    // A refusal says more than what is looked for here.
+    // The error message may be longer than the expected text.
     expect(said.includes('expected') && said.includes(verdict) ? verdict : said).toBe(verdict);
   });
 }

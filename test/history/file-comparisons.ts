@@ -1,4 +1,4 @@
-/** Random histories, written in each form of file and read again, against brute force. */
+/** Writes random histories in each file format, reads them back, and compares with brute force. */
 import { checkAsRead } from '../../invariants/history/as-read.ts';
 import { models } from '../../invariants/history/index.ts';
 import { check, type TransactionModel } from '../../invariants/history/check.ts';
@@ -46,8 +46,12 @@ function verdictOf(file: string | Uint8Array, name: string): string {
   return verdicts.join();
 }
 
-/** The models take turns. Returns whether the history is valid; throws when the verdicts differ. */
-function duel({ write, fit = (history) => history, only = /./ }: Form): (seed: number) => boolean {
+/** Cycles through the models. Returns whether the history is valid, and throws on a mismatch. */
+function comparison({
+  write,
+  fit = (history) => history,
+  only = /./,
+}: Form): (seed: number) => boolean {
   const held = subjects.filter(({ name }) => only.test(name));
   return (seed) => {
     const { name, make, oracle } = held[seed % held.length] as Subject;
@@ -59,6 +63,6 @@ function duel({ write, fit = (history) => history, only = /./ }: Form): (seed: n
   };
 }
 
-export const fileDuels = Object.entries(forms).map(
-  ([name, form]) => [`a file of ${name}`, duel(form)] as const,
+export const fileComparisons = Object.entries(forms).map(
+  ([name, form]) => [`a file of ${name}`, comparison(form)] as const,
 );

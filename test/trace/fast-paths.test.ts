@@ -1,4 +1,4 @@
-/** What the recorder and the reader spare themselves changes nothing. */
+/** The fast paths of the recorder and the reader do not change their results. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { byAge, contentHash, run, timed, type PendingEvent } from '../../sim/engine/index.ts';
@@ -9,7 +9,7 @@ import { raftWorld } from '../helpers/worlds/raft.ts';
 
 const events = (maxEvents: number) => ({ untilUs: Number.MAX_SAFE_INTEGER, maxEvents });
 
-test('a message that is known again has its own hash, even one changed in place (seed 11)', () => {
+test('a cached message has the right hash, even if it was changed in place (seed 11)', () => {
   const content = fc.anything({
     key: fc.constantFrom('a', 'b'),
     values: [fc.constantFrom(1, '1', 'a', null, undefined)],
