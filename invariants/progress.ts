@@ -23,7 +23,7 @@ export interface Progress {
    * `idle` means that no request is pending, and `busy` that only recent ones are.
    */
   standing(world: WorldView, marks: readonly Mark[]): 'stuck' | 'idle' | 'busy';
-  /** What has not happened, as `no leader committed a new entry`. */
+  /** The failure, for the message: `no leader committed a new entry`. */
   readonly missing: string;
   describe(world: WorldView, node: number): Fact;
 }

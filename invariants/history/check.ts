@@ -16,7 +16,7 @@ import { levels } from './transactions/levels.ts';
 import { checkLevelBetween, levelsBetween } from './transactions/levels-between.ts';
 import { consistencyNamed, levelNamed } from './transactions/level-names.ts';
 
-/** Histories of transactions are checked by what they do, not against a sequential model. */
+/** Transactions are checked by their dependencies, not against a sequential model. */
 export type TransactionModel = 'list-append' | 'rw-register';
 
 /** Consistency levels of single operations; transactions also take the names of `levels`. */
@@ -92,7 +92,7 @@ export function check<State, Input, Output>(
   return checkSession(history, any, [consistency as SessionGuarantee], request);
 }
 
-/** What single operations call linearizable, transactions call strictly serializable. */
+/** The equivalent isolation levels of the consistency levels for single operations. */
 const sameForTransactions: Readonly<Record<string, string>> = {
   linearizable: 'strict-serializable',
   sequential: 'strong-session-serializable',

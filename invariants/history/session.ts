@@ -86,7 +86,7 @@ function saturate(
   const words = (nodes.length >>> 5) + 1;
   const read = nodes.map(() => new Int32Array(words));
   const written = nodes.map(() => new Int32Array(words));
-  // What the session has written (with what comes before that) and read, up to each node.
+  // What the session has read and written up to each node, with the writes' predecessors.
   const wroteUpTo = nodes.map(() => new Int32Array(words));
   const readUpTo = nodes.map(() => new Int32Array(words));
   for (let changed = true; changed;) {

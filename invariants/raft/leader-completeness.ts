@@ -63,7 +63,7 @@ class LeaderCompleteness implements Checker {
   /** A commit seen late counts for the leaders that were elected in the meantime, too. */
   onCommitIndex({ world, node, state }: Change): Finding | null {
     const { log } = state;
-    // What is committed without being there cannot be compared.
+    // A commit index beyond the end of the log has no entry to compare.
     const index = Math.min(state.commitIndex, log.lastIndex);
     // Nothing is committed yet. Recording that would make equal states hash differently.
     if (index === 0) return null;

@@ -3,7 +3,7 @@ import type { LogView, Observation, RaftObservation } from '../../sim/engine/ind
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** An observation with what only the invariants of Raft read. */
+/** An observation with the extra fields that only Raft's invariants read. */
 export type ServerObservation = Observation &
   Pick<RaftObservation, 'cluster' | 'electionTimeoutMs'>;
 
@@ -17,7 +17,7 @@ export function isRaftState(shown: Fields): boolean {
   return Array.isArray(shown['log']) && REQUIRED.every((field) => field in shown);
 }
 
-/** Whether it has enough of them to be a faulty attempt. A client may well have a `role`. */
+/** Whether it has enough of them to be an incomplete Raft state. A client may have a `role` too. */
 export function resemblesRaftState(shown: Fields): boolean {
   return REQUIRED.filter((field) => field in shown).length >= 2;
 }

@@ -11,9 +11,9 @@ import type { Before, Checker, Entry, Implementation, Property, Server } from '.
 
 /** Where observations come from. */
 export interface RaftSource {
-  /** Null: the node is down, or no Raft server. */
+  /** Null if the node is down or is not a Raft server. */
   read(world: WorldView, node: number): ServerObservation | null;
-  /** The code may be no Raft at all: a run without a server leaves nothing untested. */
+  /** The code may not be a Raft, so a run without a server does not count as untested. */
   readonly isGuess?: boolean;
 }
 
@@ -25,7 +25,9 @@ interface Copied extends Entry {
 interface Copy extends Server, Readonly<Before> {
   readonly log: Log<Copied>;
   readonly observation: ServerObservation | null;
-  /** Of an observed log that is a `Log`: it need not be compared while this stays the same. */
+  /**
+   * The version of the observed log, if it is a `Log`. An unchanged version needs no comparison.
+   */
   readonly sourceVersion: number;
 }
 
@@ -67,7 +69,7 @@ class Observed implements Monitor {
   private readonly properties: readonly Property[];
   private readonly copies: (Copy | undefined)[];
   private readonly clusters: Map<string, Cluster>;
-  /** What has appeared in this run. Replaced, never changed. */
+  /** What has occurred in this run. Replaced, never mutated. */
   private seen: readonly Property['needs'][];
 
   constructor(

@@ -1,4 +1,4 @@
-/** What the five properties of Figure 3 read of a server, whichever implementation it runs. */
+/** The view of a server that the five properties of Figure 3 need, for any implementation. */
 import type { Finding, Invariant, WorldView } from '../../sim/engine/index.ts';
 import type { Log, LogCursor } from '../../protocols/common/index.ts';
 import { ask, type Hooks } from '../hooks.ts';

@@ -123,7 +123,7 @@ export interface Effects<Message, Timer extends string> extends NetworkEffects {
   monotonic?(): number;
   /** The version of the program that this node runs: 0 at first, see `Protocol.versions`. */
   readonly version?: number;
-  /** The number of this start of the node. */
+  /** The incarnation of this node, which increases with every restart. */
   readonly incarnation?: number;
   /** Why this node's disk currently refuses writes, or null if it accepts them. */
   diskRefusal?(): DiskRefusal | null;

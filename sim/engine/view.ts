@@ -32,9 +32,9 @@ export interface WorldView {
   readonly clientsConfig: ClientsConfig | null;
   /** The configured loss and latency. A view that a test builds may omit it. */
   readonly network?: {
-    /** How many times longer progress takes under the loss; Infinity when nothing arrives. */
+    /** The factor by which loss slows progress. Infinity if all messages are lost. */
     readonly lossFactor: number;
-    /** Between the most distant regions. */
+    /** The round trip between the most distant regions. */
     readonly roundTripUs: number;
   };
   /** Microseconds of virtual time. */

@@ -119,7 +119,7 @@ export interface WorldConfig {
   readonly lastsUs?: number;
   /** Called at the start and after each event, until it returns true: all nodes are ready. */
   readonly startup?: (world: World) => boolean;
-  /** Microseconds that the run goes on after its duration, without load or new faults. */
+  /** Microseconds that the run continues after its duration, without load or new faults. */
   readonly quietUs?: number;
   /**
    * Set under a fault model: by node, whether it may be paused. Only such a node may be late in

@@ -231,7 +231,7 @@ export type HealFault = {
   readonly what: 'all' | 'partitions' | 'messages' | 'nodes' | 'clocks' | 'disks' | 'liars';
 };
 
-/** Ends one fault, exactly as it was performed. `forUs` makes these. */
+/** Ends one earlier fault. `forUs` schedules these. */
 type EndFault = {
   readonly kind: 'end';
   readonly what:

@@ -7,7 +7,7 @@ import { observe } from './nodes.ts';
 /** The invariant that the strategy `liveness` checks even if the scenario does not name it. */
 export const PROGRESS = 'liveness/core-makes-progress';
 
-/** One put may be lost with its leader, so it takes several. Each has `PROBE_US` to be decided. */
+/** A put may be lost with its leader, so several are sent. Each has `PROBE_US` to be decided. */
 export const PROBES = 4;
 export const PROBE_US = 5_000_000;
 

@@ -199,7 +199,7 @@ function filesOf(folder: string): string[] {
   try {
     return readdirSync(folder).toSorted();
   } catch {
-    // No folder, no suggestion.
+    // A folder that cannot be read has no files to suggest.
     return [];
   }
 }

@@ -24,7 +24,7 @@ export interface Search {
   /** Adds what happened in a run to the counts of its batch. */
   readonly count?: (world: World, tally: Record<string, number>) => void;
   /**
-   * The seed of the run with this number. With it a run depends on its own seed alone, not on
+   * The seed of the run with this number. If given, a run depends only on that seed and not on
    * `seed` or its number, except in the blocks of `Portfolio.blocks`.
    */
   readonly runSeedOf?: (number: number) => number;
@@ -53,7 +53,7 @@ export interface Found {
   readonly faultFreeFrom?: number;
   /** @deprecated The same as `faultFreeFrom`. */
   readonly peaceFrom?: number;
-  /** Set when the world seed and this timeline alone give the same run. */
+  /** Set if the world seed and this timeline are enough to reproduce the run. */
   readonly timeline?: RunTimeline;
 }
 
@@ -157,7 +157,7 @@ export function merge(one: Exploration, other: Exploration): Exploration {
   };
 }
 
-/** A fresh world in which the steps of a found run can be followed, with no event performed. */
+/** A fresh initial world in which the steps of a found run can be replayed. */
 export function worldOf({ makeWorld, scope, seed }: Search, { worldSeed }: Found): World {
   return new SearchContext(makeWorld, scope, seed).make(worldSeed);
 }

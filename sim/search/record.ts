@@ -22,7 +22,7 @@ export class StepNotes implements Observer {
 
   beforeEvent(event: PendingEvent): void {
     this.isOver = false;
-    const world = this.world as World; // It watches this one.
+    const world = this.world as World; // Set by `follow`.
     const identity = eventIdentity(world, event);
     if (event.kind === EventKind.fault) {
       this.steps.push({ identity, at: event.at, fault: event.payload as FaultAction });

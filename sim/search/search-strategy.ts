@@ -39,7 +39,7 @@ export interface Played {
   readonly faultFreeFrom?: number;
   /** @deprecated The same as `faultFreeFrom`. */
   readonly peaceFrom?: number;
-  /** Set when the world seed and this timeline alone give the same run. */
+  /** Set if the world seed and this timeline are enough to reproduce the run. */
   readonly timeline?: RunTimeline;
 }
 

@@ -1,4 +1,4 @@
-/** Shrinks a violating run by the names of its events to one in which every event is needed. */
+/** Shrinks a violating run to one in which every event is needed. */
 import { EventKind } from '../engine/index.ts';
 import type { FaultAction, PendingEvent, Violation, World } from '../engine/index.ts';
 import { followSteps, type Step } from '../trace/index.ts';

@@ -99,7 +99,7 @@ export async function* inOrder<Input, Result>(
   }
 }
 
-/** Whether with one more worker each thread would still have more to do than a start costs. */
+/** Whether, with one more worker, each thread would still have more work than a start costs. */
 function needsWorker(
   { size, left }: { readonly size: number; readonly left: number },
   passedMs: number,

@@ -24,7 +24,7 @@ export function defaultJobs(env: NodeJS.ProcessEnv = process.env): Jobs {
 export function threadTimeMs(): number {
   const usage = (process as { threadCpuUsage?: () => NodeJS.CpuUsage }).threadCpuUsage?.();
   if (usage !== undefined) return (usage.user + usage.system) / 1000;
-  // Asking for the process's time makes Linux bring the thread's up to date.
+  // Reading the process's time makes Linux update the thread's.
   process.cpuUsage();
   const [ns = 0] = numbersIn('/proc/thread-self/schedstat');
   return ns > 0 ? ns / 1e6 : performance.now();

@@ -112,7 +112,7 @@ function tokenize(value: object, tokens: unknown[], from: number): number {
       else tokens[at++] = item;
     }
   } else {
-    // A forkable value is equal to nothing.
+    // A forkable value never matches, so its message is not cached.
     if (isForkable(value)) return ((tokens[at] = {}), at + 1);
     tokens[at++] = OBJECT;
     for (const field in value) {

@@ -1,4 +1,4 @@
-/** The small parts that every section of a scenario is made of. */
+/** The basic schemas from which the sections of a scenario are built. */
 import { z } from 'zod';
 import { latencyShapes, LONGEST_US, type LatencyShape } from '../engine/index.ts';
 import { durationAdvice, durationPattern, parseDuration } from './duration.ts';

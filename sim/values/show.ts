@@ -19,7 +19,7 @@ export function loneKey(value: unknown): string | null {
   return first !== undefined && second === undefined && first[1] === null ? first[0] : null;
 }
 
-/** Control characters, which would move a terminal's cursor, as dots; tabs as spaces. */
+/** Replaces tabs with spaces, and other control characters with dots. */
 export function printable(text: string): string {
   // oxlint-disable-next-line no-control-regex -- control characters are what is looked for
   return text.replaceAll('\t', ' ').replaceAll(/[\u0000-\u001f\u007f-\u009f\u2028\u2029]/g, '·');

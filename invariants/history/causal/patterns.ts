@@ -14,9 +14,9 @@ export interface Pattern {
 }
 
 /**
- * The first bad pattern of the level, or null. CC and CCv: O(n k) for n operations of k sessions,
- * as in AWDIT (PLDI 2025): of each session only its last writer in the causal past counts. CM: the
- * same times k for each round of its fixed point.
+ * The first bad pattern of the level, or null. CC and CCv take O(n k) for n operations in k
+ * sessions, because only each session's last writer in the causal past matters (as in AWDIT, PLDI
+ * 2025). CM takes k times that for each round of its fixed point.
  */
 export function findPattern(
   nodes: readonly Node[],
@@ -50,9 +50,9 @@ export function findPattern(
 }
 
 /**
- * CM: each session must explain all its reads by one order of its causal past. HB grows along the
- * session, so its last operation is enough: add w1 -> w2 whenever one of the session's reads took
- * from w2 with w1 before it, to a fixed point.
+ * CM: each session must explain all its reads by one order of its causal past. Happens-before only
+ * grows along a session, so its last operation suffices. Adds the edge w1 -> w2 whenever the
+ * session reads from w2 with w1 before that read, until nothing changes.
  */
 function findMemoryPattern(
   nodes: readonly Node[],

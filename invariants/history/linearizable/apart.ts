@@ -7,9 +7,9 @@ import type { Foreseen, Model } from '../model.ts';
 
 /** A weaker and a stronger version of a history. */
 interface Apart {
-  /** Each key is read at a moment of its own. If this is invalid, the history is. */
+  /** Each key is read at its own moment. If this history is invalid, so is the original. */
   readonly loose: History;
-  /** All keys are read at the moment of the return. If this is valid, the history is. */
+  /** All keys are read at the return. If this history is valid, so is the original. */
   readonly tight: History;
   /** For each of their operations, the index of the operation that it was split from. */
   readonly origins: readonly number[];

@@ -104,7 +104,7 @@ function stepsOf(operations: readonly Foreseen[], model: Model): Step[] {
   });
 }
 
-/** Takes every read that fits the state, and opens what may follow. */
+/** Takes every read that matches the state, and opens the operations that may follow. */
 function settle(prefix: Prefix, steps: readonly Step[], model: Model): Prefix {
   const { state } = prefix;
   let { called, cost, hash } = prefix;

@@ -12,7 +12,7 @@ import { type Conflict, foreseenOf, judge } from './judge.ts';
 import { layOut, partitionsOf } from './partition.ts';
 import { Search } from './search.ts';
 
-/** The verdict, and what a counterexample can start from. */
+/** A verdict, with the starting point for a counterexample. */
 export interface Decision {
   readonly verdict: 'valid' | 'invalid' | 'unknown';
   readonly algorithm: string;
@@ -40,7 +40,7 @@ interface Open {
   readonly beam: Generator<number, boolean> | null;
 }
 
-/** The verdict alone, and what a counterexample can start from. */
+/** Decides without building a counterexample. */
 export function decide(history: History, model: Model, budget: Budget): Decision {
   const timeline = timelineOf(history);
   const open: Open[] = [];

@@ -1,4 +1,4 @@
-/** Wing and Gong's search with Lowe's memo, over integers: linearizability of one partition. */
+/** Wing and Gong's search with Lowe's memoization, for one partition. */
 import { at, item } from '../arrays.ts';
 import type { Foresight } from '../model.ts';
 import { Memo } from './memo.ts';

@@ -1,4 +1,4 @@
-/** States and operations as small integers; a model's step is called once per pair of them. */
+/** Interns states and operations as integers, and caches the model's `step` for each pair. */
 import { at, item } from '../arrays.ts';
 import type { Model } from '../model.ts';
 import { plainKey } from '../plain-key.ts';

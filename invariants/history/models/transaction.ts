@@ -4,7 +4,7 @@ import { type Model, canonical } from '../model.ts';
 
 type Store = { readonly [key: string]: Value };
 
-/** Linearizable against this model is strictly serializable; unwritten keys hold `initial`. */
+/** A history that is linearizable for this model is strictly serializable. */
 export function transactions(
   initial: Value = null,
 ): Model<Store, TransactionInput, TransactionOutput> {

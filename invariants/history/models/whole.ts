@@ -1,6 +1,6 @@
 /** Sums of whole numbers of any size. */
 
-/** A number, and beyond 2^53 a bigint. */
+/** A number, or a bigint beyond 2^53. */
 export type Whole = number | bigint;
 
 export function plus(a: Whole, b: Whole): Whole {

@@ -228,7 +228,7 @@ function emptyMoments(
 
 interface Deadline {
   readonly element: Element;
-  /** Before this it must have been taken. */
+  /** The time by which it must have been dequeued. */
   readonly time: number;
   /** The element that must leave after it. Null if an empty dequeue sets the deadline. */
   readonly by: Element | null;

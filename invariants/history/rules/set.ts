@@ -5,7 +5,7 @@ import { type Contradiction, type Foreseen, type Judgement, show, valueKey } fro
 
 type Operations = readonly Foreseen<SetInput, SetOutput>[];
 
-/** What must happen after the call of one operation and before the return of another. */
+/** An interval from the call of one operation to the return of another. */
 interface Span {
   /** Times are positions in the order of events; an operation of -1 stands for none. */
   from: number;

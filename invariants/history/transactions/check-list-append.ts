@@ -166,7 +166,7 @@ function operationsInConflict(inference: Inference, level: Level): ReadonlySet<n
   ]);
 }
 
-/** The transactions to keep, and as `info` the writers of all they read. */
+/** Keeps these transactions, and the writers of everything that they read as `info`. */
 function withWriters(history: History, keep: ReadonlySet<number>): Selection {
   const traces = history.map(evidenceOf(null));
   const seen = new Set([...keep].flatMap((index) => item(traces, index).saw));

@@ -1,4 +1,4 @@
-/** The cycles between transactions over lists that each level above read committed forbids. */
+/** For each level above read committed, the cycles of list-append transactions that it forbids. */
 import type { History, TransactionInput } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { show } from '../model.ts';
@@ -26,7 +26,7 @@ export const shapes: Readonly<Record<string, Shape>> = {
   ],
   'monotonic-atomic-view': (_history, versions) => fractures(versions, true),
   'read-atomic': (_history, versions) => [...fractures(versions, false), ...ownMisses(versions)],
-  /** G-single: one transaction saw a part of what another did, or what depends on it. */
+  /** G-single: a transaction saw only part of another's effects, or of what depends on them. */
   'consistent-view': (_history, versions) => {
     const missed = singleMisses(versions, ({ finder }) => `${finder}`);
     return [...dependencies(versions), ...rivals(versions), ...missed];
@@ -179,7 +179,7 @@ function fractures(versions: Versions, isFromThenOn: boolean): Step[] {
   });
 }
 
-/** A read that lacks an earlier append of its own transaction comes both before and after it. */
+/** A read that lacks an earlier append of its own transaction forms a cycle with it. */
 function ownMisses({ reads }: Versions): Step[] {
   return reads.flatMap((read) => {
     const [from, to] = [stepName(read), `${read.finder} own`];

@@ -23,8 +23,8 @@ export function addSessionEdges(history: History, nodes: readonly number[], edge
 }
 
 /**
- * Real time, reduced: an edge from each transaction that had completed and was not yet superseded.
- * O(n p) for p concurrent clients. `nodes` are indices into the history in order of invocation.
+ * Adds the transitive reduction of real-time order, in O(n p) for p concurrent clients. `nodes` are
+ * indices into the history, in order of invocation.
  */
 export function addRealtimeEdges(history: History, nodes: readonly number[], edges: Edges): void {
   const completions = nodes

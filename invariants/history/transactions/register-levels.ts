@@ -1,4 +1,4 @@
-/** Levels of transactions over registers that forbid one thing more than read committed does. */
+/** The isolation levels just above read committed, for register transactions. */
 import type { History } from '../../../sim/history/index.ts';
 import { type Node, dependenciesOf, initialSource } from '../dependencies.ts';
 import { evidenceOf } from '../evidence.ts';

@@ -14,7 +14,7 @@ export const ChoiceClass = {
   crash: 5,
   /** A message in flight is lost. */
   drop: 6,
-  /** A message on its way is delivered again much laterr. */
+  /** A message in flight is duplicated. */
   duplicate: 7,
   partition: 8,
   /** The next fault of the scenario's own timeline. */

@@ -51,7 +51,7 @@ export function createStreams(seed: string, actors: number): Streams {
 const COUNTERS = 64;
 
 /**
- * Asks the strategy for values under keys that name (stream, virtual time, ordinal). The ordinal
+ * Makes random draws through the strategy, keyed by stream, virtual time and ordinal. The ordinal
  * counts the draws on that stream at that time, so draws elsewhere do not shift it.
  */
 export class Draws {

@@ -57,7 +57,7 @@ export interface Strategy {
 /** The value that a uniformly random strategy gives to a key: floor(hash * bound / 2^32). */
 export function valueOf(key: DrawKey, bound: number): number {
   const hash = finish(key) >>> 0;
-  // The product stays below 2^53 in one step only for bounds below 2^21.
+  // A direct product stays below 2^53 only for bounds up to 2^21.
   if (bound <= 0x200000) return Math.floor((hash * bound) / 0x1_0000_0000);
   const high = Math.floor(bound / 0x10000);
   const low = bound - high * 0x10000;

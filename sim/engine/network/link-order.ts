@@ -17,7 +17,7 @@ export function isOnLink({ kind, from }: PendingEvent): boolean {
 /** What is ahead of this message on its link, the oldest first. */
 export function sentBefore(schedule: PendingEvents, event: PendingEvent): readonly PendingEvent[] {
   if (!isOnLink(event)) return NONE;
-  // Spares timed runs the scan. A held event is not in the queue at the time when it was due.
+  // Timed runs need no scan, unless an event was held: it is then not queued at its due time.
   if (schedule.nextTime > event.at && !schedule.hasEverHeld) return NONE;
   const earlier: PendingEvent[] = [];
   schedule.each((other) => {

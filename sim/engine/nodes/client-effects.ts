@@ -12,7 +12,7 @@ import type { World } from '../world-interface.ts';
 export class ClientActions implements ClientEffects {
   self = '';
   private readonly world: World;
-  private client!: ClientRuntime; // `of` aims before every call.
+  private client!: ClientRuntime; // `of` binds it before every call.
 
   constructor(world: World) {
     this.world = world;

@@ -56,7 +56,7 @@ export interface PowerLoss<Fields> {
 
 /** A protocol that models its own page cache, as that of programs does. */
 export interface WithPageCache {
-  /** The durable fields after a crash. Of the effects it may use the clocks, `choose` and `log`. */
+  /** Returns the durable fields after a crash. It may use only the clocks, `choose` and `log`. */
   onPowerLoss?(
     state: object,
     loss: PowerLoss<object>,

@@ -27,7 +27,7 @@ import { EndlessError } from '../steps.ts';
 
 export class NodeActions implements Effects<AnyMessage, string> {
   private readonly world: World;
-  private node!: NodeRuntime; // `of` aims before every call.
+  private node!: NodeRuntime; // `of` binds it before every call.
   /** Writes that were durable immediately and still need their `onPersisted` call. */
   private written: WriteToken[] = [];
   /** Whether the process has called `exit` during the current event. */

@@ -45,7 +45,7 @@ function stop(world: World, node: NodeRuntime): void {
   for (const event of syncs) world.schedule.remove(event);
 }
 
-/** The node stops handling events; they wait for it. Its timers go on counting. */
+/** The node stops handling events, which wait for it. Its timers keep running. */
 export function pause(world: World, index: number): boolean {
   const node = world.own(index);
   if (node.status !== 'up') return false;

@@ -28,7 +28,7 @@ export interface AdversaryConfig {
   readonly named: readonly string[];
   /** The number of nodes that are chosen at random from the run's seed. */
   readonly drawn: number;
-  /** Drawn nodes come on top of the named ones. Otherwise they fill up to `drawn` nodes. */
+  /** If true, random nodes are added to the named ones. Otherwise `drawn` is the total. */
   readonly isBeyondTolerance?: boolean;
   readonly own: OwnLies | null;
 }

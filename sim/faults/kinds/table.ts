@@ -45,7 +45,7 @@ export const faultKinds = {
   end,
 } satisfies Rows;
 
-/** The row of a kind is given only faults of that kind. */
+/** A row receives only faults of its own kind, so the cast is safe. */
 const rows = new Map<string, Row>(Object.entries(faultKinds as Rows));
 
 /** Undefined for a kind that only a user's own `performFault` knows. */

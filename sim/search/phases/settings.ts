@@ -51,7 +51,9 @@ const VALUES = {
   misdirected: [0, 10, 60],
   /** Without leaders, requests go to one node, and their kinds are equally likely. */
   focus: [0, 100],
-  /** After an operation, nodes without a leader get a timer each, which spreads its effect. */
+  /**
+   * After an operation, each leaderless node fires a timer, which spreads the operation's effect.
+   */
   settle: [0, 90],
   /** An action does not wait until the network is quiet. */
   haste: [0, 0, 3, 12],

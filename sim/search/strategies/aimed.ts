@@ -63,7 +63,7 @@ export const aimed = timedStrategy(
 const COUNTS = [1, 2, 4, 8, 24, 24];
 /** The nth event of a kind is chosen with probability 1 / (n × odds). */
 const ODDS = [3, 6, 12, 24];
-/** Without a rule about the end, faults may come almost until then. */
+/** Without an end-of-run rule, faults may occur until this fraction of the run. */
 const LATE_SHARE = 0.95;
 
 class Aimer {

@@ -1,12 +1,12 @@
 /**
- * Timed runs in which the Byzantine nodes never stop misbehaving. The correct ones have to make
- * progress all the same, so a run lasts until the invariants about progress have seen some.
+ * Timed runs in which the Byzantine nodes never stop misbehaving. The correct nodes must still make
+ * progress, so a run lasts until the liveness invariants have seen some.
  */
 import { isEventual, checkAtStop, run } from '../../engine/index.ts';
 import { pick, type BehaviourName, type TimedFault } from '../../faults/index.ts';
 import { timedStrategy } from './timed.ts';
 
-/** Those that withhold or confuse; the others need a receiver with a bug to have any effect. */
+/** The behaviours that can block progress. The others only affect a receiver that has a bug. */
 const STALLING: readonly BehaviourName[] = [
   'silent',
   'selective-silence',

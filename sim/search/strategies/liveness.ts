@@ -33,7 +33,7 @@ export const defaultLiveness: LivenessOptions = Object.freeze({
   requests: PROBES,
 });
 
-/** Far more than a small cluster has in the bound. */
+/** Far more events than a small cluster has within the bound. */
 const MOST_EVENTS = 100_000;
 /** The number of events between two checks for progress. */
 const STRIDE = 32;

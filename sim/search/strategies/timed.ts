@@ -26,7 +26,7 @@ import {
 import { isLeaderless } from '../bounds.ts';
 import { Rng } from '../rng.ts';
 
-/** What is known of a timed run before its world is made. */
+/** The parameters of a timed run that are known before its world is created. */
 export interface Setting {
   readonly model: FaultModel;
   readonly nodes: readonly string[];
@@ -48,7 +48,7 @@ export interface TimedRun {
   readonly faults: TimedFault[];
 }
 
-/** Events between two chances to abandon a run. */
+/** The number of events between two points at which a run can be abandoned. */
 export const SLICE = 512;
 
 /** The faults of the fully asynchronous model. Only `swarm` adds clock and disk faults. */
@@ -114,7 +114,7 @@ export function* overtime(
     yield;
     world.finish();
   }
-  // With a longer duration the clients would stop later, and the run would be another one.
+  // With a longer duration the clients would stop later, which would change the run.
   if (world.config.quietUs !== undefined) return durationUs;
   const waiting = world.watchers.filter(({ monitor }) => monitor.overtimeUntil !== undefined);
   const wanted = () =>

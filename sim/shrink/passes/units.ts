@@ -40,7 +40,7 @@ export function removeUnits(session: Session, split: Splitter): void {
 
 const MUCH = 0.75;
 
-/** Units by a key of each move; moves with an empty key are in none. In order of appearance. */
+/** Groups moves into units by key, in order of appearance. An empty key means no unit. */
 export function unitsBy(moves: readonly Move[], keyOf: (move: Move) => string): readonly Unit[] {
   const units = new Map<string, number[]>();
   moves.forEach((move, i) => {

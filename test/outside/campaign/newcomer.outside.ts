@@ -47,7 +47,7 @@ test('two commands lead to findings in a protocol and in programs, and each repl
 test('a search of programs tells their story, and says nothing of leaders and epochs', () => {
   const said = shell('npx --no schism search scenarios/counter.yaml --seed 1 --coverage', 1);
   expect(said).toMatch(/Violation of always\/together.*Why/s);
-  expect(said).not.toMatch(/a node leads|epoch|abstract states/);
+  expect(said).not.toMatch(/a node is leader|epoch|abstract states/);
 });
 
 test('--queue says which packages it needs', async () => {
