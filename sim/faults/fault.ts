@@ -8,7 +8,7 @@ import type { LatencyShape, Plain } from '../engine/index.ts';
  * A node id or a placeholder, resolved when the fault happens. Unknown nodes are ignored.
  * - `{leader}`: the node that believes it leads the highest epoch
  * - `{followers}`: all other nodes that are up
- * - `{liars}`: the Byzantine nodes
+ * - `{byzantine}`, or `{liars}`: the Byzantine nodes
  * - `{minority}`: the leader and the lowest-numbered others, short of a majority
  * - `{majority}`: the rest
  * - `{any}`: a random node on which the fault has an effect

@@ -94,6 +94,7 @@ function resolveOne(
       const leader = leaderOf(world);
       return allNodes(world).filter((i) => i !== leader && world.nodes[i]?.status === 'up');
     }
+    case '{byzantine}':
     case '{liars}':
       return allNodes(world).filter((node) => world.isByzantine(node));
     case '{minority}':

@@ -1,4 +1,5 @@
 /** The Byzantine nodes of a scenario: those that it names, and others drawn up to f in all. */
+import { isByzantineGroup } from '../values/index.ts';
 import type { TimelineEntryConfig } from './schema/faults.ts';
 import type { Located, Path } from './check/issues.ts';
 import { plainNodeProblem } from './schema/nodes.ts';
@@ -49,7 +50,7 @@ export function liarsIn(scenario: Scenario): {
   const listed = byzantine === true ? [] : byzantine;
   const named = [...new Set([...listed, ...all.filter((name) => /^n\d+$/.test(name))])];
   const told = faults.flatMap(({ byzantine: nodes = [] }) => nodes);
-  const isDrawn = byzantine === true && (told.length === 0 || told.includes('{liars}'));
+  const isDrawn = byzantine === true && (told.length === 0 || told.some(isByzantineGroup));
   return { named, drawn: isDrawn ? toleratedLiars(scenario.cluster_config) : 0 };
 }
 
@@ -90,7 +91,7 @@ export function checkLiars(written: Written): Located[] {
   const tolerated = toleratedLiars(cluster);
   const seen = new Set<string>();
   for (const { name, path } of liars) {
-    if (name !== '{liars}') seen.add(name);
+    if (!isByzantineGroup(name)) seen.add(name);
     if (seen.size <= tolerated) continue;
     const message =
       `${seen.size} nodes lie (${[...seen].join(', ')}), and ${cluster.nodes} nodes tolerate ` +

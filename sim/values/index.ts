@@ -3,6 +3,7 @@ export { durationAdvice, formatDuration, parseDuration } from './duration.ts';
 export {
   commandValue,
   duration,
+  isByzantineGroup,
   latencyShape,
   nodeRef,
   nodeRefs,

@@ -49,8 +49,14 @@ export const placeholders = [
   '{minority}',
   '{majority}',
   '{any}',
+  '{byzantine}',
   '{liars}',
 ];
+
+/** `{liars}` is the earlier name of `{byzantine}`, and traces still use it. */
+export function isByzantineGroup(name: string): boolean {
+  return name === '{byzantine}' || name === '{liars}';
+}
 
 /**
  * One node, or a group. YAML reads an unquoted {leader} as a mapping. The loader converts it back
@@ -65,7 +71,7 @@ export const nodeRef = z
       'A node (n1, n2, …) or a group, resolved when the fault happens: {leader} is the believed ' +
       'leader of the highest epoch, {followers} all other nodes that are up, {minority} the ' +
       'leader and enough followers to stay below a majority, {majority} the rest, {any} one node ' +
-      'chosen at random, {liars} the Byzantine nodes, {region:eu} the nodes of a region.',
+      'chosen at random, {byzantine} the Byzantine nodes, {region:eu} the nodes of a region.',
   });
 
 /** One node or a list. It is always parsed to a list. */

@@ -71,7 +71,7 @@ test('check judges the readable files, and names a failed transaction that appen
     expect(code).toBe(2);
     expect(err).toContain('missing.edn');
     expect(out).toMatch(/append\W+x\W+7/);
-    expect(out).not.toContain('nobody');
+    expect(out).not.toContain('no one');
   }
 });
 

@@ -101,3 +101,23 @@ faults:
   expect(out).toContain('300 ms  A Byzantine fault of n2 ends (corrupt)');
   expect(out.match(/\d+ ms +No node lies/g)).toEqual(['400 ms  No node lies']);
 });
+
+test.each([
+  ['a timeline', "faults: [{ at: 10ms, byzantine: '{WORD}' }, { at: 200ms, heal: WORD }]"],
+  ['a schedule', "schedule: [{ byzantine: '{WORD}' }, run 200ms, heal WORD]"],
+  ['random faults', 'random_faults: { kinds: [WORD], every: 1s }'],
+])('in %s, `byzantine` means the same as the released `liars`', async (_where, faults) => {
+  const storyWith = async (word: string) => {
+    const input = `protocol: pbft
+cluster_config: { nodes: 4 }
+network_assumptions: { byzantine: true }
+duration: 600ms
+seed: 1
+${faults.replaceAll('WORD', word)}`;
+    const { out } = await cli(['run', '-', '--no-trace'], { input });
+    return out.match(/^ *\d+ ms .*/gm)?.join('\n');
+  };
+  const told = await storyWith('byzantine');
+  expect(told).toMatch(/lies from now on[^]*No node lies/);
+  expect(told).toBe(await storyWith('liars'));
+});

@@ -54,7 +54,7 @@ export const byzantineKinds = {
     family: 'liars',
     form: form(
       nodeRefs.describe(
-        'These nodes become Byzantine: n2, or {liars} for f random nodes. ' +
+        'These nodes become Byzantine: n2, or {byzantine} for f random nodes. ' +
           '`behaviours` lists what they do.',
       ),
       'nodes',

@@ -17,12 +17,12 @@ export const stepKinds = {
     family: null,
     form: form(
       z
-        .enum(['all', 'partitions', 'messages', 'nodes', 'clocks', 'disks', 'liars'])
+        .enum(['all', 'partitions', 'messages', 'nodes', 'clocks', 'disks', 'byzantine', 'liars'])
         .describe('Ends all faults of a kind; nodes that are down restart, paused ones resume.'),
       'nodes',
-      (value) => ({ kind: 'heal', what: value }),
+      (value) => ({ kind: 'heal', what: value === 'byzantine' ? 'liars' : value }),
     ),
-    write: (fault) => `heal ${fault.what}`,
+    write: ({ what }) => `heal ${what === 'liars' ? 'byzantine' : what}`,
     perform: performHeal,
     text: healText,
     endedBy: null,

@@ -12,13 +12,19 @@ const randomKinds = [
   'kills',
   'connections',
   'upgrades',
+  'byzantine',
   'liars',
 ] as const;
 
 export const randomFaults = z
   .strictObject({
     kinds: z
-      .array(z.enum(randomKinds).describe('A kind of trouble.'))
+      .array(
+        z
+          .enum(randomKinds)
+          .describe('A kind of fault.')
+          .transform((kind) => (kind === 'byzantine' ? 'liars' : kind)),
+      )
       .min(1)
       .describe(
         'What may happen: partitions of drawn shape; crashes and pauses of a minority; clocks ' +

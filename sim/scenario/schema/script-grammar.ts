@@ -14,7 +14,7 @@ export type ScriptStep =
 
 const EVENT_VERBS = ['deliver', 'fire', 'hold', 'drop', 'duplicate'] as const;
 const VERBS = [...EVENT_VERBS, ...verbKinds, 'partition', 'heal', 'request', 'run'];
-const HEALS = ['all', 'partitions', 'messages', 'nodes', 'clocks', 'disks', 'liars'] as const;
+const HEALS = ['all', 'partitions', 'messages', 'nodes', 'clocks', 'disks', 'byzantine'] as const;
 
 /** Fields of a command, in the order in which a script writes their values. */
 const COMMANDS: Readonly<Record<string, readonly string[]>> = {
@@ -104,10 +104,10 @@ function parsePartition(words: readonly string[], names: Names): ScriptStep | st
 
 function parseHeal(words: readonly string[]): ScriptStep | string {
   const [what = 'all', ...more] = words;
-  if (more.length > 0 || !isOneOf(HEALS, what)) {
+  if (more.length > 0 || !(isOneOf(HEALS, what) || what === 'liars')) {
     return `expected what to heal (${HEALS.join(', ')}), found "${words.join(' ')}"`;
   }
-  return { type: 'fault', fault: { kind: 'heal', what } };
+  return { type: 'fault', fault: { kind: 'heal', what: what === 'byzantine' ? 'liars' : what } };
 }
 
 /** `request n1 put x 1`, or with named fields: `request n1 put key=x value=1`. */
