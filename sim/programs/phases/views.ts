@@ -1,6 +1,7 @@
 /** What `finally` gets for each stand-in. A view asks the handlers in `stand-ins/questions.ts`. */
 import type { Plain } from '../../engine/index.ts';
 import { QuestionError } from './ask.ts';
+import { s3View, smtpView, type S3View, type SmtpView } from './mail-and-s3-views.ts';
 import { postgresView, type PostgresView } from './postgres-view.ts';
 
 /** Calls a handler of the stand-in, and returns its result. */
@@ -28,7 +29,7 @@ export interface RedisView {
 }
 
 /** A name does not tell its stand-in, so this type has the members of all. */
-export type StandInView = PostgresView & RedisView;
+export type StandInView = PostgresView & S3View & RedisView & SmtpView;
 
 function redisView(ask: Ask): object {
   const call = async (...words: Word[]) => ask('command', ...words.flat().map(String));
@@ -49,6 +50,8 @@ function redisView(ask: Ask): object {
 const views: Readonly<Record<string, (ask: Ask) => object>> = {
   postgres: postgresView,
   redis: redisView,
+  s3: s3View,
+  smtp: smtpView,
 };
 
 export const hasView = (standIn: string): boolean => Object.hasOwn(views, standIn);

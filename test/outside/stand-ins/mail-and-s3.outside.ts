@@ -5,6 +5,8 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { simulate } from '../../../sim/index.ts';
+import { s3, smtp } from '../../../sim/programs/stand-ins/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { runFile } from '../../programs/run-programs.ts';
 import { freePort } from '../free-port.ts';
@@ -106,7 +108,7 @@ test('the search finds a lost update in S3, and conditional writes pass under fa
   );
   const search = (FIXED: string) => {
     const programs = {
-      s3: { run: 's3' },
+      s3: { run: 's3', hosts: ['shop.s3.eu-west-1.amazonaws.com'] },
       app: { run: './counter.js', count: 2, env: { FIXED } },
     };
     const allowed_faults = { crash: ['s3'], kill: ['s3'], break: true, partition: true };
@@ -120,4 +122,62 @@ test('the search finds a lost update in S3, and conditional writes pass under fa
   expect(wrong.text).toMatch(/app-\d → s3 PutObject shop\/counter \(1 byte\): 200/);
   const right = await search('yes');
   expect(right.code, right.text).toBe(0);
+});
+
+const bounds = { seed: 1, time: '10m' };
+
+test('finally reads the mails and the objects', async () => {
+  const ENDPOINT = 'http://store:9000';
+  const keys = { access_key: 'tester', secret_key: 'test-secret' };
+  let calls = 0;
+  await simulate({
+    programs: {
+      mail: { run: smtp(mailing.mail.options) },
+      store: { run: s3({ buckets: [], ...keys }) },
+      app: { run: join(folder, 'mails.js') },
+      uploader: { run: join(folder, 's3-calls.js'), env: { ENDPOINT } },
+    },
+    finally({ mail, store }) {
+      calls++;
+      expect(mail.messages).toHaveLength(7);
+      expect(mail.to('Eve@example.com')).toMatchObject([
+        {
+          from: 'shop@example.com',
+          subject: 'Grüße',
+          text: '.\nHello',
+          html: '<b>Hello</b>',
+          attachments: [{ filename: 'a.pdf', type: 'application/pdf', size: 3000 }],
+        },
+      ]);
+      expect(store.list('files', 'l')).toEqual(['large', 'lock']);
+      const digits = { text: '0123456789', headers: { 'content-type': 'text/plain' } };
+      expect(store.get('files', 'digits')).toMatchObject(digits);
+      expect(store.get('files', 'none')).toBeUndefined();
+      expect(store.uploads('files')).toEqual([]);
+      expect(() => store.list('flies')).toThrow('bucket does not exist');
+    },
+    faults: [],
+    machine: 'mild',
+    duration: '30s',
+    runs: 1,
+    ...bounds,
+  });
+  expect(calls).toBeGreaterThan(0);
+});
+
+test('a confirmed mail is never lost or cut, but a retry can duplicate it', async () => {
+  const search = (check: (subjects: string[]) => void) =>
+    simulate({
+      programs: { mail: { run: smtp() }, app: { run: join(folder, 'newsletter.js') } },
+      faults: { crash: ['mail'], kill: ['mail'], break: true, partition: true },
+      finally({ mail }) {
+        for (const { text } of mail.messages) expect(text).toHaveLength(5000);
+        check(mail.messages.map(({ subject }) => subject));
+      },
+      runs: 60,
+      ...bounds,
+    });
+  await search((subjects) => expect(new Set(subjects).size).toBe(10));
+  const exact = search((subjects) => expect(subjects, 'a duplicate').toHaveLength(10));
+  await expect(exact).rejects.toThrow('a duplicate');
 });

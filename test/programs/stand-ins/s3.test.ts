@@ -123,11 +123,17 @@ test('a confirmed object survives a power cut, and versioning is inconclusive', 
 
 test('the http stand-in answers over https, by host name', async () => {
   const routes = [
-    { host: 'other', path: '/', body: 'no' },
-    { host: 'service', path: '/', body: 'yes' },
+    { host: 'a.example.com', path: '/', body: 'no' },
+    { host: 'b.example.com', path: '/', body: 'yes' },
   ];
-  const client = `console.log(await (await fetch('https://service/')).text())`;
-  expect((await runClient(client, { run: 'http', options: { routes } })).said).toEqual([
-    'app: yes',
-  ]);
+  const client = `console.log(await (await fetch('https://b.example.com/')).text())`;
+  expect(
+    (
+      await runClient(client, {
+        run: 'http',
+        hosts: ['a.example.com', 'b.example.com'],
+        options: { routes },
+      })
+    ).said,
+  ).toEqual(['app: yes']);
 });

@@ -1,5 +1,5 @@
 /** An object store with the HTTP API of S3. Each call takes effect at once, when its body is in. */
-import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import { serveHttp } from '../ports.ts';
 import { checkAccess } from './access.ts';
 import { BUCKET_NAME, operationOf, type Operation } from './address.ts';
@@ -12,6 +12,7 @@ import { listParts, uploadPart } from './multipart.ts';
 import { copyObject, deleteObject, deleteObjects, getObject, getTags } from './objects.ts';
 import { putObject, setTags } from './objects.ts';
 import type { S3Settings } from './options.ts';
+import { answerTest } from './questions.ts';
 import { notSimulated, S3Error, xmlReply, type Reply } from './reply.ts';
 import { readCall, type Call } from './request.ts';
 import { Store } from './store.ts';
@@ -55,8 +56,9 @@ const HEALTH = /^\/(?:minio\/health\/\w+|_localstack\/health)$/;
 /** Node's default of 5 s would close idle connections sooner than S3 does. */
 const IDLE_MS = 20_000;
 
-export function start(settings: S3Settings): { store: Store; servers: Server[] } {
+export function start(settings: S3Settings): void {
   const store = new Store(settings.directory, settings.buckets);
+  answerTest(store);
   const answer = async (request: IncomingMessage, raw: Buffer): Promise<Reply> => {
     if (HEALTH.test(request.url ?? '')) return {};
     try {
@@ -75,7 +77,6 @@ export function start(settings: S3Settings): { store: Store; servers: Server[] }
     });
   });
   for (const server of servers) server.keepAliveTimeout = IDLE_MS;
-  return { store, servers };
 }
 
 function perform(call: Call): Reply | Promise<Reply> {

@@ -2,6 +2,7 @@
 import { buffer } from 'node:stream/consumers';
 import { SMTPServer, type SMTPServerOptions } from 'smtp-server';
 import { portsOf, serveHttp } from '../ports.ts';
+import { answerQuestions } from '../questions.ts';
 import { unsupported } from '../unsupported.ts';
 import { Mailbox, parseMail } from './mailbox.ts';
 import type { SmtpSettings } from './options.ts';
@@ -14,8 +15,9 @@ const IDLE_MS = 300_000;
 const refusal = (responseCode: number, message: string): Error =>
   Object.assign(new Error(message), { responseCode });
 
-export function start(settings: SmtpSettings): Mailbox {
+export function start(settings: SmtpSettings): void {
   const mailbox = new Mailbox(settings.directory);
+  answerQuestions({ messages: () => mailbox.messages });
   const ports = portsOf(settings);
   for (const { port, secure } of ports) {
     const server = new SMTPServer({ ...serverOptions(settings, mailbox), secure });
@@ -28,7 +30,6 @@ export function start(settings: SmtpSettings): Mailbox {
     if (/^\/(?:healthz|livez|readyz)?$/.test(url)) response.end();
     else response.writeHead(501).end(unsupported('the HTTP API of a mail catcher'));
   });
-  return mailbox;
 }
 
 function serverOptions(settings: SmtpSettings, mailbox: Mailbox): SMTPServerOptions {

@@ -5,8 +5,6 @@ import { observe } from 'schism/observe';
 
 const s3 = new S3({
   region: 'eu-west-1',
-  endpoint: 'https://s3',
-  forcePathStyle: true,
   credentials: { accessKeyId: 'any', secretAccessKey: 'any' },
   requestHandler: { connectionTimeout: 1000, socketTimeout: 1000 },
 });
