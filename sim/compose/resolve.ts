@@ -2,7 +2,7 @@
 import { dirname, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { isFolder, passwordsIn, rememberSecrets, secretsAmong } from '../io/index.ts';
-import { isCommand, isFilePath } from '../scenario/index.ts';
+import { isCommand, isFilePath, schemaPathOf, type SetupProgram } from '../scenario/index.ts';
 import type { ComposeConfig, ProgramConfig, ProgramsConfig } from '../scenario/index.ts';
 import { readLaunch } from './command/launch.ts';
 import type { Launch, Step } from './command/state.ts';
@@ -10,6 +10,7 @@ import { waitFile } from './command/waiting.ts';
 import { joinWords } from './command/words.ts';
 import { isMapping, merged } from './file/service.ts';
 import { ComposeError, Findings, own, readText, shown, type Env } from './findings.ts';
+import { scriptsAt } from './image/sql-folder.ts';
 import { schemaOf } from './image/sql.ts';
 import type { ComposeProgram } from './program.ts';
 import { readCompose } from './read.ts';
@@ -48,8 +49,12 @@ export function resolvePrograms(
   given: ProgramsConfig,
   config: ComposeConfig | undefined,
   folder: string,
+  setup?: Pick<SetupProgram, 'name' | 'like'>,
 ): Resolved {
-  const services = config === undefined ? {} : readCompose(config, folder, given).programs;
+  const { [setup?.name ?? '']: _, ...others } = given;
+  const services = { ...(config && readCompose(config, folder, others).programs) };
+  const model = own(services, setup?.like ?? '');
+  if (setup !== undefined && model !== undefined) services[setup.name] = model;
   const found = new Findings();
   const programs: Record<string, ProgramConfig> = {};
   const launches = new Map<string, Launch>();
@@ -57,6 +62,12 @@ export function resolvePrograms(
     const service = own(services, name);
     const isSame = service?.outline.run === written.run;
     const options = { ...(isSame && service.options), ...written.options };
+    const path = schemaPathOf({ run: written.run, options });
+    if (path !== null) {
+      const scripts = scriptsAt(resolve(folder, path), `programs.${name}.options.schema`, found);
+      const read = schemaOf(scripts, { user: '', database: '' }, found);
+      Object.assign(options, merged(options, { schema: '', ...read }));
+    }
     const program = { ...written, env: { ...service?.env, ...written.env }, options };
     programs[name] = program;
     const launch = launchOf(name, program, service, folder, found);
@@ -102,7 +113,7 @@ function launchOf(
   folder: string,
   found: Findings,
 ): Launch | null {
-  const place = `programs.${name}.run`;
+  const place = name === 'setup' ? name : `programs.${name}.run`;
   const outside = resolve(folder, cwd ?? '.');
   if (!isFolder(outside))
     found.problem(`programs.${name}.cwd`, `there is no folder ${shown(outside)}`);

@@ -6,7 +6,8 @@ import { BundleError } from './code/index.ts';
 import type { Invariant } from '../engine/index.ts';
 import { CLIENT, hostNames, isCommand, isFilePath, PROGRAMS } from '../scenario/index.ts';
 import type { ComposeConfig, ProgramConfig, ProgramsConfig } from '../scenario/index.ts';
-import type { ProtocolEntry } from '../scenario/index.ts';
+import { schemaPathOf, setupProgram } from '../scenario/index.ts';
+import type { ProtocolEntry, SetupProgram } from '../scenario/index.ts';
 import type { Resolved } from '../compose/index.ts';
 import { operationsEnd, stopsInTime } from './hangs.ts';
 import { commandReady, makeReady, type Ready } from './host.ts';
@@ -17,7 +18,7 @@ import type { Finally } from './phases/call-finally.ts';
 import { FinalCheck } from './phases/final-check.ts';
 import { hostsFor, hostsOf } from './network/hosts.ts';
 import { asClient } from './phases/clients.ts';
-import { startupOf } from './phases/startup.ts';
+import { phasesOf } from './phases/index.ts';
 import { roleOf } from './phases/state.ts';
 import type { ServiceCheck } from '../scenario/index.ts';
 import { serviceChecks } from './service/checks.ts';
@@ -41,6 +42,8 @@ export interface Cluster {
   /** The ids of the invariants that the scenario names. */
   readonly named?: readonly string[];
   readonly checks?: readonly ServiceCheck[] | undefined;
+  /** A file or a command that runs once, before all runs. */
+  readonly setup?: string | undefined;
   /** The module that the clients run. */
   readonly client?: string | undefined;
   readonly finally?: Finally | undefined;
@@ -90,12 +93,16 @@ function runnable(
 }
 
 /** The parsers for commands and Compose files are loaded only if there are any. */
-async function resolved({ programs, compose, folder }: Cluster): Promise<Resolved> {
-  const isPlain = Object.values(programs).every(({ run, cwd }) => !isCommand(run) && !cwd);
+async function resolved(cluster: Cluster, setup: SetupProgram | undefined): Promise<Resolved> {
+  const { compose, folder } = cluster;
+  const programs = { ...cluster.programs, ...(setup && { [setup.name]: setup.config }) };
+  const isPlain = Object.values(programs).every(
+    (one) => !isCommand(one.run) && !one.cwd && schemaPathOf(one) === null,
+  );
   if (isPlain && !compose) return { programs, steps: new Map(), containers: new Set(), notes: [] };
   const { ComposeError, resolvePrograms } = await import('../compose/index.ts');
   try {
-    return resolvePrograms(programs, compose, folder);
+    return resolvePrograms(programs, compose, folder, setup);
   } catch (error) {
     throw error instanceof ComposeError ? new BundleError(error.message) : error;
   }
@@ -120,15 +127,22 @@ function restartOf({ run, restart }: ProgramConfig): number | null {
 /** Bundles every program; what is wrong with one of them is thrown as a `BundleError`. */
 export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   const { folder } = cluster;
-  const { programs, steps, containers } = await resolved(cluster);
+  const setup =
+    cluster.setup === undefined ? undefined : setupProgram(cluster.programs, cluster.setup);
+  const { programs: all, steps, containers } = await resolved(cluster, setup);
+  const { [setup?.name ?? '']: _, ...programs } = all;
   const names = Object.keys(programs);
   const seats: Seat[] = [];
   const engines = new Set<string>();
   // One after the other: the realm evaluates packages.
-  for (const [program, config] of Object.entries(programs)) {
+  for (const [program, config] of Object.entries(all)) {
     const ids = hostNames({ [program]: config });
     const { file, args, engine } = runnable(config, { ...cluster, programs }, ids[0] ?? program);
-    const hosts = hostsFor(program, programs, containers.has(program));
+    const hosts = hostsFor(
+      program,
+      program === setup?.name ? all : programs,
+      containers.has(program),
+    );
     const command = steps.get(program);
     if (engine !== undefined) engines.add(engine);
     const versions: Ready[] = [];
@@ -154,6 +168,8 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
       seats.push(cluster.hasPhases === true ? { ...seat, role: roleOf(config) } : seat);
     }
   }
+  const obstacles = collectObstacles(seats);
+  const setupSeat = setup && seats.pop();
   if (cluster.arrange !== undefined) {
     const arranged = cluster.arrange(seats.splice(0));
     const hosts = hostsOf(arranged.map(({ id }) => id));
@@ -161,7 +177,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   }
   const protocol = Object.assign(programsProtocol(seats), {
     engines: [...engines],
-    obstacles: collectObstacles(seats),
+    obstacles,
   });
   const isJudged = seats.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);
   const last = cluster.finally && new FinalCheck(cluster.finally, programs);
@@ -177,7 +193,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     options: () => ({}),
     consistency: 'nothing',
     hosts: seats.map(({ id }) => id),
-    ...(cluster.hasPhases === true && startupOf(seats)),
+    ...(cluster.hasPhases === true && phasesOf(seats, setupSeat, cluster)),
     ...(last && { settle: () => last.settle() }),
     invariants: [
       nothingRefused,

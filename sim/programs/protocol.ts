@@ -96,7 +96,7 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       effects: Actions,
     ): ProgramState {
       const seat = byId.get(effects.self) as Seat;
-      const disk = durable?.disk ?? new StoredDisk();
+      const disk = durable?.disk ?? seat.role?.prepared?.disk?.fork() ?? new StoredDisk();
       const state: ProgramState = {
         life: begin({ seat, memory, step: 0 }, disk.disk, planFor(machine, seat.id), effects),
         program: seat.program,

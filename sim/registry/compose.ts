@@ -2,6 +2,7 @@
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { composeIn, editScenario, isCommand, isWritten, programsIn } from '../scenario/index.ts';
+import { schemaPathOf, setupProgram } from '../scenario/index.ts';
 import type { Problem, ProgramsSection } from '../scenario/index.ts';
 
 /** The text with an entry for each service, or the problems of the project's files. */
@@ -42,7 +43,25 @@ export function projectPathsIn({ compose, programs }: ProgramsSection) {
           value: compose[key],
         }))
       : [{ path: ['compose'], value: compose }];
-  return [...folders, ...files].flatMap(({ path, value }) => (value ? [{ path, value }] : []));
+  const schemas = Object.entries(programs).map(([name, program]) => ({
+    path: ['programs', name, 'options', 'schema'],
+    value: schemaPathOf(program),
+  }));
+  return [...folders, ...files, ...schemas].flatMap(({ path, value }) =>
+    value ? [{ path, value }] : [],
+  );
+}
+
+/** A setup command that has no container and no `cwd` runs in the folder of its scenario. */
+export function movedSetup(section: ProgramsSection | null, moved: (path: string) => string) {
+  const { setup = '', programs = {}, compose } = section ?? {};
+  if (!isCommand(setup) || compose !== undefined) return [];
+  const { like = '', config } = setupProgram(programs, setup);
+  // A program with a command gets a `cwd` when it is moved, and the setup takes that.
+  if (config.cwd !== undefined || isCommand(programs[like]?.run ?? '')) return [];
+  const [, folder = '.', command = setup] = /^cd '([^']*)' && ([^]*)/.exec(setup) ?? [];
+  const value = moved(folder) === './' ? command : `cd '${moved(folder)}' && ${command}`;
+  return value === setup ? [] : [{ path: ['setup'], value }];
 }
 
 /**

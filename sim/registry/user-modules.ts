@@ -8,7 +8,7 @@ import { editScenario, isWritten, moduleNamedIn, programsIn, PROGRAMS } from '..
 import type { Catalogue, ProgramsSection, ProtocolEntry } from '../scenario/index.ts';
 import type { Cluster, TimedRules } from '../programs/index.ts';
 import { recordedHistory } from '../../invariants/history/index.ts';
-import { projectPathsIn } from './compose.ts';
+import { movedSetup, projectPathsIn } from './compose.ts';
 import { loadModule, type Module } from './load-module.ts';
 import { observesRaft, withRaft } from './own-raft.ts';
 import { hasPhases, stateMachineIn } from '../scenario/index.ts';
@@ -79,6 +79,7 @@ async function withPrograms(
         ...cluster,
         named: section.invariants,
         client: section.client,
+        setup: section.setup,
         checks: section.checks,
         compose: section.compose,
         hasPhases: hasPhases(section),
@@ -137,6 +138,7 @@ export function movedText(text: string, from: string, to: string): string {
     const seen = typeof value === 'string' ? moved(value) : value.map(moved);
     return String(seen) === String(value) ? [] : [{ path, value: seen }];
   });
+  edits.push(...movedSetup(programsIn(text), moved));
   return edits.length === 0 ? text : editScenario(text, edits);
 }
 
@@ -148,13 +150,13 @@ function filesIn(text: string): { path: string[]; value: string | string[] }[] {
   if (machine !== null) return [{ path: ['state_machine'], value: machine }];
   const cluster = programsIn(text);
   if (cluster === null) return [];
-  const { programs, always, eventually, sometimes, client } = cluster;
+  const { programs, always, eventually, sometimes, client, setup } = cluster;
   const isShort = !isWritten(text, ['programs']);
   const named = Object.entries(programs).flatMap(([name, { run, next }]) => [
     { path: isShort ? ['program'] : ['programs', name, 'run'], value: run },
     { path: ['programs', name, 'next'], value: next },
   ]);
-  const rules = Object.entries({ always, eventually, sometimes, client }).flatMap(
+  const rules = Object.entries({ always, eventually, sometimes, client, setup }).flatMap(
     ([name, value]) => (value === undefined ? [] : [{ path: [name], value }]),
   );
   const isRelative = (value: string | string[]) => /^\.{1,2}\//.test(String(value));

@@ -12,6 +12,7 @@ import { beat } from './schema/lesson.ts';
 import { initialNode, scheduleStep } from './schema/schedule.ts';
 import { show } from '../values/index.ts';
 import { readSource } from './check/source.ts';
+import { schemaPathOf } from './phases.ts';
 import { programsIn, withPrograms } from './with-programs.ts';
 
 export interface LoadOptions {
@@ -92,9 +93,17 @@ function pathAt(text: string, key: string): string | null {
 
 /** Every file of code that a text names: its protocol, rules and programs. */
 export function filesNamedIn(text: string): string[] {
-  const { programs = {}, always, eventually, sometimes, client } = programsIn(text) ?? {};
+  const {
+    programs = {},
+    always,
+    eventually,
+    sometimes,
+    client,
+    setup = '',
+  } = programsIn(text) ?? {};
   const runs = Object.values(programs).flatMap(({ run, next }) => [run, ...next]);
-  const files = runs.filter((run) => /[\\/]/.test(run) && !isCommand(run));
+  const schemas = Object.values(programs).flatMap((one) => schemaPathOf(one) ?? []);
+  const files = [...runs, setup, ...schemas].filter((run) => /[\\/]/.test(run) && !isCommand(run));
   return [
     moduleNamedIn(text),
     stateMachineIn(text),

@@ -1,6 +1,7 @@
-/** The keys that divide a run of programs into phases: `ready`, `after`, `client` and `quiet`. */
+/** The keys that divide a run of programs into phases: `setup`, `ready`, `client` and others. */
 import type { Located } from './check/issues.ts';
-import { clientCount, programConfig, type ProgramConfig } from './schema/programs.ts';
+import { clientCount, isCommand, isFilePath, programConfig } from './schema/programs.ts';
+import type { ProgramConfig, ProgramsConfig } from './schema/programs.ts';
 import { hint } from './suggest.ts';
 
 /** The `run` of the program that `withClients` adds. */
@@ -28,10 +29,11 @@ export function withClients<Programs>(
 ): Programs {
   const isMapping = typeof programs === 'object' && programs !== null && !Array.isArray(programs);
   if (client === undefined || !isMapping) return programs;
-  let name = 'client';
-  while (Object.hasOwn(programs, name)) name = `test-${name}`;
   const count = clientCount.catch(2).parse(clients);
-  return { ...programs, [name]: programConfig.parse({ run: CLIENT, count }) };
+  return {
+    ...programs,
+    [freeName('client', programs)]: programConfig.parse({ run: CLIENT, count }),
+  };
 }
 
 export function phaseProblems(
@@ -77,4 +79,41 @@ export function awaitedBy(programs: Ordered, name: string): Set<string> {
   const found = new Set([name]);
   for (const one of found) for (const other of programs[one]?.after ?? []) found.add(other);
   return found;
+}
+
+export interface SetupProgram {
+  readonly name: string;
+  /** The program whose variables, folder and container it gets. */
+  readonly like: string | undefined;
+  readonly config: ProgramConfig;
+}
+
+/** The setup as a job on a machine like that of the first service. */
+export function setupProgram(programs: ProgramsConfig, run: string): SetupProgram {
+  const own = Object.entries(programs).filter(
+    ([, one]) => isFilePath(one.run) || isCommand(one.run),
+  );
+  const [like, { env = {}, cwd } = {}] =
+    own.find(([, { ready }]) => ready !== 'exit') ?? own[0] ?? [];
+  const config = programConfig.parse({
+    run,
+    env,
+    ready: 'exit',
+    ...(cwd !== undefined && { cwd }),
+  });
+  return { name: freeName('setup', programs), like, config };
+}
+
+function freeName(name: string, programs: object): string {
+  return Object.hasOwn(programs, name) ? freeName(`test-${name}`, programs) : name;
+}
+
+/** The file or folder that the `schema` of a Postgres names; null if it is SQL itself. */
+export function schemaPathOf({
+  run,
+  options,
+}: Pick<ProgramConfig, 'run' | 'options'>): string | null {
+  const { schema } = options;
+  const isPath = typeof schema === 'string' && /^\.{0,2}\/[^*\n]*$/.test(schema);
+  return run === 'postgres' && isPath ? schema : null;
 }

@@ -11,7 +11,7 @@ import {
   rulesModule,
   serviceChecks,
 } from './schema/programs.ts';
-import { composeConfig, type ComposeConfig } from './schema/programs.ts';
+import { composeConfig, setupCommand, type ComposeConfig } from './schema/programs.ts';
 import type { Problem } from './check/problems.ts';
 import { consistencyRequirement } from './schema/cluster.ts';
 import { readSource } from './check/source.ts';
@@ -54,6 +54,7 @@ const section = z.object({
   sometimes: rulesModule.optional().catch(undefined),
   client: clientModule.optional().catch(undefined),
   checks: serviceChecks.catch([]),
+  setup: setupCommand.optional().catch(undefined),
   quiet: z.unknown().optional(),
   invariants: z.array(z.string()).catch([]),
   consistency_requirement: consistencyRequirement.catch('linearizable'),

@@ -17,6 +17,7 @@ import {
   shapeProblems,
   statedFaults,
 } from '../scenario/index.ts';
+import { setupCommand } from '../scenario/index.ts';
 import { clientCount, phaseProblems, USUAL_FAULTS, withClients } from '../scenario/index.ts';
 import type { Located, ProgramsConfig, ScenarioInput, StatedFaults } from '../scenario/index.ts';
 import type { MachineBehaviour, MachineConfig } from '../scenario/index.ts';
@@ -75,6 +76,11 @@ export interface SimulateOptions<Name extends string = string> {
    */
   readonly machine?: 'harsh' | 'mild' | { readonly [Behaviour in MachineBehaviour]?: boolean };
   /**
+   * A file or a command that runs once, with the variables of the first service: `'npm run
+   * migrate'`. Every run starts from the databases and files that it leaves.
+   */
+  readonly setup?: string;
+  /**
    * The load: a function, or a module that exports one. Each client calls it again and again. The
    * function is passed as text, so it cannot use variables or imports of the test.
    */
@@ -131,6 +137,7 @@ export interface CheckedOptions {
   readonly hasOwnFaults: boolean;
   readonly client?: SimulateOptions['client'] | undefined;
   readonly clients?: number | undefined;
+  readonly setup?: string | undefined;
   readonly finally?: Finally | undefined;
   readonly quiet?: number | undefined;
   readonly always: Readonly<Record<string, TimedRule>>;
@@ -173,6 +180,7 @@ const schema = z.strictObject({
       error: 'expected a function: async finally({ postgres }) { … }',
     })
     .optional(),
+  setup: setupCommand.optional(),
   quiet: duration.optional(),
   always: rules,
   eventually: rules,
@@ -196,6 +204,7 @@ export function readOptions(options: unknown, folder: string): CheckedOptions {
       ({ path, message }) => `${placeOf(path)}${message}`,
     ),
     ...missingFiles(options, folder),
+    ...missingSetup(options, folder),
   ];
   if (!read.success || problems.length > 0) throw mistakes(problems);
   const { time, duration: durationUs, seed, signal, ...rest } = read.data;
@@ -269,6 +278,12 @@ function missingFiles(options: unknown, folder: string): string[] {
     const why = run === undefined ? null : whyMissing(run, folder);
     return why === null ? [] : [`programs.${name}.run: ${why}`];
   });
+}
+
+function missingSetup(options: unknown, folder: string): string[] {
+  const setup = z.object({ setup: setupCommand }).safeParse(options).data?.setup;
+  const why = setup === undefined ? null : whyMissing(setup, folder);
+  return why === null ? [] : [`setup: ${why}`];
 }
 
 function whyMissing(run: string, folder: string): string | null {

@@ -9,6 +9,7 @@ import { formatDuration } from '../values/index.ts';
 import { mistakes, type CheckedOptions } from './options.ts';
 
 interface PhaseKeys {
+  readonly setup?: string;
   readonly client?: string;
   readonly clients?: number;
   readonly quiet?: string;
@@ -18,8 +19,9 @@ const QUIET_US = 5_000_000;
 
 /** Files are named from `folder`. */
 export async function phasesOf(options: CheckedOptions, folder: string): Promise<PhaseKeys> {
-  const { client, clients, quiet = options.finally && QUIET_US } = options;
+  const { setup, client, clients, quiet = options.finally && QUIET_US } = options;
   return {
+    ...(setup !== undefined && { setup }),
     ...(client !== undefined && { client: await clientPath(client, folder) }),
     ...(clients !== undefined && { clients }),
     ...(quiet !== undefined && { quiet: formatDuration(quiet) }),

@@ -45,6 +45,8 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   const { runs, strategy, signal } = options;
   const seed = options.seed ?? seedOf(SCHISM_SEED);
   const subject = await scenarioOf(options, folder, caller);
+  // The setup runs now at the latest, so that it does not count as time of the search.
+  subject.prepare(String(seed));
   const [loaded, cpu] = [performance.now(), process.cpuUsage()];
   const until = loaded + (options.timeMs ?? defaultTimeMs(loaded - called)) - FOR_FILES_MS;
   const isOutOfTime = () => performance.now() > until;
@@ -122,6 +124,7 @@ async function scenarioOf(
   const cluster = {
     programs: withClients(programs, phases),
     client: phases.client,
+    setup: phases.setup,
     checks: options.checks,
     finally: options.finally,
     compose: options.compose,

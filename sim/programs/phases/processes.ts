@@ -35,7 +35,8 @@ export function begin(
   plan: HostPlan,
   effects: Effects<AnyMessage, never>,
 ): Life {
-  const { id, versions, env, args, hosts, pipe, role } = place.seat;
+  const { id, versions, env, hosts, pipe, role } = place.seat;
+  const args = role?.prepared?.args ?? place.seat.args;
   const last = versions[Math.min(effects.version ?? 0, versions.length - 1)] as Ready;
   const { before = [] } = last;
   const { realm, given, ...ready } = before[place.step] ?? last;

@@ -2,7 +2,6 @@
 import { EventKind, ModuleError, NotSimulatedError } from '../../engine/index.ts';
 import { takeSteps, timed, World } from '../../engine/index.ts';
 import type { PendingEvent, WorldConfig } from '../../engine/index.ts';
-import { drawMachine, type ProtocolEntry, type Scenario } from '../../scenario/index.ts';
 import { formatDuration } from '../../values/index.ts';
 import type { ProgramState, Seat } from '../protocol.ts';
 import type { Role } from './state.ts';
@@ -10,40 +9,18 @@ import type { Role } from './state.ts';
 /** A program that has run this long without listening is taken to be no server. */
 const PATIENCE_US = 60_000_000;
 const MOST_TRIAL_EVENTS = 20_000;
-const LIMIT_US = 180_000_000;
-const MOST_EVENTS = 200_000;
-
-/** Whether a running program that does not listen may be taken as ready. */
-type IsExcused = (state: ProgramState, world: World) => boolean;
+const LIMITS = { untilUs: 180_000_000, events: 200_000 };
 
 const stateAt = ({ nodes }: World, i: number) => nodes[i]?.state as ProgramState | undefined;
 
-export function startupOf(seats: readonly Seat[]): Pick<ProtocolEntry, 'configure' | 'awaitReady'> {
-  let excused: ReadonlySet<string> | undefined;
-  const startup = new Startup(seats, ({ program }) => excused?.has(program) === true);
-  return {
-    configure(config, scenario) {
-      excused ??= neverListening(seats, plainWorld(config, scenario));
-      return { ...config, startup: (world) => startup.advance(world) };
-    },
-    awaitReady: (world) => startup.finish(world),
-  };
-}
-
-/** A world without faults, checks or harsh behaviours, which is the same for every seed. */
-export function plainWorld(config: WorldConfig, scenario: Scenario): WorldConfig {
-  const options = drawMachine({ ...scenario, machine: 'mild' }, '');
-  const network = { ...config.network, lossPpm: 0, duplicatePpm: 0 };
-  return { ...config, seed: 'start-up', options, network, director: null, invariants: [] };
-}
-
 export class Startup {
   private readonly seats: readonly Seat[];
-  private readonly isExcused: IsExcused;
+  /** The programs that never listen: they are ready as soon as they run. */
+  private readonly excused: ReadonlySet<string>;
 
-  constructor(seats: readonly Seat[], isExcused: IsExcused) {
+  constructor(seats: readonly Seat[], excused: ReadonlySet<string>) {
     this.seats = seats;
-    this.isExcused = isExcused;
+    this.excused = excused;
   }
 
   /** Starts the programs whose turn has come. True when all are ready; then the clients start. */
@@ -63,9 +40,10 @@ export class Startup {
   }
 
   /** Runs the world until all are ready, or until a violation. */
-  finish(world: World): void {
-    if (runWhileStarting(world, MOST_EVENTS)) return;
-    const causes = this.unready(world).flatMap((i) => {
+  finish(world: World, limits = LIMITS): void {
+    if (runWhileStarting(world, limits)) return;
+    const failed = this.unready(world).filter((i) => hasFailed(stateAt(world, i)));
+    const causes = (failed.length > 0 ? failed : this.unready(world)).flatMap((i) => {
       const state = stateAt(world, i) as ProgramState;
       return state.phase === 'waiting' ? [] : [whyNotReady(this.seats[i] as Seat, state, world)];
     });
@@ -87,7 +65,7 @@ export class Startup {
     if (ready === 'client' || state.phase === 'ready') return true;
     if (state.phase === 'waiting') return false;
     if (state.ended !== null) return state.ended.code === 0 && typeof ready === 'string';
-    return ready === 'listens' && this.isExcused(state, world);
+    return ready === 'listens' && this.excused.has(state.program);
   }
 }
 
@@ -96,11 +74,19 @@ function arm(world: World, index: number, timer: string, inUs: number): void {
   schedule.arm(EventKind.timer, world.own(index).timers, index, timer, '', now + inUs, eventIndex);
 }
 
-/** False if a limit was reached, or nothing is left to happen, before all were ready. */
-function runWhileStarting(world: World, mostEvents: number, untilUs = LIMIT_US): boolean {
+/** It has exited with an error before it was ready, and no supervisor will start it again. */
+function hasFailed(state: ProgramState | undefined): boolean {
+  return state?.phase === 'starting' && state.restartMs === null && (state.ended?.code ?? 0) !== 0;
+}
+
+/** False if a program has failed, a limit was reached, or nothing is left to happen. */
+function runWhileStarting(world: World, { untilUs, events }: typeof LIMITS): boolean {
   const isOver = () => !world.isStarting || world.violation !== null;
   const goesOn = () =>
-    !isOver() && world.nextTime() <= untilUs && world.counters.events < mostEvents;
+    !isOver() &&
+    world.nextTime() <= untilUs &&
+    world.counters.events < events &&
+    !world.nodes.some((_, i) => hasFailed(stateAt(world, i)));
   if (goesOn()) {
     takeSteps(world.protocol, () => {
       world.perform(world.next() as PendingEvent);
@@ -116,14 +102,18 @@ export function neverListening(seats: readonly Seat[], plain: WorldConfig): Set<
   const isUndecided = ({ role, versions }: Seat) =>
     role?.ready === 'listens' && versions[0]?.isStandIn !== true;
   if (!seats.some(isUndecided)) return excused;
-  const startup = new Startup(seats, ({ program }) => excused.has(program));
+  const startup = new Startup(seats, excused);
   try {
-    const world = new World({ ...plain, startup: (one) => startup.advance(one) }, timed);
+    const world = new World(
+      { ...plain, invariants: [], startup: (one) => startup.advance(one) },
+      timed,
+    );
 
     for (let round = 0; round <= 2 * seats.length; round++) {
       const before = world.nodes.map((_, i) => runningLife(stateAt(world, i)));
       const untilUs = world.now + PATIENCE_US;
-      if (runWhileStarting(world, world.counters.events + MOST_TRIAL_EVENTS, untilUs)) break;
+      if (runWhileStarting(world, { untilUs, events: world.counters.events + MOST_TRIAL_EVENTS }))
+        break;
       for (const i of startup.unready(world)) {
         const life = runningLife(stateAt(world, i));
         const seat = seats[i] as Seat;
@@ -151,13 +141,15 @@ function whyNotReady({ id, role }: Seat, state: ProgramState, world: World): str
   if (ended !== null) {
     const [error] = ended.error?.split('\n') ?? [];
     why = `it exited with code ${ended.code}${error === undefined ? '' : `: ${error}`}`;
-  } else if (ready === 'exit') why = 'it has not exited';
+  } else if (ready === 'exit') why = 'it has not exited; does it close its connections?';
   else if (typeof ready === 'object' && 'url' in ready) {
     why = `GET ${ready.url}: ${reports?.since(0).at(-1)?.[1] ?? 'no answer'}`;
   } else if (typeof ready === 'object' && 'port' in ready) {
     why = `it does not listen on port ${ready.port}${ports() === '' ? '' : `, but on ${ports()}`}`;
   }
   const waited = formatDuration(1000 * Math.round(world.now / 1000));
-  const when = world.next() === null ? 'never gets ready' : `is not ready after ${waited}`;
+  const isFinal = hasFailed(state) || world.next() === null;
+  const never = ready === 'exit' ? 'does not succeed' : 'never gets ready';
+  const when = isFinal ? never : `is not ready after ${waited}`;
   return `${id} ${when}: ${why}${lastLine === undefined ? '' : `. It last printed: ${lastLine}`}`;
 }

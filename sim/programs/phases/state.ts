@@ -1,6 +1,8 @@
 /** Where a node is in its start-up: waiting for others, starting, or ready. */
 import { CLIENT, type ProgramConfig } from '../../scenario/index.ts';
+import type { StoredDisk } from '../disk/stored.ts';
 import type { Deeds } from '../history.ts';
+import type { End } from '../inside/part.ts';
 import type { Birth } from '../inside/running.ts';
 import { Operations, type Report } from '../operations.ts';
 
@@ -8,6 +10,19 @@ export interface Role {
   /** `listens`: the default. A client starts when all others are ready. */
   readonly ready: NonNullable<ProgramConfig['ready']> | 'listens' | 'client';
   readonly after: readonly string[];
+  /** Set once, when the setup has run. */
+  prepared?: Prepared | undefined;
+}
+
+/** What the setup has left for one node. */
+export interface Prepared {
+  /** How long the setup took. */
+  readonly setupMs: number;
+  readonly disk?: StoredDisk;
+  /** In place of its own. */
+  readonly args?: readonly string[];
+  /** It is a job that has run in the setup, and does not run again. */
+  readonly isDone?: boolean;
 }
 
 /** These fields are absent in a scenario without phases, so its traces stay the same. */
@@ -24,11 +39,20 @@ export function roleOf({ run, ready, after = [] }: ProgramConfig): Role {
 }
 
 /** A machine that restarts after a fault waits for no other, as under Docker. */
-export function firstPhase(role: Role | undefined, isFirstStart: boolean): PhaseState {
+export function firstPhase(
+  role: Role | undefined,
+  isFirstStart: boolean,
+): PhaseState & { readonly ended?: End } {
   if (role === undefined) return {};
   const waits = role.ready === 'client' || role.after.length > 0;
-  const phase = isFirstStart ? (waits ? 'waiting' : 'starting') : 'ready';
-  return { phase, reports: new Operations<Report>() };
+  const { setupMs, isDone = false } = role.prepared ?? {};
+  const phase = isFirstStart && !isDone ? (waits ? 'waiting' : 'starting') : 'ready';
+  return {
+    phase,
+    reports: new Operations<Report>(),
+    ...(setupMs !== undefined && { setupMs }),
+    ...(isDone && { ended: { code: 0, isDone } }),
+  };
 }
 
 export function readyPortOf(role: Role | undefined): Pick<Birth, 'readyPort'> {

@@ -8,6 +8,7 @@ import { postgresOptions, type PostgresSettings } from '../stand-ins/postgres/op
 import { turn } from '../turn.ts';
 import { hash, ServerError } from './cache.ts';
 import { findInstallation, HOW_TO_INSTALL, type Installation } from './installation.ts';
+import { setups } from './after-setup.ts';
 import { PostgresServer } from './postgres.ts';
 import { register, takeStep } from './states.ts';
 
@@ -95,6 +96,7 @@ function real(
   if (!/^\d+s?$/.test(String(idle))) throw refusal('tcp_keepalives_idle is a number of seconds');
   const given = { schema, extensions, databases, settings: others };
   const setup = hash([given, installation.version]);
+  setups.set(setup, { installation, ...given });
   try {
     register(setup, host, () => new PostgresServer({ installation, ...given }));
   } catch (error) {

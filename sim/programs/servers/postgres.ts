@@ -16,6 +16,8 @@ export interface Setup {
   readonly extensions: readonly string[];
   readonly databases: readonly string[];
   readonly settings: Readonly<Record<string, string | number | boolean>>;
+  /** What the programs of a setup did to it. Throws unless the server gives the same replies. */
+  readonly replay?: (server: Server) => void;
 }
 
 /** No background work, small memory because each reset copies it, and only a Unix socket. */
@@ -108,7 +110,7 @@ export class PostgresServer implements Server {
     }
   }
 
-  private prepare({ schema, extensions, databases }: Setup): void {
+  private prepare({ schema, extensions, databases, replay }: Setup): void {
     if (schema !== '' || extensions.length + databases.length > 0) {
       this.control({ kind: 'boot' });
       for (const name of extensions) {
@@ -123,10 +125,20 @@ export class PostgresServer implements Server {
       // A frozen process must have no data file open, and only a new one has none.
       this.control({ kind: 'shut down' });
     }
-    this.control({ kind: 'boot', connection: 1 });
+    if (replay !== undefined) {
+      this.bootWarm(0);
+      replay(this);
+      this.control({ kind: 'shut down' });
+    }
+    this.bootWarm(1);
+    this.control({ kind: 'freeze' });
+  }
+
+  /** `connection` 1: it is going to be frozen. */
+  private bootWarm(connection: 0 | 1): void {
+    this.control({ kind: 'boot', connection });
     // The first connection writes caches that make all later ones faster.
     this.run(OWNER, 'SELECT count(*) FROM pg_class', 'the server does not answer');
-    this.control({ kind: 'freeze' });
   }
 
   private control(command: Pick<Command, 'kind' | 'connection' | 'bytes'>): Reply {

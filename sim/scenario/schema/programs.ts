@@ -99,6 +99,13 @@ export const clientModule = z
   .regex(/^\.{1,2}\//, { error: 'expected a module beside the scenario: ./client.ts' })
   .describe('A module whose default export makes requests. Each client calls it again and again.');
 
+export const setupCommand = z
+  .string()
+  .regex(/^\.{0,2}\/|\S\s+\S/, {
+    error: 'expected a file, ./seed.ts, or a command: npm run migrate',
+  })
+  .describe('A file or a command that runs once. Every run starts from the data that it leaves.');
+
 export const clientCount = z.int().min(1).max(100).describe('How many clients run. Default 2.');
 
 export const SERVICE_CHECKS = ['no-exit', 'recovery', 'no-hang', 'graceful-shutdown'] as const;

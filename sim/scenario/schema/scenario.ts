@@ -17,6 +17,7 @@ import { maelstromConfig } from './maelstrom.ts';
 import { randomFaults } from './random-faults.ts';
 import { retryConfig } from './retry.ts';
 import { serviceChecks } from './programs.ts';
+import { setupCommand } from './programs.ts';
 import { clientCount, clientModule, composeConfig, programs, rulesModule } from './programs.ts';
 import { initial, schedule } from './schedule.ts';
 
@@ -82,6 +83,7 @@ export const scenarioSchema = z
     duration: duration
       .default(10_000_000)
       .describe('How much virtual time the run lasts. Default 10s.'),
+    setup: setupCommand.optional(),
     client: clientModule.optional(),
     clients: clientCount.optional(),
     checks: serviceChecks.optional(),

@@ -36,7 +36,8 @@ test.each([
       },
     },
   });
-  expect(covered.virtualMs).toBeGreaterThanOrEqual(2 * (atMs + 1000));
+  // A job runs once, before all runs.
+  expect(covered.virtualMs).toBeGreaterThanOrEqual(2 * ((ready === 'exit' ? 0 : atMs) + 1000));
 });
 
 test('the times of a scenario file count from readiness', async () => {

@@ -21,6 +21,7 @@ export function answerTest(database: Database, nextId: () => number): (output: O
     });
   const connections = new Map<string, number>();
   answerQuestions({
+    keep: () => database.steps,
     async query(request: string, named: string) {
       let id = connections.get(named);
       if (id === undefined) {

@@ -4,7 +4,7 @@
  */
 import { PGlite, type Extension } from '@electric-sql/pglite';
 import { createHash } from 'node:crypto';
-import { Snapshot, type Emscripten } from './snapshot.ts';
+import { Snapshot, type Emscripten, type Mark } from './snapshot.ts';
 
 interface Request {
   /** Milliseconds since 1970. */
@@ -16,8 +16,10 @@ interface Request {
 export interface Backend {
   /** `hasWritten`: to its log or its tables, as a commit does. */
   answer(request: Request): { readonly bytes: Buffer; readonly hasWritten: boolean };
-  /** An empty database again. */
-  reset(): void;
+  /** Remembers the present state, until a reset to an earlier one. */
+  mark(): Mark;
+  /** Left out: an empty database again. */
+  reset(mark?: Mark): void;
 }
 
 /** What is allocated is copied by each reset. */
@@ -53,17 +55,19 @@ export async function openBackend(): Promise<Backend> {
   module.FS.unlink('/dev/urandom');
   module.FS.createDevice('/dev', 'urandom', () => chance.next().value);
   const usedBytes = () => new DataView(module.HEAPU8.buffer).getUint32(breakAddress(), true);
-  const empty = new Snapshot(module, usedBytes);
+  const snapshot = new Snapshot(module, usedBytes);
+  const empty = snapshot.mark();
   return {
-    reset: () => empty.restore(),
+    mark: () => snapshot.mark(),
+    reset: (mark = empty) => snapshot.restore(mark),
     answer({ at, seed, bytes }) {
       const parts: Uint8Array[] = [];
-      const { writes } = empty;
+      const { writes } = snapshot;
       chance = bytesOf(seed);
       const onRawData = (part: Uint8Array) => void parts.push(part.slice());
       // Without a sync it has done all its work when it returns its promise.
       atTime(at, () => void database.execProtocolRawStream(bytes, { syncToFs: false, onRawData }));
-      return { bytes: Buffer.concat(parts), hasWritten: empty.writes > writes };
+      return { bytes: Buffer.concat(parts), hasWritten: snapshot.writes > writes };
     },
   };
 }

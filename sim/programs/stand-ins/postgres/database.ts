@@ -6,9 +6,21 @@
 import { appendFileSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Backend } from './backend.ts';
+import type { Mark } from './snapshot.ts';
 
 /** What each backend has been asked since it was empty. */
 const asked = new WeakMap<Backend, readonly string[]>();
+
+/** The line that ends the requests of the setup. */
+const END_OF_SETUP = 'setup';
+/** The state of each backend after the last setup, so that runs do not repeat its requests. */
+const afterSetup = new WeakMap<
+  Backend,
+  { readonly lines: readonly string[]; readonly mark: Mark }
+>();
+
+const beginsWith = (lines: readonly string[], first: readonly string[]) =>
+  first.every((line, i) => line === lines[i]);
 
 export class Database {
   private readonly backend: Backend;
@@ -38,21 +50,49 @@ export class Database {
     const line = `${Date.now()} ${Math.random()} ${request.toString('base64')}`;
     lines.push(line);
     const { bytes, hasWritten } = this.ask(line);
-    if (hasWritten) {
-      appendFileSync(this.file, `${lines.slice(this.synced).join('\n')}\n`, { flush: true });
-      this.synced = lines.length;
-    }
+    if (hasWritten) this.sync();
     return { bytes, hasWritten };
+  }
+
+  endSetup(): void {
+    this.catchUp();
+    this.lines.push(END_OF_SETUP);
+    this.markSetup(this.lines.length);
+    this.sync();
+  }
+
+  private sync(): void {
+    appendFileSync(this.file, `${this.lines.slice(this.synced).join('\n')}\n`, { flush: true });
+    this.synced = this.lines.length;
+  }
+
+  private markSetup(count: number): void {
+    afterSetup.set(this.backend, { lines: this.lines.slice(0, count), mark: this.backend.mark() });
   }
 
   private catchUp(): void {
     const { backend, lines } = this;
     const before = asked.get(backend) ?? [];
     if (before === lines) return;
-    const isOurPast = before.every((line, i) => line === lines[i]);
-    if (!isOurPast) backend.reset();
-    for (const line of lines.slice(isOurPast ? before.length : 0)) this.ask(line);
+    const done = beginsWith(lines, before) ? before.length : this.goBack();
+    for (const [i, line] of lines.slice(done).entries()) {
+      if (line === END_OF_SETUP) this.markSetup(done + i + 1);
+      else this.ask(line);
+    }
     asked.set(backend, lines);
+  }
+
+  /** Returns how many of its lines the backend has then been asked. */
+  private goBack(): number {
+    const { backend, lines } = this;
+    const setup = afterSetup.get(backend);
+    if (setup !== undefined && beginsWith(lines, setup.lines)) {
+      backend.reset(setup.mark);
+      return setup.lines.length;
+    }
+    afterSetup.delete(backend);
+    backend.reset();
+    return 0;
   }
 
   private ask(line: string): ReturnType<Backend['answer']> {

@@ -24,25 +24,25 @@ export interface Emscripten {
   };
 }
 
+export interface Mark {
+  readonly memory: Uint8Array;
+  /** Each object of the file system, with the fields that it had. */
+  readonly objects: readonly (readonly [object, object])[];
+  readonly overwritten: number;
+}
+
 export class Snapshot {
   /** How often a file has been written. */
   writes = 0;
   private readonly module: Emscripten;
   private readonly usedBytes: () => number;
-  private readonly memory: Uint8Array;
-  /** Each object of the file system, with the fields that it had. */
-  private readonly objects: (readonly [object, object])[];
   /** Files are too large to be copied back whole: what was overwritten in them, in order. */
-  private overwritten: (readonly [place: Uint8Array, was: Uint8Array])[] = [];
+  private readonly overwritten: (readonly [place: Uint8Array, was: Uint8Array])[] = [];
 
   constructor(module: Emscripten, usedBytes: () => number) {
     const { FS: files } = module;
     this.module = module;
     this.usedBytes = usedBytes;
-    this.memory = module.HEAPU8.slice(0, usedBytes());
-    const open = files.streams.flatMap((one) => (one === null ? [] : [one, one.shared]));
-    const objects = [files.streams, files.nameTable, ...open, ...below(files.root)];
-    this.objects = objects.map((one) => [one, { ...one }]);
     const { write } = files;
     files.write = (to, bytes, offset, length, at) => {
       this.writes++;
@@ -55,11 +55,22 @@ export class Snapshot {
     };
   }
 
-  restore(): void {
-    this.module.HEAPU8.fill(0, this.memory.length, this.usedBytes()).set(this.memory);
-    for (const [place, was] of this.overwritten.toReversed()) place.set(was);
-    this.overwritten = [];
-    for (const [object, fields] of this.objects) {
+  /** The mark is valid until an earlier one is restored. */
+  mark(): Mark {
+    const { FS: files, HEAPU8: heap } = this.module;
+    const open = files.streams.flatMap((one) => (one === null ? [] : [one, one.shared]));
+    const objects = [files.streams, files.nameTable, ...open, ...below(files.root)];
+    return {
+      memory: heap.slice(0, this.usedBytes()),
+      objects: objects.map((one) => [one, { ...one }]),
+      overwritten: this.overwritten.length,
+    };
+  }
+
+  restore({ memory, objects, overwritten }: Mark): void {
+    this.module.HEAPU8.fill(0, memory.length, this.usedBytes()).set(memory);
+    for (const [place, was] of this.overwritten.splice(overwritten).toReversed()) place.set(was);
+    for (const [object, fields] of objects) {
       for (const key of Object.keys(object)) {
         if (!(key in fields)) Reflect.deleteProperty(object, key);
       }

@@ -41,6 +41,7 @@ export async function start(settings: EmbeddedSettings): Promise<Server> {
   const greeting = greetingOf(version === undefined ? '' : firstValue(version));
   let isAsked = false;
   answerQuestions({
+    keep: () => database.endSetup(),
     query(request: string) {
       // This is a copy, so no program misses its open transaction.
       if (!isAsked) session.recover();

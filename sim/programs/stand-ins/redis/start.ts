@@ -1,6 +1,6 @@
 /** Starts a server from its files, and shuts it down as Redis does on SIGTERM. */
 import type { Server as Listening } from 'node:net';
-import { readIfPresent } from '../durable.ts';
+import { readIfPresent, replaceFile } from '../durable.ts';
 import { commands } from './commands/index.ts';
 import { follow } from './commands/replication.ts';
 import { unpause } from './execution.ts';
@@ -8,7 +8,7 @@ import { listen } from './listen.ts';
 import { obeyAll, silentClient } from './obedience.ts';
 import { AppendOnlyFile } from './persistence/append-only-file.ts';
 import { readSettings } from './persistence/config-file.ts';
-import { answerTest } from './questions.ts';
+import { answerTest, setupDumpOf } from './questions.ts';
 import { Server } from './server.ts';
 import { defaults, parseAddress, type Settings } from './settings.ts';
 
@@ -36,7 +36,9 @@ export function start(given: Partial<Settings> = {}, owner?: Owner): Listening {
 }
 
 function loadDump(server: Server): void {
-  const dump = readIfPresent(server.dump.path);
+  const ofSetup = readIfPresent(setupDumpOf(server));
+  if (ofSetup?.length) replaceFile(setupDumpOf(server), '');
+  const dump = ofSetup?.length ? ofSetup : readIfPresent(server.dump.path);
   if (dump === undefined) return;
   const client = silentClient(server, 'dump file');
   obeyAll(server, client, dump);

@@ -1,0 +1,64 @@
+/** The phases of a run, as parts of the entry that runs the programs. */
+import { ModuleError, NotSimulatedError, type WorldConfig } from '../../engine/index.ts';
+import { drawMachine, type ProtocolEntry, type Scenario } from '../../scenario/index.ts';
+import type { Seat } from '../protocol.ts';
+import { runSetup } from './setup.ts';
+import { neverListening, Startup } from './startup.ts';
+import type { Prepared, Role } from './state.ts';
+
+interface Learned {
+  readonly prepared: ReadonlyMap<string, Prepared>;
+  /** The programs that never listen. */
+  readonly excused: ReadonlySet<string>;
+  /** Why the setup failed. Each run throws it, where callers expect the errors of programs. */
+  readonly error?: Error;
+}
+
+/** A test opens its programs several times, to check that they repeat. The setup runs once. */
+const learned = new WeakMap<object, Learned>();
+
+export function phasesOf(
+  seats: readonly Seat[],
+  setup: Seat | undefined,
+  cluster: object,
+): Pick<ProtocolEntry, 'configure' | 'awaitReady'> {
+  const apply = (prepared: Learned['prepared']) => {
+    for (const { id, role } of seats) (role as Role).prepared = prepared.get(id);
+  };
+  const learn = (plain: WorldConfig): Learned => {
+    try {
+      const prepared = runSetup(seats, setup, plain);
+      apply(prepared);
+      return { prepared, excused: neverListening(seats, plain) };
+    } catch (error) {
+      if (!(error instanceof NotSimulatedError || error instanceof ModuleError)) throw error;
+      return { prepared: new Map(), excused: new Set(), error };
+    }
+  };
+  let known: Learned | undefined;
+  let startup: Startup;
+  return {
+    configure(config, scenario) {
+      if (known === undefined) {
+        known = learned.get(cluster) ?? learn(plainWorld(config, scenario));
+        learned.set(cluster, known);
+        apply(known.prepared);
+        startup = new Startup(seats, known.excused);
+      }
+      // Without its setup a program may fail at once, and that must not count as a violation.
+      if (known.error !== undefined) return { ...config, invariants: [] };
+      return { ...config, startup: (world) => startup.advance(world) };
+    },
+    awaitReady(world) {
+      if (known?.error !== undefined) throw known.error;
+      startup.finish(world);
+    },
+  };
+}
+
+/** A world without faults or harsh behaviours, which is the same for every seed. */
+export function plainWorld(config: WorldConfig, scenario: Scenario): WorldConfig {
+  const options = drawMachine({ ...scenario, machine: 'mild' }, '');
+  const network = { ...config.network, lossPpm: 0, duplicatePpm: 0 };
+  return { ...config, seed: 'start-up', options, network, director: null };
+}
