@@ -1,3 +1,3 @@
-/** Broadcast, with the rules to override. */
+/** Broadcast and its overridable rules. */
 export { broadcast } from './index.ts';
 export { paperRules, type BroadcastRules } from './rules.ts';

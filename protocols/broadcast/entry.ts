@@ -1,4 +1,4 @@
-/** What a scenario may say of broadcast: options, invariants, mutants. */
+/** Registers broadcast for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
 import { causalOrder, fifoOrder, totalOrder } from './invariants/order.ts';
 import { frugal, reachesAll } from './invariants/spread.ts';
@@ -14,19 +14,21 @@ const broadcastOptions = z
         error: 'expected none, fifo, causal or total',
       })
       .optional()
-      .describe('In which order posts are delivered. Default: causal.'),
+      .describe('The order in which posts are delivered. Default: causal.'),
     spread: z
       .enum(['direct', 'flood', 'tree'], { error: 'expected direct, flood or tree' })
       .default('direct')
       .describe(
-        'Who tells whom: the author everybody, everybody everybody, or neighbours in a tree.',
+        'How a post spreads. direct (default): the author sends it to every node. flood: every ' +
+          'node forwards it to every node. tree: nodes forward it to their neighbours in a tree.',
       ),
   })
-  .describe('Options of broadcast.');
+  .describe('Broadcast options.');
 
 export const broadcastEntry: ProtocolEntry = {
   name: 'broadcast',
-  description: 'Posts to all, in FIFO, causal or total order, told directly, by flood or by tree.',
+  description:
+    'Broadcast in FIFO, causal or total order, sent directly, by flooding or along a tree.',
   create: (mutants) => erase(mutatedBroadcast(mutants)),
   optionsSchema: broadcastOptions,
   options(written, _facts, mutants) {

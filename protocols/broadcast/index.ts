@@ -1,7 +1,7 @@
 /**
- * Broadcast in the order that is asked for: none, FIFO, causal or total. Hadzilacos and Toueg, A
- * Modular Approach to Fault-Tolerant Broadcasts, TR 94-1425, 1994. Links are taken to be reliable,
- * as there: what the network loses is not sent again.
+ * Broadcast with a choice of order: none, FIFO, causal or total. Hadzilacos and Toueg, A Modular
+ * Approach to Fault-Tolerant Broadcasts, TR 94-1425, 1994. As in the paper, links are assumed
+ * reliable, so lost messages are not resent.
  */
 import type { Protocol } from '../../sim/engine/index.ts';
 import { leaderless } from '../common/index.ts';
@@ -46,7 +46,7 @@ export function broadcast(rules: BroadcastRules = paperRules): Broadcast {
       },
     },
     onTimer: {},
-    /** `post text=hello`; whatever else a client writes is posted, too. */
+    /** Handles `post text=hello`. Any other client write is also treated as a post. */
     onRequest(state, request, effects) {
       const { type, text, value } = request.command;
       if (type !== 'get') {
@@ -77,7 +77,7 @@ function isKnown({ delivered, waiting }: BroadcastState, { author, number }: Pos
   return delivered.some(isIt) || waiting.some(isIt);
 }
 
-/** On disk before anybody hears of it. */
+/** Accepts a post. It is persisted before it is forwarded. */
 function take(
   rules: BroadcastRules,
   state: BroadcastState,
@@ -89,7 +89,7 @@ function take(
   effects.persist();
 }
 
-/** Delivers whatever may be delivered, the first to arrive first. */
+/** Delivers all deliverable posts in arrival order. */
 function deliver(rules: BroadcastRules, state: BroadcastState, effects: BroadcastEffects): void {
   for (;;) {
     const next = state.waiting.findIndex((post) => isDue(rules, state, post, effects));
@@ -106,7 +106,7 @@ function deliver(rules: BroadcastRules, state: BroadcastState, effects: Broadcas
   }
 }
 
-/** The sequencer delivers in causal order; so does, place by place, everybody else. */
+/** The sequencer delivers in causal order, and all other nodes follow its sequence. */
 function isDue(
   rules: BroadcastRules,
   { options, counts, places, delivered }: BroadcastState,

@@ -1,7 +1,7 @@
-/** Posts, and the places that a sequencer gives them. */
+/** Posts, and the sequence numbers that a sequencer assigns to them. */
 import type { Effects, NodeId } from '../../sim/engine/index.ts';
 
-/** How many posts of each node: a vector clock that counts posts only. */
+/** The number of posts by each node: a vector clock that counts only posts. */
 export type Counts = { readonly [node: NodeId]: number };
 
 export interface Post {
@@ -14,7 +14,7 @@ export interface Post {
   readonly after: Counts;
 }
 
-/** Total order: this post is the one at this place. */
+/** Total order: assigns a sequence number to a post. */
 interface Place {
   readonly type: 'Place';
   readonly place: number;
@@ -24,7 +24,7 @@ interface Place {
 export type BroadcastMessage = Post | Place;
 export type BroadcastEffects = Effects<BroadcastMessage, never>;
 
-/** Names a post: `n1/2`. */
+/** A post's id, such as `n1/2`. */
 export function idOf({ author, number }: Post): string {
   return `${author}/${number}`;
 }

@@ -1,18 +1,18 @@
-/** Mutants: broadcasts that come in another order than they promise. */
+/** Mutants that deliver posts in the wrong order. */
 import { withErrors, type RuleMutant } from '../common/index.ts';
 import { broadcast, type Broadcast } from './index.ts';
 import { paperRules, type BroadcastRules } from './rules.ts';
 import type { Order } from './state.ts';
 
 export interface BroadcastMutant extends RuleMutant<BroadcastRules> {
-  /** The order in which the error shows. */
+  /** The delivery order that exposes the bug. */
   readonly order: Order;
 }
 
 export const broadcastMutants: readonly BroadcastMutant[] = [
   {
     id: 'broadcast-no-context',
-    description: 'A post is delivered although its author had seen something that is missing here.',
+    description: 'A node delivers a post before the posts that its author had seen.',
     violates: ['broadcast/causal-order'],
     needs: ['requests', 'reorder'],
     minNodes: 3,
@@ -31,7 +31,7 @@ export const broadcastMutants: readonly BroadcastMutant[] = [
   },
   {
     id: 'broadcast-no-numbers',
-    description: 'Posts of one author are delivered as they arrive.',
+    description: "A node delivers an author's posts in arrival order.",
     violates: ['broadcast/fifo-order'],
     needs: ['requests', 'reorder'],
     minNodes: 2,
@@ -50,7 +50,7 @@ export const broadcastMutants: readonly BroadcastMutant[] = [
   },
   {
     id: 'broadcast-two-sequencers',
-    description: 'Every node takes itself for the one that gives the places.',
+    description: 'Every node acts as the sequencer.',
     violates: ['broadcast/total-order'],
     needs: ['requests'],
     minNodes: 2,

@@ -1,9 +1,9 @@
-/** Broadcast for the eye: what each node has read, in its order. */
+/** The broadcast viewer panel: each node's posts in delivery order. */
 import type { Panel, PanelCell } from '../../sim/engine/index.ts';
 import type { Post } from './messages.ts';
 
 export const broadcastPanel: Panel = {
-  columns: 'read as',
+  columns: 'delivery order',
   legend: 'The posts that each node has delivered, in its own order.',
   leadFields: [],
   lead: () => ({ role: '', epoch: -1, leads: false }),

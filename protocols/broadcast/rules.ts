@@ -3,15 +3,15 @@ import type { NodeId } from '../../sim/engine/index.ts';
 import type { Counts, Post } from './messages.ts';
 
 export const paperRules = {
-  /** FIFO order: an author's posts come in the order in which it made them. */
+  /** FIFO order: an author's posts are delivered in the order in which they were made. */
   isNextOfAuthor: ({ author, number }: Post, counts: Counts): boolean =>
     number === (counts[author] ?? 0) + 1,
 
-  /** Causal order (Birman, Schiper and Stephenson 1991): first what its author had seen. */
+  /** Causal order (Birman, Schiper and Stephenson 1991): what the author had seen comes first. */
   hasContext: ({ after }: Post, counts: Counts): boolean =>
     Object.entries(after).every(([node, count]) => (counts[node] ?? 0) >= count),
 
-  /** Total order: one node for all gives the places (Kaashoek et al. 1989). */
+  /** Total order: a single node assigns sequence numbers (Kaashoek et al. 1989). */
   isSequencer: (self: NodeId, nodes: readonly NodeId[]): boolean => self === nodes[0],
 };
 

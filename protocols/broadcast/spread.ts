@@ -1,12 +1,12 @@
-/** Who tells whom: what a broadcast costs, and how long it takes. */
+/** Dissemination strategies, which determine a broadcast's message cost and latency. */
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { BroadcastEffects, BroadcastMessage, Post } from './messages.ts';
 import type { BroadcastState } from './state.ts';
 
-/** A node of the tree has so many children. */
+/** The number of children per tree node. */
 const CHILDREN = 2;
 
-/** Passes a post on that is new here; `from` is null at its author. */
+/** Forwards a newly received post. `from` is null at the author. */
 export function spread(
   state: BroadcastState,
   post: Post,
@@ -43,7 +43,7 @@ export function tell(
   state.sent += nodes.length;
 }
 
-/** In the tree that the order of the names makes; the first node has none. */
+/** The parent in the tree defined by node order, or -1 for the root. */
 function parentOf(index: number): number {
   return index === 0 ? -1 : Math.floor((index - 1) / CHILDREN);
 }

@@ -1,11 +1,11 @@
-/** What a node has posted, heard of and delivered. */
+/** What a node has posted, received and delivered. */
 import type { Counts, Post } from './messages.ts';
 
 export type Order = 'none' | 'fifo' | 'causal' | 'total';
 
 export type BroadcastOptions = {
   readonly order: Order;
-  /** `direct`: the author tells everybody; `flood`: everybody tells everybody; `tree`: children. */
+  /** `direct`: the author sends to all. `flood`: all send to all. `tree`: along tree edges. */
   readonly spread: 'direct' | 'flood' | 'tree';
 };
 
@@ -14,9 +14,9 @@ export interface BroadcastState {
   /** Posts in the order in which they were delivered. */
   delivered: Post[];
   counts: Counts;
-  /** Heard of, and not yet to be delivered. */
+  /** Posts that were received but cannot be delivered yet. */
   waiting: Post[];
-  /** Total order: names of posts by their places, as far as known. */
+  /** Total order: the known post ids by sequence number. */
   places: Record<number, string>;
   sent: number;
   readonly options: BroadcastOptions;

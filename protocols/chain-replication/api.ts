@@ -1,3 +1,3 @@
-/** Chain replication, with the rules to override. */
+/** Chain replication and its overridable rules. */
 export { chainReplication } from './index.ts';
 export { paperRules, type ChainRules } from './rules.ts';

@@ -1,4 +1,4 @@
-/** Chain replication in scenarios: its options, its invariants, its mutants. */
+/** Registers chain replication for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
 import { chainInvariants } from './invariants/index.ts';
 import { chainMutants, mutatedChain } from './mutants.ts';
@@ -15,32 +15,42 @@ const optionsSchema = z
       .enum(['confirmed', 'tail'], { error: 'expected confirmed or tail' })
       .optional()
       .describe(
-        'How the tail answers get: when the master confirms that it still is the tail, or at ' +
-          'once, as in the paper (safe only if nobody is suspected who is up). Default: confirmed.',
+        'How the tail answers a get. confirmed (default): after the master confirms that it is ' +
+          'still the tail. tail: immediately, as in the paper; safe only if no running node is ' +
+          'ever suspected.',
       ),
     alive_ms: milliseconds
       .optional()
-      .describe('A node tells the master so often that it is up. Left out: a third of suspect_ms.'),
+      .describe('The interval between heartbeats to the master. Default: a third of suspect_ms.'),
     suspect_ms: z
       .tuple([milliseconds, milliseconds], {
-        error: 'expected the least and the most, such as [150, 300]',
+        error: 'expected a minimum and a maximum, such as [150, 300]',
       })
       .refine(([least, most]) => least <= most, { error: 'expected the smaller number first' })
       .optional()
-      .describe('Who is silent for so long is taken out of the chain. Left out: by the latency.'),
-    max_entries: z.int().min(1).max(1_000_000).optional().describe('In one message. Default 64.'),
+      .describe(
+        'A server that is silent for this long is removed from the chain. Default: scaled to ' +
+          'the latency.',
+      ),
+    max_entries: z
+      .int()
+      .min(1)
+      .max(1_000_000)
+      .optional()
+      .describe('The maximum number of entries in one message. Default: 64.'),
   })
-  .describe('Options of chain replication: the last node is the master, the others the chain.');
+  .describe('Chain replication options. The last node is the master; the others form the chain.');
 
 type Written = z.output<typeof optionsSchema>;
 
 export const chainReplicationEntry: ProtocolEntry = {
   name: 'chain-replication',
-  description: 'A chain: writes enter at the head, the tail answers (van Renesse, Schneider).',
+  description:
+    'Chain replication: writes enter at the head and the tail answers (van Renesse, Schneider).',
   create: (mutants) => erase(mutatedChain(mutants)),
   optionsSchema,
   options,
-  // One update a message: more can go wrong in fewer events.
+  // One entry per message exposes bugs in fewer events.
   searchOptions: () => ({ max_entries: 1 }),
   consistency: 'linearizable',
   invariants: chainInvariants,

@@ -1,10 +1,10 @@
-/** §2: updates go down the chain, in order and without gaps; word of the tail comes back up. */
+/** §2: updates flow down the chain in order and without gaps. Acknowledgements flow back up. */
 import type { NodeId, WriteToken } from '../../sim/engine/index.ts';
 import type { ChainEffects, Entry, Forward, Gap, Stored } from './messages.ts';
 import type { ChainRules } from './rules.ts';
 import { isHead, isTail, masterOf, predecessorOf, successorOf, type ChainState } from './state.ts';
 
-/** Puts updates behind the log; they count, and go on, when the disk has them. */
+/** Appends updates to the log. They are counted and forwarded once they are on disk. */
 export function append(
   rules: ChainRules,
   state: ChainState,
@@ -67,7 +67,7 @@ export function onStored(
   sendOn(state, effects);
 }
 
-/** The successor's history is a prefix of this one: what it lacks begins where it ends. */
+/** The successor's history is a prefix of this one, so resend from where it ends. */
 export function onGap(
   rules: ChainRules,
   state: ChainState,
@@ -81,7 +81,7 @@ export function onGap(
   sendOn(state, effects);
 }
 
-/** The tail, or whoever may answer, looks how far it can. */
+/** On the answering server (normally the tail), marks stored updates as stable. */
 export function advance(rules: ChainRules, state: ChainState, effects: ChainEffects): void {
   if (!rules.answers(isHead(state), isTail(state)) || state.stored <= state.stable) return;
   settle(rules, state, state.stored, effects);
@@ -93,19 +93,19 @@ export function advance(rules: ChainRules, state: ChainState, effects: ChainEffe
   sendUp(state, effects);
 }
 
-/** A tail that comes back has acknowledged, or may acknowledge, all that is on its disk. */
+/** A restarted tail applies its whole log, because it may have acknowledged all of it. */
 export function recover(state: ChainState): void {
   const { log, machine } = state;
   for (const { request } of log.slice(1, log.lastIndex)) machine.apply(request, request.stamp);
   state.stable = state.applied = log.lastIndex;
 }
 
-/** Everything that the successor has not been sent. */
+/** Sends all updates that the successor has not been sent yet. */
 function sendOn(state: ChainState, effects: ChainEffects): void {
   if (state.next <= state.log.lastIndex) send(state, state.next, effects);
 }
 
-/** What the successor has not acknowledged, once more; or nothing, to hear from it. */
+/** Resends unacknowledged updates, or sends an empty message to get a reply. */
 export function sendAgain(state: ChainState, effects: ChainEffects): void {
   send(state, state.match + 1, effects);
 }
@@ -132,7 +132,7 @@ function sendUp(state: ChainState, effects: ChainEffects): void {
   effects.send(to, { type: 'Stored', epoch: configuration.epoch, index: log.lastIndex, stable });
 }
 
-/** §3.3: before the joining server becomes the tail, the old tail stops being it. */
+/** §3.3: the old tail steps down before the joining server becomes the tail. */
 function handOver(rules: ChainRules, state: ChainState, effects: ChainEffects): void {
   const isReady = rules.isCaughtUp(state.match, state.log.lastIndex);
   if (state.handingOver || !isReady) return;
@@ -143,7 +143,7 @@ function handOver(rules: ChainRules, state: ChainState, effects: ChainEffects): 
   announceHandOver(state, effects);
 }
 
-/** Applies what is stable; whoever answers tells the clients. */
+/** Applies stable updates. The answering server also responds to their clients. */
 function settle(rules: ChainRules, state: ChainState, upTo: number, effects: ChainEffects): void {
   const answers = rules.answers(isHead(state), isTail(state));
   state.stable = upTo;

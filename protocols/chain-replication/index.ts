@@ -1,4 +1,4 @@
-/** Chain replication: which handler serves which message. design.md maps sections to files. */
+/** Chain replication: maps messages to handlers. design.md maps the paper's sections to files. */
 import type { Observation, Protocol } from '../../sim/engine/index.ts';
 import { Log } from '../common/index.ts';
 import { onForward, onGap, onPersisted, onStored, recover } from './forward.ts';
@@ -20,7 +20,7 @@ import { isHead, isMaster, isTail, type ChainState } from './state.ts';
 
 export type ChainReplication = Protocol<ChainState, ChainMessage, ChainTimer, ChainOptions>;
 
-/** The protocol made from its rules; the paper's own when none are given. */
+/** Builds the protocol from a set of rules, by default the paper's. */
 export function chainReplication(rules: ChainRules = paperRules): ChainReplication {
   return {
     name: 'chain-replication',
@@ -48,7 +48,7 @@ export function chainReplication(rules: ChainRules = paperRules): ChainReplicati
         nodes,
         options,
       };
-      // Clients that wait for what the disk of a tail still has ask once more.
+      // Clients that still wait for an update on the tail's disk will retry.
       if (isTail(state)) recover(state);
       begin(state, effects);
       return state;
@@ -86,7 +86,7 @@ function observe(state: ChainState): Observation {
   };
 }
 
-/** head, tail, middle, joining, master, or outside while it is in no chain. */
+/** The node's role: head, tail, middle, joining, master, or outside the chain. */
 export function roleOf(state: ChainState): string {
   const { configuration, self } = state;
   if (isHead(state)) return 'head';

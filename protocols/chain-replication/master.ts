@@ -1,7 +1,7 @@
 /**
- * §3: the master detects failures, takes servers out of the chain and lets them in again at its
- * end. The paper assumes that it never fails (a replicated service stands behind it); here it is
- * one node with a disk, and while it is down the chain stays as it is.
+ * §3: the master detects failures, removes servers from the chain and adds them back at the tail.
+ * The paper assumes a replicated master that never fails. Here it is one node with a disk, and the
+ * chain cannot change while it is down.
  */
 import type { NodeId } from '../../sim/engine/index.ts';
 import { advance, announceHandOver, sendAgain } from './forward.ts';
@@ -17,14 +17,14 @@ import { newMachine } from './machine.ts';
 import type { ChainRules } from './rules.ts';
 import { isMaster, masterOf, tailOf, type ChainState } from './state.ts';
 
-/** The timers that a node begins its life with. */
+/** Sets a starting node's timers. */
 export function begin(state: ChainState, effects: ChainEffects): void {
   if (isMaster(state)) {
     for (const node of state.nodes) if (node !== state.self) watch(state, node, effects);
   } else restartAlive(state, effects);
 }
 
-/** A sign of life; the chain gets once more what may have got lost. */
+/** Sends a heartbeat to the master, and resends messages that may have been lost. */
 export function onAliveTimer(state: ChainState, effects: ChainEffects): void {
   const { epoch } = state.configuration;
   effects.send(masterOf(state.nodes), { type: 'Alive', epoch });
@@ -39,7 +39,7 @@ export function onAlive(
   { epoch }: Alive,
   effects: ChainEffects,
 ): void {
-  // A stranger is in no cluster: it cannot be in a chain.
+  // Ignore senders that are not part of the cluster.
   if (!isMaster(state) || !state.nodes.includes(from)) return;
   watch(state, from, effects);
   const { chain, joining } = state.configuration;
@@ -50,7 +50,7 @@ export function onAlive(
   }
 }
 
-/** The last server of a chain stays in it: whatever is left is there. */
+/** Removes a silent server, unless it is the last one and so holds the only copy of the data. */
 export function onSuspectTimer(state: ChainState, effects: ChainEffects, node: NodeId): void {
   const { chain, joining } = state.configuration;
   if (joining === node) decide(state, { chain, joining: null }, effects);
@@ -84,7 +84,7 @@ export function onConfirm(
   } else effects.send(from, { type: 'Configure', ...state.configuration });
 }
 
-/** A server takes its new place; one that joins forgets what it had, and gets it all anew. */
+/** A server takes its new position. A joining server erases its log and receives it again. */
 export function onConfigure(
   rules: ChainRules,
   state: ChainState,
@@ -106,7 +106,7 @@ export function onConfigure(
   effects.persist();
   if (chain[0] === state.self) effects.log({ event: 'leader_elected', term: epoch });
   advance(rules, state, effects);
-  // Without updates: the answer tells where the new successor is.
+  // Send an empty message. The reply shows how much the new successor has.
   if (state.log.lastIndex > 0) probe(state, effects);
 }
 

@@ -2,22 +2,22 @@
 import type { Effects, NodeId, RequestId } from '../../sim/engine/index.ts';
 import type { LoggedCommand } from '../common/index.ts';
 
-/** One update of the history (Hist); `term` is the epoch of the head that put it there. */
+/** One update in the history (Hist). `term` is the epoch of the head that appended it. */
 export type Entry = {
   readonly term: number;
   readonly request: LoggedCommand & { readonly stamp: number };
 };
 
-/** What the master decides, one after the other: the epoch counts them. */
+/** A chain as decided by the master. Each new configuration has the next epoch. */
 export type Configuration = {
   readonly epoch: number;
   /** From head to tail. */
   readonly chain: readonly NodeId[];
-  /** Whom the tail brings up to date, to be the next tail (§3.3). */
+  /** The server that the tail is bringing up to date to become the next tail (§3.3). */
   readonly joining: NodeId | null;
 };
 
-/** Down the chain: updates behind `previousIndex`, and up to where all have everything. */
+/** Down the chain: the updates after `previousIndex`, and the index that all servers have. */
 export interface Forward {
   readonly type: 'Forward';
   readonly epoch: number;
@@ -34,14 +34,14 @@ export interface Stored {
   readonly stable: number;
 }
 
-/** Something is missing in front of what came: the sender has everything up to `index`. */
+/** Reports a gap before the received updates. The sender has everything up to `index`. */
 export interface Gap {
   readonly type: 'Gap';
   readonly epoch: number;
   readonly index: number;
 }
 
-/** To the master: the sender is up, and this is the configuration that it knows. */
+/** A heartbeat to the master, with the epoch that the sender knows. */
 export interface Alive {
   readonly type: 'Alive';
   readonly epoch: number;
@@ -51,13 +51,13 @@ export interface Configure extends Configuration {
   readonly type: 'Configure';
 }
 
-/** The tail has handed its history over to the node that joins, and answers nobody any more. */
+/** The tail has handed its history to the joining node and no longer answers clients. */
 export interface CaughtUp {
   readonly type: 'CaughtUp';
   readonly epoch: number;
 }
 
-/** Is the sender still the tail? */
+/** Asks the master whether the sender is still the tail. */
 export interface Confirm extends RequestId {
   readonly type: 'Confirm';
   readonly epoch: number;
@@ -71,7 +71,7 @@ export interface Confirmed extends RequestId {
 export type ChainMessage =
   Forward | Stored | Gap | Alive | Configure | CaughtUp | Confirm | Confirmed;
 
-/** `alive`: a node tells that it is up; `suspect`: the master has not heard from one (its key). */
+/** `alive` sends a heartbeat. `suspect` fires when the master has not heard from its key's node. */
 export type ChainTimer = 'alive' | 'suspect';
 
 export type ChainEffects = Effects<ChainMessage, ChainTimer>;

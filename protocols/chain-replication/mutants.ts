@@ -1,4 +1,4 @@
-/** The mutants of chain replication: one deliberate, documented error each. */
+/** The mutants of chain replication: one deliberate, documented bug each. */
 import { withErrors, type RuleMutant } from '../common/index.ts';
 import { chainReplication, type ChainReplication } from './index.ts';
 import { paperRules, type ChainRules } from './rules.ts';
@@ -18,7 +18,9 @@ export const chainMutants: readonly RuleMutant<ChainRules>[] = [
   },
   {
     id: 'chain-gap',
-    description: 'A server takes updates behind a gap, for its old predecessor had sent the rest.',
+    description:
+      'A server accepts updates after a gap, assuming that its old predecessor had sent the ' +
+      'missing ones.',
     violates: [PROPAGATION, SURVIVES],
     needs: ['clients', 'reorder'],
     minNodes: 3,
@@ -27,7 +29,7 @@ export const chainMutants: readonly RuleMutant<ChainRules>[] = [
   },
   {
     id: 'chain-old-epoch-heard',
-    description: 'A server goes on listening to a head that was taken out of the chain.',
+    description: 'A server keeps accepting updates from a head that was removed from the chain.',
     violates: [SURVIVES, PROPAGATION],
     needs: ['clients', 'partition'],
     minNodes: 4,
@@ -45,7 +47,7 @@ export const chainMutants: readonly RuleMutant<ChainRules>[] = [
   },
   {
     id: 'chain-two-tails',
-    description: 'The old tail goes on answering while the new one is told that it is the tail.',
+    description: 'The old tail keeps answering after the new tail has taken over.',
     violates: [SURVIVES],
     needs: ['clients', 'crash'],
     minNodes: 3,
@@ -54,7 +56,7 @@ export const chainMutants: readonly RuleMutant<ChainRules>[] = [
   },
   {
     id: 'chain-forward-before-fsync',
-    description: 'A server sends an update on before its own disk has it.',
+    description: 'A server forwards an update before it is on its own disk.',
     violates: [PROPAGATION, SURVIVES],
     needs: ['clients', 'crash', 'disk'],
     minNodes: 3,
@@ -63,7 +65,7 @@ export const chainMutants: readonly RuleMutant<ChainRules>[] = [
   },
 ];
 
-/** The protocol with the errors of these mutants; the clean one for none. Ids must exist. */
+/** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedChain(ids: readonly string[]): ChainReplication {
   return chainReplication(withErrors(paperRules, chainMutants, ids));
 }

@@ -1,20 +1,21 @@
-/** What can be chosen about chain replication, in milliseconds and counts. */
+/** The options of chain replication. Durations are in milliseconds. */
 
-/** An alias, so that it counts as plain data. */
+/** A type alias, not an interface, so that it type-checks as plain data. */
 export type ChainOptions = {
   /**
-   * How the tail answers `get`. `confirmed`: when the master says that it still is the tail;
-   * `tail`: at once, as in the paper, which assumes that nobody is suspected who is up (fail-stop).
+   * How the tail answers `get`.
+   * - `confirmed`: after the master confirms that it is still the tail.
+   * - `tail`: immediately, as in the paper, which assumes perfect failure detection (fail-stop).
    */
   readonly reads: 'confirmed' | 'tail';
-  /** A node tells the master so often that it is up, and sends again what got lost. */
+  /** The interval between heartbeats to the master, and between retransmissions. */
   readonly aliveMs: number;
-  /** Whom the master has not heard for so long is taken out of the chain. */
+  /** The master removes a server that has been silent for a time in this range. */
   readonly suspectMinMs: number;
   readonly suspectMaxMs: number;
-  /** Updates in one message at most. */
+  /** The maximum number of updates in one message. */
   readonly maxEntries: number;
-  /** A retried request is known by its key, and for so long. */
+  /** Whether retried requests are recognized by their key, and for how long. */
   readonly deduplicate: boolean;
   readonly dedupWindowMs: number;
 };
@@ -29,7 +30,7 @@ export const defaultOptions: ChainOptions = Object.freeze({
   dedupWindowMs: 300_000,
 });
 
-/** Timeouts an order of magnitude above a hop, as a failure detector needs them. */
+/** Failure detection timeouts, an order of magnitude above the time of one hop. */
 export function scaledOptions(latencyMs: number, syncMs: number): ChainOptions {
   const leastMs = Math.max(defaultOptions.suspectMinMs, Math.ceil(10 * (latencyMs + syncMs)));
   return Object.freeze({

@@ -1,4 +1,4 @@
-/** A chain for the eye: who is head and tail, and how far each server has the updates. */
+/** The chain's viewer panel: the head, the tail, and each server's updates. */
 import type { Panel } from '../../sim/engine/index.ts';
 import { logPanel } from '../common/index.ts';
 import { isHead, isMaster, isTail, type ChainState } from './state.ts';

@@ -1,4 +1,4 @@
-/** §2: updates go to the head, queries to the tail; it is the tail that answers both. */
+/** §2: updates go to the head and queries to the tail. The tail answers both. */
 import type { NodeId, Request } from '../../sim/engine/index.ts';
 import { append } from './forward.ts';
 import type { ChainEffects, Confirmed } from './messages.ts';
@@ -35,7 +35,7 @@ export function onRequest(
   append(rules, state, [entry], effects);
 }
 
-/** While it was asked, this node was the tail: what it holds now is new enough. */
+/** This node was still the tail after the read arrived, so its state is recent enough. */
 export function onConfirmed(
   state: ChainState,
   { epoch, client, sequence }: Confirmed,
@@ -48,7 +48,7 @@ export function onConfirmed(
   effects.respond(reading, { type: 'ok', value: state.machine.read(reading.key) });
 }
 
-/** A node that believes to be out of date names nobody rather than itself. */
+/** Redirects a request. A node that knows it is out of date gives no hint instead of itself. */
 function refuse(
   { self }: ChainState,
   request: Request,

@@ -1,29 +1,29 @@
 /**
  * The rules of the paper, one function each: van Renesse and Schneider, Chain Replication, 2004.
- * The protocol is made from them (`chainReplication`), and a mutant is the same with one replaced.
+ * `chainReplication` builds the protocol from them, and a mutant replaces one.
  */
 
 export const paperRules = {
-  /** §3: the chain is the master's, by epoch; whoever speaks of another one is not heard. */
+  /** §3: the master numbers chains by epoch. Messages from another epoch are ignored. */
   isFenced: (epoch: number, ownEpoch: number): boolean => epoch !== ownEpoch,
 
   /** §2, Update Propagation: a server's history is a prefix of its predecessor's, without gaps. */
   followsOn: (previousIndex: number, lastIndex: number): boolean => previousIndex <= lastIndex,
 
-  /** §2: it is the tail that answers, for then every server has the update. */
+  /** §2: the tail answers, because by then every server has the update. */
   answers: (_isHead: boolean, isTail: boolean): boolean => isTail,
 
-  /** §3.3: a server joins as the tail only when it has all that the tail has. */
+  /** §3.3: a server becomes the tail only when it has everything that the current tail has. */
   isCaughtUp: (index: number, lastIndex: number): boolean => index >= lastIndex,
 
-  /** The tail that hands over answers nobody, and remembers that it does. */
+  /** A tail that is handing over stops answering, and persists that fact. */
   stopsBeforeHandingOver: true,
 
-  /** "Persist before you promise": what goes on along the chain is on the own disk. */
+  /** A server forwards an update only after it is on its own disk. */
   forwardingWaitsForDisk: true,
 } satisfies Record<string, unknown>;
 
-/** Booleans widen, so that a mutant may flip them. */
+/** Boolean literals are widened so that a mutant can flip them. */
 export type ChainRules = {
   readonly [Rule in keyof typeof paperRules]: (typeof paperRules)[Rule] extends boolean
     ? boolean

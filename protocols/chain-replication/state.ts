@@ -1,10 +1,10 @@
-/** What a node remembers, and what its place in the chain is. */
+/** A node's state, and its position in the chain. */
 import type { NodeId, RequestId, WriteToken } from '../../sim/engine/index.ts';
 import type { Log, Machine } from '../common/index.ts';
 import type { Configuration, Entry } from './messages.ts';
 import type { ChainOptions } from './options.ts';
 
-/** A read that waits for the master's word. */
+/** A read that waits for the master's confirmation. */
 interface Reading extends RequestId {
   readonly key: string;
 }
@@ -14,18 +14,18 @@ export interface ChainState {
   configuration: Configuration;
   /** The paper's Hist. */
   log: Log<Entry>;
-  /** The tail has handed over to the node that joins: it is the tail no more. */
+  /** Whether this former tail has handed over to the joining node. */
   handingOver: boolean;
 
   // Volatile.
-  /** How far the own disk has the log, and the writes to it that are under way. */
+  /** The last log index on this node's disk, and its pending writes. */
   stored: number;
   writes: { readonly token: WriteToken; readonly index: number }[];
-  /** Every server of the chain has everything up to here; so much is in the machine. */
+  /** `stable` is the index that every server has. `applied` is the last applied index. */
   stable: number;
   applied: number;
   machine: Machine;
-  /** How far the successor has told to be, and the next update to send it. */
+  /** The successor's last acknowledged index, and the next update to send it. */
   match: number;
   next: number;
   reads: Reading[];
@@ -35,7 +35,7 @@ export interface ChainState {
   readonly options: ChainOptions;
 }
 
-/** Of one node alone it is the node itself; else the last one, which is in no chain. */
+/** The master is the last node. It is outside the chain, unless it is the only node. */
 export function masterOf(nodes: readonly NodeId[]): NodeId {
   return nodes[nodes.length - 1] ?? '';
 }
@@ -56,7 +56,7 @@ export function isTail({ configuration, self, handingOver }: ChainState): boolea
   return tailOf(configuration) === self && !handingOver;
 }
 
-/** Who gets what this node has: the next in the chain; behind the tail the one that joins. */
+/** The next server in the chain. For the tail, the joining server if there is one. */
 export function successorOf({ configuration, self }: ChainState): NodeId | null {
   const { chain, joining } = configuration;
   const place = chain.indexOf(self);

@@ -1,6 +1,7 @@
 /**
- * Clients: they send to the node that they believe to lead (or, where nobody leads, to anyone),
- * follow hints, retry by the specification's retry_config and say honestly how an operation ended.
+ * The simulated client. It sends to the node it believes is the leader (or to any node in a
+ * leaderless protocol), follows redirects, retries according to retry_config, and reports each
+ * operation as ok, fail or info (outcome unknown).
  */
 import { merged } from '../../sim/engine/index.ts';
 import type {
@@ -12,14 +13,14 @@ import type {
 } from '../../sim/engine/index.ts';
 import { defaultRetry, retryDelayMs, type RetryConfig } from './retry.ts';
 
-/** An alias, so that it counts as plain data. */
+/** A type alias, not an interface, so that it type-checks as plain data. */
 export type ClientOptions = {
   /** How long a client waits for the answer to one attempt. */
   readonly requestTimeoutMs: number;
   readonly retry: RetryConfig;
   /**
-   * The network may deliver a request twice. Then a node's refusal does not prove that the request
-   * never takes effect, for a second copy may find the node in another mood.
+   * Whether the network may duplicate requests. If so, a rejection does not prove that the request
+   * never takes effect, because the node may accept the second copy.
    */
   readonly requestsMayDuplicate: boolean;
 };
@@ -30,15 +31,15 @@ export const defaultClientOptions: ClientOptions = Object.freeze({
   requestsMayDuplicate: false,
 });
 
-/** Where a client turns: what differs between protocols with a leader and those without. */
+/** How a client picks a node. This differs between leader-based and leaderless protocols. */
 export interface ClientPolicy {
-  /** A new operation goes where the last one succeeded, or to a node that is drawn. */
+  /** Whether a new operation goes to the node where the last one succeeded, or to a random node. */
   readonly begins: 'where it succeeded' | 'anywhere';
-  /** Whether a retry of this request may go to another node than the attempt before. */
+  /** Whether a retry of this request may go to a different node than the previous attempt. */
   mayMove(request: Request): boolean;
 }
 
-/** A node that answers so has not taken the attempt up and will not: it did not land. */
+/** Error codes that guarantee that the node did not and will not execute the attempt. */
 const refusals: readonly string[] = [
   'LEADER_NOT_FOUND',
   'NETWORK_PARTITION_HEALING',
@@ -48,26 +49,26 @@ const refusals: readonly string[] = [
 
 export type ClientState = {
   readonly options: ClientOptions;
-  /** The index of the node to which the latest attempt went: the leader, as far as known. */
+  /** The index of the node that received the latest attempt: the presumed leader. */
   target: number;
-  /** The open operation as it was last sent; its `attempt` counts the sends. */
+  /** The pending operation as it was last sent. Its `attempt` counts the sends. */
   request: Pick<Request, keyof Request> | null;
   /** True from a send to its answer or timeout; false during the delay before a retry. */
   waiting: boolean;
   /** The latest attempt followed a hint. */
   redirected: boolean;
-  /** The node that last left an attempt of this operation unanswered; -1: none did. */
+  /** The last node on which an attempt of this operation timed out, or -1. */
   silent: number;
   /** Per node: attempts sent there that were not refused. */
   unrefused: number[];
-  /** The word with which the latest attempt ended. */
+  /** The error code of the latest attempt. */
   lastCode: string;
 };
 
-/** A client that believes in a leader. */
+/** The client for leader-based protocols. */
 export const defaultClient = clientOf({ begins: 'where it succeeded', mayMove: () => true });
 
-/** A client of a protocol: its policy says where it turns. */
+/** Creates a client that picks nodes according to `policy`. */
 export function clientOf(policy: ClientPolicy): ClientProtocol<ClientState> {
   return {
     start(options, effects) {
@@ -94,7 +95,7 @@ export function clientOf(policy: ClientPolicy): ClientProtocol<ClientState> {
 
     onResponse(state, from, sequence, response, effects) {
       const { request } = state;
-      // Answers to operations that have ended come late; they change nothing.
+      // Ignore late responses to operations that have already ended.
       if (request === null || request.sequence !== sequence) return;
       const node = effects.nodes.indexOf(from);
       if (response.type === 'ok') {
@@ -104,7 +105,7 @@ export function clientOf(policy: ClientPolicy): ClientProtocol<ClientState> {
         return;
       }
       if (refusals.includes(response.code)) noteRefusal(state, node);
-      // An earlier attempt's error; the answer to the latest one is still to come.
+      // This error belongs to an earlier attempt. Keep waiting for the latest one.
       if (!state.waiting || node !== state.target) return;
       state.waiting = false;
       effects.cancelTimer('timeout');
@@ -126,9 +127,10 @@ export function clientOf(policy: ClientPolicy): ClientProtocol<ClientState> {
 }
 
 /**
- * Retries, or ends the operation. A hint is followed at once, but not twice in a row: two nodes
- * that name each other would use up all attempts in an instant; and never to a node that has just
- * been silent, for its followers may not know yet that it is cut off. Every send is an attempt.
+ * Retries or ends the operation. Every send counts as an attempt. A redirect is followed
+ * immediately, with two exceptions. The second redirect in a row waits, because two nodes that name
+ * each other would use up all attempts at once. A redirect to a node that just timed out is
+ * ignored, because its followers may not know yet that it is partitioned.
  */
 function afterError(
   policy: ClientPolicy,
@@ -148,7 +150,7 @@ function afterError(
   const isRedirect = hinted >= 0 && hinted !== state.target && hinted !== state.silent;
   if (isRedirect) state.target = hinted;
   else if (policy.mayMove(request)) state.target = (state.target + 1) % effects.nodes.length;
-  // The next operation begins where this one would have gone on.
+  // The next operation starts at the node that this one would have tried next.
   if (attempt >= retry.maxAttempts) {
     giveUp(state, effects);
     return;
@@ -181,7 +183,7 @@ function noteRefusal(state: ClientState, node: number): void {
   if (count > 0 && !state.options.requestsMayDuplicate) state.unrefused[node] = count - 1;
 }
 
-/** `fail` is a promise that the operation never happens; whoever cannot give it says `info`. */
+/** `fail` guarantees that the operation never takes effect. If it still might, report `info`. */
 function giveUp(state: ClientState, effects: ClientEffects): void {
   const type = state.unrefused.every((count) => count === 0) ? 'fail' : 'info';
   const error = state.lastCode;
@@ -196,7 +198,7 @@ function end(state: ClientState, effects: ClientEffects): void {
   effects.cancelTimer('retry');
 }
 
-/** The index of a hinted node; -1 for no hint, or one that names nobody. */
+/** The index of the hinted node, or -1 if there is no hint or it names an unknown node. */
 function nodeNamed(hint: NodeId | undefined, effects: ClientEffects): number {
   return hint === undefined ? -1 : effects.nodes.indexOf(hint);
 }

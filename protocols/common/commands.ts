@@ -1,16 +1,21 @@
-/** What the key-value store can be asked, and how it answers. */
+/** The commands of the key-value store and their results. */
 import type { Command, Plain, Response } from '../../sim/engine/index.ts';
 import type { SharedMap } from './shared-map.ts';
 
-/** One step of a transaction: append to a list, write, or read (with null for the answer). */
+/**
+ * One step of a transaction: append to a list, write, or read (with null in place of the result).
+ */
 type MicroOperation = readonly ['append' | 'w' | 'r', string, Plain];
 
 /**
- * The commands of the store; an absent key holds null. `get` answers the value; `put`, `append`
- * (to a string, '' when absent) and `delete` answer null; `cas` answers { swapped: true } or
- * { swapped: false, saw }; `add` answers the sum, counting from 0; `txn` answers its steps with the
- * reads filled in. An account that was never touched holds `opening`; `transfer` answers
- * { transferred }, false when the money does not suffice; `balances` answers a balance per account.
+ * The store's commands. A missing key reads as null. The results are:
+ * - `get`: the value.
+ * - `put`, `append` (to a string, '' if missing) and `delete`: null.
+ * - `cas`: { swapped: true } or { swapped: false, saw }.
+ * - `add`: the new sum, starting from 0.
+ * - `txn`: its steps, with the reads filled in.
+ * - `transfer`: { transferred }, which is false if funds are insufficient.
+ * - `balances`: one balance per account. An untouched account holds `opening`.
  */
 export type KeyValueCommand =
   | { readonly type: 'get'; readonly key: string }
@@ -31,16 +36,16 @@ export type KeyValueCommand =
 
 export type Values = SharedMap<Plain>;
 
-/** Answers are shared between replicas, worlds and sessions, so they are frozen. */
+/** Responses are shared between replicas, worlds and sessions, so they are frozen. */
 const done = ok(null);
 const swapped = ok(Object.freeze({ swapped: true }));
 
-/** The command is unknown or does not fit the value that is there: it never takes effect. */
+/** The response to an unknown command, or one that does not fit the stored value's type. */
 const misfit: Response = Object.freeze({ type: 'error', code: 'PERMANENT_FAILURE' });
 
-/** Carries out a command on the values, all of it or (PERMANENT_FAILURE) nothing. */
+/** Executes a command atomically. On PERMANENT_FAILURE nothing has changed. */
 export function execute(values: Values, anyCommand: Command): Response {
-  // Whoever wrote the command, each case checks the fields it relies on.
+  // Commands may come from users, so each case validates the fields it uses.
   const command = anyCommand as unknown as KeyValueCommand;
   switch (command.type) {
     case 'txn':
@@ -147,7 +152,7 @@ function ok(value: Plain): Response {
   return Object.freeze({ type: 'ok', value });
 }
 
-/** Equality by content; the order of an object's fields does not count. */
+/** Deep equality that ignores the order of an object's fields. */
 function equal(a: Plain | undefined, b: Plain | undefined): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;

@@ -1,7 +1,8 @@
 /**
- * One protocol inside another: groups of an inner protocol (a replicated log) run on the nodes of
- * an outer one, which asks them as a client does. Messages and timers carry the name of their
- * group, what it writes lies in a part of the node's disk. The registry injects the inner one.
+ * Embeds one protocol in another. Groups of an inner protocol (a replicated log) run on the nodes
+ * of an outer protocol, which sends them requests like a client. Messages and timers carry their
+ * group's name, and each group has its own part of the node's disk. The registry injects the inner
+ * protocol.
  */
 import {
   merged,
@@ -22,7 +23,7 @@ import {
 import type { Answer, Ask, Group, HostEffects, HostMessage } from './groups.ts';
 import type { HostState, Inner, Pending } from './groups.ts';
 
-/** How long a question waits for its answer before it is asked again, in milliseconds. */
+/** How long to wait for a response before resending a request, in milliseconds. */
 export interface HostOptions {
   readonly askAgainMs: number;
 }
@@ -53,7 +54,7 @@ export class Host {
     };
     for (const group of groups) {
       const { name, members, options } = group;
-      state.leaders[name] = members[0] as NodeId; // A group has members.
+      state.leaders[name] = members[0] as NodeId; // A group is never empty.
       if (!members.includes(effects.self)) continue;
       const disk = durable?.disks?.[name] ?? null;
       const scoped = new Scoped(this.inner, state, group, effects);
@@ -62,9 +63,9 @@ export class Host {
     return state;
   }
 
-  /** Asks a group; the answer comes as an event (`onAnswer`), once, with the tag. */
+  /** Sends a command to a group. `onAnswer` later returns the response once, with `tag`. */
   ask(state: HostState, group: Group, command: Command, tag: Plain, effects: HostEffects): void {
-    // No name of this life may be heard of before the life itself is on the disk.
+    // Persist the incarnation number before sending any request id that contains it.
     if (state.asked === 0) effects.persist();
     const client = freeSession(state, effects.self);
     const pending = { client, sequence: ++state.asked, group: group.name, command, tag };
@@ -111,7 +112,7 @@ export class Host {
     }
   }
 
-  /** A member takes the command as its own client's. */
+  /** A group member handles the command like a client request. */
   onAsk(
     state: HostState,
     { group: name, client, sequence, command }: Ask,
@@ -124,7 +125,7 @@ export class Host {
     this.inner.onRequest(inside.state, request, inside.scoped);
   }
 
-  /** The question that is answered by this; null while it has to be asked elsewhere, or again. */
+  /** Returns the response and its request's tag, or null if the request is not resolved by it. */
   onAnswer(
     state: HostState,
     from: NodeId,
@@ -150,7 +151,7 @@ export class Host {
     return null;
   }
 
-  /** Asks again, each time another member: the one before may be down. */
+  /** Resends pending requests to the next member, because the previous one may be down. */
   onAskTimer(state: HostState, groups: readonly Group[], effects: HostEffects): void {
     state.asks = false;
     const silent = new Set(state.pending.map((one) => one.group));
@@ -172,7 +173,7 @@ export class Host {
 
   private turn(state: HostState, { name, members }: Group): void {
     const at = members.indexOf(state.leaders[name] ?? '');
-    state.leaders[name] = members[(at + 1) % members.length] as NodeId; // A group has members.
+    state.leaders[name] = members[(at + 1) % members.length] as NodeId; // A group is never empty.
   }
 
   private send(state: HostState, pending: Pending, effects: HostEffects): void {
@@ -196,9 +197,9 @@ export class Host {
 }
 
 /**
- * To its groups a node is several clients: each has one question open at a time, as their sessions
- * want it, and is used again after the answer, so that there are as many sessions as questions at
- * a time and not as many as there ever were. `n1.2.3`: the third of the second life of n1.
+ * Picks an unused client session. A session allows one pending request, so a node uses several.
+ * Sessions are reused, so their number is bounded by the number of concurrent requests. `n1.2.3` is
+ * session 3 of incarnation 2 of n1.
  */
 function freeSession({ pending, life }: HostState, self: NodeId): ClientId {
   const taken = new Set(pending.map(({ client }) => client));
@@ -207,7 +208,7 @@ function freeSession({ pending, life }: HostState, self: NodeId): ClientId {
   return `${self}.${life}.${number}`;
 }
 
-/** What the inner protocol sees of the world: its own group, and nothing else. */
+/** The inner protocol's effects, restricted to its own group. */
 class Scoped implements Effects<AnyMessage, string> {
   private readonly inner: AnyProtocol;
   private readonly host: HostState;
@@ -257,7 +258,7 @@ class Scoped implements Effects<AnyMessage, string> {
     this.effects.cancelTimer('inner', this.keyOf(timer, key));
   }
 
-  /** The group's own fields as they are now; the others' parts of the disk stay as they were. */
+  /** Persists this group's fields and leaves the other groups' parts of the disk unchanged. */
   persist(options?: { readonly barrier: boolean }): WriteToken {
     const { name } = this.group;
     const inner = this.host.groups[name];
@@ -269,7 +270,7 @@ class Scoped implements Effects<AnyMessage, string> {
     return token;
   }
 
-  /** The client's name begins with the node that asks. */
+  /** The client id starts with the name of the requesting node. */
   respond({ client, sequence }: RequestId, response: Response): void {
     const asker = client.slice(0, client.indexOf('.'));
     if (asker !== '') this.effects.send(asker, { type: 'Answer', client, sequence, response });

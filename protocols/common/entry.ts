@@ -1,4 +1,4 @@
-/** What the entries of several protocols share. */
+/** Helpers for the `entry.ts` files of several protocols. */
 import type { Mutant } from '../../sim/engine/index.ts';
 import type { MutantEntry, OptionProblem, ProtocolEntry } from '../../sim/scenario/index.ts';
 
@@ -18,7 +18,7 @@ export function mutantEntry(protocol: string, mutant: Mutant): MutantEntry {
   };
 }
 
-/** What is wrong with the options of a Raft that runs inside another protocol. */
+/** Validates the options of a Raft group that is embedded in another protocol. */
 export function innerProblems(
   raftEntry: ProtocolEntry,
   raft: Readonly<Record<string, unknown>>,

@@ -1,9 +1,9 @@
-/** The panel of small protocols: the numbers and words that every node keeps, field by field. */
+/** The viewer panel for small protocols: one column for each scalar field of a node's state. */
 import type { Panel, PanelCell } from '../../sim/engine/index.ts';
 
 export const fieldsPanel: Panel = {
   columns: 'field',
-  legend: 'What each node has in its fields; lists are in its state.',
+  legend: "The scalar fields of each node. To see lists, open the node's state.",
   leadFields: [],
   lead: () => ({ role: '', epoch: -1, leads: false }),
   epochText: () => '',

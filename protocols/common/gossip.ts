@@ -1,7 +1,7 @@
-/** What protocols have in common that tell a peer now and then what they know. */
+/** Helpers for gossip protocols. */
 import type { Effects, NodeId } from '../../sim/engine/index.ts';
 
-/** Somebody else; undefined when there is nobody. */
+/** A random other node, or undefined if there is none. */
 export function drawPeer<Message, Timer extends string>(
   nodes: readonly NodeId[],
   effects: Effects<Message, Timer>,
@@ -14,12 +14,12 @@ export function drawPeer<Message, Timer extends string>(
 }
 
 /**
- * Rumours reach everybody in log2(n) + ln(n) rounds and a tail that shrinks e-fold with each more
- * (Pittel 1987): forty leave room for clusters of a thousand, and for loss.
+ * Gossip reaches all nodes in log2(n) + ln(n) rounds, with a tail that shrinks by a factor of e per
+ * extra round (Pittel 1987). Forty rounds leave room for 1,000 nodes and for message loss.
  */
 const ROUNDS = 40;
 
-/** How long replicas may differ that gossip so often, when a message and its disk take so long. */
+/** How long replicas may take to converge, given the gossip interval and the delay per hop. */
 export function settleMsOf(gossipMs: number, delayMs: number): number {
   return ROUNDS * (gossipMs + delayMs);
 }

@@ -1,4 +1,4 @@
-/** Groups of one protocol inside another: what they are, their messages, what a node keeps. */
+/** Types for embedding one protocol in another (embed.ts): groups, messages and host state. */
 import type {
   AnyMessage,
   Command,
@@ -10,11 +10,11 @@ import type {
   WriteToken,
 } from '../../sim/engine/index.ts';
 
-/** A group of the inner protocol, by its name. */
+/** A named group of nodes that runs the inner protocol. */
 export interface Group {
   readonly name: string;
   readonly members: readonly NodeId[];
-  /** The inner protocol's own. */
+  /** The inner protocol's options. */
   readonly options: unknown;
 }
 
@@ -25,7 +25,7 @@ export interface Inner {
   readonly message: AnyMessage;
 }
 
-/** A command for a group, to one of its members. It comes from a session of the asker. */
+/** A command for a group, sent to one of its members from one of the sender's sessions. */
 export interface Ask extends RequestId {
   readonly type: 'Ask';
   readonly group: string;
@@ -38,28 +38,28 @@ export interface Answer extends RequestId {
 }
 
 export type HostMessage = Inner | Ask | Answer;
-/** `inner` has group, timer and key of the inner protocol as its key; `ask` asks again. */
+/** `inner` wraps an inner timer (its key holds group, timer and key). `ask` resends requests. */
 export type HostTimer = 'inner' | 'ask';
 export type HostEffects = Effects<HostMessage, HostTimer>;
 
-/** A command that has not been answered yet; `tag` is the asker's own note. */
+/** A command that awaits its response. `tag` is opaque data for the caller. */
 export interface Pending extends RequestId {
   readonly group: string;
   readonly command: Command;
   readonly tag: Plain;
 }
 
-/** What the outer state has to contain; `disks` and `life` have to be among its durable fields. */
+/** The fields that the outer state must have. `disks` and `life` must be durable. */
 export interface HostState {
   disks: Record<string, object>;
-  /** Grows with every start, so that no name of a question comes twice. */
+  /** The incarnation number. It grows with every start, so request ids are never reused. */
   life: number;
   groups: Record<string, object>;
-  /** Whose write each token is. */
+  /** The group that issued each pending write. */
   tokens: { readonly token: WriteToken; readonly group: string }[];
   pending: Pending[];
   asked: number;
-  /** Who is believed to lead each group. */
+  /** The presumed leader of each group. */
   leaders: Record<string, NodeId>;
   asks: boolean;
 }

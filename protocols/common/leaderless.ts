@@ -1,7 +1,7 @@
-/** What a protocol shows of its nodes in which nobody leads, and no log has positions to decide. */
+/** The observation for protocols that have no leader and no log. */
 import type { Observation } from '../../sim/engine/index.ts';
 
-/** The same for every node at any time; `role` is the protocol's own word. */
+/** Returns the same observation for every node at all times, with the given role name. */
 export function leaderless(role: string): () => Observation {
   const observation: Observation = Object.freeze({
     role,

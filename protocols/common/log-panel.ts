@@ -1,7 +1,7 @@
-/** The panel of protocols that keep the log of `log.ts`: Raft, primary and backups, a chain. */
+/** The viewer panel for protocols that use `log.ts`: Raft, primary-backup and chain replication. */
 import type { Panel, PanelCell } from '../../sim/engine/index.ts';
 
-/** The fields that are looked for; a protocol has some of them. */
+/** The state fields that the panel reads. Each protocol has only some of them. */
 interface Traced {
   readonly log?: {
     readonly baseIndex: number;
@@ -25,7 +25,7 @@ const LEADING = new Set<unknown>(['leader', 'primary', 'head', 'coordinator']);
 
 export const logPanel: Panel = {
   columns: 'index',
-  legend: 'Dashed: in the log of this node. Solid: committed, as far as it knows.',
+  legend: "Dashed: in this node's log. Solid: this node knows that it is committed.",
   leadFields: ['role', 'currentTerm', 'epoch'],
   lead(state) {
     const { role, currentTerm, epoch } = state as Traced;
@@ -60,14 +60,14 @@ export const logPanel: Panel = {
   },
 };
 
-/** Each leader's no-op gets a letter of its own, so that two at one index read differently. */
+/** Each term's no-op gets its own letter, so that two no-ops at the same index look different. */
 function letterOf(term: number): string {
   return term < 1
     ? ''
     : letterOf(Math.floor((term - 1) / 26)) + String.fromCharCode(97 + ((term - 1) % 26));
 }
 
-/** A request in a few letters: `x=1` for a write, `no-op` for none. */
+/** A short label for a request: `x=1` for a write, `no-op` for none. */
 export function requestText(request: unknown): string {
   if (typeof request !== 'object' || request === null) return 'no-op';
   const { command = request } = request as { readonly command?: unknown };
@@ -75,7 +75,7 @@ export function requestText(request: unknown): string {
   const plain = (one: unknown) => (typeof one === 'string' ? one : JSON.stringify(one));
   if (type === 'put') return `${plain(key)}=${plain(value)}`;
   const what = key === undefined ? JSON.stringify(rest).replaceAll(/[{}"]/g, '') : plain(key);
-  // A cell is narrow: the type would hide which servers change.
+  // Cells are narrow, so omit the type to leave room for the server names.
   if (type === 'change-membership') return what.replaceAll(':', ' ');
   const end = value === undefined ? '' : `=${plain(value)}`;
   return `${type === undefined ? '' : plain(type)} ${what}${end}`.trim();

@@ -1,17 +1,17 @@
 /**
- * A replicated log that copies itself cheaply: copies share one array, appending is amortised O(1),
- * and only truncate-then-append pays for a copy. Positions begin at 1; a compacted prefix leaves
- * its last index and term behind.
+ * A replicated log with cheap copies. Copies share one array, appending is amortised O(1), and only
+ * an append after a truncation copies the array. Indices start at 1. After compaction, the log
+ * keeps the last index and term of the compacted prefix.
  */
 import { finish, hashPlain, mix } from '../../sim/engine/index.ts';
 import type { Forkable, LogView, Plain } from '../../sim/engine/index.ts';
 
-/** What every entry has; it must be plain and is never changed once appended. */
+/** The base type of entries. An entry must be plain data and never changes once appended. */
 export interface LogEntry {
   readonly term: number;
 }
 
-/** Where a reader stood when it last looked at a log; see `firstChange`. */
+/** A log's position when a reader last read it; see `firstChange`. */
 export interface LogCursor {
   truncations: number;
   lastIndex: number;
@@ -33,14 +33,14 @@ export class Log<Entry extends LogEntry> implements Forkable, LogView {
   /** The last compacted position and its term; 0 and 0 while nothing was compacted. */
   baseIndex: number;
   baseTerm: number;
-  /** How often entries were removed at the end. */
+  /** The number of truncations so far. */
   truncations = 0;
   /** The last index after each of the latest truncations. */
   private truncatedTo: readonly number[] = none;
   /** Unique in this process: equal versions mean equal contents. */
   version = ++versions;
 
-  /** The array is the log's own from now on. */
+  /** Takes ownership of `entries`. */
   constructor(entries: Entry[] = [], baseIndex = 0, baseTerm = 0) {
     this.items = entries;
     this.skipped = 0;
@@ -62,20 +62,20 @@ export class Log<Entry extends LogEntry> implements Forkable, LogView {
     return this.end === this.skipped ? this.baseTerm : (this.items[this.end - 1] as Entry).term;
   }
 
-  /** The term at a position; 0 at position 0; -1 where this log has nothing (left). */
+  /** The term at an index: 0 at index 0, and -1 if the entry is missing or compacted. */
   termAt(index: number): number {
     if (index === this.baseIndex) return this.baseTerm;
     if (index < this.baseIndex || index > this.lastIndex) return -1;
     return (this.items[this.skipped + index - this.baseIndex - 1] as Entry).term;
   }
 
-  /** The entry at a position, or undefined where this log has none (left). */
+  /** The entry at an index, or undefined if it is missing or compacted. */
   at(index: number): Entry | undefined {
     if (index <= this.baseIndex || index > this.lastIndex) return undefined;
     return this.items[this.skipped + index - this.baseIndex - 1];
   }
 
-  /** The entries at positions from..to, both included, as far as present. */
+  /** The entries that the log has between `from` and `to`, inclusive. */
   slice(from: number, to: number): readonly Entry[] {
     const shift = this.skipped - this.baseIndex - 1;
     const first = Math.max(from, this.baseIndex + 1) + shift;
@@ -83,21 +83,21 @@ export class Log<Entry extends LogEntry> implements Forkable, LogView {
   }
 
   append(entry: Entry): void {
-    // A longer array belongs to another copy from here on: leave it alone.
+    // If the array is longer, another copy owns its tail. Copy before writing.
     if (this.items.length !== this.end) this.detach();
     this.items.push(entry);
     this.end++;
     this.version = ++versions;
   }
 
-  /** Removes every entry behind `lastIndex`. */
+  /** Removes every entry after `lastIndex`. */
   truncate(lastIndex: number): void {
     if (lastIndex >= this.lastIndex) return;
     this.end = this.skipped + Math.max(0, lastIndex - this.baseIndex);
     this.noteTruncation();
   }
 
-  /** Forgets the entries up to `index`, keeping its term. `index` must be present. */
+  /** Discards the entries up to `index`, keeping its term. `index` must be present. */
   compact(index: number): void {
     if (index <= this.baseIndex) return;
     const term = this.termAt(index);
@@ -108,7 +108,7 @@ export class Log<Entry extends LogEntry> implements Forkable, LogView {
     if (this.skipped * 2 > this.items.length) this.detach();
   }
 
-  /** Starts over behind a snapshot. */
+  /** Empties the log so that it starts after a snapshot. */
   reset(baseIndex: number, baseTerm: number): void {
     this.items = [];
     this.skipped = 0;
@@ -118,7 +118,7 @@ export class Log<Entry extends LogEntry> implements Forkable, LogView {
     this.noteTruncation();
   }
 
-  /** The first position that may have changed since a reader with this cursor looked. */
+  /** The first index that may have changed since `cursor` was taken. */
   firstChange(cursor: LogCursor): number {
     const missed = this.truncations - cursor.truncations;
     let last = cursor.lastIndex;
@@ -151,7 +151,7 @@ export class Log<Entry extends LogEntry> implements Forkable, LogView {
     return { baseIndex, baseTerm, entries };
   }
 
-  /** A failing disk loses the last entry. */
+  /** Simulates disk corruption by dropping the last entry. */
   damage(): void {
     this.truncate(this.lastIndex - 1);
   }

@@ -1,15 +1,15 @@
-/** Messages to oneself: handled in the same event, right after the handler that sent them. */
+/** Loopback: a node's messages to itself are handled in the same event, right after the sender. */
 import { assert, type Effects, type Protocol, type WriteToken } from '../../sim/engine/index.ts';
 
 type Tagged = { readonly type: string };
 
-/** More of them in one event are two handlers that answer each other for ever. */
+/** More loopback messages than this in one event mean that handlers are in an infinite loop. */
 const PATIENCE = 1000;
 
 /**
- * The same protocol for a node that plays several roles (coordinator and shard): what one role says
- * to another one on the same node crosses no network. A write with a barrier does not hold such
- * messages back: a write that they lead to comes later on the same disk.
+ * Wraps a protocol whose nodes have several roles (such as coordinator and shard), so that messages
+ * between roles on one node bypass the network. A write barrier does not delay these messages. That
+ * is safe because any write they cause reaches the same disk later.
  */
 export function withLoopback<State, Message extends Tagged, Timer extends string, Options>(
   protocol: Protocol<State, Message, Timer, Options>,
@@ -22,7 +22,7 @@ export function withLoopback<State, Message extends Tagged, Timer extends string
     const own = new Own(effects);
     act(own);
     for (let i = 0; i < own.queue.length; i++) {
-      assert(i < PATIENCE, 'a node comes to an end with what it says to itself');
+      assert(i < PATIENCE, 'a node sends itself a bounded number of messages in one event');
       const message = own.queue[i] as Message;
       handlers[message.type]?.(state, own.self, message, own);
     }
@@ -53,7 +53,7 @@ export function withLoopback<State, Message extends Tagged, Timer extends string
   };
 }
 
-/** The effects of one call, with a queue for what the node says to itself. */
+/** The effects of one handler call, with a queue for the node's messages to itself. */
 class Own<Message extends Tagged, Timer extends string> implements Effects<Message, Timer> {
   readonly queue: Message[] = [];
   private readonly effects: Effects<Message, Timer>;

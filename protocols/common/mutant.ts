@@ -1,7 +1,7 @@
 /** Mutants that replace rules of their protocol. */
 import { assert, type Mutant } from '../../sim/engine/index.ts';
 
-/** The paper's rules as mutants may replace them: booleans widen, so that one may be flipped. */
+/** A protocol's rules, with boolean literals widened so that a mutant can flip them. */
 export type RulesOf<Paper> = {
   readonly [Rule in keyof Paper]: Paper[Rule] extends boolean ? boolean : Paper[Rule];
 };
@@ -11,16 +11,16 @@ export interface RuleMutant<Rules> extends Mutant {
   readonly rules: Partial<Rules>;
 }
 
-/** The mutants with these ids, which must exist. */
+/** Looks up mutants by id. Every id must exist. */
 export function chosen<Kind extends Mutant>(all: readonly Kind[], ids: readonly string[]): Kind[] {
   return ids.map((id) => {
     const mutant = all.find((candidate) => candidate.id === id);
-    assert(mutant !== undefined, `there is a mutant ${id}`);
+    assert(mutant !== undefined, `mutant ${id} exists`);
     return mutant;
   });
 }
 
-/** The rules with the errors of these mutants; as they are for none. Ids must exist. */
+/** Returns the rules with the given mutants' replacements applied. Every id must exist. */
 export function withErrors<Rules>(
   paperRules: Rules,
   all: readonly (Mutant & { readonly rules?: Partial<Rules> })[],

@@ -1,9 +1,9 @@
-/** Arithmetic of quorums. */
+/** Quorum arithmetic. */
 
 /**
- * The n-th largest of the numbers (1: the largest), which are reordered: what n servers have at
- * least reached. 0 when there are fewer than n. Expected O(length), without allocation: Hoare,
- * "Algorithm 65: Find", 1961.
+ * Returns the n-th largest number (n = 1 is the largest), or 0 if there are fewer than n. This is
+ * the value that at least n servers have reached. Reorders `numbers`. Quickselect, expected
+ * O(length), no allocation: Hoare, "Algorithm 65: Find", 1961.
  */
 export function nthLargest(numbers: number[], n: number): number {
   const wanted = n - 1;

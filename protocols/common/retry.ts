@@ -1,22 +1,22 @@
-/** The specification's retry_config: how often, after which delays and codes, under which key. */
+/** Client retries (retry_config): attempt limit, backoff, error codes and idempotency keys. */
 import type { Command, RequestId } from '../../sim/engine/index.ts';
 
-/** A type alias, not an interface, so that it counts as plain data. */
+/** A type alias, not an interface, so that it type-checks as plain data. */
 export type RetryConfig = {
-  /** Sends of one request at most, the first included. */
+  /** The maximum number of sends per request, including the first. */
   readonly maxAttempts: number;
   readonly initialDelayMs: number;
   readonly maxDelayMs: number;
-  /** By which the delay grows from retry to retry; at least 1. */
+  /** The backoff factor between retries; at least 1. */
   readonly multiplier: number;
-  /** A delay is spread by this share to either side; 0 to 1. */
+  /** The random jitter in each direction, as a fraction of the delay (0 to 1). */
   readonly jitterFactor: number;
   readonly retryOn: readonly string[];
-  /** A code that is in neither list ends the operation, too. */
+  /** An error code that is in neither list also ends the operation. */
   readonly abortOn: readonly string[];
 };
 
-/** The specification's values. */
+/** The default retry_config. */
 export const defaultRetry: RetryConfig = Object.freeze({
   maxAttempts: 10,
   initialDelayMs: 50,
@@ -32,7 +32,7 @@ export const defaultRetry: RetryConfig = Object.freeze({
   abortOn: Object.freeze(['INVALID_TERM', 'DUPLICATE_REQUEST', 'PERMANENT_FAILURE']),
 });
 
-/** How long an answer is kept for duplicates: 300 s (dedup_window_seconds). */
+/** How long a response is kept for deduplication: 300 s (dedup_window_seconds). */
 export const defaultDedupWindowMs = 300_000;
 
 /**
@@ -47,7 +47,7 @@ export function retryDelayMs(
 ): number {
   const maxUs = Math.round(config.maxDelayMs * 1000);
   let us = config.initialDelayMs * 1000;
-  // Multiplied step by step: products are the same on every machine, powers are not.
+  // Multiply in a loop: products are identical on every machine, but powers are not.
   for (let i = 1; i < retry && us < maxUs; i++) us *= config.multiplier;
   us = Math.min(us, maxUs);
   const least = Math.round(us * (1 - config.jitterFactor));

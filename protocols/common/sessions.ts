@@ -1,36 +1,37 @@
 /**
- * Client sessions (Ongaro's dissertation, §6.3): the last request of each client that was applied,
- * with its answer, so that a duplicate is answered and not applied again. Part of the replicated
- * state: every replica decides alike, for time here is what leaders stamped into the log.
+ * Client sessions (Ongaro's dissertation, §6.3). Each session holds a client's last applied request
+ * and its response, so a duplicate gets the same response and is not applied again. Sessions are
+ * part of the replicated state. They expire by the timestamps that leaders write into the log, so
+ * all replicas expire them at the same point.
  */
 import { finish, hashPlain, mix, mixString } from '../../sim/engine/index.ts';
 import type { ClientId, Command, RequestId, Response } from '../../sim/engine/index.ts';
 import { SharedMap } from './shared-map.ts';
 
-/** A request as the log holds it. */
+/** A request as stored in the log. */
 export interface LoggedCommand extends RequestId {
   readonly command: Command;
 }
 
-/** What is remembered of a client. Immutable; an alias, so that it counts as plain data. */
+/** One client's session. Immutable. A type alias, so that it type-checks as plain data. */
 export type Session = {
   readonly client: ClientId;
   readonly sequence: number;
-  /** With client and sequence the idempotency key, see `idempotencyKey`. */
+  /** Together with client and sequence, this forms the key; see `idempotencyKey`. */
   readonly operation: string;
   /** Log time of the request, in milliseconds. */
   readonly stampMs: number;
   readonly response: Response;
 };
 
-/** A newer request of this client has been applied; the answer to this one is gone. */
+/** A newer request from this client has been applied, so this one's response is gone. */
 const superseded: Response = Object.freeze({ type: 'error', code: 'DUPLICATE_REQUEST' });
-/** One id for two operations: the client is in error, and no retry will mend it. */
+/** The client used one id for two operations. Retrying cannot help. */
 const reused: Response = Object.freeze({ type: 'error', code: 'PERMANENT_FAILURE' });
 
 export class Sessions {
   private byClient: SharedMap<Session>;
-  /** No session ends before this log time. */
+  /** No session expires before this log time. */
   private nextExpiryMs = Infinity;
   private readonly windowMs: number;
 
@@ -40,7 +41,7 @@ export class Sessions {
     for (const { stampMs } of sessions) this.expectExpiry(stampMs);
   }
 
-  /** The answer to a request that must not be applied; null when it is to be applied. */
+  /** The response to a duplicate or outdated request, or null if the request should be applied. */
   answer(request: LoggedCommand): Response | null {
     const session = this.byClient.get(request.client);
     if (session === undefined || request.sequence > session.sequence) return null;
@@ -48,7 +49,7 @@ export class Sessions {
     return request.command.type === session.operation ? session.response : reused;
   }
 
-  /** Keeps the answer in place of the client's one before. */
+  /** Stores the response, replacing the client's previous one. */
   remember(
     { client, sequence, command }: LoggedCommand,
     response: Response,
@@ -59,7 +60,7 @@ export class Sessions {
     this.expectExpiry(stampMs);
   }
 
-  /** Forgets the sessions whose last request is older than the window. */
+  /** Removes the sessions whose last request is older than the window. */
   expire(nowMs: number): void {
     if (nowMs < this.nextExpiryMs) return;
     this.nextExpiryMs = Infinity;
@@ -81,7 +82,7 @@ export class Sessions {
     return copy;
   }
 
-  /** Stamps do not count: they would keep apart states that behave alike for the whole window. */
+  /** Ignores timestamps, which would distinguish states that behave the same within the window. */
   hash(lane: number): number {
     let sum = 0;
     for (const [client, { sequence, operation, response }] of this.byClient.entries()) {

@@ -1,4 +1,4 @@
-/** A map that copies itself in O(1): copies share their content until one of them changes it. */
+/** A copy-on-write map: `fork` is O(1), and copies share their content until one changes it. */
 
 export class SharedMap<Value> {
   private content: Map<string, Value>;
@@ -32,7 +32,7 @@ export class SharedMap<Value> {
     return this.content;
   }
 
-  /** Entries in the order of their keys' code units: equal maps give equal lists. */
+  /** The entries sorted by key (by code unit), so that equal maps give equal lists. */
   sorted(): (readonly [string, Value])[] {
     const entries = [...this.content];
     const isSorted = entries.every(([key], i) => i === 0 || (entries[i - 1]?.[0] as string) < key);

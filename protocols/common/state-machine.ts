@@ -1,6 +1,6 @@
 /**
  * The state machine that every consensus protocol replicates: a key-value store with client
- * sessions. What it does depends on the sequence of apply() calls only, so replicas agree.
+ * sessions. Its state depends only on the sequence of apply() calls, so replicas agree.
  */
 import { deepFreeze, finish, hashPlain, mix, mixString } from '../../sim/engine/index.ts';
 import type { Command, Forkable, Plain, Response } from '../../sim/engine/index.ts';
@@ -10,9 +10,9 @@ import { Sessions, type LoggedCommand, type Session } from './sessions.ts';
 import { SharedMap } from './shared-map.ts';
 
 export type MachineOptions = {
-  /** False lets a retried request be applied again: the error of the mutant retry-no-dedup. */
+  /** If false, a retried request is applied again. This is the bug of the mutant retry-no-dedup. */
   readonly deduplicate: boolean;
-  /** How long the answer to a client's last request is kept, in log time. */
+  /** How long the response to a client's last request is kept, in log time. */
   readonly dedupWindowMs: number;
 };
 
@@ -21,7 +21,7 @@ const defaultMachineOptions: MachineOptions = Object.freeze({
   dedupWindowMs: defaultDedupWindowMs,
 });
 
-/** The whole state as plain data, frozen in depth; it survives JSON unchanged. */
+/** The whole state as deeply frozen plain data. It survives a JSON round trip. */
 export type MachineSnapshot = {
   readonly options: MachineOptions;
   readonly clockMs: number;
@@ -37,7 +37,7 @@ export type Execute = (values: Values, command: Command) => Response;
 
 let execute: Execute = keyValueStore;
 
-/** While `action` runs, machines carry out commands by `own`: a user's state machine. */
+/** Runs `action` with all machines executing commands through `own`, a user's state machine. */
 export function executingWith<Result>(own: Execute, action: () => Result): Result {
   const before = execute;
   execute = own;
@@ -54,11 +54,11 @@ export class Machine implements Forkable {
   /** Unique in this process: equal versions mean equal contents. */
   version = ++versions;
   private readonly options: MachineOptions;
-  /** The latest stamp in the log so far: leaders' clocks differ, this one never goes back. */
+  /** The highest timestamp in the log so far. Leaders' clocks differ, but this never decreases. */
   private clockMs: number;
   private readonly values: Values;
   private readonly sessions: Sessions;
-  /** Hash and snapshot as of some version. */
+  /** The cached hash and snapshot, with the version that they belong to. */
   private hashed: { readonly version: number; readonly lanes: readonly number[] } | null = null;
   private taken: { readonly version: number; readonly snapshot: MachineSnapshot } | null = null;
 
@@ -69,7 +69,7 @@ export class Machine implements Forkable {
     this.sessions = sessions;
   }
 
-  /** Nothing stored, nobody known. Options must be the same at every replica. */
+  /** A machine with no values and no sessions. Options must be the same on every replica. */
   static empty(options: Partial<MachineOptions> = {}): Machine {
     const {
       deduplicate = defaultMachineOptions.deduplicate,
@@ -86,8 +86,8 @@ export class Machine implements Forkable {
   }
 
   /**
-   * Applies a decided request; null stands for an entry without one (a leader's no-op). `stampMs`
-   * is the leader's clock when it put the request into the log. The answer is frozen.
+   * Applies a committed request, or a leader's no-op if `request` is null. `stampMs` is the
+   * leader's clock when it appended the request. The response is frozen.
    */
   apply(request: LoggedCommand | null, stampMs: number): Response {
     const { options, sessions } = this;
@@ -104,12 +104,12 @@ export class Machine implements Forkable {
     return response;
   }
 
-  /** What a request that was applied is answered; null: it is to be applied. */
+  /** The response to an already applied request, or null if it should be applied. */
   answered(request: LoggedCommand): Response | null {
     return this.options.deduplicate ? this.sessions.answer(request) : null;
   }
 
-  /** The value under a key, without going through the log: for local and lease-based reads. */
+  /** Reads a key without going through the log, for local and lease-based reads. */
   read(key: string): Plain {
     return this.values.get(key) ?? null;
   }

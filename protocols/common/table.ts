@@ -1,11 +1,11 @@
-/** A map inside a node's state: a copy costs O(1), a change O(log n). */
+/** A persistent map for node state: a copy costs O(1) and a change O(log n). */
 import { deepFreeze, finish, hashPlain, mix, mixString } from '../../sim/engine/index.ts';
 import type { Forkable, Plain } from '../../sim/engine/index.ts';
 import { difference, emptyTrie, find, keyHash, replace, type Entry, type Trie } from './trie.ts';
 
 let versions = 0;
 
-/** Sums over all entries, so that the order does not count and only changes are hashed again. */
+/** The hash is a sum over entries, so it ignores order and only changed entries are rehashed. */
 interface Hashed<Value> {
   readonly content: Trie<Value>;
   readonly lanes: readonly number[];
@@ -13,7 +13,7 @@ interface Hashed<Value> {
 
 const nothingHashed: Hashed<never> = { content: emptyTrie, lanes: [0, 0] };
 
-/** Values are frozen when they come in: copies share them. */
+/** Values are frozen on insertion, because copies share them. */
 export class Table<Value extends Plain> implements Forkable {
   /** Unique in this process: equal versions mean equal contents. */
   version = ++versions;
@@ -39,12 +39,14 @@ export class Table<Value extends Plain> implements Forkable {
     this.content = replace(this.content, old.hash, old, undefined);
   }
 
-  /** In the order in which the keys came in. */
+  /** The entries in insertion order. */
   entries(): (readonly [string, Value])[] {
     return this.entriesNotIn(undefined);
   }
 
-  /** Those whose value is another there, or missing. Between forks it costs only what differs. */
+  /**
+   * The entries that are missing or different in `other`. Between forks, the cost is O(changes).
+   */
   entriesNotIn(other: Table<Value> | undefined): (readonly [string, Value])[] {
     const found = difference(this.content, other?.content ?? emptyTrie);
     return found.map(({ key, value }) => [key, value]);

@@ -8,7 +8,7 @@ export interface Entry<Value> {
   readonly key: string;
   readonly hash: number;
   readonly value: Value;
-  /** Grows from key to key, in the order in which they came in. */
+  /** The key's position in insertion order. */
   readonly rank: number;
 }
 
@@ -39,7 +39,7 @@ export function find<Value>(
   return at.entries.find((entry) => entry.hash === hash && entry.key === key);
 }
 
-/** The trie with `entry` in place of `old`, both of this hash. Either may be missing. */
+/** Returns the trie with `old` replaced by `entry`. Both have this hash; either may be absent. */
 export function replace<Value>(
   { entries, branches }: Trie<Value>,
   hash: number,
@@ -65,15 +65,15 @@ export function replace<Value>(
   return { entries: [], branches: leaves };
 }
 
-/** The entries of `trie` whose key has another value in `other`, or none; by rank. */
+/** The entries of `trie` that are missing or different in `other`, in insertion order. */
 export function difference<Value>(trie: Trie<Value>, other: Trie<Value>): Entry<Value>[] {
   const found: Entry<Value>[] = [];
   collect(trie, other, other, found);
-  // A leaf is in order as it is.
+  // A leaf is already in order.
   return trie.branches === null || found.length < 2 ? found : found.sort((a, b) => a.rank - b.rank);
 }
 
-/** `beside` is the part of `other` at the place of `trie`. */
+/** `beside` is the subtree of `other` at the same position as `trie`. */
 function collect<Value>(
   trie: Trie<Value>,
   beside: Trie<Value>,

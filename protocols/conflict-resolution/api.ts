@@ -1,3 +1,3 @@
-/** Replicas that merge, with the rules to override. */
+/** Conflict resolution and its overridable rules. */
 export { conflictResolution } from './index.ts';
 export { paperRules, type ConflictRules } from './rules.ts';

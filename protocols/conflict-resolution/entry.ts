@@ -1,4 +1,4 @@
-/** Conflict resolution in scenarios: its options, its invariants, its mutants. */
+/** Registers conflict resolution for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
 import { conflictInvariants } from './invariants/index.ts';
 import { causal } from './invariants/causality.ts';
@@ -17,36 +17,39 @@ const optionsSchema = z
     type: z
       .enum(typeNames, { error: `expected one of ${typeNames.join(', ')}` })
       .optional()
-      .describe('What every key holds. Default: lww-register.'),
+      .describe('The data type of every key. Default: lww-register.'),
     clock: z
       .enum(['physical', 'logical', 'hybrid'], { error: 'expected physical, logical or hybrid' })
       .optional()
       .describe(
-        "What stamps the versions of an lww-register: the node's own clock, Lamport's logical " +
-          'one, or a hybrid of both. Default: hybrid.',
+        "The clock that timestamps an lww-register: the node's physical clock, a Lamport " +
+          'clock, or a hybrid logical clock. Default: hybrid.',
       ),
     gossip: z
       .enum(['state', 'delta'], { error: 'expected state or delta' })
       .optional()
-      .describe('Replicas send all they have, or what has changed. Default: state.'),
+      .describe('Whether replicas gossip their whole state or only changes. Default: state.'),
     gossip_ms: z
       .number()
       .positive()
       .max(3_600_000)
       .optional()
-      .describe('So often a replica sends to another one, which is drawn. Default 50.'),
+      .describe('How often a replica gossips with a random peer. Default: 50.'),
     deltas_kept: z
       .int()
       .min(1)
       .max(1_000_000)
       .optional()
-      .describe('Changes kept for others; who lacks more gets everything. Default 256.'),
+      .describe(
+        'How many changes are kept for peers. A peer that is further behind gets the whole ' +
+          'state. Default: 256.',
+      ),
     sessions: z
       .enum(['causal'], { error: 'expected causal' })
       .optional()
       .describe(
-        'causal: a client stays with one replica and never sees less than it has seen. Left out: ' +
-          'it asks anyone.',
+        'causal: a client sticks to one replica and never sees an older state than before. ' +
+          'Default: a client uses any replica.',
       ),
     settle_ms: z
       .number()
@@ -54,17 +57,19 @@ const optionsSchema = z
       .max(86_400_000)
       .optional()
       .describe(
-        'So long after the last update and the last fault all replicas are equal; what clients ' +
-          'read before is not judged. Default: 40 rounds of gossip, with latency and disk.',
+        'All replicas must be equal this long after the last update and the last fault. ' +
+          'Earlier reads are not checked. Default: 40 gossip rounds, including latency and disk ' +
+          'time.',
       ),
   })
-  .describe('Options of conflict resolution.');
+  .describe('Conflict resolution options.');
 
 type Written = z.output<typeof optionsSchema>;
 
 export const conflictResolutionEntry: ProtocolEntry = {
   name: 'conflict-resolution',
-  description: 'Replicas that write on their own and merge: last writer wins, siblings, CRDTs.',
+  description:
+    'Replicas that accept writes locally and merge later: last writer wins, siblings, CRDTs.',
   create: (mutants) => erase(mutatedConflictResolution(mutants)),
   optionsSchema,
   options,
@@ -73,12 +78,12 @@ export const conflictResolutionEntry: ProtocolEntry = {
   consistency: 'eventual',
   invariants: conflictInvariants,
   unpromised: [causal],
-  // Two writes of one instant are in no order, and a clock may be behind what it has seen.
+  // With physical clocks, writes can tie, and a clock can be behind a version that it has seen.
   waives: ({ clock }) => (clock === 'physical' ? [ownWriteWins.id] : []),
   mutants: conflictMutants.map((mutant) => mutantEntry('conflict-resolution', mutant)),
 };
 
-/** An error shows in one type only: that one, unless the scenario says another. */
+/** The type that exposes a mutant's bug. It is the default unless the scenario sets another. */
 function neededType(mutants: readonly string[]) {
   return conflictMutants.find(({ id }) => mutants.includes(id))?.type;
 }

@@ -1,7 +1,7 @@
 /**
- * Gossip (Demers et al., Epidemic algorithms, PODC 1987): from time to time a replica sends one of
- * the others what it has, all of it or (Almeida et al. 2018, §6, "causal delta-merging") all
- * changes that the other has not acknowledged, in their order: so what arrives never leaves a gap.
+ * Gossip (Demers et al., Epidemic algorithms, PODC 1987). A replica periodically sends a peer its
+ * whole state, or all changes that the peer has not acknowledged (Almeida et al. 2018, §6, "causal
+ * delta-merging"). Changes are sent in order, so the receiver never has a gap.
  */
 import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
 import { drawPeer } from '../common/index.ts';
@@ -27,7 +27,7 @@ export function onGossipTimer(
   restartGossip(state, effects);
 }
 
-/** A replica that acknowledges has it on its disk. */
+/** Merges received items, and acknowledges them once they are on disk. */
 export function onGossip(
   rules: ConflictRules,
   state: ConflictState,
@@ -44,7 +44,7 @@ export function onGossip(
 }
 
 export function onAcknowledge(state: ConflictState, from: NodeId, upTo: number): void {
-  // Of changes that were lost with a disk.
+  // Ignore an acknowledgement of changes that were lost with this node's disk.
   if (upTo > state.lastChange) return;
   state.acknowledged[from] = Math.max(state.acknowledged[from] ?? 0, upTo);
 }
@@ -62,11 +62,11 @@ function tell(state: ConflictState, peer: NodeId, effects: ConflictEffects): voi
   const entries = state.items.entries().sort(([a], [b]) => (a < b ? -1 : 1));
   if (entries.length === 0) return;
   const items = entries.map(([key, item]) => ({ key, ...item }));
-  // It is long, and what is frozen is hashed only once.
+  // Freeze the message, because it is large and frozen objects are hashed only once.
   effects.send(peer, deepFreeze<Whole>({ type: 'Whole', items, clock, upTo: lastChange }));
 }
 
-/** True when there was something new in it. */
+/** Returns true if the merge changed anything. */
 function merge(
   rules: ConflictRules,
   state: ConflictState,
@@ -91,7 +91,7 @@ function merge(
   return true;
 }
 
-/** The error of garbage collection by age: the deletion is gone before everybody knows of it. */
+/** The bug of garbage collection by age: a tombstone is dropped before all replicas have it. */
 function forgetTombstones(
   rules: ConflictRules,
   state: ConflictState,

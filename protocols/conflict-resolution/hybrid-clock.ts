@@ -1,26 +1,26 @@
 /**
- * Clocks that stamp versions: the node's own, Lamport's logical one (1978), and the hybrid of both
- * (Kulkarni et al., Logical Physical Clocks, OPODIS 2014, §3). Pure.
+ * Clocks that timestamp versions: physical, Lamport's logical clock (1978), and the hybrid logical
+ * clock (Kulkarni et al., Logical Physical Clocks, OPODIS 2014, §3). Pure functions.
  */
 
-/** `physicalUs`: the largest physical time heard of; `logical`: events since it last grew. */
+/** `physicalUs`: the largest physical time seen; `logical`: events since it last grew. */
 export type HybridClock = { readonly physicalUs: number; readonly logical: number };
 
 export type ClockKind = 'physical' | 'logical' | 'hybrid';
 
 export const clockAtStart: HybridClock = Object.freeze({ physicalUs: 0, logical: 0 });
 
-/** Logical parts below this; a hybrid time is one number, physical part first. */
+/** The limit of the logical part. A hybrid time is one number, with the physical part on top. */
 const LOGICAL = 4096;
 
-/** After as many events as the logical part counts, the physical one runs ahead of the node's. */
+/** When the logical part overflows, the physical part advances past the node's own clock. */
 function next({ physicalUs, logical }: HybridClock): HybridClock {
   return logical + 1 < LOGICAL
     ? { physicalUs, logical: logical + 1 }
     : { physicalUs: physicalUs + 1, logical: 0 };
 }
 
-/** The clock after an event of its own node: later than all that it has heard of, if it can be. */
+/** The clock after a local event. Unless physical, it is later than every timestamp seen. */
 export function tick(kind: ClockKind, clock: HybridClock, nowUs: number): HybridClock {
   switch (kind) {
     case 'physical':
@@ -32,7 +32,7 @@ export function tick(kind: ClockKind, clock: HybridClock, nowUs: number): Hybrid
   }
 }
 
-/** The clock after it has heard another one: not behind any of the two. */
+/** The clock after receiving another clock. It is behind neither of the two. */
 export function hear(
   kind: ClockKind,
   clock: HybridClock,
@@ -45,7 +45,7 @@ export function hear(
   return { physicalUs: nowUs, logical: 0 };
 }
 
-/** One number that orders clocks: an integer, so that all machines agree. */
+/** Encodes a clock as one ordered integer, which is exact on every machine. */
 export function timestampOf({ physicalUs, logical }: HybridClock): number {
   return physicalUs * LOGICAL + logical;
 }

@@ -1,4 +1,4 @@
-/** Replicas that write on their own and merge: which handler serves which message. */
+/** Conflict resolution between replicas that write locally: maps messages to handlers. */
 import type { Protocol } from '../../sim/engine/index.ts';
 import { leaderless, Table } from '../common/index.ts';
 import { onAcknowledge, onGossip, onGossipTimer, restartGossip } from './gossip.ts';
@@ -18,7 +18,7 @@ export type ConflictResolution = Protocol<
   ConflictOptions
 >;
 
-/** The protocol made from its rules; the papers' own when none are given. */
+/** Builds the protocol from a set of rules, by default the papers'. */
 export function conflictResolution(rules: ConflictRules = paperRules): ConflictResolution {
   return {
     name: 'conflict-resolution',

@@ -1,7 +1,7 @@
-/** Last writer wins: of two versions the one with the later timestamp (Thomas, TODS 1979). */
+/** Last writer wins: the version with the later timestamp is kept (Thomas, TODS 1979). */
 import type { NodeId, Plain } from '../../sim/engine/index.ts';
 
-/** A value, when it was written by its writer's clock, and by whom. */
+/** A value with its writer and the writer's timestamp. */
 export interface TimestampedValue<Value extends Plain = Plain> {
   readonly value: Value;
   readonly timestamp: number;
@@ -9,9 +9,9 @@ export interface TimestampedValue<Value extends Plain = Plain> {
 }
 
 /**
- * The version that wins. Equal timestamps are told apart by the greater name of the writer, then by
- * the greater text of the value, so that all replicas choose alike: commutative, associative and
- * idempotent. The other version is lost, whoever was first: a clock that runs ahead wins for long.
+ * Returns the winning version. Ties go to the greater writer name, then to the greater value text,
+ * so the merge is commutative, associative and idempotent. The other version is lost even if it was
+ * really written later, so a clock that is ahead keeps winning.
  */
 export function resolveConflictLww<Value extends Plain>(
   one: TimestampedValue<Value>,
@@ -20,7 +20,7 @@ export function resolveConflictLww<Value extends Plain>(
   return compareVersions(one, other) >= 0 ? one : other;
 }
 
-/** Above 0 when the first version wins, below when the second does; 0: they are equal. */
+/** Positive if the first version wins, negative if the second does, and 0 if they are equal. */
 function compareVersions(one: TimestampedValue, other: TimestampedValue): number {
   return (
     one.timestamp - other.timestamp ||

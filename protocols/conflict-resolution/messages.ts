@@ -19,10 +19,10 @@ interface Gossip {
   readonly clock: HybridClock;
 }
 
-/** Everything that the sender has. Merged twice, or late, it changes nothing. */
+/** The sender's whole state. Merging it twice or late is harmless. */
 export interface Whole extends Gossip {
   readonly type: 'Whole';
-  /** The sender's last change, when it keeps deltas. */
+  /** The sender's last change number, if it keeps deltas. */
   readonly upTo: number;
 }
 
@@ -32,7 +32,7 @@ export interface Deltas extends Gossip {
   readonly upTo: number;
 }
 
-/** The sender's disk has everything up to this change of the receiver. */
+/** The sender has persisted the receiver's changes up to `upTo`. */
 interface Acknowledge {
   readonly type: 'Acknowledge';
   readonly upTo: number;

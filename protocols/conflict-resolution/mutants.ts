@@ -1,4 +1,4 @@
-/** The mutants of conflict resolution: one deliberate, documented error each. */
+/** The mutants of conflict resolution: one deliberate, documented bug each. */
 import type { Plain } from '../../sim/engine/index.ts';
 import { withErrors, type RuleMutant } from '../common/index.ts';
 import { tick } from './hybrid-clock.ts';
@@ -10,7 +10,7 @@ import { versionVectors } from './types/version-vector.ts';
 import { zero, type Vector } from './vectors.ts';
 
 export interface ConflictMutant extends RuleMutant<ConflictRules> {
-  /** The type in which the error shows. */
+  /** The data type that exposes the bug. */
   readonly type: TypeName;
 }
 
@@ -22,7 +22,9 @@ const UNSEEN_STAYS = 'conflict-resolution/unseen-stays';
 export const conflictMutants: readonly ConflictMutant[] = [
   {
     id: 'lww-clock-skew',
-    description: "A version is stamped by its node's own clock, which may be behind what it saw.",
+    description:
+      "A write is timestamped by its node's physical clock, which may be behind the version " +
+      'that it overwrites.',
     violates: [OWN_WRITE],
     needs: ['clients', 'clock'],
     minNodes: 2,
@@ -32,7 +34,7 @@ export const conflictMutants: readonly ConflictMutant[] = [
   },
   {
     id: 'lww-tie-drop',
-    description: 'Of two versions with one timestamp every replica keeps its own.',
+    description: 'If two versions have the same timestamp, each replica keeps its own.',
     violates: [CONVERGES],
     needs: ['clients'],
     minNodes: 2,
@@ -44,7 +46,8 @@ export const conflictMutants: readonly ConflictMutant[] = [
   },
   {
     id: 'tombstone-gc-resurrection',
-    description: 'A deletion is forgotten before everybody knows of it, and the value comes back.',
+    description:
+      'A tombstone is dropped before all replicas have it, so the deleted value comes back.',
     violates: [GROWS],
     needs: ['clients', 'deletes', 'partition'],
     minNodes: 2,
@@ -55,7 +58,8 @@ export const conflictMutants: readonly ConflictMutant[] = [
   },
   {
     id: 'crdt-counter-retry',
-    description: 'Counts are added up at each merge, so that what comes twice counts twice.',
+    description:
+      'A merge adds counts instead of taking their maximum, so a duplicate counts twice.',
     violates: [CONVERGES],
     needs: ['clients', 'counter', 'duplicate'],
     minNodes: 2,
@@ -75,7 +79,7 @@ export const conflictMutants: readonly ConflictMutant[] = [
   },
   {
     id: 'crdt-merge-noncommutative',
-    description: 'Whatever arrives takes the place of what is there.',
+    description: 'A received state overwrites the local one instead of merging with it.',
     violates: [CONVERGES],
     needs: ['clients', 'reorder'],
     minNodes: 2,
@@ -85,7 +89,9 @@ export const conflictMutants: readonly ConflictMutant[] = [
   },
   {
     id: 'version-vector-per-server',
-    description: 'Vectors count servers: a write seems to have seen what its client had not.',
+    description:
+      'Version vectors have one entry per server, so a write appears to have seen versions ' +
+      'that its client had not.',
     violates: [UNSEEN_STAYS],
     needs: ['clients'],
     minNodes: 1,
@@ -100,7 +106,7 @@ export const conflictMutants: readonly ConflictMutant[] = [
   },
 ];
 
-/** The protocol with the errors of these mutants; the clean one for none. Ids must exist. */
+/** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedConflictResolution(ids: readonly string[]): ConflictResolution {
   return conflictResolution(withErrors(paperRules, conflictMutants, ids));
 }
@@ -110,7 +116,7 @@ function keepOwnOfTies(one: LwwState, other: LwwState): LwwState {
   return other.timestamp > one.timestamp ? other : one;
 }
 
-/** What a merge of operations would do; both states are vectors of counts. */
+/** Adds two count vectors, as if they were operations rather than states. */
 function addUp(one: Plain, other: Plain): Plain {
   const [own, arriving] = [(one ?? zero) as Vector, (other ?? zero) as Vector];
   const nodes = [...new Set([...Object.keys(own), ...Object.keys(arriving)])];

@@ -1,27 +1,27 @@
-/** What can be chosen about replicas that write on their own and merge later. */
+/** The options of conflict resolution. */
 import { settleMsOf } from '../common/index.ts';
 import type { ClockKind } from './hybrid-clock.ts';
 import type { TypeName } from './types/index.ts';
 
-/** An alias, so that it counts as plain data. */
+/** A type alias, not an interface, so that it type-checks as plain data. */
 export type ConflictOptions = {
-  /** What every key holds. */
+  /** The data type of every key. */
   readonly type: TypeName;
-  /** What stamps versions (lww-register): the node's clock, Lamport's, or a hybrid of both. */
+  /** The clock for lww-register timestamps: physical, Lamport or hybrid. */
   readonly clock: ClockKind;
-  /** What replicas send one another: all they have, or what has changed. */
+  /** Whether replicas gossip their whole state or only changes. */
   readonly gossip: 'state' | 'delta';
-  /** So often a replica sends to another one, which is drawn. */
+  /** How often a replica gossips with a random peer. */
   readonly gossipMs: number;
-  /** Changes that are kept for others; who lacks more gets the whole state. */
+  /** How many changes are kept for peers. A peer that is further behind gets the whole state. */
   readonly deltasKept: number;
-  /** So long after the last update and fault all replicas are equal: rounds of gossip, latency. */
+  /** All replicas must be equal this long after the last update and fault. */
   readonly settleMs: number;
-  /** A retried update is known by its key. */
+  /** Whether retried updates are recognized by their key. */
   readonly deduplicate: boolean;
   /**
-   * `causal`: a client stays with one replica, which answers only what is on its disk. Left out: it
-   * asks anyone, and may see less than before.
+   * `causal`: a client sticks to one replica, which answers only from persisted state. By default a
+   * client uses any replica, and may see an older state than before.
    */
   readonly sessions?: 'causal';
 };

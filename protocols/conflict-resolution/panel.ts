@@ -1,4 +1,4 @@
-/** Replicated types for the eye: what a client would read under each key, replica by replica. */
+/** The viewer panel: what a client would read for each key at each replica. */
 import type { Panel, PanelCell, Plain } from '../../sim/engine/index.ts';
 import { replicatedTypes, type TypeName } from './types/index.ts';
 

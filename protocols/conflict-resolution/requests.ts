@@ -1,4 +1,4 @@
-/** Updates and reads: whoever is asked answers at once, and tells the others later. */
+/** Updates and reads. Any replica answers immediately and informs the others later. */
 import type { Plain, Request } from '../../sim/engine/index.ts';
 import { clientOf } from '../common/index.ts';
 import { timestampOf } from './hybrid-clock.ts';
@@ -8,15 +8,15 @@ import { itemOf, keep, type ConflictState } from './state.ts';
 import { increment } from './vectors.ts';
 
 /**
- * Any node will do for a new operation. An update is retried only where it was first sent: another
- * node could not know that it has been made, and would make it a second time.
+ * A new operation goes to any node. An update is retried only at the node that first received it,
+ * because another node could not recognize it and would apply it again.
  */
 export const anywhereClient = clientOf({
   begins: 'anywhere',
   mayMove: ({ command }) => command.type === 'get',
 });
 
-/** It never sees less than before, nor a thing without its causes; it waits for its replica. */
+/** A client that sticks to one replica, so that its reads are monotonic and causal. */
 export const stayingClient = clientOf({ begins: 'where it succeeded', mayMove: () => false });
 
 export function onRequest(
@@ -43,7 +43,7 @@ function read(
   const item = itemOf(rules, state, key);
   const context = type.contextOf?.(item.state);
   if (context !== undefined) state.seen[`${request.client}/${key}`] = context;
-  // A crash must not take back what somebody has seen.
+  // A crash must not undo state that a client has seen.
   if (state.options.sessions === 'causal') effects.persist({ barrier: rules.answerWaitsForDisk });
   effects.respond(request, { type: 'ok', value: type.value(item.state) });
 }

@@ -1,7 +1,4 @@
-/**
- * What the protocol is made from (`conflictResolution`); a mutant is the same protocol with one of
- * them replaced.
- */
+/** The rules from which `conflictResolution` builds the protocol. A mutant replaces one. */
 import type { Plain } from '../../sim/engine/index.ts';
 import { tick, type ClockKind, type HybridClock } from './hybrid-clock.ts';
 import type { ConflictOptions } from './options.ts';
@@ -12,25 +9,25 @@ export const paperRules = {
   /** The replicated types, each a join semilattice. */
   types: replicatedTypes,
 
-  /** Strong eventual convergence rests on it: the least upper bound, in whatever order. */
+  /** The least upper bound, independent of order. Strong eventual convergence depends on this. */
   merges: (type: ReplicatedType, own: Plain, arriving: Plain): Plain => type.merge(own, arriving),
 
-  /** Later than all that the node has heard of, unless the option says otherwise. */
+  /** The next timestamp: later than all that the node has seen, unless the clock is physical. */
   ticks: (kind: ClockKind, clock: HybridClock, nowUs: number): HybridClock =>
     tick(kind, clock, nowUs),
 
-  /** A retry of an update that this node has made is answered, not made again. */
+  /** A retry of an update that this node has applied is answered but not applied again. */
   isKnown: (options: ConflictOptions, last: number, sequence: number): boolean =>
     options.deduplicate && sequence <= last,
 
-  /** Tombstones are kept for good: whoever comes back late may still have what was deleted. */
+  /** Tombstones are kept forever, because a returning replica may still have the deleted value. */
   forgetsTombstones: false,
 
-  /** An update is answered when the node's own disk has it. */
+  /** An update is answered once it is on the node's disk. */
   answerWaitsForDisk: true,
 } satisfies Record<string, unknown>;
 
-/** Booleans widen, so that a mutant may flip them. */
+/** Boolean literals are widened so that a mutant can flip them. */
 export type ConflictRules = {
   readonly [Rule in keyof typeof paperRules]: (typeof paperRules)[Rule] extends boolean
     ? boolean

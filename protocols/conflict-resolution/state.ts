@@ -1,4 +1,4 @@
-/** What a replica remembers. */
+/** A replica's state. */
 import type { NodeId, Plain } from '../../sim/engine/index.ts';
 import type { Table } from '../common/index.ts';
 import type { HybridClock } from './hybrid-clock.ts';
@@ -7,7 +7,7 @@ import type { ConflictOptions } from './options.ts';
 import type { ConflictRules } from './rules.ts';
 import { zero } from './vectors.ts';
 
-/** A change, by its place in the order of this node's changes. */
+/** A change with its number in this node's sequence of changes. */
 interface Change extends KeyedItem {
   readonly number: number;
 }
@@ -15,16 +15,16 @@ interface Change extends KeyedItem {
 export interface ConflictState {
   // On disk.
   items: Table<Item>;
-  /** By client: the last update that this node has made for it, and the answer. */
+  /** By client: the last update that this node applied for it, and the result. */
   writes: Table<{ readonly sequence: number; readonly value: Plain }>;
   clock: HybridClock;
-  /** Counted on after a restart, or a late acknowledgement would pass for that of a new change. */
+  /** Persisted, so that a late acknowledgement cannot be mistaken for that of a new change. */
   lastChange: number;
 
   // Volatile.
   /** What clients have read here, by client and key: `c1/x`. */
   seen: Record<string, Plain>;
-  /** The latest changes, for those who keep up; and how far each of the others has come. */
+  /** The latest changes, for delta gossip, and the last change that each peer acknowledged. */
   changes: Change[];
   acknowledged: Record<NodeId, number>;
   /** Merges of concurrent updates. */
@@ -39,7 +39,7 @@ export function itemOf(rules: ConflictRules, state: ConflictState, key: string):
   return state.items.get(key) ?? { state: rules.types[state.options.type].initial, updates: zero };
 }
 
-/** Keeps what a key holds now, and the delta that made it so, for others. */
+/** Stores a key's new item, and keeps the delta for gossip. */
 export function keep(state: ConflictState, key: string, item: Item, delta: Item): void {
   state.items.set(key, item);
   if (state.options.gossip === 'state') return;

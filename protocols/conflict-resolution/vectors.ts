@@ -1,11 +1,13 @@
-/** Version vectors: how many updates of each writer are known (Parker et al., 1983). Pure. */
+/**
+ * Version vectors: how many updates of each writer are known (Parker et al., 1983). Pure functions.
+ */
 
-/** A writer that is not named counts 0. Keys are sorted, so that equal vectors are equal data. */
+/** A missing writer counts as 0. Keys are sorted, so that equal vectors are equal data. */
 export type Vector = { readonly [writer: string]: number };
 
 export const zero: Vector = Object.freeze({});
 
-/** The knowledge of both. */
+/** The element-wise maximum. */
 export function join(one: Vector, other: Vector): Vector {
   if (includes(one, other)) return one;
   if (includes(other, one)) return other;
@@ -21,7 +23,7 @@ export function join(one: Vector, other: Vector): Vector {
   return vectorOf({ writers, counts });
 }
 
-/** Whether everything in the other is in this one. */
+/** Whether `one` includes every update in `other`. */
 export function includes(one: Vector, other: Vector): boolean {
   if (one === other) return true;
   const [own, { writers, counts }] = [columnsOf(one), columnsOf(other)];
@@ -34,12 +36,12 @@ export function includes(one: Vector, other: Vector): boolean {
   return true;
 }
 
-/** Mostly they are the same, and that is seen without a look at their letters. */
+/** Checks identity first: names are usually equal, and that is faster than comparing them. */
 function isBefore(name: string | undefined, other: string | undefined): boolean {
   return name !== other && name !== undefined && other !== undefined && name < other;
 }
 
-/** Neither knows all that the other knows. */
+/** Whether neither vector includes the other. */
 export function areConcurrent(one: Vector, other: Vector): boolean {
   return !includes(one, other) && !includes(other, one);
 }
@@ -48,13 +50,13 @@ export function increment(vector: Vector, writer: string, by = 1): Vector {
   return vectorOf(columnsOf({ ...vector, [writer]: (vector[writer] ?? 0) + by }));
 }
 
-/** A vector as two lists, by name: hardly two have the same names, and to look one up is slow. */
+/** A vector as two sorted lists. Vectors rarely share a V8 shape, so property lookups are slow. */
 interface Columns {
   readonly writers: readonly string[];
   readonly counts: readonly number[];
 }
 
-/** Of the vectors that were made here, which are frozen. */
+/** A cache for the frozen vectors that this module has created. */
 const made = new WeakMap<Vector, Columns>([[zero, { writers: [], counts: [] }]]);
 
 function columnsOf(vector: Vector): Columns {

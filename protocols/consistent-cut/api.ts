@@ -1,2 +1,2 @@
-/** Consistent cuts, with the rules to override. */
+/** Consistent cuts and their overridable rules. */
 export { consistentCut, paperRules, type CutRules } from './index.ts';

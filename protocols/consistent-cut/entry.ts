@@ -1,4 +1,4 @@
-/** What a scenario may say of consistent cuts: options, invariants, mutants. */
+/** Registers consistent cuts for scenarios: the options, invariants and mutants. */
 import { z } from 'zod';
 import { total } from './invariants.ts';
 import { cutMutants, mutatedConsistentCut } from './mutants.ts';
@@ -8,16 +8,20 @@ import { mutantEntry } from '../common/entry.ts';
 
 const cutOptions = z
   .strictObject({
-    opening: z.int().min(1).default(100).describe('Coins that every node has at first.'),
-    pay_ms: milliseconds.default(50).describe('A node pays another one after so long, or twice.'),
-    snapshot_ms: milliseconds.default(200).describe('So often n1 begins a snapshot.'),
-    resend_ms: milliseconds.optional().describe('What is not acknowledged is sent again.'),
+    opening: z.int().min(1).default(100).describe("Each node's initial number of coins."),
+    pay_ms: milliseconds
+      .default(50)
+      .describe('A node makes a payment every one to two times this interval.'),
+    snapshot_ms: milliseconds.default(200).describe('How often n1 starts a snapshot.'),
+    resend_ms: milliseconds
+      .optional()
+      .describe('How long a node waits before it resends an unacknowledged message.'),
   })
-  .describe('Options of consistent cuts.');
+  .describe('Consistent cut options.');
 
 export const consistentCutEntry: ProtocolEntry = {
   name: 'consistent-cut',
-  description: 'A snapshot of a bank whose branches go on paying each other (Chandy–Lamport).',
+  description: 'A snapshot of a bank whose branches keep paying each other (Chandy–Lamport).',
   create: (mutants) => erase(mutatedConsistentCut(mutants)),
   optionsSchema: cutOptions,
   options(written, { latencyMs, syncMs }) {

@@ -1,7 +1,7 @@
 /**
- * A global state of a system that nobody can stop: Chandy and Lamport, Distributed Snapshots, ACM
- * TOCS 3(1), 1985. The nodes are branches of a bank that pay each other; the snapshot must show
- * all the money that there is, also what is on its way.
+ * A global snapshot of a running system: Chandy and Lamport, Distributed Snapshots, ACM TOCS 3(1),
+ * 1985. The nodes are bank branches that pay each other. The snapshot must show all the money,
+ * including money in flight.
  */
 import { merged, type NodeId, type Protocol } from '../../sim/engine/index.ts';
 import { drawPeer, leaderless } from '../common/index.ts';
@@ -80,14 +80,14 @@ function pay(state: CutState, to: NodeId, wanted: number, effects: CutEffects): 
   put(state, to, { kind: 'payment', amount }, effects);
 }
 
-/** Money that arrives before the marker of its channel was on its way when the sender recorded. */
+/** Money that arrives before its channel's marker was in flight when the sender recorded. */
 function receive(rules: CutRules, state: CutState, from: NodeId, amount: number): void {
   state.coins += amount;
   const { recording } = state;
   if (recording !== null && rules.isInFlight(recording.open, from)) recording.inFlight += amount;
 }
 
-/** The first marker of a snapshot has a node record its state; each closes its channel. */
+/** A snapshot's first marker makes the node record its state. Each marker closes its channel. */
 function onMarker(state: CutState, from: NodeId, number: number, effects: CutEffects): void {
   if (number > (state.recording?.number ?? 0)) record(state, number, from, effects);
   const { recording } = state;
@@ -95,7 +95,7 @@ function onMarker(state: CutState, from: NodeId, number: number, effects: CutEff
   recording.open = recording.open.filter((node) => node !== from);
 }
 
-/** A snapshot begins when the one before it is complete here. */
+/** Starts a snapshot, unless the previous one is still incomplete on this node. */
 function begin(state: CutState, effects: CutEffects): void {
   if ((state.recording?.open.length ?? 0) > 0) return;
   record(state, (state.recording?.number ?? 0) + 1, null, effects);
@@ -116,7 +116,7 @@ function restartSnapshots({ options }: CutState, effects: CutEffects): void {
 function summary({ coins, recording }: CutState): string {
   if (recording === null) return `${coins} coins`;
   const { number, inFlight, open } = recording;
-  const way = inFlight === 0 ? '' : ` and ${inFlight} on their way to it`;
+  const way = inFlight === 0 ? '' : ` and ${inFlight} in flight to it`;
   const rest = open.length === 0 ? '' : `; waits for the markers of ${open.join(' ')}`;
   return `${coins} coins; in snapshot ${number} it has ${recording.coins}${way}${rest}`;
 }

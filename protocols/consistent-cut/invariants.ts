@@ -1,10 +1,10 @@
-/** A snapshot of a bank shows all the money that there is. */
+/** A snapshot of the bank must account for all the money. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
 import type { CutOptions, CutState, Recording } from './state.ts';
 
 export const total: Invariant = {
   id: 'consistent-cut/total',
-  title: 'a complete snapshot shows as much money as there is',
+  title: 'a complete snapshot accounts for exactly the total amount of money',
   source: 'Chandy and Lamport, ACM TOCS 3(1), 1985, Theorem 1',
   create: () => {
     const monitor: Monitor = { afterEvent: addUp, fork: () => monitor };
@@ -26,9 +26,9 @@ function addUp(world: WorldView): Finding | null {
   const all = parts.length * (world.options as CutOptions).opening;
   if (found === all) return null;
   return {
-    message: `snapshot ${first.number} shows ${found} coins, and there are ${all}`,
+    message: `snapshot ${first.number} shows ${found} coins, but the total is ${all}`,
     facts: parts.map(([name, { coins, inFlight }]) => ({
-      text: `${name} recorded ${coins} coins, and ${inFlight} on their way to it`,
+      text: `${name} recorded ${coins} coins, and ${inFlight} in flight to it`,
       node: name,
     })),
   };

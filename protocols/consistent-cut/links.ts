@@ -1,12 +1,12 @@
 /**
- * Chandy and Lamport assume channels that lose nothing and keep the order (§2.1). These links make
- * them of a network that does neither: numbered, repeated until acknowledged, taken in order.
+ * Chandy and Lamport assume reliable FIFO channels (§2.1). These links provide them on a lossy,
+ * reordering network: messages are numbered, resent until acknowledged, and accepted in order.
  */
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { Body, CutEffects } from './messages.ts';
 import type { CutState, Link } from './state.ts';
 
-/** On disk before it is sent: what this node has paid it no longer has. */
+/** Queues a message. It is persisted before it is sent, so a crash cannot undo a payment. */
 export function put(state: CutState, to: NodeId, body: Body, effects: CutEffects): void {
   const link = linkTo(state, to);
   link.outgoing.push(body);
@@ -16,7 +16,7 @@ export function put(state: CutState, to: NodeId, body: Body, effects: CutEffects
   if (link.outgoing.length === 1) startResending(state, to, effects);
 }
 
-/** Whether the parcel is the next one. What came before or comes too early is not looked at. */
+/** Whether the parcel is the next in order. Duplicates and early parcels are ignored. */
 export function isNext(state: CutState, from: NodeId, number: number): boolean {
   const link = linkTo(state, from);
   if (number !== link.received + 1) return false;

@@ -1,9 +1,9 @@
-/** Money on its way, markers between it, and the parcels that carry both in order. */
+/** Payments, markers, and the numbered parcels that carry both in order. */
 import type { Effects } from '../../sim/engine/index.ts';
 
 export type Body =
   | { readonly kind: 'payment'; readonly amount: number }
-  /** §3.1: what was sent before it belongs to the snapshot, what comes behind it does not. */
+  /** §3.1: messages sent before the marker belong to the snapshot; later ones do not. */
   | { readonly kind: 'marker'; readonly snapshot: number };
 
 interface Parcel {

@@ -5,7 +5,7 @@ import { consistentCut, paperRules, type ConsistentCut, type CutRules } from './
 export const cutMutants: readonly RuleMutant<CutRules>[] = [
   {
     id: 'cut-forgets-channels',
-    description: 'A snapshot asks every node what it has, and nobody what is on its way.',
+    description: "A snapshot records each node's balance, but not the money in flight.",
     violates: ['consistent-cut/total'],
     needs: [],
     minNodes: 2,
@@ -24,7 +24,7 @@ export const cutMutants: readonly RuleMutant<CutRules>[] = [
   },
   {
     id: 'cut-counts-late-money',
-    description: 'Money that was sent behind a marker counts as being on its way before it.',
+    description: 'Money that was sent after a marker is recorded as in flight.',
     violates: ['consistent-cut/total'],
     needs: [],
     minNodes: 3,

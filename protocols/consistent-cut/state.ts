@@ -1,11 +1,11 @@
-/** A branch of a bank: its money, its links to the others, and what it has recorded. */
+/** A bank branch: its money, its links to the other branches, and its recorded snapshot. */
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { Body } from './messages.ts';
 
 export type CutOptions = {
-  /** What every node has at first. */
+  /** Each node's initial number of coins. */
   readonly opening: number;
-  /** So often a node pays another one; and so often n1 begins a snapshot. */
+  /** The intervals between a node's payments, and between n1's snapshots. */
   readonly payMs: number;
   readonly snapshotMs: number;
   readonly resendMs: number;
@@ -15,9 +15,9 @@ export type CutOptions = {
 export interface Recording {
   readonly number: number;
   readonly coins: number;
-  /** Money that was on its way to this node when the snapshot was taken. */
+  /** Money that was in flight to this node when the snapshot was taken. */
   inFlight: number;
-  /** Channels whose marker has not come: what arrives there was sent before it. */
+  /** Channels whose marker has not arrived. Anything received on them was sent before it. */
   open: NodeId[];
 }
 
@@ -29,9 +29,9 @@ export interface CutState {
 }
 
 export interface Link {
-  /** Not yet acknowledged, the oldest first; the first has the number `acknowledged` + 1. */
+  /** Unacknowledged messages, oldest first. The first has the number `acknowledged` + 1. */
   outgoing: Body[];
   acknowledged: number;
-  /** The number of the latest that has arrived in order. */
+  /** The number of the last message received in order. */
   received: number;
 }

@@ -1,6 +1,6 @@
 /**
- * The acceptor: Paxos Made Simple §2.2. It answers whoever asks, for only members of a slot's
- * configuration are asked. "Persist before you promise": answers wait for the disk.
+ * The acceptor: Paxos Made Simple §2.2. It does not check membership, because proposers contact
+ * only the members of a slot's configuration. Every reply waits until its state is on disk.
  */
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { Ballot } from './ballot.ts';
@@ -25,7 +25,7 @@ export function onPrepare(
   { ballot, slot }: Prepare,
   effects: MultiPaxosEffects,
 ): void {
-  // A lease is a promise as well; the proposer will ask again.
+  // Ignore the request while another node holds the lease. The proposer will retry.
   if (!rules.respectsLease(state, from)) return;
   if (!rules.mayPromise(state, ballot)) {
     reject(rules, from, ballot, state.promised, effects);
@@ -36,7 +36,7 @@ export function onPrepare(
     if (rules.persistsPromises) effects.persist({ barrier: rules.promiseWaitsForDisk });
     if (state.role !== 'follower' && ballot > state.ballot) stepDown(rules, state, effects);
     if (state.leaderId !== from) state.leaderId = null;
-    // Whoever has just been promised something is given the time to use it.
+    // Give the proposer time to use the promise.
     restartElectionTimer(rules, state, effects);
   }
   effects.send(from, report(rules, state, { ballot, slot }, before));
@@ -55,7 +55,7 @@ export function onAccept(
     return;
   }
   if (ballot >= state.seen) follow(rules, state, from, ballot, effects);
-  // Decided and forgotten since the promise: the proposer lags behind, and is told what is chosen.
+  // The slot is decided and compacted. The proposer is behind, so send it the chosen values.
   if (slot <= state.accepted.base) {
     tellChosen(rules, state, from, slot, effects);
     return;
@@ -66,7 +66,7 @@ export function onAccept(
   effects.send(from, { type: 'Accepted', ballot, slot });
 }
 
-/** True when the promise is new, and not yet on disk. */
+/** Returns true if the promise is new and must be persisted. */
 export function promise(state: MultiPaxosState, ballot: Ballot): boolean {
   hearOf(state, ballot);
   if (ballot === state.promised) return false;
@@ -74,7 +74,7 @@ export function promise(state: MultiPaxosState, ballot: Ballot): boolean {
   return true;
 }
 
-/** True when it changes something, which is not yet on disk. */
+/** Returns true if the state changed and must be persisted. */
 export function accept(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -90,7 +90,7 @@ export function accept(
   return true;
 }
 
-/** What the acceptor has accepted in `slot` and behind it. */
+/** The proposals that the acceptor has accepted in `slot` and later slots. */
 export function report(
   rules: MultiPaxosRules,
   state: MultiPaxosState,

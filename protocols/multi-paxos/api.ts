@@ -1,3 +1,3 @@
-/** Multi-Paxos, with the rules to override. */
+/** Multi-Paxos and its overridable rules. */
 export { multiPaxos } from './index.ts';
 export { paperRules, type MultiPaxosRules } from './rules.ts';

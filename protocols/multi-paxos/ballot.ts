@@ -1,12 +1,12 @@
 /**
- * Ballots: pairs (round, node) written as one integer, so that they compare, hash and travel
- * cheaply. Paxos Made Simple §2.2: different proposers choose from disjoint sets of numbers.
+ * Ballots are (round, node) pairs encoded as one integer, which is cheap to compare, hash and send.
+ * Paxos Made Simple §2.2: different proposers choose from disjoint sets of numbers.
  */
 
-/** round × 10 000 + the node's position, counted from 1; nodes are called n1, n2, … by position. */
+/** round × 10 000 + the node's 1-based position (n1 is 1, n2 is 2, and so on). */
 export type Ballot = number;
 
-/** Below every ballot: nothing promised, nothing accepted. */
+/** Lower than every ballot. Means that nothing was promised or accepted. */
 export const noBallot: Ballot = 0;
 
 const NODES = 10_000;
@@ -26,8 +26,8 @@ export function describeBallot(ballot: Ballot): string {
 }
 
 /**
- * A ballot in the words that all protocols share, where an epoch grows by about one when leadership
- * changes: its round, and its node behind the point. 3.n2 of up to nine nodes is 3.2.
+ * Converts a ballot to a protocol-independent epoch, which grows by about one per leader change.
+ * The round is the integer part and the node the fraction: with up to nine nodes, 3.n2 is 3.2.
  */
 export function epochOf(ballot: Ballot, nodes: number): number {
   let scale = 10;

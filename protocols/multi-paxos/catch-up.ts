@@ -1,6 +1,6 @@
 /**
- * Learners that lag behind ask for what they have missed: slot by slot, or a snapshot when the
- * slots are gone (Paxos Made Live §5.5; PMMC §4.2 calls it state transfer).
+ * Catch-up: a lagging learner fetches the slots that it missed, or a snapshot if they are compacted
+ * (Paxos Made Live §5.5; PMMC §4.2 calls this state transfer).
  */
 import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
 import { Machine } from '../common/index.ts';
@@ -11,12 +11,12 @@ import type { MultiPaxosRules } from './rules.ts';
 import type { MultiPaxosState } from './state.ts';
 import { stepDown } from './following.ts';
 
-/** Somebody says how far it is. Whether to ask is decided when it has stayed so for a while. */
+/** Records that another node is ahead. This node asks it only if it is still behind later. */
 export function noteAhead(state: MultiPaxosState, node: NodeId, decided: number): void {
   if (decided > Math.max(state.decided, state.ahead?.decided ?? 0)) state.ahead = { node, decided };
 }
 
-/** Asks whoever is known to be ahead; learning may have overtaken that. */
+/** Asks the node known to be ahead, unless this node has caught up in the meantime. */
 export function askIfBehind(state: MultiPaxosState, effects: MultiPaxosEffects): void {
   const { ahead, decided } = state;
   if (ahead === null) return;
@@ -27,8 +27,8 @@ export function askIfBehind(state: MultiPaxosState, effects: MultiPaxosEffects):
 }
 
 /**
- * No leader says how far it is. Perhaps there is none because the only ones that may lead do not
- * know of the configuration that says so.
+ * Asks a random node when no leader is known. There may be no leader because the only eligible
+ * proposers have not yet learned the configuration that makes them eligible.
  */
 export function askAnyone(state: MultiPaxosState, effects: MultiPaxosEffects): void {
   if (!isLearner(state, effects.self)) return;
@@ -47,7 +47,7 @@ export function onCatchUp(
   tellChosen(rules, state, from, slot, effects);
 }
 
-/** What is chosen from this slot on, as far as it is known here. */
+/** Sends the chosen values that this node knows, starting at `slot`. */
 export function tellChosen(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -101,12 +101,12 @@ export function onInstallSnapshot(
   const configurations = rules.configurationsOfSnapshot(snapshot.configurations);
   if (configurations.length > 0) state.configurations = configurations;
   effects.persist();
-  // What was learned out of order behind the snapshot follows.
+  // Apply any slots after the snapshot that were learned out of order.
   decide(rules, state, effects);
   goOn(state, from, decided, before, effects);
 }
 
-/** An answer that brought something on is followed by the next question. */
+/** If a reply brought progress, requests the next batch. */
 function goOn(
   state: MultiPaxosState,
   from: NodeId,
@@ -121,8 +121,8 @@ function goOn(
 }
 
 /**
- * A leader cannot propose in slots that somebody has decided and forgotten. It asks one node after
- * the other; if nobody can tell, another campaign may find another quorum.
+ * A leader cannot propose in slots that an acceptor has decided and compacted, so it asks each node
+ * in turn for them. If no node has them, it campaigns again and may find another quorum.
  */
 export function catchUpAsLeader(
   rules: MultiPaxosRules,

@@ -1,4 +1,4 @@
-/** What clients ask: a leader proposes it, or answers a read when it holds the master's lease. */
+/** Client requests. A leader proposes them, or answers a read directly under the master lease. */
 import type { Plain, Request, Response } from '../../sim/engine/index.ts';
 import { holdsLease } from './lease.ts';
 import type { MultiPaxosEffects } from './messages.ts';
@@ -7,7 +7,7 @@ import { administration, onChangeMembership } from './reconfiguration.ts';
 import type { MultiPaxosRules } from './rules.ts';
 import type { MultiPaxosState } from './state.ts';
 
-/** Others name the leader that they know. */
+/** Non-leaders redirect the client to the leader that they know. */
 export function onRequest(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -34,7 +34,7 @@ export function onRequest(
   proposeMore(rules, state, effects);
 }
 
-/** A read that does not go through the log; null when it has to. */
+/** Answers a read without the log. Returns null if the request must go through the log. */
 function answerAtOnce(
   rules: MultiPaxosRules,
   state: MultiPaxosState,

@@ -1,6 +1,6 @@
 /**
- * Who accepts in which slot, and how many of them are a quorum. The configuration of a slot is
- * known when all slots up to α before it are decided (Paxos Made Simple §3, end).
+ * The acceptors and quorum sizes of each slot. A slot's configuration is known once all slots up to
+ * α before it are decided (Paxos Made Simple §3, end).
  */
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { Configuration } from './messages.ts';
@@ -11,14 +11,14 @@ export function latestConfiguration({ configurations }: MultiPaxosState): Config
   return configurations[configurations.length - 1] as Configuration; // There is at least one.
 }
 
-/** Who accepts in this slot, which is decided or at most α beyond the decided ones. */
+/** The acceptors of a slot, which must be decided or at most α beyond the decided prefix. */
 export function acceptorsAt({ configurations }: MultiPaxosState, slot: number): readonly NodeId[] {
   let i = configurations.length - 1;
   while (i > 0 && (configurations[i] as Configuration).from > slot) i--;
   return (configurations[i] as Configuration).acceptors;
 }
 
-/** The configurations of the slots that are open: each decides some of them. */
+/** The configurations of the slots that are open for proposals. */
 export function openConfigurations(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -31,7 +31,7 @@ export function openConfigurations(
   });
 }
 
-/** Forgets the configurations of decided slots. */
+/** Drops the configurations of decided slots. */
 export function withoutOld(
   configurations: readonly Configuration[],
   decided: number,
@@ -41,7 +41,7 @@ export function withoutOld(
   return first === 0 ? configurations : configurations.slice(first);
 }
 
-/** Whether so many of the acceptors have promised that one may propose to them. */
+/** Whether a phase 1 quorum of these acceptors has promised. */
 export function isPrepared(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -53,14 +53,14 @@ export function isPrepared(
   return rules.isPrepared(rules.counted(acceptors, promises), quorum);
 }
 
-/** Whether one may propose in every open slot. */
+/** Whether phase 1 is complete for every open slot. */
 export function isPreparedForAll(rules: MultiPaxosRules, state: MultiPaxosState): boolean {
   return openConfigurations(rules, state).every(({ acceptors }) =>
     isPrepared(rules, state, acceptors),
   );
 }
 
-/** Whether so many of them are a quorum of phase 2. */
+/** Whether the acceptors that answered form a phase 2 quorum. */
 export function isAcceptQuorum(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -71,7 +71,7 @@ export function isAcceptQuorum(
   return answered.length >= quorum && rules.counted(acceptors, answered) >= quorum;
 }
 
-/** Whoever a campaign has to ask: the acceptors of all open slots, in the order of the nodes. */
+/** The recipients of a Prepare: the acceptors of all open slots, in node order. */
 export function allAsked(rules: MultiPaxosRules, state: MultiPaxosState): readonly NodeId[] {
   const groups = openConfigurations(rules, state);
   const [only] = groups;
@@ -81,7 +81,7 @@ export function allAsked(rules: MultiPaxosRules, state: MultiPaxosState): readon
   );
 }
 
-/** Who may lead: whom the options name, else whoever accepts in the latest configuration. */
+/** Whether a node may lead: it is in `proposers`, or by default it is a current acceptor. */
 export function isProposer(state: MultiPaxosState, node: NodeId): boolean {
   const { proposers } = state.options;
   if (proposers !== null) return proposers.includes(node);

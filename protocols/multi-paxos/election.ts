@@ -1,6 +1,6 @@
 /**
- * Who leads: Paxos Made Simple §2.4. A proposer that hears nothing from a leader begins phase 1;
- * one that is pre-empted waits for a random time, from an interval that doubles (PMMC §3).
+ * Leader election: Paxos Made Simple §2.4. A proposer that does not hear from a leader starts phase
+ * 1. A pre-empted proposer waits a random time, with exponential backoff (PMMC §3).
  */
 import type { NodeId } from '../../sim/engine/index.ts';
 import { askAnyone, askIfBehind, noteAhead } from './catch-up.ts';
@@ -28,7 +28,7 @@ export function onElectionTimeout(
   startCampaign(rules, state, effects);
 }
 
-/** PMS §2.4: who hears of a higher ballot gives up its own. */
+/** PMS §2.4: a proposer that learns of a higher ballot abandons its own. */
 export function onRejected(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -54,7 +54,7 @@ export function onHeartbeat(
   }
   follow(rules, state, from, ballot, effects);
   grantLease(state, from, ballot, round, effects);
-  // What the last heartbeat spoke of should have been learned by now.
+  // By now this node should have learned everything that the previous heartbeat announced.
   askIfBehind(state, effects);
   noteAhead(state, from, decided);
 }

@@ -1,4 +1,4 @@
-/** Multi-Paxos in scenarios: its options as a scenario writes them, invariants, mutants. */
+/** Registers Multi-Paxos for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
 import { multiPaxosInvariants } from './invariants/index.ts';
 import { multiPaxosMutants, mutatedMultiPaxos } from './mutants/index.ts';
@@ -15,60 +15,70 @@ const quorum = z.int().min(1).max(1000).optional();
 
 const optionsSchema = z
   .strictObject({
-    proposers: names.describe('Who may lead: [n1, n2]. Left out: whoever accepts.'),
+    proposers: names.describe('The nodes that may lead, such as [n1, n2]. Default: all acceptors.'),
     acceptors: names.describe(
-      'With whom the cluster begins: [n1, n2, n3]; the other nodes wait until a request ' +
-        '(change-membership) adds them. Left out: all nodes.',
+      'The initial acceptors, such as [n1, n2, n3]. Other nodes become acceptors when a ' +
+        'change-membership request adds them. Default: all nodes.',
     ),
-    learners: names.describe('Who applies what is chosen; proposers have to. Left out: all nodes.'),
-    prepare_quorum: quorum.describe('Promises that make a leader. Default: a majority.'),
+    learners: names.describe(
+      'The nodes that apply chosen values. Must include all proposers. Default: all nodes.',
+    ),
+    prepare_quorum: quorum.describe(
+      'The phase 1 quorum: how many promises a leader needs. Default: a majority.',
+    ),
     accept_quorum: quorum.describe(
-      'Acceptors that choose a value. Default: a majority. The two quorums have to meet ' +
-        '(Flexible Paxos): more than all acceptors together.',
+      'The phase 2 quorum: how many acceptances choose a value. Default: a majority. The two ' +
+        'quorums must overlap (Flexible Paxos), so their sum must exceed the number of acceptors.',
     ),
     window: count(1).describe(
-      'α: so many slots beyond the decided ones may be proposed at a time, and after so many a ' +
-        'new configuration is in force. Default 16.',
+      'α: how many slots beyond the decided prefix may be proposed at once. A new ' +
+        'configuration takes effect after this many slots. Default: 16.',
     ),
     election_timeout_ms: z
       .tuple([z.number().min(0).max(3_600_000), z.number().min(0).max(3_600_000)], {
-        error: 'expected the least and the most, such as [150, 300]',
+        error: 'expected a minimum and a maximum, such as [150, 300]',
       })
       .refine(([least, most]) => least <= most, { error: 'expected the smaller number first' })
       .optional()
       .describe(
-        'After so long without a leader a proposer begins phase 1, in milliseconds; the most ' +
-          'doubles when others spoil it, twice at most. Left out: as the latency needs.',
+        'How long a proposer waits without a leader before it starts phase 1, as a range in ' +
+          'milliseconds. The maximum doubles after a failed campaign, at most twice. Default: ' +
+          'scaled to the latency.',
       ),
     heartbeat_ms: milliseconds.describe(
-      'Between heartbeats, in milliseconds; left out: a third of the least timeout.',
+      'The heartbeat interval in milliseconds. Default: a third of the minimum election timeout.',
     ),
     reads: z
       .enum(['log', 'lease', 'local'])
       .optional()
       .describe(
-        'How get is answered: as a command through the log, by a master that holds its lease, or ' +
-          'by whoever believes to lead, from its own state (unsafe). Default: log.',
+        'How a get is answered. log (default): through the log. lease: by the master, while ' +
+          'its lease is valid. local (unsafe): by any node that believes it is the leader, from ' +
+          'its own state.',
       ),
-    lease_ms: milliseconds.describe('How long an acceptor keeps to a master that it has heard.'),
+    lease_ms: milliseconds.describe(
+      'How long an acceptor ignores other proposers after hearing from the master.',
+    ),
     clock_drift_ppm: z
       .int()
       .min(0)
       .max(900_000)
       .optional()
-      .describe('By how much clocks may run fast or slow, in millionths. Default 200000.'),
+      .describe('The maximum clock drift, in parts per million. Default: 200000.'),
     snapshot_threshold: count(0).describe(
-      'A snapshot is taken after so many applied slots; 0: never. Default 1000.',
+      'Take a snapshot after this many applied slots; 0 means never. Default: 1000.',
     ),
-    trailing_slots: count(0).describe('Applied slots kept behind a snapshot. Default 0.'),
+    trailing_slots: count(0).describe(
+      'How many applied slots are kept after a snapshot. Default: 0.',
+    ),
   })
-  .describe('Options of Multi-Paxos.');
+  .describe('Multi-Paxos options.');
 
 type Written = z.output<typeof optionsSchema>;
 
 export const multiPaxosEntry: ProtocolEntry = {
   name: 'multi-paxos',
-  description: 'A replicated log of numbered proposals, for nodes that crash (Lamport).',
+  description: 'A replicated log of numbered proposals that tolerates crashes (Lamport).',
   create: (mutants) => erase(mutatedMultiPaxos(mutants)),
   optionsSchema,
   options,
@@ -114,7 +124,7 @@ function options(
       trailingSlots: written.trailing_slots,
     }),
   ) as MultiPaxosOptions;
-  // Copies of a state share what is frozen.
+  // Frozen, so that copies of a state can share it.
   return Object.freeze(all);
 }
 
@@ -131,7 +141,7 @@ function optionProblems(
     const twice = named.filter((name, i) => named.indexOf(name) < i);
     return [
       ...strangers.map((name) => ({ option, message: `there is no node ${name}` })),
-      ...twice.map((name) => ({ option, message: `${name} is there twice` })),
+      ...twice.map((name) => ({ option, message: `${name} is listed twice` })),
     ];
   });
   const acceptors = written.acceptors ?? nodes;
@@ -141,13 +151,13 @@ function optionProblems(
     ...roles,
     ...ignorant.map((name) => ({
       option: 'learners',
-      message: `${name} may lead, so it has to learn what is chosen`,
+      message: `${name} is a proposer, so it must also be a learner`,
     })),
     ...quorumProblems(written, acceptors.length, beyondTolerance),
   ];
 }
 
-/** Flexible Paxos: each quorum of phase 1 has to meet each quorum of phase 2. */
+/** Flexible Paxos: every phase 1 quorum must overlap with every phase 2 quorum. */
 function quorumProblems(written: Written, acceptors: number, beyondTolerance: boolean) {
   const majority = (acceptors >> 1) + 1;
   const { prepare_quorum: prepare = majority, accept_quorum: accept = majority } = written;
@@ -160,13 +170,13 @@ function quorumProblems(written: Written, acceptors: number, beyondTolerance: bo
   if (tooMany.length > 0 || prepare + accept > acceptors || beyondTolerance) return tooMany;
   const option = written.accept_quorum === undefined ? 'prepare_quorum' : 'accept_quorum';
   const message =
-    `quorums of ${prepare} (prepare) and ${accept} (accept) of ${acceptors} acceptors need not ` +
-    `meet: together they have to be at least ${acceptors + 1}; ` +
-    'a scenario that means it says beyond_tolerance: true';
+    `quorums of ${prepare} (prepare) and ${accept} (accept) of ${acceptors} acceptors may not ` +
+    `overlap: their sum must be at least ${acceptors + 1}; to test this on purpose, set ` +
+    'beyond_tolerance: true';
   return [{ option, message }];
 }
 
-/** What a mutant says its error needs; where acceptors wait outside, changes of both kinds. */
+/** The requests that the mutants need, plus additions and removals if some nodes are idle. */
 function searchRequests(
   writtenOptions: Readonly<Record<string, unknown>>,
   nodes: readonly string[],

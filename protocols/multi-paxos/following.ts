@@ -1,11 +1,11 @@
-/** A node that does not lead: it steps down, follows a higher ballot, rejects a lower one. */
+/** Follower behaviour: stepping down, following a higher ballot and rejecting a lower one. */
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { Ballot } from './ballot.ts';
 import type { MultiPaxosEffects } from './messages.ts';
 import type { MultiPaxosRules } from './rules.ts';
 import { hearOf, type MultiPaxosState } from './state.ts';
 
-/** Timeouts are drawn anew each time, and after spoilt campaigns from a longer interval. */
+/** Each timeout is random. The range grows after failed campaigns. */
 export function restartElectionTimer(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -15,7 +15,7 @@ export function restartElectionTimer(
   effects.setTimer('election', least, most);
 }
 
-/** Somebody with a higher ballot is at work: this node proposes nothing any more. */
+/** Stops proposing, because another proposer has a higher ballot. */
 export function stepDown(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -31,7 +31,7 @@ export function stepDown(
   state.promises = [];
   state.adopted = {};
   state.proposals = {};
-  // What waits has been proposed nowhere, so it can be refused without a doubt.
+  // Queued requests were never proposed, so they can safely be rejected.
   for (const { request } of state.waiting) {
     effects.respond(request, { type: 'error', code: 'LEADER_NOT_FOUND' });
   }
@@ -40,7 +40,7 @@ export function stepDown(
   restartElectionTimer(rules, state, effects);
 }
 
-/** A proposer with this ballot is at work; the node waits for what it brings about. */
+/** Follows the proposer of this ballot and restarts the election timer. */
 export function follow(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -56,7 +56,7 @@ export function follow(
   restartElectionTimer(rules, state, effects);
 }
 
-/** A proposal is old: whoever made it should know. */
+/** Tells a proposer that its ballot is outdated. */
 export function reject(
   rules: MultiPaxosRules,
   to: NodeId,

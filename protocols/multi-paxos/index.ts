@@ -1,4 +1,4 @@
-/** Multi-Paxos: which handler serves which message. design.md maps the papers to files. */
+/** Multi-Paxos: maps messages to handlers. design.md maps the papers to files. */
 import type { LogView, Observation, Protocol, WriteToken } from '../../sim/engine/index.ts';
 import { defaultClient, Machine } from '../common/index.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
@@ -38,7 +38,7 @@ export type MultiPaxos = Protocol<
   MultiPaxosOptions
 >;
 
-/** The protocol made from its rules; the papers' own when none are given. */
+/** Builds the protocol from a set of rules, by default the papers'. */
 export function multiPaxos(rules: MultiPaxosRules = paperRules): MultiPaxos {
   return {
     name: 'multi-paxos',
@@ -102,7 +102,7 @@ export function multiPaxos(rules: MultiPaxosRules = paperRules): MultiPaxos {
   };
 }
 
-/** The own acceptor has answered. */
+/** A write has completed, so this node's own promise or acceptance now counts. */
 function onPersisted(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -112,7 +112,7 @@ function onPersisted(
   const before = state.configurations;
   while ((state.ownWrites[0]?.token ?? Infinity) <= token) {
     const write = state.ownWrites.shift();
-    // What was promised or accepted for an earlier ballot says nothing of this one.
+    // Ignore promises and acceptances for an earlier ballot.
     if (write === undefined || write.ballot !== state.ballot) continue;
     if (write.type === 'promise') onOwnPromise(rules, state, effects);
     else if (state.role === 'leader') count(rules, state, effects.self, write.slot, effects);
@@ -120,7 +120,7 @@ function onPersisted(
   settle(rules, state, before, effects);
 }
 
-/** What follows when slots have been decided: the window moves, configurations change. */
+/** After slots are decided, advances the window and handles configuration changes. */
 function settle(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -132,7 +132,7 @@ function settle(
   proposeMore(rules, state, effects);
 }
 
-/** What was learned from others needs no acceptances any more. */
+/** Drops proposals for slots that were learned from other nodes. */
 function dropLearned(state: MultiPaxosState): void {
   if (state.role !== 'leader') return;
   for (const key of Object.keys(state.proposals)) {
@@ -213,8 +213,8 @@ function observe(state: MultiPaxosState): Observation {
 }
 
 /**
- * The log as others see it: what is chosen here or at least accepted, up to the first gap. An
- * entry's term is the ballot under which its value was first proposed.
+ * A protocol-independent view of the log: chosen or accepted values up to the first gap. An entry's
+ * term is the ballot under which its value was first proposed.
  */
 function logOf({ chosen, accepted, decided, nodes }: MultiPaxosState): LogView {
   const valueIn = (slot: number) => (chosen.get(slot) ?? accepted.get(slot))?.value;

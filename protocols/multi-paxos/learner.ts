@@ -1,6 +1,6 @@
 /**
- * Phase 3, learning what is chosen: Paxos Made Simple §2.3. The proposer is the distinguished
- * learner and tells the others; then the state machine applies the slots in their order (§3).
+ * Phase 3, learning: Paxos Made Simple §2.3. The proposer is the distinguished learner and notifies
+ * the others. The state machine then applies the slots in order (§3).
  */
 import type { Response } from '../../sim/engine/index.ts';
 import { epochOf } from './ballot.ts';
@@ -19,7 +19,7 @@ export function onLearn(
   learn(rules, state, slot, { ballot, value }, effects);
 }
 
-/** What is chosen never changes, so whatever comes a second time brings nothing. */
+/** Records a chosen value. Chosen values never change, so duplicates are ignored. */
 export function learn(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -33,7 +33,7 @@ export function learn(
   decide(rules, state, effects);
 }
 
-/** Goes on as far as there is no gap. */
+/** Advances the decided prefix up to the first gap. */
 export function decide(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -80,7 +80,7 @@ function applyValue(
     state.machine.apply(null, 0);
     return;
   }
-  // The machine knows nothing of configurations.
+  // Configurations never reach the state machine.
   const response =
     acceptors === undefined ? state.machine.apply(request, request.stamp) : configured;
   if (state.role === 'leader') effects.respond(request, response);

@@ -1,8 +1,8 @@
 /**
- * The master's lease: Paxos Made Live §5.2. Acceptors that hear the leader promise nothing to
- * anybody else for a while; so long, measured from its question and by a margin less, the leader
- * may answer reads from its own state. Timers are used, not clocks' readings, so that a clock that
- * is set does no harm; one that runs too fast or slow does, beyond the margin.
+ * The master lease: Paxos Made Live §5.2. An acceptor that hears from the leader makes no promises
+ * to other proposers for a fixed time. During that time, measured from its heartbeat and reduced by
+ * a drift margin, the leader may answer reads from its own state. Leases use timers, not clock
+ * readings, so a clock jump is harmless. Drift beyond the margin is not.
  */
 import type { NodeId } from '../../sim/engine/index.ts';
 import { isAcceptQuorum, isPreparedForAll, openConfigurations } from './configuration.ts';
@@ -16,12 +16,12 @@ export function usesLeases({ options }: MultiPaxosState): boolean {
   return options.reads === 'lease';
 }
 
-/** PML §5.2: by so much clocks may differ, and the master's lease is shorter than the promises. */
+/** PML §5.2: the tolerated clock drift. The master's lease is shortened to allow for it. */
 export function driftBoundPpm({ reads, clockDriftPpm }: MultiPaxosOptions): number | null {
   return reads === 'lease' ? clockDriftPpm : null;
 }
 
-/** Each heartbeat asks for the lease anew; its timer tells when what it brings is over. */
+/** Each heartbeat requests a new lease and sets a timer for that lease's expiry. */
 export function beginLeaseRound(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -31,13 +31,13 @@ export function beginLeaseRound(
   state.heartbeat++;
   const ms = rules.masterLeaseMs(state.options);
   effects.setTimer('master', ms, ms, String(state.heartbeat % masterTimers(rules, state)));
-  // The own acceptor grants it as well, and keeps its word like any other.
+  // This node's own acceptor also grants the lease, and honours it like any other.
   state.grants = { round: state.heartbeat, nodes: [effects.self] };
   holdLease(state, effects.self, effects);
   countGrants(rules, state);
 }
 
-/** An acceptor that has promised a higher ballot has nothing to grant. */
+/** Grants the lease, unless the acceptor has promised a higher ballot. */
 export function grantLease(
   state: MultiPaxosState,
   from: NodeId,
@@ -51,7 +51,9 @@ export function grantLease(
   effects.send(from, { type: 'Granted', ballot, round });
 }
 
-/** A restarted acceptor does not know what it had granted, so it waits as long as it might. */
+/**
+ * Starts the lease timer. A restarted acceptor has forgotten its grant, so it waits a full lease.
+ */
 export function holdLease(
   state: MultiPaxosState,
   holder: NodeId,
@@ -78,7 +80,7 @@ export function onGranted(
   countGrants(rules, state);
 }
 
-/** Whoever wants to lead needs a quorum of phase 1, and it meets every quorum of phase 2. */
+/** A phase 2 quorum of grants is enough, because it overlaps with any rival's phase 1 quorum. */
 function countGrants(rules: MultiPaxosRules, state: MultiPaxosState): void {
   const { round, nodes } = state.grants;
   const isGranted = openConfigurations(rules, state).every(({ acceptors }) =>
@@ -87,22 +89,22 @@ function countGrants(rules: MultiPaxosRules, state: MultiPaxosState): void {
   if (isGranted) state.leasedRound = round;
 }
 
-/** The lease that came of the last heartbeat with this timer is over. */
+/** The lease of the last heartbeat that used this timer has expired. */
 export function onMasterTimer(rules: MultiPaxosRules, state: MultiPaxosState, key: string): void {
   const timers = masterTimers(rules, state);
   const { heartbeat } = state;
   const round = heartbeat - ((heartbeat - Number(key) + timers) % timers);
   if (state.leasedRound <= round) state.leasedRound = -1;
-  // A grant that is still on its way is worth nothing any more.
+  // Grants for that heartbeat that are still in flight are now void.
   if (state.grants.round <= round) state.grants = { round: 0, nodes: [] };
 }
 
-/** So many leases may run at a time; each has a timer, which has fired when it is needed again. */
+/** How many leases can overlap. Each has its own timer, which fires before it is reused. */
 function masterTimers(rules: MultiPaxosRules, { options }: MultiPaxosState): number {
   return Math.floor(rules.masterLeaseMs(options) / options.heartbeatMs) + 2;
 }
 
-/** Acceptors that have not promised yet may know of slots that others have decided. */
+/** Phase 1 must be complete, because other acceptors may know of more decided slots. */
 export function holdsLease(rules: MultiPaxosRules, state: MultiPaxosState): boolean {
   return state.leasedRound >= 0 && rules.hasRecovered(state) && isPreparedForAll(rules, state);
 }

@@ -1,12 +1,12 @@
 /**
- * The messages of the three phases (Paxos Made Simple §2.2, §2.3), of leaders, and of learners that
- * lag behind; a reply is a message of its own.
+ * The messages of the three phases (Paxos Made Simple §2.2, §2.3), heartbeats and catch-up. Each
+ * reply is a separate message.
  */
 import type { Command, Effects, NodeId, RequestId } from '../../sim/engine/index.ts';
 import type { MachineSnapshot } from '../common/index.ts';
 import { describeBallot, type Ballot } from './ballot.ts';
 
-/** A client's request as a value holds it; `stamp` is the leader's clock (ms) when it came in. */
+/** A client request as stored in a value. `stamp` is the leader's clock (ms) when it arrived. */
 export interface LoggedRequest extends RequestId {
   readonly command: Command;
   readonly stamp: number;
@@ -14,15 +14,15 @@ export interface LoggedRequest extends RequestId {
 
 /** What can be chosen in a slot. Immutable: it is shared between nodes. */
 export interface Value {
-  /** The ballot under which it was proposed first; with the slot it names the value for ever. */
+  /** The ballot under which it was first proposed. With the slot, this identifies the value. */
   readonly origin: Ballot;
   /** Null in the no-op that fills a gap. */
   readonly request: LoggedRequest | null;
-  /** In a value that changes the configuration: who accepts from `activeFrom` on. */
+  /** The new acceptors from `activeFrom` on, if this value changes the configuration. */
   readonly acceptors?: readonly NodeId[];
 }
 
-/** A numbered proposal: what an acceptor accepts, and what is chosen in the end. */
+/** A ballot and a value: what an acceptor accepts. */
 export interface Proposal {
   readonly ballot: Ballot;
   readonly value: Value;
@@ -32,28 +32,28 @@ export interface SlotProposal extends Proposal {
   readonly slot: number;
 }
 
-/** From `from` on, these acceptors decide. */
+/** The acceptors of the slots starting at `from`. */
 export interface Configuration {
   readonly from: number;
   readonly acceptors: readonly NodeId[];
 }
 
-/** Phase 1a, for `slot` and all slots behind it at once (Paxos Made Simple §3). */
+/** Phase 1a, for `slot` and all later slots at once (Paxos Made Simple §3). */
 export interface Prepare {
   readonly type: 'Prepare';
   readonly ballot: Ballot;
   readonly slot: number;
 }
 
-/** Phase 1b: nothing below `ballot` will be accepted here, and this is what has been. */
+/** Phase 1b: a promise to accept nothing below `ballot`, with the proposals accepted so far. */
 export interface Promised {
   readonly type: 'Promised';
   readonly ballot: Ballot;
-  /** Up to here everything is decided, and the acceptor has forgotten what it accepted. */
+  /** All slots up to here are decided, and the acceptor has compacted them. */
   readonly base: number;
-  /** Up to here the sender has learned what is chosen. */
+  /** The sender's decided prefix. */
   readonly decided: number;
-  /** The slot from which on it reports: that of the Prepare. */
+  /** The first reported slot, copied from the Prepare. */
   readonly slot: number;
   readonly accepted: readonly SlotProposal[];
 }
@@ -70,7 +70,7 @@ export interface Accepted {
   readonly slot: number;
 }
 
-/** A higher ballot is known here: the answer to a Prepare, an Accept or a Heartbeat that is old. */
+/** The reply to a Prepare, Accept or Heartbeat whose ballot is outdated. */
 export interface Rejected {
   readonly type: 'Rejected';
   readonly ballot: Ballot;
@@ -82,7 +82,7 @@ export interface Learn extends SlotProposal {
   readonly type: 'Learn';
 }
 
-/** `round` counts a leader's heartbeats; a grant of the lease says which one it answers. */
+/** `round` numbers a leader's heartbeats. A lease grant names the round that it answers. */
 export interface Heartbeat {
   readonly type: 'Heartbeat';
   readonly ballot: Ballot;
@@ -90,14 +90,14 @@ export interface Heartbeat {
   readonly round: number;
 }
 
-/** Until its lease timer fires, the sender promises nobody else anything (Paxos Made Live §5.2). */
+/** A lease grant: the sender promises no other proposer until it expires (Paxos Made Live §5.2). */
 export interface Granted {
   readonly type: 'Granted';
   readonly ballot: Ballot;
   readonly round: number;
 }
 
-/** What is chosen in `slot` and behind it? */
+/** Requests the chosen values of `slot` and later slots. */
 export interface CatchUp {
   readonly type: 'CatchUp';
   readonly slot: number;
@@ -109,7 +109,7 @@ export interface CaughtUp {
   readonly decided: number;
 }
 
-/** Instead of slots that are no longer there: the state that they lead to. */
+/** Sent in place of slots that have been compacted. */
 export interface InstallSnapshot {
   readonly type: 'InstallSnapshot';
   readonly snapshot: Snapshot;
@@ -119,10 +119,10 @@ export interface InstallSnapshot {
 /** The state after `slot`. Frozen: it is shared between worlds and disks. */
 export interface Snapshot {
   readonly slot: number;
-  /** Of the value chosen in that slot. */
+  /** The origin of the value chosen in `slot`. */
   readonly origin: Ballot;
   readonly machine: MachineSnapshot;
-  /** Those that some slot behind this one still needs; the oldest first. */
+  /** The configurations that later slots still need, oldest first. */
   readonly configurations: readonly Configuration[];
 }
 
@@ -139,12 +139,12 @@ export type MultiPaxosMessage =
   | CaughtUp
   | InstallSnapshot;
 
-/** `lease`: what an acceptor has granted; `master`: what a leader may rely on. */
+/** `lease` expires an acceptor's grant. `master` expires the leader's lease. */
 export type MultiPaxosTimer = 'election' | 'heartbeat' | 'lease' | 'master';
 
 export type MultiPaxosEffects = Effects<MultiPaxosMessage, MultiPaxosTimer>;
 
-/** A message in a few words, as golden conversations and traces show it. */
+/** A one-line summary of a message, for traces and golden tests. */
 export function describeMessage(message: MultiPaxosMessage): string {
   switch (message.type) {
     case 'Prepare':

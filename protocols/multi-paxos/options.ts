@@ -1,39 +1,41 @@
-/** What can be chosen about a cluster of Multi-Paxos, in milliseconds and counts. */
+/** The Multi-Paxos options. Durations are in milliseconds. */
 import type { NodeId } from '../../sim/engine/index.ts';
 
 export interface MultiPaxosOptions {
-  /** Who may lead. Null: whoever accepts in the latest configuration. */
+  /** The nodes that may lead, or null for the acceptors of the latest configuration. */
   readonly proposers: readonly NodeId[] | null;
-  /** The first configuration; others may join by a change of the configuration. Null: all nodes. */
+  /** The initial acceptors, or null for all nodes. Others join by a configuration change. */
   readonly acceptors: readonly NodeId[] | null;
-  /** Who learns and applies what is chosen; proposers have to. Null: all nodes. */
+  /** The nodes that learn and apply values, or null for all. Must include all proposers. */
   readonly learners: readonly NodeId[] | null;
   /** Flexible quorums (Howard, Malkhi and Spiegelman 2016); null: majorities. */
   readonly prepareQuorum: number | null;
   readonly acceptQuorum: number | null;
-  /** α: a slot may be proposed when all but so many slots before it are decided. */
+  /** α: how many slots beyond the decided prefix may be proposed. */
   readonly window: number;
   readonly electionTimeoutMinMs: number;
   readonly electionTimeoutMaxMs: number;
   readonly heartbeatMs: number;
-  /** A snapshot is taken when so many slots have been applied since the last; 0: never. */
+  /** Takes a snapshot after this many applied slots; 0 means never. */
   readonly snapshotThreshold: number;
-  /** Applied slots that are kept behind a snapshot, for learners that lag a little. */
+  /** How many applied slots are kept after a snapshot, for slightly lagging learners. */
   readonly trailingSlots: number;
-  /** Slots in one CaughtUp at most. */
+  /** The maximum number of slots in one CaughtUp. */
   readonly maxSlotsPerCatchUp: number;
   /**
-   * How `get` is answered: `log`: as a command through the log; `lease`: by a master that holds
-   * its lease (Paxos Made Live §5.2); `local`: by whoever believes to lead (unsafe).
+   * How `get` is answered.
+   * - `log`: as a command through the log.
+   * - `lease`: by a master that holds its lease (Paxos Made Live §5.2).
+   * - `local`: by any node that believes it leads (unsafe).
    */
   readonly reads: 'log' | 'lease' | 'local';
-  /** How long an acceptor that has heard a master promises nobody else anything. */
+  /** How long an acceptor ignores other proposers after hearing from the master. */
   readonly leaseMs: number;
-  /** The most by which a clock may run fast or slow, in millionths. */
+  /** The maximum clock drift, in parts per million. */
   readonly clockDriftPpm: number;
   /** Client sessions filter duplicates; off only in a mutant. */
   readonly deduplicate: boolean;
-  /** How long an answer is kept for a retry, in log time. */
+  /** How long a response is kept for a retry, in log time. */
   readonly dedupWindowMs: number;
 }
 
@@ -58,8 +60,8 @@ export const defaultOptions: MultiPaxosOptions = Object.freeze({
 });
 
 /**
- * Timeouts for a cluster whose links take `latencyMs` one way (median) and whose disks sync in
- * `syncMs`: a leader is missed after five round trips and replaced within about ten.
+ * Timeouts for a median one-way latency of `latencyMs` and a disk sync time of `syncMs`. A failed
+ * leader is detected after five round trips and replaced within about ten.
  */
 export function scaledOptions(latencyMs: number, syncMs: number): MultiPaxosOptions {
   const roundTripMs = 2 * (latencyMs + syncMs);

@@ -1,11 +1,13 @@
-/** Multi-Paxos for the eye: slots with ballots, what is accepted, what is chosen, and the holes. */
+/**
+ * The Multi-Paxos viewer panel: each slot's ballot, and whether it is accepted, chosen or a gap.
+ */
 import type { Panel, PanelCell } from '../../sim/engine/index.ts';
 import { requestText } from '../common/index.ts';
 import { describeBallot, type Ballot } from './ballot.ts';
 import type { Proposal, Value } from './messages.ts';
 import type { InFlight, MultiPaxosState } from './state.ts';
 
-/** `Slots` as a trace has them. */
+/** `Slots` as stored in a trace. */
 interface TracedSlots {
   readonly base: number;
   readonly slots: Readonly<Record<string, Proposal>>;
@@ -19,8 +21,8 @@ type Traced = Omit<MultiPaxosState, 'accepted' | 'chosen'> & {
 export const multiPaxosPanel: Panel = {
   columns: 'slot',
   legend:
-    'Dotted: proposed here. Dashed: accepted by this node, under the ballot that is named. ' +
-    'Solid: chosen, as far as it knows. ∅: a hole.',
+    'Dotted: proposed by this node. Dashed: accepted by this node, under the ballot shown. ' +
+    'Solid: this node knows that it is chosen. ∅: a gap.',
   leadFields: ['role', 'ballot', 'promised'],
   lead(state) {
     const { role, ballot, promised } = state as Traced;
@@ -54,7 +56,7 @@ function cellOf(state: Traced, slot: string): PanelCell {
   };
 }
 
-/** How many acceptances choose a value: of the oldest configuration that is still in use. */
+/** The phase 2 quorum size of the oldest configuration that is still in use. */
 function quorumOf({ options, configurations, nodes }: Traced): number {
   const acceptors = configurations[0]?.acceptors ?? nodes;
   return options.acceptQuorum ?? Math.floor(acceptors.length / 2) + 1;

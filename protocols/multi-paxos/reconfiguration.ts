@@ -1,11 +1,11 @@
-/** Changes of the configuration, in force α slots after they are chosen: Paxos Made Simple §3. */
+/** Configuration changes, which take effect α slots after they are chosen: Paxos Made Simple §3. */
 import type { Command, NodeId, Request } from '../../sim/engine/index.ts';
 import { latestConfiguration } from './configuration.ts';
 import type { MultiPaxosEffects } from './messages.ts';
 import type { MultiPaxosRules } from './rules.ts';
 import type { MultiPaxosState } from './state.ts';
 
-/** What a leader can be asked beside what its state machine knows, and with which words. */
+/** The administrative request types and their fields. */
 export const administration: Readonly<Record<string, readonly string[]>> = {
   'change-membership': ['add', 'remove'],
 };
@@ -37,18 +37,18 @@ export function onChangeMembership(
   state.waiting.push({ request: logged, acceptors: Object.freeze(acceptors) });
 }
 
-/** What is wrong with a command of an administrator, in a cluster of these nodes; null: nothing. */
+/** Validates an administrative request. Returns an error message, or null if it is valid. */
 export function administrationProblem(command: Command, nodes: readonly NodeId[]): string | null {
   const fields = administration[command.type];
   if (fields === undefined) return null;
   const unknown = Object.keys(command).find((name) => name !== 'type' && !fields.includes(name));
   if (unknown !== undefined) {
-    return `${command.type} has no "${unknown}": there is ${fields.join(', ')}`;
+    return `${command.type} has no field "${unknown}" (fields: ${fields.join(', ')})`;
   }
   const named = fields.flatMap((field) => namesIn(command[field]));
   const stranger = named.find((node) => !nodes.includes(node));
   if (stranger !== undefined) return `there is no node ${stranger}`;
-  return named.length === 0 ? 'expected whom to add or remove, as in add: n4' : null;
+  return named.length === 0 ? 'expected add or remove with a node, as in add: n4' : null;
 }
 
 function namesIn(words: unknown): NodeId[] {

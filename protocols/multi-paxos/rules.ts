@@ -1,8 +1,9 @@
 /**
- * The rules of the papers, one function each. The protocol is made from them (`multiPaxos(rules)`),
- * and a mutant is the same protocol with one rule replaced. PMS: Lamport, Paxos Made Simple, 2001;
- * PMMC: van Renesse and Altinbuken, Paxos Made Moderately Complex, 2015; PML: Chandra, Griesemer
- * and Redstone, Paxos Made Live, 2007; FPaxos: Howard, Malkhi and Spiegelman, Flexible Paxos, 2016.
+ * The rules of the papers, one function each. The protocol is built from them
+ * (`multiPaxos(rules)`), and a mutant is the same protocol with one rule replaced. PMS: Lamport,
+ * Paxos Made Simple, 2001; PMMC: van Renesse and Altinbuken, Paxos Made Moderately Complex, 2015;
+ * PML: Chandra, Griesemer and Redstone, Paxos Made Live, 2007; FPaxos: Howard, Malkhi and
+ * Spiegelman, Flexible Paxos, 2016.
  */
 import type { NodeId } from '../../sim/engine/index.ts';
 import { ballotOf, roundOf, type Ballot } from './ballot.ts';
@@ -11,8 +12,8 @@ import type { MultiPaxosOptions } from './options.ts';
 import type { MultiPaxosState } from './state.ts';
 
 /**
- * Doublings of the election timeout at most. Faults spoil campaigns as rivals do, and the wait
- * outlasts them: a few of the longest have to fit into the time in which progress is promised.
+ * How often the election timeout may double. Faults make campaigns fail just as rivals do, and the
+ * backoff outlasts the fault. Several of the longest timeouts must fit in the liveness bound.
  */
 const DOUBLINGS = 2;
 
@@ -24,26 +25,28 @@ export const paperRules = {
   nextRound: (state: MultiPaxosState): number =>
     Math.max(state.round, roundOf(state.promised), roundOf(state.seen)) + 1,
 
-  /** PMS §2.4: proposers that pre-empt each other wait longer and longer, for a random time. */
+  /** PMS §2.4: proposers that pre-empt each other use randomized exponential backoff. */
   electionTimeout: (options: MultiPaxosOptions, failures: number): readonly [number, number] => {
     const { electionTimeoutMinMs, electionTimeoutMaxMs } = options;
     return [electionTimeoutMinMs, electionTimeoutMaxMs * (1 << Math.min(failures, DOUBLINGS))];
   },
 
-  /** FPaxos §3: quorums of phase 1. It grows with the configuration, so that they go on meeting. */
+  /**
+   * FPaxos §3: the phase 1 quorum size. It grows with the configuration to preserve the overlap.
+   */
   prepareQuorum: (options: MultiPaxosOptions, acceptors: number, first: number): number => {
     const { prepareQuorum } = options;
     if (prepareQuorum === null) return majorityOf(acceptors);
     return Math.min(acceptors, prepareQuorum + Math.max(0, acceptors - first));
   },
 
-  /** FPaxos §3: quorums of phase 2, each of which meets every quorum of phase 1. */
+  /** FPaxos §3: the phase 2 quorum size. Each such quorum overlaps with every phase 1 quorum. */
   acceptQuorum: (options: MultiPaxosOptions, acceptors: number): number =>
     options.acceptQuorum === null
       ? majorityOf(acceptors)
       : Math.min(acceptors, options.acceptQuorum),
 
-  /** PMS §2.2: whom a proposer asks. */
+  /** PMS §2.2: the nodes to which a proposer sends its requests. */
   asked: (acceptors: readonly NodeId[], _nodes: readonly NodeId[]): readonly NodeId[] => acceptors,
 
   /** PMS §2.2: only acceptors count, each of them once. */
@@ -59,36 +62,36 @@ export const paperRules = {
   /** PMS P1a and phase 1 (b): no promise below an earlier one. */
   mayPromise: (state: MultiPaxosState, ballot: Ballot): boolean => ballot >= state.promised,
 
-  /** PMS phase 1 (b): under which number the acceptor reports what it has accepted. */
+  /** PMS phase 1 (b): the ballot with which the acceptor reports an accepted proposal. */
   reportedBallot: (accepted: Proposal, _promisedBefore: Ballot): Ballot => accepted.ballot,
 
-  /** A promise counts only for the ballot for which it was asked. */
+  /** A promise counts only for the ballot for which it was requested. */
   countsPromise: (state: MultiPaxosState, ballot: Ballot): boolean => ballot === state.ballot,
 
-  /** PMS P2c: of what a quorum reports, the proposal with the highest number is to be kept. */
+  /** PMS P2c: adopt the reported proposal with the highest ballot. */
   adopts: (best: Proposal | undefined, reported: Proposal): boolean =>
     best === undefined || reported.ballot > best.ballot,
 
-  /** To which slot a reported proposal belongs; it was the `_nth` of the slots from `_first` on. */
+  /** The slot of a reported proposal. It was the `_nth` in a report that starts at `_first`. */
   slotOfReport: (report: SlotProposal, _first: number, _nth: number): number => report.slot,
 
   /** PMS §3: gaps below the last slot found in phase 1 are filled with no-ops. */
   fillsGaps: true,
 
-  /** PMS §3: who has proposed in slot i may propose in slot i + α; here: α beyond the decided. */
+  /** PMS §3: a leader may run α slots ahead. Here α is counted from the decided prefix. */
   lastSlotOpen: (state: MultiPaxosState): number => state.decided + state.options.window,
 
-  /** PMS phase 2: a proposer needs promises of a quorum of those who will accept. */
+  /** PMS phase 2: a proposer needs promises from a quorum of the slot's acceptors. */
   isPrepared: (promises: number, quorum: number): boolean => promises >= quorum,
 
   /** PMS P1a: an acceptor accepts unless it has promised a higher number. */
   mayAccept: (state: MultiPaxosState, ballot: Ballot, _slot: number): boolean =>
     ballot >= state.promised,
 
-  /** PMS §3, end, and phase 1: a new configuration is prepared like the first one. */
+  /** PMS §3, end: a new configuration needs phase 1, like the initial one. */
   preparesNewConfigurations: true,
 
-  /** Accepting a number promises it, too: P1a speaks of every prepare that was answered since. */
+  /** Accepting a ballot also promises it, so that P1a rules out lower ballots afterwards. */
   promisedAfterAccept: (promised: Ballot, ballot: Ballot): Ballot => Math.max(promised, ballot),
 
   /** PMS §2.3: a value is chosen when a quorum has accepted the same numbered proposal. */
@@ -103,57 +106,57 @@ export const paperRules = {
   /** PMS §3, end: a configuration chosen in slot i is in force from slot i + α on. */
   activeFrom: (slot: number, window: number): number => slot + window,
 
-  /** Only one change at a time, so that each is a change of the one before it. */
+  /** Only one change may be pending, so that each one builds on the previous configuration. */
   isChangeUnderWay: (state: MultiPaxosState): boolean =>
     (state.configurations.at(-1)?.from ?? 0) > state.decided + 1 ||
     state.waiting.some(({ acceptors }) => acceptors !== undefined) ||
     Object.values(state.proposals).some(({ value }) => value.acceptors !== undefined),
 
-  /** What a learner that lags behind is sent: what is chosen, as far as the sender knows. */
+  /** The values sent to a lagging learner: only those that the sender knows to be chosen. */
   chosenForCatchUp: (state: MultiPaxosState, from: number, to: number): readonly SlotProposal[] =>
     state.chosen.range(from, Math.min(to, state.decided)),
 
-  /** An acceptor keeps what it has accepted until a snapshot holds it. */
+  /** An acceptor keeps its accepted proposals until a snapshot covers them. */
   forgetsWhenLearned: false,
 
-  /** A snapshot replaces the slots that it holds, and no others. */
+  /** A snapshot replaces only the slots that it covers. */
   keepsAcceptedBehindSnapshot: true,
 
-  /** Configurations are part of the replicated state, so of a snapshot as well. */
+  /** Configurations are part of the replicated state, so snapshots include them. */
   configurationsOfSnapshot: <T>(configurations: readonly T[]): readonly T[] => configurations,
 
-  /** A snapshot of what is already decided here brings nothing. */
+  /** A snapshot is useful only if it goes beyond this node's decided prefix. */
   wantsSnapshot: (state: MultiPaxosState, slot: number): boolean => slot > state.decided,
 
-  /** PMS §2.4: a proposer should be told that it is too late. */
+  /** PMS §2.4: an acceptor tells a proposer that its ballot is outdated. */
   answersRejections: true,
 
-  /** PML §5.2: until a lease is over, an acceptor promises nothing to anybody but its holder. */
+  /** PML §5.2: until a lease expires, an acceptor makes promises only to its holder. */
   respectsLease: (state: MultiPaxosState, from: NodeId): boolean =>
     state.leaseHolder === null || state.leaseHolder === from,
 
-  /** PML §5.2: a master counts on its lease a little less long, for clocks differ in speed. */
+  /** PML §5.2: the master uses a shorter lease than the acceptors, to allow for clock drift. */
   masterLeaseMs: ({ leaseMs, clockDriftPpm }: MultiPaxosOptions): number =>
     Math.floor((leaseMs * (1_000_000 - clockDriftPpm)) / (1_000_000 + clockDriftPpm)),
 
-  /** A master that answers from its own state has learned all that was open at its election. */
+  /** A master serves local reads only after deciding all slots that were open at its election. */
   hasRecovered: (state: MultiPaxosState): boolean => state.decided >= state.recoversUpTo,
 
-  /** A value that is found accepted is not yet chosen: reads do not look at it. */
+  /** An accepted value may not be chosen yet, so reads ignore it. */
   dirtyRead: (_state: MultiPaxosState, _key: string): Value | null => null,
 
-  /** PMS §2.5: stable storage keeps what an acceptor has promised … */
+  /** PMS §2.5: an acceptor persists its promises before it replies. */
   persistsPromises: true,
-  /** … and what it has accepted, before it answers. */
+  /** PMS §2.5: an acceptor persists its acceptances before it replies. */
   persistsAcceptances: true,
   promiseWaitsForDisk: true,
   acceptanceWaitsForDisk: true,
 
-  /** Whether the own acceptor's answers count only once they are on disk. */
+  /** Whether a proposer counts its own promise and acceptances only once they are on disk. */
   ownAnswersWaitForDisk: true,
 } satisfies Record<string, unknown>;
 
-/** Booleans widen, so that a mutant may flip them. */
+/** Boolean literals are widened so that a mutant can flip them. */
 export type MultiPaxosRules = {
   readonly [Rule in keyof typeof paperRules]: (typeof paperRules)[Rule] extends boolean
     ? boolean

@@ -1,6 +1,6 @@
 /**
- * Proposals by slot, with holes and a forgotten beginning. It copies itself cheaply: copies share
- * one array, a new last slot is amortised O(1), and only a change in the middle pays for a copy.
+ * Proposals indexed by slot, with gaps and a compacted prefix. Copies share one array. Appending a
+ * slot is amortised O(1), and only a change in the middle copies the array.
  */
 import { finish, hashPlain, mix, type Forkable, type Plain } from '../../sim/engine/index.ts';
 import { noBallot, type Ballot } from './ballot.ts';
@@ -18,10 +18,10 @@ export class Slots implements Forkable {
   /** Slots base + 1 … last; the array may be longer than that. */
   private items: Item[];
   private length = 0;
-  /** Everything up to here is decided and forgotten; `baseOrigin` is of the last value there. */
+  /** All slots up to `base` are decided and compacted. `baseOrigin` is the last value's origin. */
   base = 0;
   baseOrigin: Ballot = noBallot;
-  /** How often a slot was filled, and the latest of them, the newest last. */
+  /** The number of slots filled so far, and the most recent of them (newest last). */
   changes = 0;
   private recent: number[];
   private noted = 0;
@@ -29,7 +29,7 @@ export class Slots implements Forkable {
   version = ++versions;
   private hashed: { readonly version: number; readonly lanes: readonly number[] } | null = null;
 
-  /** The lists are for `fork`. */
+  /** Only `fork` passes these arguments. */
   constructor(items: Item[] = [], recent: number[] = []) {
     this.items = items;
     this.recent = recent;
@@ -45,17 +45,17 @@ export class Slots implements Forkable {
     return at < 0 || at >= this.length ? undefined : this.items[at];
   }
 
-  /** Does nothing for a slot that is forgotten. */
+  /** Does nothing for a compacted slot. */
   set(slot: number, proposal: Proposal): void {
     const at = slot - this.base - 1;
     if (at < 0) return;
-    // What lies behind the own end belongs to another copy.
+    // If the array is longer, another copy owns its tail.
     if (at < this.length || this.items.length !== this.length) this.detach();
     while (this.items.length < at) this.items.push(undefined);
     this.items[at] = proposal;
     this.length = Math.max(this.length, at + 1);
     this.changes++;
-    // Copies share this list, too, and each reads it up to its own count.
+    // Copies share this list too. Each reads it up to its own count.
     if (this.recent.length !== this.noted || this.noted === 8 * REMEMBERED) {
       this.recent = this.recent.slice(Math.max(0, this.noted - REMEMBERED), this.noted);
     }
@@ -74,7 +74,7 @@ export class Slots implements Forkable {
     this.version = ++versions;
   }
 
-  /** Forgets everything up to `slot`. */
+  /** Discards all slots up to `slot`. */
   truncate(slot: number, origin: Ballot): void {
     if (slot <= this.base) return;
     this.items = this.items.slice(slot - this.base, this.length);
@@ -84,7 +84,7 @@ export class Slots implements Forkable {
     this.version = ++versions;
   }
 
-  /** What is there in slots from..to, both included, the lowest first. */
+  /** The proposals in slots `from` to `to`, inclusive, in slot order. */
   range(from: number, to: number): SlotProposal[] {
     const found: SlotProposal[] = [];
     const end = Math.min(to, this.last);
@@ -95,7 +95,7 @@ export class Slots implements Forkable {
     return found;
   }
 
-  /** The slots filled since `changes` was so much; null: too many to say. */
+  /** The slots filled since `changes` had the given value, or null if there were too many. */
   filledSince(changes: number): readonly number[] | null {
     const missed = this.changes - changes;
     if (missed < 0 || missed > Math.min(this.noted, REMEMBERED)) return null;
@@ -131,7 +131,7 @@ export class Slots implements Forkable {
     return { base: this.base, slots: slots as unknown as Plain };
   }
 
-  /** A failing disk loses the last proposal. */
+  /** Simulates disk corruption by dropping the last proposal. */
   damage(): void {
     this.remove(this.last);
   }

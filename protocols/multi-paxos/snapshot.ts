@@ -1,9 +1,9 @@
-/** Snapshots and truncation: Paxos Made Live §5.5; each node takes its own of what it applied. */
+/** Snapshots and truncation: Paxos Made Live §5.5. Each node snapshots its own applied state. */
 import { deepFreeze } from '../../sim/engine/index.ts';
 import type { MultiPaxosEffects, Snapshot } from './messages.ts';
 import type { MultiPaxosState } from './state.ts';
 
-/** What is in the snapshot is decided, so the acceptor forgets it in the same write. */
+/** The snapshot's slots are decided, so the acceptor discards them in the same write. */
 export function takeSnapshotIfDue(state: MultiPaxosState, effects: MultiPaxosEffects): void {
   const { snapshotThreshold, trailingSlots } = state.options;
   const { applied, chosen, accepted } = state;

@@ -1,4 +1,4 @@
-/** What a node remembers, role by role. */
+/** A node's state, grouped by role. */
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { Machine } from '../common/index.ts';
 import type { Ballot } from './ballot.ts';
@@ -6,21 +6,21 @@ import type { Configuration, LoggedRequest, Proposal, Snapshot, Value } from './
 import type { MultiPaxosOptions } from './options.ts';
 import type { Slots } from './slots.ts';
 
-/** A proposer that leads, one that is in phase 1, and everyone else. */
+/** A candidate is a proposer in phase 1. A leader has completed phase 1. */
 type Role = 'follower' | 'candidate' | 'leader';
 
-/** A value on its way through phase 2. */
+/** A value in phase 2. */
 export interface InFlight {
   readonly value: Value;
-  /** A client's or an administrator's; found in phase 1; or the filling of a gap. */
+  /** A client or administrative request, a value adopted in phase 1, or a no-op for a gap. */
   readonly source: 'request' | 'adopted' | 'no-op';
-  /** Who has accepted it under the leader's ballot. */
+  /** The acceptors that have accepted it under the leader's ballot. */
   accepted: NodeId[];
   /** Heartbeats since it was sent. */
   ticks: number;
 }
 
-/** A write of the own acceptor that counts in the own proposal once it is durable. */
+/** A pending write of this node's acceptor. It counts towards a quorum once it is durable. */
 type OwnWrite =
   | { readonly type: 'promise'; readonly token: number; readonly ballot: Ballot }
   | {
@@ -31,33 +31,33 @@ type OwnWrite =
     };
 
 export interface MultiPaxosState {
-  // An acceptor's, on disk.
+  // Acceptor state, persisted.
   promised: Ballot;
   accepted: Slots;
-  // A proposer's, on disk: the last round that it began.
+  // Proposer state, persisted: the last round that it started.
   round: number;
-  // A learner's, on disk.
+  // Learner state, persisted.
   snapshot: Snapshot | null;
 
-  // A proposer's.
+  // Proposer state.
   role: Role;
-  /** Of the present or the last campaign. */
+  /** The ballot of the current or last campaign. */
   ballot: Ballot;
-  /** The highest ballot heard of. */
+  /** The highest ballot seen. */
   seen: Ballot;
-  /** Who has promised the ballot. */
+  /** The acceptors that have promised `ballot`. */
   promises: NodeId[];
   /** For each slot the proposal with the highest ballot that promises have reported. */
   adopted: Record<number, Proposal>;
   /** The highest slot that promises have reported. */
   lastAdopted: number;
-  /** Somebody who promised has forgotten the slots up to here: they are decided. */
+  /** A promising acceptor has compacted the slots up to here, so they are decided. */
   base: number;
   proposals: Record<number, InFlight>;
   nextSlot: number;
-  /** Requests that wait for the window. */
+  /** Requests that wait for room in the window. */
   waiting: { readonly request: LoggedRequest; readonly acceptors?: readonly NodeId[] }[];
-  /** Campaigns in a row that others have spoilt. */
+  /** The number of consecutive failed campaigns. */
   failures: number;
   ownWrites: OwnWrite[];
   /** The last slot that was open when this node was elected. */
@@ -65,21 +65,21 @@ export interface MultiPaxosState {
   /** Heartbeats without progress although others are known to be ahead. */
   stuck: number;
 
-  // Of the leader's lease: the last heartbeat, the last that a quorum granted, and who granted it.
+  // Lease state: the last heartbeat round, the last round granted by a quorum, and the grants.
   heartbeat: number;
   leasedRound: number;
   grants: { round: number; nodes: NodeId[] };
-  /** Whom this acceptor lets lead for a while; '' after a restart: it does not remember whom. */
+  /** The holder of this acceptor's lease. '' after a restart, when the holder is unknown. */
   leaseHolder: NodeId | null;
 
-  // A learner's.
+  // Learner state.
   chosen: Slots;
   decided: number;
   applied: number;
   machine: Machine;
-  /** Those that an open slot needs, and later ones; the oldest first. */
+  /** The configurations of open and later slots, oldest first. */
   configurations: readonly Configuration[];
-  /** Who is known to have learned more, and up to where. */
+  /** A node known to be ahead of this one, and its decided prefix. */
   ahead: { readonly node: NodeId; readonly decided: number } | null;
   leaderId: NodeId | null;
 

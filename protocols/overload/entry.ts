@@ -1,4 +1,4 @@
-/** What a scenario may say of the overloaded server: options, invariants, mutants. */
+/** Registers the overloaded server for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
 import { liveness } from './invariants.ts';
 import { mutatedOverload, overloadMutants } from './mutants.ts';
@@ -11,16 +11,16 @@ const overloadOptions = z
     service_ms: milliseconds.default(10).describe('How long a request takes.'),
     patience_ms: milliseconds
       .default(1000)
-      .describe('How long clients wait: the attempt_timeout_ms of their retries.'),
+      .describe('The client timeout. Set it to the attempt_timeout_ms of retry.'),
     recover_ms: milliseconds
       .default(2000)
-      .describe('So long after the last fault answers come in time again.'),
+      .describe('Answers must be on time again this long after the last fault.'),
   })
-  .describe('Options of the server with a queue.');
+  .describe('Options of the queueing server.');
 
 export const overloadEntry: ProtocolEntry = {
   name: 'overload',
-  description: 'A server with a queue, and clients that ask again when they have waited for long.',
+  description: 'A server with a queue, and clients that retry after a timeout.',
   create: (mutants) => erase(mutatedOverload(mutants)),
   optionsSchema: overloadOptions,
   options(written) {
@@ -28,7 +28,7 @@ export const overloadEntry: ProtocolEntry = {
     const { service_ms: serviceMs, patience_ms: patienceMs, recover_ms: recoverMs } = parsed;
     return Object.freeze({ serviceMs, patienceMs, recoverMs });
   },
-  // Two clients of a search overload a slow server.
+  // These values let the two clients of a search overload the server.
   searchOptions: (needs) =>
     needs.includes('overload') ? { service_ms: 100, patience_ms: 150 } : {},
   consistency: 'nothing',

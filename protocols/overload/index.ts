@@ -1,7 +1,7 @@
 /**
- * A server with a queue, and clients that do not wait for ever: what keeps an overload alive when
- * its cause has gone (Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021).
- * Each request takes `serviceMs`; whoever has waited for `patienceMs` has given up, or asked again.
+ * A server with a queue, and clients that time out. Retries keep an overload going after its cause
+ * has ended (Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021). Each request
+ * takes `serviceMs`. A client gives up or retries after `patienceMs`.
  */
 import type { Protocol, RequestId } from '../../sim/engine/index.ts';
 import { leaderless } from '../common/index.ts';
@@ -9,7 +9,7 @@ import { leaderless } from '../common/index.ts';
 export type OverloadOptions = {
   readonly serviceMs: number;
   readonly patienceMs: number;
-  /** So long after the last fault answers are in time again. */
+  /** Answers must be on time again this long after the last fault. */
   readonly recoverMs: number;
 };
 
@@ -20,17 +20,17 @@ interface Waiting extends RequestId {
 export interface OverloadState {
   /** The first one is being served. */
   queue: Waiting[];
-  /** Answers that came in time, answers that came too late, requests that were thrown away. */
+  /** Counts of timely answers, late answers and dropped requests. */
   inTime: number;
   late: number;
   shed: number;
-  /** How long the latest answer was waited for. */
+  /** How long the latest answered request waited. */
   waitedMs: number;
   readonly options: OverloadOptions;
 }
 
 export const paperRules = {
-  /** HotOS 2021, §4 (load shedding): work for nobody is not done. */
+  /** HotOS 2021, §4 (load shedding): skip a request whose client will have timed out. */
   isWorthwhile: (waitedMs: number, { patienceMs, serviceMs }: OverloadOptions): boolean =>
     waitedMs + serviceMs <= patienceMs,
 };
@@ -78,7 +78,7 @@ export function overload(rules: OverloadRules = paperRules): Overload {
     },
     observe: leaderless('server'),
     summary: ({ queue, inTime, late, shed }) =>
-      `${inTime} answers in time, ${late} too late, ${shed} requests thrown away, ` +
-      `${queue.length} waiting`,
+      `${inTime} answers in time, ${late} too late, ${shed} requests dropped, ${queue.length} ` +
+      'waiting',
   };
 }

@@ -4,12 +4,12 @@ import type { OverloadOptions, OverloadState } from './index.ts';
 
 export const liveness: Invariant = {
   id: 'overload/liveness',
-  title: 'recover_ms after the last fault answers come in time again',
+  title: 'answers are on time again recover_ms after the last fault',
   source: 'Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021, §2',
   create: () => new Recovery(new Map()),
 };
 
-/** The latest answer of a server: how many there were with it, and when, in microseconds. */
+/** A server's number of answers, and the time of the latest one in microseconds. */
 interface Latest {
   readonly answers: number;
   readonly at: number;
@@ -41,14 +41,14 @@ class Recovery implements Monitor {
     for (const { id, index, state } of world.nodes) {
       if (state === null) continue;
       const { waitedMs, queue, late } = state as OverloadState;
-      // Whoever has not been asked since says nothing about now.
+      // A server that has not answered since then gives no evidence either way.
       const isOld = (this.latest.get(index)?.at ?? 0) < recoveredAt;
       if (isOld || waitedMs <= patienceMs) continue;
       const wait = `${Math.round(waitedMs)} ms`;
       return {
         message:
-          `${id} answers after ${wait}, though the fault is over: clients wait for ` +
-          `${patienceMs} ms, and ask again`,
+          `${id} answers after ${wait} although the fault is over: clients time out after ` +
+          `${patienceMs} ms and retry`,
         facts: [
           { text: `${id} has given ${late} answers too late`, node: id },
           { text: `${queue.length} requests wait at ${id}`, node: id },

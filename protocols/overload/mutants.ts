@@ -1,11 +1,12 @@
-/** Mutants: errors that keep an overload alive. */
+/** Mutants that keep an overload going. */
 import { withErrors, type RuleMutant } from '../common/index.ts';
 import { overload, paperRules, type Overload, type OverloadRules } from './index.ts';
 
 export const overloadMutants: readonly RuleMutant<OverloadRules>[] = [
   {
     id: 'overload-serves-the-gone',
-    description: 'A server works through its queue in order, though nobody waits for the answers.',
+    description:
+      'A server processes its whole queue in order, even requests whose clients have timed out.',
     violates: ['overload/liveness'],
     needs: ['clients', 'overload'],
     minNodes: 1,

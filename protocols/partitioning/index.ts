@@ -1,2 +1,2 @@
-/** The placement of keys, as the specification describes it. */
+/** Key placement by consistent hashing. */
 export { ConsistentHashRing, type RingOptions } from './ring.ts';

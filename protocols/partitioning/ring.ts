@@ -3,7 +3,7 @@ import { assert } from '../../sim/engine/index.ts';
 import { hashOfKey, hashOfPlace } from './hashing.ts';
 
 export interface RingOptions {
-  /** Places on the ring for a node of weight 1; more balance better and cost memory. */
+  /** Ring positions for a node of weight 1. More positions balance better but cost memory. */
   readonly virtualNodes: number;
   /** position = hash(key) mod ringSize; at most 2^32, the default. */
   readonly ringSize?: number;
@@ -16,19 +16,20 @@ interface Place {
 }
 
 /**
- * A key belongs to the first virtual node at its position or behind it, around the ring. Who joins
- * takes keys from others and moves none between them; who leaves gives up only its own. The same
- * nodes and weights give the same ring, in whatever order they came.
+ * A key belongs to the first virtual node at or after its position, wrapping around the ring. A
+ * joining node takes keys from others, and a leaving node gives up only its own; no other keys
+ * move. The same nodes and weights give the same ring, regardless of the order in which they were
+ * added.
  */
 export class ConsistentHashRing {
   private readonly virtualNodes: number;
   private readonly ringSize: number;
   private readonly weights = new Map<string, number>();
-  /** By position; at one position by name. */
+  /** Sorted by position, then by node name. */
   private places: Place[] = [];
-  /** Places that are not among them yet: many nodes that join in a row are sorted once. */
+  /** Virtual nodes not yet merged into `places`, so that many joins in a row need only one sort. */
   private fresh: Place[] = [];
-  /** Positions alone, for searching; null until somebody asks. */
+  /** A search index of the positions, built on demand. */
   private index: RingIndex | null = null;
 
   constructor({ virtualNodes, ringSize = 0x1_0000_0000 }: RingOptions) {
@@ -45,8 +46,8 @@ export class ConsistentHashRing {
   }
 
   /**
-   * A node joins, or its weight changes: it has `weight * virtualNodes` places, rounded, but at
-   * least one. Places that it has already stay where they are. The next lookup costs O(all places).
+   * Adds a node or changes its weight. It gets `weight * virtualNodes` positions, rounded, and at
+   * least one. Its existing positions do not move. The next lookup costs O(virtual nodes).
    */
   addNode(node: string, weight = 1): void {
     assert(Number.isFinite(weight) && weight > 0, 'a weight is a number above 0');
@@ -61,7 +62,7 @@ export class ConsistentHashRing {
     this.places = without(this.places, dropped.sort(byPosition));
   }
 
-  /** A node leaves; one that is not there leaves no trace. O(all places). */
+  /** Removes a node, or does nothing if it is not in the ring. O(virtual nodes). */
   removeNode(node: string): void {
     if (!this.weights.delete(node)) return;
     this.settle();
@@ -76,14 +77,14 @@ export class ConsistentHashRing {
 
   /** The owner of a key; null when the ring is empty. Expected O(1). */
   getNode(key: string): string | null {
-    // The call may change the list of places.
+    // `firstFor` may replace `this.places`, so call it first.
     const first = this.firstFor(key);
     return this.places[first]?.node ?? null;
   }
 
   /**
-   * The owner and the different nodes that follow it, `count` in all or as many as there are: where
-   * copies of a key go (Dynamo §4.3, its preference list).
+   * The key's preference list (Dynamo §4.3): its owner and the distinct nodes that follow it, up to
+   * `count` in total.
    */
   getNodes(key: string, count: number): string[] {
     const found: string[] = [];
@@ -135,10 +136,10 @@ export class ConsistentHashRing {
   }
 }
 
-/** Positions cut into buckets of equal width, about one for each: a search looks at few. */
+/** Positions in equal-width buckets of about one position each, so that a search checks few. */
 class RingIndex {
   private readonly positions: Float64Array;
-  /** For each bucket the first place in it or behind it. */
+  /** For each bucket, the index of the first position at or after its start. */
   private readonly starts: Int32Array;
   private readonly width: number;
 
@@ -154,7 +155,7 @@ class RingIndex {
     }
   }
 
-  /** The first place at a position or behind it; behind the last one comes the first. */
+  /** The index of the first virtual node at or after a position, wrapping around. */
   firstFrom(position: number): number {
     let place = this.starts[Math.floor(position / this.width)] ?? 0;
     while (place < this.positions.length && this.at(place) < position) place++;
@@ -170,7 +171,7 @@ function byPosition(a: Place, b: Place): number {
   return a.position - b.position || (a.node < b.node ? -1 : a.node > b.node ? 1 : 0);
 }
 
-/** Two sorted lists as one. */
+/** Merges two sorted lists. */
 function merged(old: readonly Place[], fresh: readonly Place[]): Place[] {
   const result: Place[] = [];
   let next = 0;
@@ -185,7 +186,7 @@ function merged(old: readonly Place[], fresh: readonly Place[]): Place[] {
   return result.concat(fresh.slice(next));
 }
 
-/** A sorted list without the members of another one; of equal places only one is taken. */
+/** Subtracts one sorted list from another. Each dropped element removes one equal element. */
 function without(old: readonly Place[], dropped: readonly Place[]): Place[] {
   let next = 0;
   return old.filter((place) => {

@@ -1,3 +1,3 @@
-/** PBFT, with the rules to override. */
+/** PBFT and its overridable rules. */
 export { pbft } from './index.ts';
 export { paperRules, type PbftRules } from './rules.ts';

@@ -16,7 +16,7 @@ import {
 /** The state before anything was executed needs no proof. */
 export const genesis: CertifiedCheckpoint = deepFreeze({ sequence: 0, digest: '', proof: [] });
 
-/** A checkpoint of what has been executed: all hear its digest. */
+/** Takes a checkpoint of the executed state and broadcasts its digest. */
 export function takeCheckpoint(rules: PbftRules, state: PbftState, effects: PbftEffects): void {
   const sequence = state.lastExecuted;
   const snapshot = state.machine.snapshot();
@@ -40,7 +40,7 @@ export function ownCheckpoint(
   return deepFreeze({ sequence, digest, snapshot, vote });
 }
 
-/** After a restart: what this replica has vouched for counts as before. */
+/** After a restart, counts this replica's own checkpoint votes again. */
 export function recallVotes(rules: PbftRules, state: PbftState, effects: PbftEffects): void {
   for (const { vote } of state.checkpoints) {
     if (vote.sequence > state.stable.sequence) addCheckpointVote(rules, state, vote, effects);
@@ -57,7 +57,7 @@ export function onCheckpoint(
   addCheckpointVote(rules, state, message, effects);
 }
 
-/** Above the high watermark only the latest vote of a replica is kept: numbers are cheap. */
+/** Above the high watermark, keeps only each replica's latest vote, to bound memory. */
 function addCheckpointVote(
   rules: PbftRules,
   state: PbftState,
@@ -79,7 +79,7 @@ function addCheckpointVote(
   reach(state, deepFreeze({ sequence, digest, proof }), effects);
 }
 
-/** A checkpoint is proven: it is stable here if this replica has it, else something to reach. */
+/** Handles a certified checkpoint: stable if this replica has it, otherwise a catch-up target. */
 export function reach(
   state: PbftState,
   certified: CertifiedCheckpoint,
@@ -100,16 +100,16 @@ export function reach(
   state.target = certified;
 }
 
-/** §4.3: the low watermark moves up, and everything below it may go. */
+/** §4.3: advances the low watermark and discards everything below it. */
 export function stabilise(
   state: PbftState,
   certified: CertifiedCheckpoint,
   effects: PbftEffects,
 ): void {
   const { sequence } = certified;
-  // The timeout has sufficed for a whole interval: the next may be shorter.
+  // The timeout was long enough for a whole checkpoint interval, so it can shrink.
   if (state.isActive) state.failures = Math.max(0, state.failures - 1);
-  // The requests since the one before are kept for replicas that lag a little.
+  // Keep the requests since the previous checkpoint for slightly lagging replicas.
   state.log.compact(state.stable.sequence);
   state.stable = certified;
   const kept = state.checkpoints.filter((one) => one.sequence >= sequence);

@@ -1,7 +1,7 @@
 /**
- * The client (§4.1): it asks the primary, then everybody, and believes a result when f + 1 replicas
- * give it: one of them is correct. With read-only requests (§5.1) it asks all replicas for a read,
- * and believes a quorum of equal replies only.
+ * The client (§4.1). It sends a request to the primary, and to all replicas on a timeout. It
+ * accepts a result after f + 1 matching replies, since at least one of them is correct. A read-only
+ * request (§5.1) goes to all replicas and needs a quorum of matching replies.
  */
 import type {
   Authenticator,
@@ -23,11 +23,11 @@ export type PbftClientState = {
   /** The index of the replica that it believes to be the primary. */
   primary: number;
   request: Pick<Request, keyof Request> | null;
-  /** What each replica has replied to the open request. */
+  /** Each replica's reply to the pending request. */
   replies: { readonly replica: NodeId; readonly response: Response }[];
 };
 
-/** What a rule may change about a client. */
+/** The client's overridable rules. */
 export interface ClientRules {
   readonly proofOf: (
     request: Request,
@@ -39,22 +39,22 @@ export interface ClientRules {
   readonly tentativeRepliesNeeded: (nodes: number, faults: number) => number;
 }
 
-/** Options as the replicas have them. */
+/** The options must match those of the replicas. */
 export function pbftClient(
   rules: ClientRules,
   { readOnly = false, authenticators = false }: Pick<PbftOptions, 'readOnly' | 'authenticators'>,
 ): ClientProtocol<PbftClientState> {
-  /** How many equal replies end this request. */
+  /** How many matching replies complete this request. */
   const needed = (request: Request, nodes: number): number => {
     const faults = faultsTolerated(nodes);
     if (isReadOnly({ readOnly }, request)) return rules.readRepliesNeeded(nodes, faults);
     return readOnly ? rules.writeRepliesNeeded(nodes, faults) : rules.repliesNeeded(faults);
   };
-  /** Whether so many equal replies are the result, for good. */
+  /** Whether these matching replies make the result final. */
   const isCertain = (request: Request, equal: readonly Response[], nodes: number): boolean => {
     const final = equal.filter(({ provisional }) => provisional === undefined).length;
     if (final >= needed(request, nodes)) return true;
-    // §5.1: tentative replies count together when they are of one view.
+    // §5.1: tentative replies count together only if they are from the same view.
     const quorum = rules.tentativeRepliesNeeded(nodes, faultsTolerated(nodes));
     return equal.some(({ provisional: view }) => {
       if (view === undefined) return false;
@@ -86,12 +86,12 @@ export function pbftClient(
     onResponse(state, from, sequence, response, effects) {
       const { request } = state;
       if (request === null || request.sequence !== sequence) return;
-      // A reply from outside the order says nothing about what was ordered, late as it may come.
+      // A late reply to the read-only attempt must not count for the ordered one, or vice versa.
       const isOrdered = response.hint !== undefined;
       if (readOnly && isOrdered === isReadOnly({ readOnly }, request)) return;
       const known = state.replies.find(({ replica }) => replica === from);
-      // The last word of each counts, so that one that has lied may mend its ways; but a tentative
-      // reply that comes late takes nothing back.
+      // Keep each replica's latest reply, so that a correct reply can replace a wrong one. A late
+      // tentative reply never replaces a final one.
       const isFinal = known !== undefined && known.response.provisional === undefined;
       if (isFinal && response.provisional !== undefined) return;
       state.replies = [
@@ -121,9 +121,9 @@ export function pbftClient(
         effects.setTimer('retry', delayMs, delayMs);
         return;
       }
-      // §5.1: a read that failed is ordered from now on; what was said outside the order is void.
+      // §5.1: a failed read-only request is retried as an ordered one. Discard its replies.
       if (isReadOnly({ readOnly }, request)) state.replies = [];
-      // §4.1: no answer in time: everybody hears of it, and watches the primary.
+      // §4.1: on a timeout, send the request to all replicas, which then monitor the primary.
       state.request = signed({ ...request, attempt: request.attempt + 1 }, effects);
       sendToAll(state.request, effects);
       waitForReplies(state, effects);
@@ -152,7 +152,7 @@ function isSameResult(a: Response, b: Response): boolean {
   return a.value === b.value || JSON.stringify(a.value) === JSON.stringify(b.value);
 }
 
-/** An agreed refusal is final; only that an answer is gone does not say what it was. */
+/** An agreed error is final, except DUPLICATE_REQUEST, which leaves the outcome unknown. */
 function completionOf(response: Response) {
   if (response.type === 'ok') return { type: 'ok' as const, value: response.value };
   const type = response.code === 'DUPLICATE_REQUEST' ? ('info' as const) : ('fail' as const);

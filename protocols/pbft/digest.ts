@@ -1,6 +1,6 @@
 /**
- * Digests (§3): 64 bits of a structural hash. The model takes them for collision-free, as the paper
- * does; no adversary here computes collisions.
+ * Digests (§3): a 64-bit structural hash. Like the paper, the model assumes that digests are
+ * collision-free; the simulated adversary does not compute collisions.
  */
 import { finish, hashPlain, hex32, mixString } from '../../sim/engine/index.ts';
 import type { Batch } from './messages.ts';
@@ -8,10 +8,10 @@ import type { Batch } from './messages.ts';
 /** The digest of a null request (§4.4). */
 export const nullDigest = 'null';
 
-/** Batches are never changed, and all who receive one receive the same object. */
+/** A digest cache. Batches are immutable, and all receivers get the same object. */
 const known = new WeakMap<Batch, string>();
 
-/** What a batch asks for, in order; signatures do not count. */
+/** The digest of a batch's requests, in order, excluding their signatures. */
 export function digestOf(batch: Batch): string {
   if (batch.length === 0) return nullDigest;
   let digest = known.get(batch);

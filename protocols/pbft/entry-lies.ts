@@ -1,4 +1,4 @@
-/** What a byzantine replica of PBFT might say, well-formed and signed with its own secret. */
+/** Well-formed, correctly signed messages that a Byzantine PBFT replica can send. */
 import { digestOf } from './digest.ts';
 import {
   checkpointPayload,
@@ -17,11 +17,12 @@ import type { AnyMessage, Plain } from '../../sim/engine/index.ts';
 import type { OwnLieContext, OwnLies } from '../../sim/faults/index.ts';
 
 /**
- * Another batch for a sequence number, or none (§4.2); votes for another digest; a VIEW-CHANGE that
- * hides what has prepared, or shows an older one (§4.4); a NEW-VIEW that forgets or empties places.
+ * The variants are: a different or empty batch for a sequence number (§4.2), a vote for a different
+ * digest, a VIEW-CHANGE that hides certificates or shows an older one (§4.4), and a NEW-VIEW that
+ * omits or empties sequence numbers.
  */
 export const pbftLies: OwnLies = (anyMessage, context) => {
-  // The engine hands back what this same protocol has sent.
+  // The engine passes back a message that this protocol sent.
   const message = anyMessage as unknown as PbftMessage;
   switch (message.type) {
     case 'PrePrepare':
@@ -52,7 +53,7 @@ function otherBatches(message: PrePrepare, context: OwnLieContext): readonly Any
   });
 }
 
-/** For whatever else was proposed at this place. */
+/** Votes for the other digests that were proposed at this sequence number. */
 function otherVotes(message: Vote, context: OwnLieContext): readonly AnyMessage[] {
   const known = context.seen('PrePrepare') as unknown as readonly PrePrepare[];
   return known.flatMap(({ sequence, digest }) => {
@@ -95,7 +96,7 @@ function otherNewViews(message: NewView, context: OwnLieContext): readonly AnyMe
   });
 }
 
-/** Under the sender's own name; replicas look at no other. */
+/** Signs as the sender, because replicas reject any other signer. */
 function signed(
   content: { readonly type: string },
   payload: Plain,

@@ -1,4 +1,4 @@
-/** PBFT in scenarios: its options as a scenario writes them, its invariants and mutants. */
+/** Registers PBFT for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
 import { pbftInvariants } from './invariants/index.ts';
 import { pbftClient } from './client.ts';
@@ -15,60 +15,64 @@ const milliseconds = z.number().positive().max(3_600_000).optional();
 const optionsSchema = z
   .strictObject({
     checkpoint_interval: count.describe(
-      'A checkpoint after every so many sequence numbers (K, §4.3). Default 16.',
+      'The number of sequence numbers between checkpoints (K, §4.3). Default: 16.',
     ),
     window: count.describe(
-      'Between the watermarks (L, §4.2), at least the interval; left out: twice the interval.',
+      'The distance between the watermarks (L, §4.2). Must be at least the checkpoint ' +
+        'interval. Default: twice the interval.',
     ),
-    max_batch: count.describe('Requests in one pre-prepare at most. Default 16.'),
+    max_batch: count.describe('The maximum number of requests in one pre-prepare. Default: 16.'),
     max_in_progress: count.describe(
-      'With so many batches under way the primary collects requests for the next. Default 4.',
+      'The maximum number of batches in progress. Further requests wait for the next batch. ' +
+        'Default: 4.',
     ),
     view_change_ms: milliseconds.describe(
-      'How long a backup waits for a request before it changes the view (§4.4); each change in a ' +
-        'row doubles it. Left out: by the latency.',
+      'How long a backup waits for a request to execute before it starts a view change (§4.4). ' +
+        'Doubles with each consecutive view change. Default: scaled to the latency.',
     ),
     read_only: z
       .boolean()
       .optional()
       .describe(
-        'Whether reads are asked of all replicas outside the order (§5.1); then clients wait for ' +
-          'a quorum of equal replies, to writes too. Default false.',
+        'Send reads to all replicas without ordering them (§5.1). Clients then need a quorum ' +
+          'of matching replies, for writes too. Default: false.',
       ),
     tentative: z
       .boolean()
       .optional()
       .describe(
-        'Whether replicas execute what is prepared before it has committed (§5.1); then 2f + 1 ' +
-          'equal replies end a request early. Default false.',
+        'Execute prepared requests before they commit (§5.1). 2f + 1 matching replies then ' +
+          'complete a request early. Default: false.',
       ),
     authenticators: z
       .boolean()
       .optional()
       .describe(
-        'Whether clients authenticate a request for each replica (§5.2) and sign it only when ' +
-          'they ask again. Default false.',
+        'Clients authenticate a request with one MAC per replica (§5.2), and sign only ' +
+          'retries. Default: false.',
       ),
     status_ms: milliseconds.describe(
-      'Who misses something asks again after so long; left out: by the latency.',
+      'How long a replica waits before it requests missing messages. Default: scaled to the ' +
+        'latency.',
     ),
     fetch_ms: milliseconds.describe(
-      'How long a replica may lag behind a checkpoint before it fetches the state; left out: by ' +
-        'the latency.',
+      'How long a replica may lag behind a checkpoint before it fetches the state. Default: ' +
+        'scaled to the latency.',
     ),
   })
-  .describe('Options of PBFT.');
+  .describe('PBFT options.');
 
 type Written = z.output<typeof optionsSchema>;
 
 export const pbftEntry: ProtocolEntry = {
   name: 'pbft',
-  description: 'A replicated log for nodes that lie: 3f + 1 of them survive f (Castro, Liskov).',
+  description:
+    'A replicated log in which 3f + 1 nodes tolerate f Byzantine nodes (Castro, Liskov).',
   create: (mutants) => erase(mutatedPbft(mutants)),
   optionsSchema,
   options,
   optionProblems,
-  // Checkpoints soon, one request a batch: more can go wrong in fewer events.
+  // Frequent checkpoints and one request per batch expose bugs in fewer events.
   searchOptions: (needs) => ({
     checkpoint_interval: 2,
     max_batch: 1,
@@ -113,7 +117,7 @@ function options(
   ) as PbftOptions;
 }
 
-/** A window that ends before the next checkpoint would stop the cluster for ever. */
+/** A window that ends before the next checkpoint would stop the cluster forever. */
 function optionProblems(writtenOptions: Readonly<Record<string, unknown>>) {
   const { window, checkpoint_interval: interval = 16 }: Written =
     optionsSchema.parse(writtenOptions);
@@ -122,7 +126,7 @@ function optionProblems(writtenOptions: Readonly<Record<string, unknown>>) {
   return [{ option: 'window', message }];
 }
 
-/** What a scenario leaves out must not hide a default. */
+/** Drops undefined values, so that they do not override defaults. */
 function defined(values: Readonly<Record<string, unknown>>): object {
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined));
 }

@@ -1,7 +1,7 @@
 /**
- * Execution (§4.2): what has committed is executed in order; every replica replies. With tentative
- * execution (§5.1) the batch after that is executed as soon as it is prepared, and undone when a
- * new view puts another in its place.
+ * Execution (§4.2): every replica executes committed batches in order and replies. With tentative
+ * execution (§5.1), it also executes the next batch once that is prepared, and rolls it back if a
+ * new view replaces it.
  */
 import type { Response } from '../../sim/engine/index.ts';
 import type { Assignment, Batch, PbftEffects, SignedRequest } from './messages.ts';
@@ -9,7 +9,7 @@ import { takeCheckpoint } from './checkpoint.ts';
 import type { PbftRules } from './rules.ts';
 import { primaryOf, type PbftState } from './state.ts';
 
-/** True when something was executed for good. */
+/** Returns true if a committed batch was executed. */
 export function executeCommitted(
   rules: PbftRules,
   state: PbftState,
@@ -33,7 +33,7 @@ export function executeCommitted(
   return true;
 }
 
-/** §5.1: what is prepared next to all that has committed is executed, and replied to, at once. */
+/** §5.1: executes and replies to a prepared batch that directly follows the committed prefix. */
 export function executeTentatively(rules: PbftRules, state: PbftState, effects: PbftEffects): void {
   const { options, isActive, view, machine } = state;
   if (options.tentative !== true || !isActive || state.tentative !== null) return;
@@ -46,7 +46,7 @@ export function executeTentatively(rules: PbftRules, state: PbftState, effects: 
   state.tentative = { view, sequence, digest: prePrepare.digest, batch, applied, before };
 }
 
-/** Returns what took effect if this was executed tentatively: it has committed now. */
+/** If this committed batch was executed tentatively, returns the requests that took effect. */
 function confirmed(state: PbftState, { sequence, digest }: Assignment): Batch | null {
   const { tentative } = state;
   if (tentative?.sequence !== sequence || tentative.digest !== digest) return null;
@@ -54,7 +54,7 @@ function confirmed(state: PbftState, { sequence, digest }: Assignment): Batch | 
   return tentative.applied;
 }
 
-/** §5.1: what a new view leaves out, or puts elsewhere, has not happened. */
+/** §5.1: rolls back a tentative batch that the new view omits or moves. */
 export function reviseTentative(
   rules: PbftRules,
   state: PbftState,
@@ -69,9 +69,9 @@ export function reviseTentative(
 }
 
 /**
- * Returns the requests that took effect. The machine knows the last reply to each client (§4.1).
- * Its clock stands still: a faulty primary could set it, and old replies would be forgotten.
- * `provisional`: the view in which they are executed tentatively, or null.
+ * Executes a batch and returns the requests that took effect. The machine stores each client's last
+ * reply (§4.1). Its clock never advances, because a faulty primary could use it to expire those
+ * replies. `provisional` is the view of a tentative execution, or null.
  */
 function execute(
   rules: PbftRules,
@@ -89,7 +89,7 @@ function execute(
   return applied.length === batch.length ? batch : Object.freeze(applied);
 }
 
-/** §4.1: the last reply is repeated; what it rests on may still be tentative. */
+/** §4.1: resends the last reply, which may still be tentative. */
 export function repeatReply(
   state: PbftState,
   request: SignedRequest,
@@ -104,13 +104,13 @@ export function repeatReply(
   effects.respond(request, withPrimary(state, reply, provisional));
 }
 
-/** §4.1: a reply tells the view, so that the client knows the primary. */
+/** §4.1: adds the current primary to a reply, so that the client can find it. */
 function withPrimary(state: PbftState, response: Response, provisional: number | null): Response {
   const reply = Object.assign({}, response, { hint: primaryOf(state, state.view) });
   return provisional === null ? reply : Object.assign(reply, { provisional });
 }
 
-/** Until now, for whatever is tentative may have to be ordered once more. */
+/** Called only after commit, because a tentative request may have to be ordered again. */
 function forgetExecuted(state: PbftState, batch: Batch): void {
   for (const { client, sequence } of batch) {
     if ((state.assigned[client] ?? Infinity) <= sequence) delete state.assigned[client];

@@ -1,4 +1,4 @@
-/** PBFT: which handler serves which message. design.md maps sections of the paper to files. */
+/** PBFT: maps messages to handlers. design.md maps the sections of the paper to files. */
 import type { Observation, Protocol } from '../../sim/engine/index.ts';
 import { Log, Machine } from '../common/index.ts';
 import { genesis, onCheckpoint, recallVotes } from './checkpoint.ts';
@@ -20,15 +20,15 @@ import { announceViewChange, onViewChange, onViewChangeTimer } from './view-chan
 
 export type Pbft = Protocol<PbftState, PbftMessage, PbftTimer, PbftOptions>;
 
-/** The protocol made from its rules; the paper's own when none are given. */
+/** Builds the protocol from a set of rules, by default the paper's. */
 export function pbft(rules: PbftRules = paperRules): Pbft {
-  /** What follows from any event: execution, new proposals, timers. */
+  /** Runs after every event: executes, proposes and updates timers. */
   const settle = (state: PbftState, effects: PbftEffects) => {
     let hasProgressed = executeCommitted(rules, state, effects);
     executeTentatively(rules, state, effects);
     answerReads(state, effects);
     propose(rules, state, effects);
-    // A replica that is alone has committed what it proposes.
+    // In a cluster of one, a proposal commits immediately.
     if (executeCommitted(rules, state, effects)) hasProgressed = true;
     supervise(rules, state, hasProgressed, effects);
     superviseStatus(state, effects);
@@ -48,7 +48,7 @@ export function pbft(rules: PbftRules = paperRules): Pbft {
     start(durable, options, effects) {
       const state = initialState(rules, durable, options, effects);
       if (durable === null) return state;
-      // What the disk has may be enough to go on: a replica that is alone hears of nothing more.
+      // Resume from the persisted state. A cluster of one will get no further messages.
       for (const { sequence } of state.slots.list) advance(rules, state, sequence, effects);
       recallVotes(rules, state, effects);
       if (state.target !== null) fetchState(state, effects);
@@ -136,7 +136,7 @@ function initialState(
   };
 }
 
-/** What the primary of this view had assigned before it crashed. */
+/** Recovers the primary's assignments in this view from its persisted log. */
 function assignedIn(slots: MessageLog, view: number, lastExecuted: number) {
   const assigned: Record<string, number> = {};
   let lastAssigned = lastExecuted;

@@ -5,14 +5,14 @@
 import { finish, hashPlain, mix, type Forkable, type Plain } from '../../sim/engine/index.ts';
 import type { Batch, Commit, OrderHeader, Prepare, PreparedCertificate } from './messages.ts';
 
-/** What is known of one sequence number. Immutable. */
+/** The state of one sequence number. Immutable. */
 export type Slot = {
   readonly sequence: number;
   /** The pre-prepare accepted in the current view. */
   readonly prePrepare: OrderHeader | null;
   /** Its requests; null while only their digest is known. */
   readonly batch: Batch | null;
-  /** Votes of the current view, whatever their digest. */
+  /** Votes of the current view, for any digest. */
   readonly prepares: readonly Prepare[];
   readonly commits: readonly Commit[];
   /** prepared(m, v, n, i) and committed-local(m, v, n, i) of §4.2, in the current view. */
@@ -37,7 +37,7 @@ export function emptySlot(sequence: number): Slot {
   };
 }
 
-/** A copy to fill in before it enters the log. A spread would give slots of many shapes. */
+/** A mutable copy of a slot. A spread would produce objects of many V8 shapes, which is slow. */
 export function draftOf(slot: Slot): { -readonly [Field in keyof Slot]: Slot[Field] } {
   const { sequence, prePrepare, batch, prepares, commits } = slot;
   const { isPrepared, isCommitted, certificate, certified } = slot;
@@ -77,7 +77,7 @@ export class MessageLog implements Forkable {
     this.replace(list);
   }
 
-  /** The highest sequence number of which anything is known; 0 when nothing is. */
+  /** The highest sequence number in the log, or 0 if it is empty. */
   get last(): number {
     return this.list[this.list.length - 1]?.sequence ?? 0;
   }
@@ -121,7 +121,7 @@ export class MessageLog implements Forkable {
     return sum;
   }
 
-  /** Where a number is or belongs. Numbers are mostly without gaps, so the first guess is right. */
+  /** The list index for a sequence number. Gaps are rare, so the first guess is usually right. */
   private placeOf(sequence: number): number {
     const { list } = this;
     const guess = sequence - (list[0]?.sequence ?? sequence);

@@ -1,4 +1,4 @@
-/** The messages of Castro and Liskov, §4; what is signed, and how each reads in a few words. */
+/** The messages of Castro and Liskov, §4, with their signed payloads and one-line summaries. */
 import { merged } from '../../sim/engine/index.ts';
 import type {
   Authenticator,
@@ -25,7 +25,7 @@ export type Batch = readonly SignedRequest[];
 /** A backup relays what a client has sent it (§4.1). */
 export type Relay = { readonly type: 'Request'; readonly request: SignedRequest };
 
-/** What a replica signs carries its name: anybody may pass it on. */
+/** A signed message names its signer, so any replica can forward it. */
 type Signed = { readonly replica: NodeId; readonly signature: Signature };
 
 /** One digest for one sequence number in one view. */
@@ -38,7 +38,7 @@ export type Assignment = {
 /** ⟨PRE-PREPARE, v, n, d⟩ as certificates and new views carry it: without the requests. */
 export type OrderHeader = Assignment & Signed;
 
-/** §4.2: the primary gives a batch its place. */
+/** §4.2: the primary assigns a sequence number to a batch. */
 export type PrePrepare = OrderHeader & { readonly type: 'PrePrepare'; readonly batch: Batch };
 
 export type Prepare = Assignment & Signed & { readonly type: 'Prepare' };
@@ -65,7 +65,7 @@ export type ViewChange = Signed & {
   /** n: the last stable checkpoint, and C, its proof. */
   readonly stable: number;
   readonly proof: readonly Checkpoint[];
-  /** P: whatever prepared behind it. */
+  /** P: the certificates of all requests prepared after that checkpoint. */
   readonly prepared: readonly PreparedCertificate[];
 };
 
@@ -77,7 +77,7 @@ export type NewView = Signed & {
   readonly prePrepares: readonly OrderHeader[];
 };
 
-/** Asks for the requests behind a digest that a new view has brought. */
+/** Requests the batch for a digest that a new view contains. */
 export type FetchBatch = {
   readonly type: 'FetchBatch';
   readonly sequence: number;
@@ -99,7 +99,7 @@ export type StateReply = {
   readonly proof: readonly Checkpoint[];
 };
 
-/** Where the sender stands, so that others send again what it lacks. */
+/** The sender's progress, so that other replicas can resend what it lacks. */
 export type Status = {
   readonly type: 'Status';
   readonly view: number;
@@ -127,14 +127,14 @@ export type PbftTimer = 'view-change' | 'status' | 'fetch';
 export type PbftEffects = Effects<PbftMessage, PbftTimer>;
 
 /**
- * What is signed: the message without its signature, in one order of fields. A pre-prepare is
- * signed without its requests (§4.2), for the digest binds them.
+ * The signed payload: the message without its signature, in a fixed field order. A pre-prepare is
+ * signed without its requests (§4.2), because the digest covers them.
  */
 export function requestPayload({ client, sequence, command }: Omit<SignedRequest, 'signature'>) {
   return { client, sequence, command };
 }
 
-/** What the code for one receiver covers. */
+/** The payload of the MAC for one receiver. */
 export function codePayload(request: Omit<SignedRequest, 'signature'>, receiver: NodeId) {
   return merged(requestPayload(request), { receiver });
 }
@@ -163,7 +163,7 @@ export function newViewPayload(message: Omit<NewView, 'signature'>) {
   return { type, view, viewChanges, prePrepares, replica };
 }
 
-/** A message in a few words: `view=0 seq=3 c1/2`, `view=1 stable=0 prepared=1,2`. */
+/** A one-line summary of a message: `view=0 seq=3 c1/2`, `view=1 stable=0 prepared=1,2`. */
 export function describeMessage(message: PbftMessage): string {
   switch (message.type) {
     case 'Request':

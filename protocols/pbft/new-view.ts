@@ -1,4 +1,4 @@
-/** New views: Castro and Liskov, §4.4. How a view begins, and how everybody checks that. */
+/** New views: Castro and Liskov, §4.4. How the primary starts a view and backups verify it. */
 import { deepFreeze, merged } from '../../sim/engine/index.ts';
 import { reach } from './checkpoint.ts';
 import { nullDigest } from './digest.ts';
@@ -34,13 +34,13 @@ import {
 } from './state.ts';
 import { stopTimer } from './timers.ts';
 
-/** What V says: where the new view starts, and which request belongs where behind that. */
+/** What V determines: the checkpoint at which the view starts, and the assignments after it. */
 interface Plan {
   readonly base: CertifiedCheckpoint;
   readonly assignments: readonly Assignment[];
 }
 
-/** §4.4: min-s and max-s, and between them a request that prepared, or null. */
+/** §4.4: assigns each number between min-s and max-s its prepared request, or a null request. */
 function planOf(rules: PbftRules, view: number, viewChanges: readonly ViewChange[]): Plan {
   const low = rules.lowSequence(viewChanges);
   const { proof = [] } = viewChanges.find(({ stable }) => stable === low) ?? {};
@@ -90,7 +90,7 @@ export function onNewView(
   relayWaiting(state, effects);
 }
 
-/** §4.4: it is the new primary's, V is enough, and O is what everybody makes of V. */
+/** §4.4: the new primary signed it, V is a quorum, and O follows from V. */
 function isNewViewValid(
   rules: PbftRules,
   state: PbftState,
@@ -118,7 +118,7 @@ function isNewViewValid(
   return prePrepares.length === assignments.length && prePrepares.every(isPlanned);
 }
 
-/** §4.4: its checkpoint is proven, and so is everything in P. */
+/** §4.4: its checkpoint and every certificate in P must be valid. */
 export function isViewChangeValid(
   rules: PbftRules,
   state: PbftState,
@@ -161,7 +161,7 @@ function isCertificateValid(
   );
 }
 
-/** Takes over where the view starts, then every pre-prepare of O as if it came in normally. */
+/** Moves to the view's starting checkpoint, then processes each pre-prepare in O as usual. */
 function enterView(
   rules: PbftRules,
   state: PbftState,
@@ -203,7 +203,7 @@ function startFrom(
 ): void {
   reach(state, base, effects);
   if (base.sequence <= state.stable.sequence) return;
-  // The view begins there, whether or not this replica has come so far.
+  // The view starts at this checkpoint, even if this replica has not executed that far.
   state.stable = base;
   state.slots.discardUpTo(base.sequence);
   if (rules.skipsMissingState) {
@@ -213,7 +213,7 @@ function startFrom(
   fetchState(state, effects);
 }
 
-/** The requests behind a digest, if this replica has them. */
+/** The batch for a digest, if this replica has it. */
 function knownBatch(state: PbftState, { sequence, digest }: OrderHeader): Batch | null {
   if (digest === nullDigest) return [];
   const { prePrepare, batch, certificate, certified } = slotAt(state, sequence);
@@ -226,7 +226,7 @@ function hasVotesOf({ prepares, commits }: Slot, view: number): boolean {
   return [...prepares, ...commits].some((vote) => vote.view === view);
 }
 
-/** What earlier views have left, but for certificates, is void; votes for this view are kept. */
+/** Discards everything from earlier views except certificates. Keeps votes for this view. */
 function clearSlots(state: PbftState): void {
   for (const slot of state.slots.list) {
     if (slot.certificate === null && !hasVotesOf(slot, state.view)) {

@@ -12,7 +12,7 @@ import { quorumOf, type PbftRules } from './rules.ts';
 import { isOrderSigned, signOrder, signVote } from './signatures.ts';
 import { addWaiting, broadcast, faultsOf, isPrimary, slotAt, type PbftState } from './state.ts';
 
-/** The primary gives what waits its places, unless so much is under way that it collects first. */
+/** The primary assigns sequence numbers to waiting requests, up to `maxInProgress` batches. */
 export function propose(rules: PbftRules, state: PbftState, effects: PbftEffects): void {
   if (state.waiting.length === 0 || !state.isActive || !isPrimary(state)) return;
   const { maxBatch, maxInProgress } = state.options;
@@ -70,7 +70,7 @@ export function onPrePrepare(
   acceptOrder(rules, state, order, batch, effects);
 }
 
-/** The batch with proofs that hold; null when one is missing. A sound batch is kept as it is. */
+/** The batch with verified requests, or null if one cannot be verified. Reuses a valid batch. */
 function provenBatch(
   rules: PbftRules,
   state: PbftState,
@@ -87,7 +87,7 @@ function provenBatch(
   return Object.freeze(proven);
 }
 
-/** The requests behind a digest that the replica has accepted without them. */
+/** Stores the batch for a digest that the replica accepted earlier without it. */
 export function learnBatch(state: PbftState, sequence: number, batch: Batch): void {
   const slot = slotAt(state, sequence);
   const { prePrepare, certificate } = slot;
@@ -102,7 +102,7 @@ function noteWaiting(rules: PbftRules, state: PbftState, batch: Batch): void {
   }
 }
 
-/** Enters a pre-prepare into the log; a backup says so to all. `batch` is null while unknown. */
+/** Logs a pre-prepare. A backup also broadcasts its prepare. `batch` is null while unknown. */
 export function acceptOrder(
   rules: PbftRules,
   state: PbftState,
@@ -133,7 +133,7 @@ function accepted(state: PbftState, order: OrderHeader, batch: Batch | null) {
   return slot;
 }
 
-/** A prepare or a commit, in whatever order they come: before the pre-prepare, too. */
+/** Handles a prepare or commit. These may arrive in any order, even before the pre-prepare. */
 export function onVote(rules: PbftRules, state: PbftState, vote: Vote, effects: PbftEffects): void {
   const { view, sequence } = vote;
   // Votes for a view that is about to begin are kept for it.
@@ -147,12 +147,12 @@ export function onVote(rules: PbftRules, state: PbftState, vote: Vote, effects: 
   advance(rules, state, sequence, effects);
 }
 
-/** Whether a quorum has voted already, so that this vote would change nothing any more. */
+/** Whether a quorum has already voted, so that this vote changes nothing. */
 function isDecided({ prePrepare, isPrepared, isCommitted }: Slot, { type, view }: Vote): boolean {
   return prePrepare?.view === view && (type === 'Prepare' ? isPrepared : isCommitted);
 }
 
-/** Goes from pre-prepared to prepared and on to committed, as far as the votes reach. */
+/** Advances a slot from pre-prepared to prepared to committed, as far as its votes allow. */
 export function advance(
   rules: PbftRules,
   state: PbftState,
@@ -165,7 +165,7 @@ export function advance(
   const { prePrepare, isPrepared, isCommitted, commits } = slot;
   if (prePrepare === null || !isPrepared || isCommitted) return;
   const needed = rules.commitQuorum(state.nodes.length, faultsOf(state));
-  // Most votes of a large cluster find too few others to look at each.
+  // Skip the scan while there are too few commits. This matters in large clusters.
   if (commits.length < needed) return;
   if (commits.filter((vote) => rules.matches(vote, prePrepare)).length < needed) return;
   const committed = draftOf(slot);
@@ -199,7 +199,7 @@ function prepareIfDue(
   prepared.certificate = { prePrepare, prepares };
   prepared.certified = batch;
   state.slots.set(prepared);
-  // The certificate is what a later view rests on: it must not be lost.
+  // Later views depend on the certificate, so it must be persisted first.
   effects.persist();
   broadcast(commit, effects);
 }

@@ -1,33 +1,33 @@
-/** What can be chosen about a PBFT cluster, in milliseconds and counts. */
+/** PBFT's options. Durations are in milliseconds. */
 
-/** An alias, so that it counts as plain data. */
+/** A type alias, not an interface, so that it type-checks as plain data. */
 export type PbftOptions = {
-  /** §4.3: a checkpoint after every so many sequence numbers (K). */
+  /** §4.3: the number of sequence numbers between checkpoints (K). */
   readonly checkpointInterval: number;
-  /** §4.2: the high watermark is so far above the low one; a small multiple of the interval (L). */
+  /** §4.2: the distance between the watermarks (L), a small multiple of the interval. */
   readonly windowSize: number;
-  /** Requests in one pre-prepare at most. */
+  /** The maximum number of requests in one pre-prepare. */
   readonly maxBatch: number;
-  /** §4.2: a primary with so many batches under way collects what comes in for the next. */
+  /** §4.2: the maximum number of batches in progress. Further requests wait for the next batch. */
   readonly maxInProgress: number;
-  /** §4.4: how long a backup waits for a request to be executed before it gives the primary up. */
+  /** §4.4: how long a backup waits for a request to execute before it starts a view change. */
   readonly viewChangeMs: number;
-  /** Who misses something asks for it again after so long. */
+  /** How long a replica waits before it requests missing messages. */
   readonly statusMs: number;
   /** How long a replica may lag behind a certified checkpoint before it fetches the state. */
   readonly fetchMs: number;
-  /** Whether the last reply to each client is kept and told from a new request (§4.1). */
+  /** Whether each client's last reply is kept, to detect duplicate requests (§4.1). */
   readonly deduplicate: boolean;
   /**
-   * §5.1: reads are answered outside the order, and clients wait for a quorum of equal replies.
-   * Absent: no.
+   * §5.1: reads are answered without being ordered, and clients wait for a quorum of matching
+   * replies. Default: false.
    */
   readonly readOnly?: boolean;
-  /** §5.1: what is prepared is executed before it has committed. Absent: no. */
+  /** §5.1: prepared requests are executed before they commit. Default: false. */
   readonly tentative?: boolean;
   /**
-   * §5.2: a client authenticates a request for each replica instead of signing it; it signs when it
-   * has to ask again. Absent: no.
+   * §5.2: a client authenticates a request with one MAC per replica, and signs only retries.
+   * Default: false.
    */
   readonly authenticators?: boolean;
 };
@@ -44,8 +44,8 @@ export const defaultOptions: PbftOptions = Object.freeze({
 });
 
 /**
- * Timeouts for links that take `latencyMs` one way (median) and disks that sync in `syncMs`: a
- * request takes five message delays and three writes until it is answered (§4.2, Figure 1).
+ * Timeouts for a median one-way latency of `latencyMs` and a disk sync time of `syncMs`. A request
+ * takes five message delays and three writes (§4.2, Figure 1).
  */
 export function scaledOptions(latencyMs: number, syncMs: number): PbftOptions {
   const requestMs = 5 * latencyMs + 3 * syncMs;

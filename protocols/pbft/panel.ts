@@ -1,4 +1,4 @@
-/** PBFT for the eye: how far each sequence number has come, with its votes against the quorum. */
+/** PBFT's viewer panel: the phase of each sequence number, and its votes against the quorum. */
 import type { Panel, PanelCell } from '../../sim/engine/index.ts';
 import { requestText } from '../common/index.ts';
 import type { Slot } from './message-log.ts';
@@ -10,8 +10,9 @@ type Traced = Omit<PbftState, 'slots'> & { readonly slots: readonly Slot[] };
 export const pbftPanel: Panel = {
   columns: 'sequence',
   legend:
-    'Dotted: pre-prepared. Dashed: prepared. Solid: committed here. P and C count the votes that ' +
-    'match the pre-prepare, which speaks for the primary, against 2f + 1.',
+    'Dotted: pre-prepared. Dashed: prepared. Solid: committed on this replica. P and C count ' +
+    "matching prepares and commits against 2f + 1. The pre-prepare counts as the primary's " +
+    'prepare.',
   leadFields: ['view', 'isActive', 'self', 'nodes'],
   lead(state) {
     const traced = state as PbftState;

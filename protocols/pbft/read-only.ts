@@ -1,6 +1,6 @@
 /**
- * Read-only requests (§5.1): what only reads is asked of all replicas once, outside the order;
- * asked again, it is an ordinary request.
+ * Read-only requests (§5.1). The first attempt of a read goes to all replicas and is not ordered. A
+ * retry is an ordinary request.
  */
 import type { Request } from '../../sim/engine/index.ts';
 import type { PbftEffects, SignedRequest } from './messages.ts';
@@ -17,7 +17,7 @@ export function isReadOnly(
   );
 }
 
-/** A read waits for what this replica has replied to and may not know for good. */
+/** A read waits until every request that this replica may have replied to has committed. */
 export function onRead(
   rules: PbftRules,
   state: PbftState,
@@ -29,8 +29,8 @@ export function onRead(
 }
 
 /**
- * Answers with what has committed. No reply names a primary: no view has ordered it, and the client
- * can tell it from an ordered one.
+ * Answers from the committed state. These replies name no primary, which lets the client
+ * distinguish them from ordered replies.
  */
 export function answerReads(state: PbftState, effects: PbftEffects): void {
   if (state.reads.length === 0) return;

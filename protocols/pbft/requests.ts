@@ -1,4 +1,4 @@
-/** How requests come in (§4.1): the primary orders them, a backup relays them and watches. */
+/** Incoming requests (§4.1). The primary orders them. A backup relays them and starts its timer. */
 import type { Request } from '../../sim/engine/index.ts';
 import { repeatReply } from './execution.ts';
 import type { PbftEffects, Relay, SignedRequest } from './messages.ts';
@@ -6,7 +6,7 @@ import { isReadOnly, onRead } from './read-only.ts';
 import type { PbftRules } from './rules.ts';
 import { addWaiting, isPrimary, primaryOf, type PbftState } from './state.ts';
 
-/** What a client has sent to this replica itself. */
+/** Handles a request that came directly from a client. */
 export function onRequest(
   rules: PbftRules,
   state: PbftState,
@@ -30,7 +30,7 @@ export function onRequest(
   if (state.isActive && !isPrimary(state)) relay(state, signed, effects);
 }
 
-/** What a backup has passed on; only the primary takes it. */
+/** Handles a request relayed by a backup. Only the primary accepts it. */
 export function onRelay(
   rules: PbftRules,
   state: PbftState,
@@ -41,7 +41,7 @@ export function onRelay(
   if (rules.lastReply(state.machine, request) === null) addWaiting(state, request);
 }
 
-/** A new primary hears of everything that still waits. */
+/** Relays all waiting requests to a new primary. */
 export function relayWaiting(state: PbftState, effects: PbftEffects): void {
   if (isPrimary(state)) return;
   for (const request of state.waiting) relay(state, request, effects);

@@ -1,5 +1,5 @@
 /**
- * The rules of the paper, one function each. The protocol is made from them (`pbft(rules)`), and a
+ * The rules of the paper, one function each. The protocol is built from them (`pbft(rules)`), and a
  * mutant is the same protocol with one of them replaced.
  */
 import type { ClientEffects, NodeId, Request, Response } from '../../sim/engine/index.ts';
@@ -13,7 +13,7 @@ import { authenticate, isRequestSigned, isVoteSigned } from './signatures.ts';
 import { faultsOf, primaryOf, type CertifiedCheckpoint, type PbftState } from './state.ts';
 import { viewChangeRules } from './view-change-rules.ts';
 
-/** §4.2: with n = 3f + 1 these are 2f + 1; any two of them share a correct replica. */
+/** §4.2: 2f + 1 when n = 3f + 1. Any two quorums share a correct replica. */
 function quorum(nodes: number, faults: number): number {
   return Math.floor((nodes + faults) / 2) + 1;
 }
@@ -21,22 +21,22 @@ function quorum(nodes: number, faults: number): number {
 export const paperRules = {
   quorum,
 
-  /** §4.2, committed-local: so many commits, one's own included. */
+  /** §4.2, committed-local: the number of commits needed, including the replica's own. */
   commitQuorum: quorum,
 
-  /** §4.3: so many CHECKPOINT messages prove a checkpoint. */
+  /** §4.3: the number of CHECKPOINT messages that prove a checkpoint. */
   checkpointQuorum: quorum,
 
   /** §2: digests bind the requests. */
   digest: digestOf,
 
-  /** §4.1: an operation is its client's own, whoever passes it on. */
+  /** §4.1: a request must be authenticated by its client, even if it was relayed. */
   isAuthentic: isRequestSigned,
 
   /**
-   * §5.2: a replica that has had a request from its client needs no other proof of it: codes that
-   * are good for some replicas only do not hold up the others for long. It keeps its own copy, for
-   * the proof of the other may be damaged.
+   * §5.2: a replica that received a request from its client needs no other proof of it. MACs that
+   * are valid for only some replicas therefore do not block the others for long. The replica keeps
+   * its own copy, because the other copy's proof may be corrupt.
    */
   ownCopy: ({ waiting }: PbftState, request: SignedRequest): SignedRequest | undefined =>
     waiting.find(
@@ -46,17 +46,17 @@ export const paperRules = {
         digestOf([own]) === digestOf([request]),
     ),
 
-  /** §4.2: a vote is its signer's, whoever passes it on. */
+  /** §4.2: a vote must be signed by the replica that it names, even if it was relayed. */
   isVoteAuthentic: isVoteSigned,
 
   /** §4.2: only the primary of a view assigns sequence numbers. */
   comesFromPrimary: (state: PbftState, order: OrderHeader): boolean =>
     order.replica === primaryOf(state, order.view),
 
-  /** §4.2: a message counts in the view that it is of. */
+  /** §4.2: a message counts only in its own view. */
   isInView: (state: PbftState, view: number): boolean => view === state.view,
 
-  /** §4.4: while it changes the view a replica takes no part in the normal case. */
+  /** §4.4: during a view change, a replica ignores normal-case messages. */
   isListening: (state: PbftState): boolean => state.isActive,
 
   /** §4.2: between the watermarks h and H, so that no primary exhausts the numbers. */
@@ -67,7 +67,7 @@ export const paperRules = {
   isFree: ({ prePrepare }: Slot, order: Assignment): boolean =>
     prePrepare === null || prePrepare.view !== order.view || prePrepare.digest === order.digest,
 
-  /** §4.2: votes of different replicas are counted, the first of each in a view. */
+  /** §4.2: only each replica's first vote in a view counts. */
   addVote: <V extends Vote>(votes: readonly V[], vote: V): readonly V[] => {
     const known = votes.find(({ replica }) => replica === vote.replica);
     if (known === undefined) return [...votes, vote];
@@ -85,65 +85,65 @@ export const paperRules = {
   /** §4.2: executed once committed locally. */
   mayExecute: (slot: Slot): boolean => slot.isCommitted,
 
-  /** §5.1: executed tentatively once prepared: a quorum of such replies outlives this view. */
+  /** §5.1: a prepared batch may execute tentatively. A quorum of such replies survives the view. */
   mayExecuteTentatively: (slot: Slot): boolean => slot.isPrepared,
 
-  /** §5.1: whether a new view undoes what was executed tentatively and has no place in it. */
+  /** §5.1: a replica rolls back a tentative batch that the new view does not contain. */
   undoesTentative: true,
 
-  /** §5.1: so many tentative replies of one view mean that a quorum has prepared the request. */
+  /** §5.1: the number of tentative replies from one view that prove the request prepared. */
   tentativeRepliesNeeded: quorum,
 
-  /** §4.1: the last reply to a client, if it answers this request; null: execute it. */
+  /** §4.1: the client's last reply if this request is a duplicate, or null to execute it. */
   lastReply: (machine: Machine, request: SignedRequest): Response | null =>
     machine.answered(request),
 
   /** §4.1: a request that was executed is not executed again. */
   executesOnce: ({ deduplicate }: PbftOptions): boolean => deduplicate,
 
-  /** §4.4: a backup that waits for a request watches the primary. */
+  /** §4.4: a backup runs its view-change timer while it waits for a request. */
   watchesPrimary: ({ waiting }: PbftState): boolean => waiting.length > 0,
 
-  /** §4.3: what a checkpoint lets a replica discard; only a stable one does. */
+  /** §4.3: a replica discards its log only at a stable checkpoint. */
   discardsAtOwnCheckpoint: false,
 
-  /** §5.3: a state is what its certified digest says. */
+  /** §5.3: a transferred state must match the certified digest. */
   isStateCertified: (digest: string, certified: CertifiedCheckpoint | null): boolean =>
     certified !== null && certified.digest === digest,
 
   /**
-   * §5.2: a client proves its first attempt by a code for each replica. When it asks again it
-   * signs, for not all may have been able to check their codes; a signature convinces everybody.
+   * §5.2: a client's first attempt carries one MAC per replica. Retries are signed, because some
+   * replicas may have failed to verify their MACs, and every replica can verify a signature.
    */
   proofOf: (request: Request, effects: Pick<ClientEffects, 'nodes' | 'sign'>) =>
     request.attempt === 1 ? authenticate(request, effects) : effects.sign(requestPayload(request)),
 
-  /** §2: the client waits for f + 1 replies with one result. */
+  /** §2: the client waits for f + 1 matching replies. */
   repliesNeeded: (faults: number): number => faults + 1,
 
-  /** §5.1: a read waits until all has committed that this replica may have replied to. */
+  /** §5.1: a read waits until everything that this replica may have replied to has committed. */
   readsAfter: ({ tentative, preparedBefore }: PbftState): number =>
     Math.max(preparedBefore, tentative?.sequence ?? 0),
 
-  /** §5.1: outside the order a quorum must say the same, for each may be behind. */
+  /** §5.1: a read-only request needs a quorum of matching replies, as any replica may lag. */
   readRepliesNeeded: quorum,
 
   /**
-   * §5.1: such a read meets a write only if a quorum has replied to the write, too (Berger et al.,
-   * arXiv 2107.11144, §3).
+   * §5.1: a read-only request sees a write only if a quorum has also replied to the write (Berger
+   * et al., arXiv 2107.11144, §3).
    */
   writeRepliesNeeded: quorum,
 
   /**
-   * A replica repeats its part for one that lags. A client that waits for a quorum of replies
-   * waits for ever if f liars say nothing and a correct replica stays behind (Berger et al., §4).
+   * Replicas resend their messages to a lagging replica. Otherwise, a client that needs a quorum of
+   * replies waits forever if f Byzantine replicas stay silent (Berger et al., §4).
    */
   helpsLaggards: true,
 
   ...viewChangeRules,
 } satisfies Record<string, unknown>;
 
-/** Booleans widen, so that a mutant may flip them. */
+/** Boolean literals are widened so that a mutant can flip them. */
 export type PbftRules = {
   readonly [Rule in keyof typeof paperRules]: (typeof paperRules)[Rule] extends boolean
     ? boolean

@@ -1,4 +1,4 @@
-/** Who has signed what: §2 assumes that nobody can sign in another's name. */
+/** Signatures and MACs. §2 assumes that they cannot be forged. */
 import type {
   Authenticator,
   ClientEffects,
@@ -26,7 +26,7 @@ import {
 
 type Verifier = Pick<PbftEffects, 'verify'>;
 
-/** Whether a signature is of the one who is named, over this. */
+/** Whether `signer` made this signature over `payload`. */
 function isSignedBy(
   signer: NodeId,
   signature: Signature,
@@ -36,7 +36,7 @@ function isSignedBy(
   return signature.signer === signer && effects.verify(signature, payload);
 }
 
-/** By a signature, which all can check, or by the code for this replica (§5.2). */
+/** Verifies the client's signature, or its MAC for this replica (§5.2). */
 export function isRequestSigned(
   request: SignedRequest,
   effects: Verifier & Pick<PbftEffects, 'self'>,
@@ -54,7 +54,7 @@ function isSignature(signature: SignedRequest['signature']): signature is Signat
   return typeof signature.tag === 'number';
 }
 
-/** §5.2: a code for each replica; the client shares a secret with each. */
+/** §5.2: one MAC per replica. The client shares a secret with each. */
 export function authenticate(
   request: Omit<SignedRequest, 'signature'>,
   effects: Pick<ClientEffects, 'nodes' | 'sign'>,
@@ -83,7 +83,7 @@ export function isNewViewSigned(message: NewView, effects: Verifier): boolean {
   return isSignedBy(message.replica, message.signature, newViewPayload(message), effects);
 }
 
-/** A pre-prepare's header in this replica's name. */
+/** A pre-prepare header signed by this replica. */
 export function signOrder({ view, sequence, digest }: Assignment, effects: PbftEffects) {
   const replica = effects.self;
   const signature = effects.sign(orderPayload({ view, sequence, digest, replica }));

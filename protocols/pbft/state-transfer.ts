@@ -16,7 +16,7 @@ import { areDistinct, type PbftRules } from './rules.ts';
 import { isCheckpointSigned } from './signatures.ts';
 import { broadcast, faultsOf, slotAt, type CertifiedCheckpoint, type PbftState } from './state.ts';
 
-/** Asks one after the other of those who have vouched for the checkpoint. */
+/** Requests the state from each signer of the checkpoint in turn. */
 export function fetchState(state: PbftState, effects: PbftEffects): void {
   const { target, fetches, options } = state;
   if (target === null) return;
@@ -29,7 +29,7 @@ export function fetchState(state: PbftState, effects: PbftEffects): void {
   effects.setTimer('fetch', options.fetchMs, options.fetchMs);
 }
 
-/** Answers with just this checkpoint, else with the stable one, which brings its proof along. */
+/** Replies with the requested checkpoint, or else with the stable one and its proof. */
 export function onFetchState(
   state: PbftState,
   from: NodeId,
@@ -46,7 +46,7 @@ export function onFetchState(
   effects.send(from, { type: 'State', sequence: own.sequence, snapshot, proof });
 }
 
-/** Takes a state that is newer than its own and whose digest 2f + 1 replicas have vouched for. */
+/** Installs a state that is newer than this replica's and certified by 2f + 1 replicas. */
 export function onState(
   rules: PbftRules,
   state: PbftState,
@@ -62,7 +62,7 @@ export function onState(
   install(rules, state, message, digest, certified, effects);
 }
 
-/** Its own checkpoint contradicts a certified one: it must not go on from there. */
+/** Whether this replica's checkpoint contradicts a certified one, so that it must be replaced. */
 function hasDiverged({ target, checkpoints }: PbftState): boolean {
   const own = checkpoints.find((one) => one.sequence === target?.sequence);
   return own !== undefined && own.digest !== target?.digest;
@@ -123,7 +123,7 @@ function install(
   stabilise(state, certified ?? { sequence, digest, proof }, effects);
 }
 
-/** Asks all for the requests of slots of which only the digest is known (§4.4). */
+/** Asks all replicas for the batches of which only the digest is known (§4.4). */
 export function fetchBatches(state: PbftState, effects: PbftEffects): void {
   for (const { sequence, prePrepare, batch } of state.slots.list) {
     if (prePrepare === null || batch !== null || sequence <= state.lastExecuted) continue;
@@ -147,8 +147,8 @@ export function onFetchBatch(
 }
 
 /**
- * A batch proves itself by its digest, whoever sends it. Its signatures are not under the digest: a
- * liar could damage them, and nobody would take the requests from this replica later on.
+ * The digest authenticates a batch from any sender, but does not cover its signatures. Verify those
+ * too: if a Byzantine replica corrupted them, others would later reject this replica's copy.
  */
 export function onBatch(
   rules: PbftRules,
@@ -159,7 +159,7 @@ export function onBatch(
   const slot = slotAt(state, sequence);
   if (slot.prePrepare?.digest !== digest || slot.batch !== null) return;
   if (rules.digest(batch) !== digest) return;
-  // Codes are another matter: a client may have made a bad one for this very replica (§5.2).
+  // Skip the check for MACs, since a client may have made a bad one for this replica (§5.2).
   const isWhole =
     state.options.authenticators || batch.every((request) => rules.isAuthentic(request, effects));
   if (isWhole) learnBatch(state, sequence, batch);

@@ -1,4 +1,4 @@
-/** A replica's state (§4), and the few steps that every section shares. */
+/** A replica's state (§4), and a few shared helpers. */
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { Log, Machine, MachineSnapshot } from '../common/index.ts';
 import { emptySlot, type MessageLog, type Slot } from './message-log.ts';
@@ -27,7 +27,7 @@ export type OwnCheckpoint = {
   readonly sequence: number;
   readonly digest: string;
   readonly snapshot: MachineSnapshot;
-  /** What this replica has told the others of it. */
+  /** This replica's CHECKPOINT message for it. */
   readonly vote: Checkpoint;
 };
 
@@ -36,7 +36,7 @@ export type Executed = {
   readonly term: number;
   readonly digest: string;
   readonly batch: Batch;
-  /** Those of its requests that took effect: the others had been executed before. */
+  /** The requests that took effect. The others were duplicates. */
   readonly applied: Batch;
 };
 
@@ -44,7 +44,7 @@ export type Executed = {
 export type Tentative = Assignment & {
   readonly batch: Batch;
   readonly applied: Batch;
-  /** The state without it. */
+  /** The state to roll back to. */
   readonly before: Machine;
 };
 
@@ -52,7 +52,7 @@ export type Tentative = Assignment & {
 type PendingRead = { readonly request: SignedRequest; readonly after: number };
 
 export interface PbftState {
-  // What a promise rests on, so it survives a crash.
+  // Persistent state: sent messages depend on it, so it must survive a crash.
   view: number;
   /** False from sending VIEW-CHANGE for `view` until its NEW-VIEW is accepted. */
   isActive: boolean;
@@ -61,10 +61,10 @@ export interface PbftState {
   stable: CertifiedCheckpoint;
   /** Its own checkpoints from the stable one on. */
   checkpoints: readonly OwnCheckpoint[];
-  /** What began the current view, for those who missed it; null in view 0. */
+  /** The NEW-VIEW of the current view, for replicas that missed it. Null in view 0. */
   newView: NewView | null;
 
-  // The rest can be learned again.
+  // Volatile state.
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
   machine: Machine;
@@ -72,9 +72,9 @@ export interface PbftState {
   log: Log<Executed>;
   tentative: Tentative | null;
   reads: readonly PendingRead[];
-  /** The last number that it had prepared when it crashed, and may have executed; else 0. */
+  /** The last sequence number that it prepared, and may have executed, before a crash; or 0. */
   readonly preparedBefore: number;
-  /** Requests that have come in and are not executed, at most one of a client. */
+  /** Requests that are not executed yet, at most one per client. */
   waiting: readonly SignedRequest[];
   /** The primary: the last sequence number that it has assigned. */
   lastAssigned: number;
@@ -89,7 +89,7 @@ export interface PbftState {
   checkpointVotes: readonly Checkpoint[];
   /** A certified checkpoint that this replica has not reached. */
   target: CertifiedCheckpoint | null;
-  /** How often its state was asked for. */
+  /** How often the target's state has been requested. */
   fetches: number;
   /** Pre-prepares of a view whose NEW-VIEW has not arrived yet. */
   early: readonly PrePrepare[];
@@ -128,7 +128,7 @@ export function broadcast(message: PbftMessage, effects: PbftEffects): void {
   }
 }
 
-/** Notes that a request waits to be executed; an older one of its client gives way. */
+/** Queues a request for execution, replacing an older one from the same client. */
 export function addWaiting(state: PbftState, request: SignedRequest): void {
   const { client, sequence } = request;
   const known = state.waiting.find((other) => other.client === client);

@@ -1,6 +1,6 @@
 /**
- * Retransmission (§3 assumes only that messages which are sent again and again arrive at last): a
- * replica that misses something says where it stands, and repeats what it has said itself.
+ * Retransmission. §3 assumes only that a message arrives if it is resent often enough. A replica
+ * that is missing something broadcasts its progress and resends its own messages.
  */
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { PbftEffects, PbftMessage, Status } from './messages.ts';
@@ -10,7 +10,7 @@ import { broadcast, primaryOf, slotAt, type PbftState } from './state.ts';
 import { isMissingSomething } from './timers.ts';
 import { ownViewChange } from './view-change.ts';
 
-/** Slots about which one STATUS is answered; the next one asks on. */
+/** How many slots are resent per STATUS. The next STATUS gets the following ones. */
 const SLOTS_AT_ONCE = 8;
 
 export function onStatusTimer(state: PbftState, effects: PbftEffects): void {
@@ -39,7 +39,7 @@ export function announceStatus(state: PbftState, effects: PbftEffects): void {
   broadcast(message, effects);
 }
 
-/** Sends whatever the other one seems to have missed. */
+/** Resends whatever the sender of a STATUS appears to have missed. */
 export function onStatus(
   rules: PbftRules,
   state: PbftState,
@@ -51,7 +51,7 @@ export function onStatus(
   if (status.stable < stable.sequence) {
     for (const checkpoint of stable.proof) effects.send(from, checkpoint);
   }
-  // A window that is used up waits for checkpoints, and who misses nothing has no timer for them.
+  // A full window needs checkpoint votes, but a replica that lacks nothing never resends them.
   const high = Math.min(status.stable, stable.sequence) + state.options.windowSize;
   if (status.executed >= high && !isMissingSomething(state)) {
     repeatCheckpoints(state, effects);
@@ -75,7 +75,9 @@ function repeatCheckpoints(state: PbftState, effects: PbftEffects): void {
   }
 }
 
-/** Its own part in the slots behind `executed`; a pre-prepare may be passed on by anyone. */
+/**
+ * Resends this replica's votes for slots after `executed`. Any replica may forward a pre-prepare.
+ */
 function repeatSlots(state: PbftState, to: NodeId, executed: number, effects: PbftEffects): void {
   const last = Math.min(executed + SLOTS_AT_ONCE, state.slots.last);
   for (let sequence = executed + 1; sequence <= last; sequence++) {

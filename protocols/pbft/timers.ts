@@ -1,4 +1,4 @@
-/** The timers of a replica: it watches the primary (§4.4), and it asks again for what it misses. */
+/** A replica's timers: the view-change timer (§4.4) and the retransmission timer. */
 import type { PbftEffects } from './messages.ts';
 import type { PbftRules } from './rules.ts';
 import { isPrimary, type PbftState } from './state.ts';
@@ -16,8 +16,8 @@ export function stopTimer(state: PbftState, effects: PbftEffects): void {
 }
 
 /**
- * §4.4: the timer of a backup runs while it waits for a request, and begins anew when it has
- * executed something and still waits. During a view change the timer serves the new view.
+ * §4.4: a backup's timer runs while it waits for a request. It restarts when the backup executes a
+ * request and still waits for another. During a view change, it times the new view instead.
  */
 export function supervise(
   rules: PbftRules,
@@ -30,14 +30,14 @@ export function supervise(
   else if (hasProgressed || !state.isTimerRunning) startTimer(rules, state, effects);
 }
 
-/** Whether anything is to come that a lost message may have held up. */
+/** Whether the replica is waiting for something that a lost message may have blocked. */
 export function isMissingSomething(state: PbftState): boolean {
   const { isActive, waiting, lastExecuted, stable, slots } = state;
   if (!isActive || waiting.length > 0) return true;
   return stable.sequence > lastExecuted || slots.last > lastExecuted;
 }
 
-/** The timer of retransmission runs while something is missing. */
+/** The retransmission timer runs while something is missing. */
 export function superviseStatus(state: PbftState, effects: PbftEffects): void {
   const isMissing = isMissingSomething(state);
   if (state.isStatusArmed === isMissing) return;

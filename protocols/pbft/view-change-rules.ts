@@ -3,11 +3,11 @@ import type { MessageLog } from './message-log.ts';
 import type { NewView, PreparedCertificate, ViewChange } from './messages.ts';
 import type { PbftOptions } from './options.ts';
 
-/** No timeout doubles more often: it would be longer than any run. */
+/** More doublings would make the timeout longer than any run. */
 const MOST_DOUBLINGS = 12;
 
 export const viewChangeRules = {
-  /** §4.4: P, a certificate for each request that prepared behind the stable checkpoint. */
+  /** §4.4: P, a certificate for each request that prepared after the stable checkpoint. */
   preparedSince: (slots: MessageLog, stable: number): readonly PreparedCertificate[] =>
     slots.list
       .filter(({ sequence }) => sequence > stable)
@@ -18,8 +18,8 @@ export const viewChangeRules = {
     viewChangeMs << Math.min(MOST_DOUBLINGS, Math.max(0, failures - 1)),
 
   /**
-   * §4.5.2: who sees f + 1 replicas in later views joins them, in the smallest of these views: one
-   * of them is correct. Null: stays.
+   * §4.5.2: if f + 1 replicas are in later views, one of them is correct, so join the lowest of
+   * those views. Returns null to stay in the current view.
    */
   viewToJoin: (view: number, faults: number, viewChanges: readonly ViewChange[]): number | null => {
     const later = viewChanges.filter((message) => message.view > view);
@@ -31,7 +31,7 @@ export const viewChangeRules = {
   lowSequence: (viewChanges: readonly ViewChange[]): number =>
     viewChanges.reduce((most, { stable }) => Math.max(most, stable), 0),
 
-  /** §4.4: of several certificates for a number, the one of the highest view counts. */
+  /** §4.4: if a sequence number has several certificates, the one from the highest view wins. */
   chooses: (certificates: readonly PreparedCertificate[]): PreparedCertificate | undefined =>
     certificates.reduce<PreparedCertificate | undefined>(
       (best, one) =>
@@ -45,15 +45,15 @@ export const viewChangeRules = {
   /** §4.4: whether a VIEW-CHANGE is checked, certificate by certificate. */
   checksViewChange: (_message: ViewChange): boolean => true,
 
-  /** §4.4: whether a backup makes O itself before it believes a NEW-VIEW. */
+  /** §4.4: whether a backup recomputes O before it accepts a NEW-VIEW. */
   checksNewView: (_message: NewView): boolean => true,
 
-  /** §4.4: a replica behind min-s goes on only once it has the state that it lacks. */
+  /** §4.4: a replica behind min-s continues only after fetching the missing state. */
   skipsMissingState: false,
 
-  /** §4.4: what a NEW-VIEW makes stale goes when it has been found valid, not before. */
+  /** §4.4: a replica discards stale state only after it has verified the NEW-VIEW. */
   discardsBeforeChecking: false,
 
-  /** §4.4: what O assigns, the new primary does not assign again. */
+  /** §4.4: the new primary does not reassign requests that are in O. */
   knowsOrders: true,
 };

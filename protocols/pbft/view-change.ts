@@ -7,13 +7,13 @@ import { isViewChangeSigned } from './signatures.ts';
 import { broadcast, faultsOf, isPrimary, type PbftState } from './state.ts';
 import { startTimer, stopTimer } from './timers.ts';
 
-/** The primary has not delivered, or the next one has not begun its view in time. */
+/** The primary has not made progress, or the next primary has not started its view in time. */
 export function onViewChangeTimer(rules: PbftRules, state: PbftState, effects: PbftEffects): void {
   state.isTimerRunning = false;
   changeView(rules, state, state.view + 1, effects);
 }
 
-/** §4.4: from now on this replica waits for `view` and leaves the one before alone. */
+/** §4.4: leaves the current view and waits for `view`. */
 function changeView(rules: PbftRules, state: PbftState, view: number, effects: PbftEffects): void {
   stopTimer(state, effects);
   state.view = view;
@@ -26,7 +26,7 @@ function changeView(rules: PbftRules, state: PbftState, view: number, effects: P
   announceViewChange(rules, state, effects);
 }
 
-/** Sends this replica's VIEW-CHANGE; after a restart, the same once more. */
+/** Broadcasts this replica's VIEW-CHANGE. After a restart, it sends the same one again. */
 export function announceViewChange(rules: PbftRules, state: PbftState, effects: PbftEffects): void {
   const own = viewChangeOf(rules, state, effects);
   broadcast(own, effects);
@@ -66,7 +66,7 @@ export function onViewChange(
   else awaitNewView(rules, state, effects);
 }
 
-/** Of each replica the latest counts. */
+/** Keeps only each replica's latest VIEW-CHANGE. */
 function addViewChange(state: PbftState, message: ViewChange): void {
   const known = state.viewChanges.find(({ replica }) => replica === message.replica);
   if (known !== undefined && known.view >= message.view) return;
@@ -74,9 +74,9 @@ function addViewChange(state: PbftState, message: ViewChange): void {
 }
 
 /**
- * With 2f + 1 VIEW-CHANGE messages the new primary begins its view; the others give it a certain
- * time from then on (§4.5.2), for without them it cannot begin. One for a later view counts for the
- * timer: its sender never repeats the earlier one, and those who lack that would wait for ever.
+ * After 2f + 1 VIEW-CHANGE messages, the new primary starts its view and the backups start their
+ * timers (§4.5.2). A VIEW-CHANGE for a later view also counts for the timer. Its sender never
+ * resends the earlier one, so replicas that missed it would otherwise wait forever.
  */
 function awaitNewView(rules: PbftRules, state: PbftState, effects: PbftEffects): void {
   if (state.isActive) return;

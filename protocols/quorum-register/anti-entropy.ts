@@ -1,7 +1,7 @@
 /**
- * Anti-entropy (Demers et al., Epidemic Algorithms, PODC 1987, §1.3): two replicas compare all that
- * they hold, whether anybody reads it or not. As in Dynamo (SOSP 2007, §4.7) they compare hashes
- * first, and send only what lies under those that differ; their Merkle tree has one level here.
+ * Anti-entropy (Demers et al., Epidemic Algorithms, PODC 1987, §1.3): two replicas compare all
+ * their keys, including those that no client reads. As in Dynamo (SOSP 2007, §4.7), they compare
+ * hashes first and send only the keys under hashes that differ. The Merkle tree here has one level.
  */
 import { finish, mixString, type NodeId } from '../../sim/engine/index.ts';
 import { drawPeer } from '../common/index.ts';
@@ -17,7 +17,7 @@ import type { RegisterOptions } from './options.ts';
 import type { RegisterRules } from './rules.ts';
 import { persist, take, type RegisterState } from './state.ts';
 
-/** Keys are spread over so many leaves. */
+/** The number of leaves in the Merkle tree. */
 const LEAVES = 16;
 
 export function restartAntiEntropy(
@@ -37,7 +37,7 @@ export function onAntiEntropyTimer(
   restartAntiEntropy(state.options, effects);
 }
 
-/** Whoever holds the same says nothing. */
+/** Replies only if some hashes differ. */
 export function onDigest(
   rules: RegisterRules,
   state: RegisterState,
@@ -50,7 +50,7 @@ export function onDigest(
   effects.send(from, { type: 'Difference', leaves, versions: versionsIn(state, leaves) });
 }
 
-/** Takes what is newer there, and sends what is newer here. */
+/** Stores the sender's newer versions, and replies with this node's newer ones. */
 export function onDifference(
   rules: RegisterRules,
   state: RegisterState,
@@ -85,7 +85,7 @@ function takeAll(
   if (taken.length > 0) persist(rules, state, effects);
 }
 
-/** Sums, so that the order of the keys does not count; 0 for a leaf without any. */
+/** Each leaf's hash is a sum, so key order does not matter. An empty leaf has 0. */
 function hashesOf(rules: RegisterRules, state: RegisterState): number[] {
   const hashes = new Array<number>(LEAVES).fill(0);
   for (const [key, version] of state.registers.entries()) {

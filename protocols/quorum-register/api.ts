@@ -1,3 +1,3 @@
-/** The ABD register, with the rules to override. */
+/** The ABD register and its overridable rules. */
 export { quorumRegister } from './index.ts';
 export { paperRules, type RegisterRules } from './rules.ts';

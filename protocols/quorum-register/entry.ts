@@ -1,4 +1,4 @@
-/** The replicated register in scenarios: its options, its invariants, its mutants. */
+/** Registers the replicated register for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
 import { registerInvariants } from './invariants/index.ts';
 import { liveness } from './invariants/liveness.ts';
@@ -13,18 +13,20 @@ const quorum = z.int().min(1).max(1000).optional();
 
 const optionsSchema = z
   .strictObject({
-    read_quorum: quorum.describe('How many nodes a query asks. Default: a majority.'),
+    read_quorum: quorum.describe('How many nodes must answer a query. Default: a majority.'),
     write_quorum: quorum.describe('How many nodes store a version. Default: a majority.'),
     write_back: z
       .boolean()
       .optional()
-      .describe('A read stores what it answers at a write quorum first (ABD §3). Default: yes.'),
+      .describe(
+        'A read stores its result at a write quorum before it returns (ABD §3). Default: true.',
+      ),
     timestamps: z
       .enum(['logical', 'clock'], { error: 'expected logical or clock' })
       .optional()
       .describe(
-        'logical: a write asks a read quorum and goes beyond what it finds. clock: it takes its ' +
-          "coordinator's clock, and the last writer by those clocks wins. Default: logical.",
+        'logical (default): a write queries a read quorum and picks a higher timestamp. clock: ' +
+          "a write uses its coordinator's clock, and the last writer by those clocks wins.",
       ),
     anti_entropy_ms: z
       .number()
@@ -32,8 +34,8 @@ const optionsSchema = z
       .max(3_600_000)
       .optional()
       .describe(
-        'So often a replica compares all that it holds with another one, which is drawn. Left ' +
-          'out: never; who missed a write learns of it when somebody reads it.',
+        'How often a replica compares all its keys with a random peer. Default: never, so a ' +
+          'replica that missed a write is repaired only when a client reads the key.',
       ),
     settle_ms: z
       .number()
@@ -41,29 +43,31 @@ const optionsSchema = z
       .max(86_400_000)
       .optional()
       .describe(
-        'So long after the last write and the last fault replicas that compare are equal. ' +
-          'Default: 40 comparisons of each, with latency and disk.',
+        'With anti-entropy, replicas must be equal this long after the last write and the last ' +
+          'fault. Default: 40 comparisons per replica, including latency and disk time.',
       ),
     resend_ms: z
       .number()
       .positive()
       .max(3_600_000)
       .optional()
-      .describe('Who has not answered is asked again after so long; left out: by the latency.'),
+      .describe(
+        'How long a coordinator waits before it resends a request. Default: scaled to the latency.',
+      ),
     resends: z
       .int()
       .min(0)
       .max(1_000_000)
       .optional()
-      .describe('So often; then the client hears QUORUM_UNREACHABLE. Default 10.'),
+      .describe('The number of resends before the client gets QUORUM_UNREACHABLE. Default: 10.'),
   })
-  .describe('Options of the replicated register.');
+  .describe('Replicated register options.');
 
 type Written = z.output<typeof optionsSchema>;
 
 export const quorumRegisterEntry: ProtocolEntry = {
   name: 'quorum-register',
-  description: 'A replicated register that needs no leader, only quorums that meet (ABD).',
+  description: 'A replicated register that needs no leader, only overlapping quorums (ABD).',
   create: (mutants) => erase(mutatedRegister(mutants)),
   optionsSchema,
   options,
@@ -97,7 +101,7 @@ function options(
   });
 }
 
-/** A quorum of more nodes than there are never answers. */
+/** A quorum larger than the cluster can never be reached. */
 function optionProblems(written: Readonly<Record<string, unknown>>, nodes: number) {
   return (['read_quorum', 'write_quorum'] as const)
     .filter((option) => Number(written[option] ?? 0) > nodes)

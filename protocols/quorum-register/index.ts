@@ -1,4 +1,4 @@
-/** The replicated register: which handler serves which message. design.md maps phases to files. */
+/** The replicated register: maps messages to handlers. design.md maps the phases to files. */
 import type { Protocol } from '../../sim/engine/index.ts';
 import { leaderless, Table } from '../common/index.ts';
 import {
@@ -29,7 +29,7 @@ export type QuorumRegister = Protocol<
   RegisterOptions
 >;
 
-/** The protocol made from its rules; the papers' own when none are given. */
+/** Builds the protocol from a set of rules, by default the papers'. */
 export function quorumRegister(rules: RegisterRules = paperRules): QuorumRegister {
   return {
     name: 'quorum-register',

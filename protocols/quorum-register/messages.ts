@@ -1,7 +1,7 @@
-/** The messages of the two phases (Lynch and Shvartsman, §4); a reply is a message of its own. */
+/** The messages of the two phases (Lynch and Shvartsman, §4). Each reply is a separate message. */
 import type { Effects, NodeId, Plain, RequestId } from '../../sim/engine/index.ts';
 
-/** Orders writes: the greater counter, then the greater name, is the later one. */
+/** Orders writes by counter, then by node name. */
 export type Timestamp = {
   readonly counter: number;
   /** The node that chose it. */
@@ -11,10 +11,10 @@ export type Timestamp = {
 /** A value with the timestamp under which it was written. */
 export type Version = Timestamp & { readonly value: Plain };
 
-/** What a key holds that was never written: older than every write. */
+/** The version of a key that was never written. It is older than every write. */
 export const initial: Version = Object.freeze({ counter: 0, node: '', value: null });
 
-/** Phase 1: what do you hold under this key? */
+/** Phase 1: asks for the receiver's version of a key. */
 export interface Query extends RequestId {
   readonly type: 'Query';
   readonly key: string;
@@ -25,7 +25,7 @@ export interface QueryReply extends RequestId {
   readonly version: Version;
 }
 
-/** Phase 2: keep this, unless you hold something newer. */
+/** Phase 2: asks the receiver to store a version unless it has a newer one. */
 export interface Propagate extends RequestId {
   readonly type: 'Propagate';
   readonly key: string;
@@ -37,7 +37,7 @@ export interface PropagateReply extends RequestId, Timestamp {
   readonly type: 'PropagateReply';
 }
 
-/** Anti-entropy: a hash of all that the sender holds, for each leaf of the tree. */
+/** Anti-entropy: the hash of each leaf of the sender's Merkle tree. */
 export interface Digest {
   readonly type: 'Digest';
   readonly hashes: readonly number[];
@@ -45,14 +45,14 @@ export interface Digest {
 
 export type KeyedVersion = { readonly key: string; readonly version: Version };
 
-/** All that the sender holds in the leaves whose hashes were not its own. */
+/** The sender's versions in the leaves whose hashes differ. */
 export interface Difference {
   readonly type: 'Difference';
   readonly leaves: readonly number[];
   readonly versions: readonly KeyedVersion[];
 }
 
-/** What the receiver has shown to lack, or to have in an older version. */
+/** The versions that the receiver lacks or has in an older form. */
 export interface Repair {
   readonly type: 'Repair';
   readonly versions: readonly KeyedVersion[];
@@ -65,7 +65,7 @@ export type RegisterTimer = 'resend' | 'anti-entropy';
 
 export type RegisterEffects = Effects<RegisterMessage, RegisterTimer>;
 
-/** A message in a few words: `c1/3 x`, `c1/3 x=5@2.n1`. */
+/** A one-line summary of a message: `c1/3 x`, `c1/3 x=5@2.n1`. */
 export function describeMessage(message: RegisterMessage): string {
   switch (message.type) {
     case 'Query':

@@ -1,4 +1,4 @@
-/** The register's mutants: one deliberate, documented error each. */
+/** The register's mutants: one deliberate, documented bug each. */
 import { withErrors, type RuleMutant } from '../common/index.ts';
 import { initial } from './messages.ts';
 import { quorumRegister, type QuorumRegister } from './index.ts';
@@ -10,7 +10,7 @@ const STORED = 'quorum-register/acknowledged-is-stored';
 export const registerMutants: readonly RuleMutant<RegisterRules>[] = [
   {
     id: 'abd-no-write-back',
-    description: 'A read answers without making sure that a write quorum knows the value.',
+    description: 'A read returns a value without first writing it back to a write quorum.',
     violates: [LINEARIZABLE],
     needs: ['clients'],
     minNodes: 3,
@@ -28,7 +28,7 @@ export const registerMutants: readonly RuleMutant<RegisterRules>[] = [
   },
   {
     id: 'abd-first-answer',
-    description: 'A read takes the first answer that it has, not the newest.',
+    description: 'A read returns the first answer instead of the newest.',
     violates: [LINEARIZABLE],
     needs: ['clients'],
     minNodes: 3,
@@ -46,7 +46,7 @@ export const registerMutants: readonly RuleMutant<RegisterRules>[] = [
   },
   {
     id: 'abd-replica-goes-back',
-    description: 'A replica stores whatever arrives, even if it holds something newer.',
+    description: 'A replica stores every version that arrives, even if it has a newer one.',
     violates: ['quorum-register/timestamps-grow', LINEARIZABLE],
     needs: ['clients', 'reorder'],
     minNodes: 2,
@@ -55,7 +55,7 @@ export const registerMutants: readonly RuleMutant<RegisterRules>[] = [
   },
   {
     id: 'abd-timestamp-reused',
-    description: 'A node forgets what it has chosen and gives two writes one timestamp.',
+    description: 'A node forgets its last timestamp and gives two writes the same one.',
     violates: ['quorum-register/one-value-a-timestamp', LINEARIZABLE],
     needs: ['clients'],
     minNodes: 2,
@@ -64,7 +64,8 @@ export const registerMutants: readonly RuleMutant<RegisterRules>[] = [
   },
   {
     id: 'anti-entropy-hashes-keys',
-    description: 'Replicas that have the same keys take themselves for equal, whatever is in them.',
+    description:
+      'Anti-entropy hashes only the keys, so replicas with different values appear equal.',
     violates: ['quorum-register/liveness'],
     needs: ['clients', 'anti-entropy'],
     minNodes: 2,
@@ -73,7 +74,7 @@ export const registerMutants: readonly RuleMutant<RegisterRules>[] = [
   },
 ];
 
-/** The register with the errors of these mutants; the clean protocol for none. Ids must exist. */
+/** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedRegister(ids: readonly string[]): QuorumRegister {
   return quorumRegister(withErrors(paperRules, registerMutants, ids));
 }

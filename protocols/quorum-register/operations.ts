@@ -1,4 +1,4 @@
-/** The operations that a node coordinates: how they begin and end, and who is asked once more. */
+/** Starts, retries and finishes the operations that a node coordinates. */
 import { merged, type Response } from '../../sim/engine/index.ts';
 import type { RegisterEffects } from './messages.ts';
 import { sendToMissing, type Operation, type RegisterState } from './state.ts';
@@ -18,13 +18,13 @@ export function finish(state: RegisterState, operation: Operation, effects: Regi
   close(state, operation, { type: 'ok', value: type === 'read' ? version.value : null }, effects);
 }
 
-/** Asks again whoever has not answered, or tells the client that there is no quorum. */
+/** Resends to nodes that have not answered, or tells the client that there is no quorum. */
 export function onResendTimer(state: RegisterState, effects: RegisterEffects): void {
   const { resends } = state.options;
-  // Operations end on the way: that makes a new list.
+  // Finishing an operation replaces the list, so this loop is not disturbed.
   for (const operation of state.operations) {
     operation.ticks++;
-    // The timer serves all operations: this one may have begun a moment ago.
+    // All operations share the timer, so this one may have only just started.
     if (operation.ticks === 1) continue;
     if (operation.ticks <= resends + 1) sendToMissing(state, operation, effects);
     else close(state, operation, { type: 'error', code: 'QUORUM_UNREACHABLE' }, effects);

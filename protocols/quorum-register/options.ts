@@ -1,25 +1,26 @@
-/** What can be chosen about a replicated register, in milliseconds and counts. */
+/** The replicated register's options. Durations are in milliseconds. */
 import { settleMsOf } from '../common/index.ts';
 
-/** An alias, so that it counts as plain data. */
+/** A type alias, not an interface, so that it type-checks as plain data. */
 export type RegisterOptions = {
-  /** Nodes that a query asks and a propagation stores at; null: a majority. */
+  /** The quorum sizes for queries and propagations, or null for a majority. */
   readonly readQuorum: number | null;
   readonly writeQuorum: number | null;
-  /** A read stores what it is about to answer at a write quorum first (ABD's second phase). */
+  /** Whether a read first stores its result at a write quorum (ABD's second phase). */
   readonly writeBack: boolean;
   /**
-   * `logical`: a write asks a read quorum first, and goes one beyond it. `clock`: it takes
-   * its coordinator's clock (µs) and asks nobody: last writer wins, by clocks that may disagree.
+   * - `logical`: a write queries a read quorum and picks the next higher timestamp.
+   * - `clock`: a write uses its coordinator's clock (µs) and skips the query. The last writer wins,
+   * by clocks that may disagree.
    */
   readonly timestamps: 'logical' | 'clock';
-  /** So often a replica compares all that it holds with another one's; null: never. */
+  /** How often a replica compares all its keys with a peer, or null for never. */
   readonly antiEntropyMs: number | null;
-  /** So long after the last write and fault replicas that compare are equal. */
+  /** With anti-entropy, replicas must be equal this long after the last write and fault. */
   readonly settleMs: number;
-  /** Whoever has not answered is asked again after so long. */
+  /** How long a coordinator waits before it resends a request. */
   readonly resendMs: number;
-  /** So often; then the client is told QUORUM_UNREACHABLE. */
+  /** The number of resends before the client gets QUORUM_UNREACHABLE. */
   readonly resends: number;
   /** A retried write keeps the timestamp of its first attempt. */
   readonly deduplicate: boolean;

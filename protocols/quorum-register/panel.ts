@@ -1,4 +1,4 @@
-/** The register for the eye: which version of each key every replica holds. */
+/** The register's viewer panel: each replica's version of each key. */
 import type { Panel } from '../../sim/engine/index.ts';
 import type { Version } from './messages.ts';
 
@@ -8,7 +8,7 @@ interface Traced {
 
 export const registerPanel: Panel = {
   columns: 'key',
-  legend: 'The version that each replica holds; ≠ marks keys of which replicas hold others.',
+  legend: 'The version that each replica holds. ≠ marks keys on which replicas differ.',
   leadFields: [],
   lead: () => ({ role: '', epoch: -1, leads: false }),
   epochText: (epoch) => `#${epoch}`,

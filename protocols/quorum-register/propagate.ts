@@ -1,4 +1,4 @@
-/** Phase 2, the propagation: Lynch and Shvartsman 1997, §4. A quorum is made to know a version. */
+/** Phase 2, propagation: Lynch and Shvartsman 1997, §4. Stores a version at a quorum. */
 import type { NodeId, WriteToken } from '../../sim/engine/index.ts';
 import type { Propagate, PropagateReply, RegisterEffects, Version } from './messages.ts';
 import { finish } from './operations.ts';
@@ -13,8 +13,8 @@ import {
 } from './state.ts';
 
 /**
- * The coordinator stores the version itself, and asks everybody else to. What it has chosen for a
- * write is on its disk before anybody hears of it.
+ * The coordinator stores the version and asks all other nodes to do so. It persists a write's
+ * timestamp before it sends any message.
  */
 export function propagate(
   rules: RegisterRules,
@@ -36,7 +36,7 @@ export function propagate(
   }
 }
 
-/** The own copies that are durable by now count. */
+/** Counts the coordinator's own copies that are now durable. */
 export function onPersisted(
   rules: RegisterRules,
   state: RegisterState,
@@ -44,7 +44,7 @@ export function onPersisted(
   effects: RegisterEffects,
 ): void {
   state.durableUpTo = token;
-  // Operations end on the way: that makes a new list.
+  // Finishing an operation replaces the list, so this loop is not disturbed.
   for (const operation of state.operations) {
     if (operation.phase !== 'propagate' || operation.token > token) continue;
     count(rules, state, operation, effects.self, effects);

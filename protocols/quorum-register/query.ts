@@ -1,4 +1,4 @@
-/** Phase 1, the query: Lynch and Shvartsman 1997, §4. What is the newest that a quorum knows? */
+/** Phase 1, the query: Lynch and Shvartsman 1997, §4. Finds the newest version in a quorum. */
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { Query, QueryReply, RegisterEffects, Version } from './messages.ts';
 import { propagate } from './propagate.ts';
@@ -12,7 +12,7 @@ import {
   type RegisterState,
 } from './state.ts';
 
-/** The coordinator asks everybody; it is a replica, too, and answers itself first. */
+/** The coordinator queries all nodes. It is also a replica, so it counts its own answer first. */
 export function startQuery(
   rules: RegisterRules,
   state: RegisterState,
@@ -36,8 +36,8 @@ export function onQuery(
 }
 
 /**
- * A late reply still counts when its request is open: it was sent after the operation began, and
- * that is all that a query asks for.
+ * A late reply counts as long as its request is pending. A query only requires that the reply was
+ * sent after the operation began.
  */
 export function onQueryReply(
   rules: RegisterRules,
@@ -53,7 +53,7 @@ export function onQueryReply(
   if (isAnswered(rules, state, operation)) finishQuery(rules, state, operation, effects);
 }
 
-/** A write whose timestamp comes of the clock asks nobody. */
+/** A write with a clock timestamp skips the query. */
 export function startClockWrite(
   rules: RegisterRules,
   state: RegisterState,
@@ -86,7 +86,7 @@ function finishQuery(
   }
 }
 
-/** Fixes the timestamp, for good: a retry must not choose another one. */
+/** Chooses and records the timestamp. A retry must not choose another. */
 function write(
   rules: RegisterRules,
   state: RegisterState,
@@ -98,7 +98,7 @@ function write(
   const version: Version = { counter, node: effects.self, value };
   state.lastCounter = counter;
   const { node } = version;
-  // A write that its client gave up may end its query after the next: that one must stay known.
+  // An abandoned write may finish its query after the client's next one. Keep the newer record.
   if (sequence >= (state.writes.get(client)?.sequence ?? 0)) {
     state.writes.set(client, { sequence, key, counter, node, acknowledged: false });
   }

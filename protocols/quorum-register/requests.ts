@@ -1,4 +1,4 @@
-/** What clients ask: whoever is asked coordinates the operation. */
+/** Client requests. The node that receives one coordinates it. */
 import type { Plain, Request, Response } from '../../sim/engine/index.ts';
 import { clientOf } from '../common/index.ts';
 import { initial, type RegisterEffects, type Version } from './messages.ts';
@@ -11,15 +11,15 @@ import { operationOf, type Operation, type RegisterState } from './state.ts';
 const done: Response = Object.freeze({ type: 'ok', value: null });
 
 /**
- * Any node will do for a new operation. A write is retried only where it was first sent: that node
- * knows which timestamp it has; another one would choose a second.
+ * A new operation goes to any node. A write is retried only at the node that first received it,
+ * which knows its timestamp. Another node would choose a second one.
  */
 export const registerClient = clientOf({
   begins: 'anywhere',
   mayMove: ({ command }) => command.type === 'get',
 });
 
-/** A register is read and written whole: what depends on its value (cas, add, …) is not offered. */
+/** Supports only whole reads and writes, not read-modify-write commands such as cas or add. */
 export function onRequest(
   rules: RegisterRules,
   state: RegisterState,
@@ -31,7 +31,7 @@ export function onRequest(
     effects.respond(request, { type: 'error', code: 'PERMANENT_FAILURE' });
     return;
   }
-  // A second copy: the answer to the first one is on its way.
+  // Ignore a duplicate. The first copy will be answered.
   if (operationOf(state, request) !== undefined) return;
   if (type === 'put') {
     startWrite(rules, state, newOperation(request, 'write', key, value ?? null), effects);
@@ -42,7 +42,7 @@ export function onRequest(
   startQuery(rules, state, read, effects);
 }
 
-/** A write that has its timestamp from an earlier attempt keeps it: two would be two writes. */
+/** A retried write keeps its timestamp. With a new one, it would be a second write. */
 function startWrite(
   rules: RegisterRules,
   state: RegisterState,
@@ -52,7 +52,7 @@ function startWrite(
   const { deduplicate, timestamps } = state.options;
   const known = deduplicate ? state.writes.get(operation.client) : undefined;
   if (known !== undefined && known.sequence > operation.sequence) {
-    // Its client has asked for another one since.
+    // The client has since sent a newer write.
     effects.respond(operation, { type: 'error', code: 'DUPLICATE_REQUEST' });
     return;
   }

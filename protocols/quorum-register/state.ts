@@ -1,4 +1,4 @@
-/** What a node remembers: as a replica of every register, and as coordinator of its clients. */
+/** A node's state, as a replica of every register and as a coordinator. */
 import type { NodeId, Plain, RequestId, WriteToken } from '../../sim/engine/index.ts';
 import type { Table } from '../common/index.ts';
 import {
@@ -11,7 +11,7 @@ import {
 import type { RegisterOptions } from './options.ts';
 import type { RegisterRules } from './rules.ts';
 
-/** The last write of a client that this node coordinated, as far as it has chosen a timestamp. */
+/** A client's last write for which this node has chosen a timestamp. */
 export type Write = Timestamp & {
   readonly sequence: number;
   readonly key: string;
@@ -23,23 +23,23 @@ export type Write = Timestamp & {
 export interface Operation extends RequestId {
   readonly type: 'read' | 'write';
   readonly key: string;
-  /** What a write writes; null in a read. */
+  /** The value to write, or null for a read. */
   readonly value: Plain;
   phase: 'query' | 'propagate';
   /** The newest version found by the query; then the one that is propagated. */
   version: Version;
-  /** Who has answered in this phase. */
+  /** The nodes that have answered in this phase. */
   answered: NodeId[];
-  /** The write to the own disk that has to be durable before the own copy counts. */
+  /** The disk write that must complete before the coordinator's own copy counts. */
   token: WriteToken;
-  /** How often the timer has looked at this phase. */
+  /** The number of timer ticks in this phase. */
   ticks: number;
 }
 
 export interface RegisterState {
   // On disk.
   registers: Table<Version>;
-  /** By client: so that a retry, or a late copy of a request, writes nothing for a second time. */
+  /** By client, so that a retried or duplicated request does not write twice. */
   writes: Table<Write>;
   /** The greatest counter that this node has chosen. */
   lastCounter: number;
@@ -58,7 +58,7 @@ export function versionOf(state: RegisterState, key: string): Version {
   return state.registers.get(key) ?? initial;
 }
 
-/** The replica's part of a propagation; true when the version is new here, and not yet on disk. */
+/** Stores a propagated version. Returns true if it is new and must be persisted. */
 export function take(
   rules: RegisterRules,
   state: RegisterState,
@@ -70,7 +70,7 @@ export function take(
   return true;
 }
 
-/** Writes to disk; what this node says afterwards waits for it. */
+/** Writes to disk. Messages sent afterwards wait for the write. */
 export function persist(
   rules: RegisterRules,
   state: RegisterState,
@@ -86,7 +86,7 @@ export function operationOf(
   return state.operations.find((one) => one.client === client && one.sequence === sequence);
 }
 
-/** Sends the message of the present phase to all who have not answered it. */
+/** Sends the current phase's message to all nodes that have not answered it. */
 export function sendToMissing(
   state: RegisterState,
   operation: Operation,

@@ -1,6 +1,6 @@
 /**
- * When servers agree: extended Raft paper §5.2 and §5.3, with §6 for joint configurations, in which
- * every election and every commitment takes a majority of each of the two groups.
+ * Quorum decisions: extended Raft paper §5.2 and §5.3. In a joint configuration (§6), every
+ * election and every commit needs a majority of each of the two groups.
  */
 import type { NodeId } from '../../sim/engine/index.ts';
 import { jointCommit, jointVote } from './quorum/joint.ts';
@@ -8,19 +8,19 @@ import { committedIndex, voteResult, type VoteResult } from './quorum/majority.t
 import type { RaftRules } from './rules.ts';
 import type { RaftState, Reading } from './state.ts';
 
-/** What these votes decide. Refusals are not counted: who was refused waits for its timeout. */
+/** The result of these votes. Rejections are not counted: a rejected candidate times out. */
 export function decided(rules: RaftRules, state: RaftState, votes: readonly NodeId[]): VoteResult {
   const groups = rules.majorities(state, 'election');
   const results = groups.map((group) => {
     const quorum = rules.quorum(group.length);
-    // In a large cluster most votes come before they can decide anything.
+    // Skip the count while there are too few votes to win. This matters in large clusters.
     const granted = votes.length < quorum ? 0 : rules.votesIn(group, votes);
     return voteResult(group.length, quorum, granted, 0);
   });
   return jointVote(results);
 }
 
-/** The highest index that the configuration has agreed to, as far as this leader knows. */
+/** The highest index that this leader knows to be replicated on a quorum. */
 export function agreedIndex(rules: RaftRules, state: RaftState): number {
   const groups = rules.majorities(state, 'commit');
   const [first] = groups;
@@ -32,7 +32,7 @@ function indexOf(rules: RaftRules, state: RaftState, group: readonly NodeId[]): 
   return rules.majorityMatch(rules.matchesIn(state, group), rules.quorum(group.length));
 }
 
-/** The latest round of heartbeats that the configuration has acknowledged (dissertation §6.4). */
+/** The latest heartbeat round that a quorum has acknowledged (dissertation §6.4). */
 export function agreedRound(
   rules: RaftRules,
   state: RaftState,

@@ -1,3 +1,3 @@
-/** Raft, with the rules to override. */
+/** Raft and its overridable rules. */
 export { raft } from './index.ts';
 export { paperRules, type RaftRules } from './rules.ts';

@@ -22,7 +22,7 @@ export function onAppendEntries(
   }
   const isNewTerm = followLeader(rules, state, message.term, message.leaderId, effects);
   const { log } = state;
-  // What is behind the snapshot is committed, so it agrees with every leader.
+  // Entries covered by the snapshot are committed, so they match every leader's log.
   const matches =
     message.prevLogIndex < log.baseIndex ||
     rules.matchesPrevious(log, message.prevLogIndex, message.prevLogTerm);
@@ -53,8 +53,9 @@ export function onAppendEntries(
 }
 
 /**
- * The acknowledgement waits for the disk: by a barrier, or by itself with asynchronous writes,
- * where the write of the entries has the term, too.
+ * Persists the log and term before the acknowledgement is sent. Normally a write barrier delays the
+ * reply. With asynchronous writes, `acknowledge` delays it until the entries are durable, and the
+ * same write includes the term.
  */
 function saveLog(
   state: RaftState,
@@ -68,7 +69,7 @@ function saveLog(
   if (isChanged) noteWrite(state, token);
 }
 
-/** §5.2: who hears from a leader of this term follows it. True if the term is new. */
+/** §5.2: follow the leader of this term. Returns true if the term is new. */
 export function followLeader(
   rules: RaftRules,
   state: RaftState,

@@ -1,4 +1,4 @@
-/** CheckQuorum: dissertation §6.2. A leader that a majority does not hear serves nobody. */
+/** CheckQuorum: dissertation §6.2. A leader that cannot reach a majority steps down. */
 import type { NodeId } from '../../sim/engine/index.ts';
 import { decided } from './agreement.ts';
 import { membersOf } from './membership/configuration.ts';
@@ -9,7 +9,7 @@ import type { RaftRules } from './rules.ts';
 import { configurationOf, type RaftState } from './state.ts';
 import { becomeFollower } from './terms.ts';
 
-/** Steps down, in the same term and with the same vote, unless a majority was heard from. */
+/** Steps down, keeping its term and vote, unless a majority has responded since the last check. */
 export function onQuorumTimer(rules: RaftRules, state: RaftState, effects: RaftEffects): void {
   if (state.role !== 'leader') return;
   const active: NodeId[] = [];

@@ -7,7 +7,7 @@ import type { RaftRules } from './rules.ts';
 import type { RaftState } from './state.ts';
 import { optionsOf } from './options.ts';
 
-/** A leader logs the request and answers when it is applied; others name the leader they know. */
+/** A leader logs the request and responds once it is applied. Other servers redirect. */
 export function onRequest(
   rules: RaftRules,
   state: RaftState,
@@ -33,14 +33,14 @@ export function onRequest(
   }
 }
 
-/** Names the leader, as far as this server knows. */
+/** Redirects the client to the leader, if this server knows one. */
 export function redirect(state: RaftState, request: RequestId, effects: RaftEffects): void {
   const leaderId = state.transfer?.to ?? state.leaderId;
   const hint = leaderId === null ? {} : { hint: leaderId };
   effects.respond(request, { type: 'error', code: 'LEADER_NOT_FOUND', ...hint });
 }
 
-/** Answers a read from the state machine as it is; the caller knows that it is far enough. */
+/** Answers a read from the state machine. The caller ensures that enough has been applied. */
 export function answerRead(
   { machine }: RaftState,
   request: RequestId,
@@ -51,8 +51,8 @@ export function answerRead(
 }
 
 /**
- * A leader that steps down for want of a quorum tells the clients whose requests it has logged:
- * they may still be committed by another leader, so the outcome is open.
+ * A leader that steps down for lack of a quorum notifies the clients of its uncommitted entries.
+ * Another leader may still commit those entries, so their outcome is unknown.
  */
 export function releaseClients(state: RaftState, effects: RaftEffects): void {
   for (let index = state.commitIndex + 1; index <= state.log.lastIndex; index++) {
@@ -62,7 +62,7 @@ export function releaseClients(state: RaftState, effects: RaftEffects): void {
   }
 }
 
-/** Dissertation §10.2.2: what came in since the timer was set leaves together. */
+/** Dissertation §10.2.2: sends all requests that arrived since the timer was set as one batch. */
 export function onBatchTimer(rules: RaftRules, state: RaftState, effects: RaftEffects): void {
   state.isBatching = false;
   broadcastAppendEntries(rules, state, effects);

@@ -18,7 +18,7 @@ export function advanceCommitIndex(rules: RaftRules, state: RaftState, effects: 
   applyCommitted(rules, state, effects);
 }
 
-/** Figure 2, all servers: what is committed is applied, at once or by a step of its own. */
+/** Figure 2, all servers: applies committed entries, immediately or in a separate event. */
 export function applyCommitted(rules: RaftRules, state: RaftState, effects: RaftEffects): void {
   const last = rules.appliesUpTo(state);
   if (state.lastApplied >= last) return;
@@ -30,7 +30,7 @@ export function applyCommitted(rules: RaftRules, state: RaftState, effects: Raft
   }
 }
 
-/** The batch that was committed when the step began is applied; then the next one begins. */
+/** Applies the batch that was committed when the timer was set, then starts the next batch. */
 export function onApplyTimer(rules: RaftRules, state: RaftState, effects: RaftEffects): void {
   const last = state.applying;
   state.applying = 0;
@@ -43,7 +43,7 @@ export function onApplyTimer(rules: RaftRules, state: RaftState, effects: RaftEf
 function applyUpTo(state: RaftState, last: number, effects: RaftEffects): void {
   while (state.lastApplied < last) {
     const entry = state.log.at(state.lastApplied + 1);
-    // A mutant may "commit" what it does not have; the invariants see it by commitIndex.
+    // A mutant may "commit" an entry that it lacks. The invariants detect that from commitIndex.
     if (entry === undefined) break;
     state.lastApplied++;
     apply(state, entry, effects);
@@ -56,7 +56,7 @@ function applyUpTo(state: RaftState, last: number, effects: RaftEffects): void {
 function apply(state: RaftState, entry: Entry, effects: RaftEffects): void {
   const { request } = entry;
   if (request === null) return;
-  // A configuration was in force as soon as it was logged; the machine knows nothing of it.
+  // A configuration takes effect when it is logged, and never reaches the state machine.
   const response =
     entry.configuration === undefined ? state.machine.apply(request, request.stamp) : changed;
   if (state.role === 'leader') effects.respond(request, response);

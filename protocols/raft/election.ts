@@ -15,7 +15,7 @@ import {
 import { adoptNewerTerm, restartElectionTimer } from './terms.ts';
 import { optionsOf } from './options.ts';
 
-/** Figure 2, candidates: begin a term, vote for yourself, ask everyone. */
+/** Figure 2, candidates: increment the term, vote for self, and request votes from all voters. */
 export function startElection(
   rules: RaftRules,
   state: RaftState,
@@ -29,7 +29,7 @@ export function startElection(
   state.votesGranted = [];
   restartElectionTimer(rules, state, effects);
   effects.log({ event: 'election_started', term: state.currentTerm });
-  // The own vote counts once it is durable (onPersisted); the requests wait for it as well.
+  // The candidate's own vote counts once it is durable (onPersisted). The requests also wait.
   state.voteToken = effects.persist();
   const request: RequestVote = {
     type: 'RequestVote',
@@ -59,15 +59,16 @@ export function onRequestVote(
     (isWanted || rules.isPreferred(state, request, effects.self));
   if (voteGranted) state.votedFor = request.candidateId;
   if (rules.voteRestartsTimer(voteGranted)) restartElectionTimer(rules, state, effects);
-  // Persist before you promise: the answer waits for the disk.
+  // The reply must not be sent before the term and vote are on disk.
   if (isNewTerm || voteGranted) effects.persist();
   const term = state.currentTerm;
   effects.send(request.candidateId, { type: 'RequestVoteReply', term, voteGranted });
 }
 
 /**
- * Dissertation §4.2.3: who hears a leader lets nobody disturb it. With leases (§6.4.1) safety
- * depends on it, so it is bound even if it has forgotten who the leader was.
+ * Dissertation §4.2.3: a server that has recently heard from a leader ignores vote requests. With
+ * leases (§6.4.1), safety depends on this, so it applies even after a restart, when the server no
+ * longer knows the leader.
  */
 function isBoundToLeader(rules: RaftRules, state: RaftState, effects: RaftEffects): boolean {
   const { checkQuorum, reads } = optionsOf(state);
@@ -102,7 +103,7 @@ export function countVote(
   if (decided(rules, state, state.votesGranted) === 'won') becomeLeader(rules, state, effects);
 }
 
-/** Figure 2, leaders: volatile state starts afresh; a no-op of the own term comes first (§8). */
+/** Figure 2, leaders: reinitialize volatile state and append a no-op for the new term (§8). */
 function becomeLeader(rules: RaftRules, state: RaftState, effects: RaftEffects): void {
   state.role = 'leader';
   state.leaderId = effects.self;
@@ -119,12 +120,12 @@ function becomeLeader(rules: RaftRules, state: RaftState, effects: RaftEffects):
   effects.cancelTimer('election');
   if (optionsOf(state).checkQuorum) restartQuorumTimer(state, effects);
   appendEntry(rules, state, { term: state.currentTerm, request: null }, effects);
-  // The no-op goes to everyone at once, so it is the first heartbeat as well.
+  // Broadcasting the no-op also serves as the first heartbeat.
   broadcastAppendEntries(rules, state, effects);
   restartHeartbeatTimer(state, effects);
 }
 
-/** Dissertation §6.2: how long a leader goes on without hearing from a majority. */
+/** Dissertation §6.2: the leader steps down if no majority responds before this timer fires. */
 export function restartQuorumTimer(state: RaftState, effects: RaftEffects): void {
   const { electionTimeoutMaxMs } = optionsOf(state);
   effects.setTimer('quorum', electionTimeoutMaxMs, electionTimeoutMaxMs);

@@ -4,18 +4,18 @@ import type { RaftState } from './state.ts';
 import type { AnyMessage } from '../../sim/engine/index.ts';
 import type { Exhaustion } from '../../sim/scenario/index.ts';
 
-/** Two elections, and no messages but those that elections and requests cause. */
+/** Allow two elections and no heartbeats, so only elections and requests cause messages. */
 const timers = Object.freeze({ election: 2, heartbeat: 0 });
 
-/** Raft takes its servers as a set, unless an option names some of them. */
+/** Raft's servers are interchangeable, unless an option names specific ones. */
 export function raftExhaustion(written: Readonly<Record<string, unknown>>): Exhaustion {
   const symmetric = written['members'] === undefined && written['priorities'] === undefined;
   return { symmetric, timers, inert: isInertReply };
 }
 
 /**
- * Terms only grow (§5.1), so the reply of an earlier one counts no more; nor does a refused vote,
- * nor an acknowledgement to a server that has ceased to lead its term.
+ * Whether a reply can no longer have any effect. Terms only grow (§5.1), so this holds for a reply
+ * from an earlier term, a rejected vote, and an acknowledgement to a leader that has stepped down.
  */
 export function isInertReply(message: AnyMessage, receiver: object): boolean {
   const reply = message as RaftMessage;

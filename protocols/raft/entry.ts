@@ -1,4 +1,4 @@
-/** Raft in scenarios: its options as a scenario writes them, its invariants and mutants. */
+/** Registers Raft for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
 import { raftInvariants } from './invariants/index.ts';
 import { administrationProblem } from './membership/administration.ts';
@@ -26,95 +26,107 @@ const optionsSchema = z
       .min(1)
       .optional()
       .describe(
-        'With whom the cluster begins: [n1, n2, n3]; the other nodes wait until a request ' +
-          '(change-membership) adds them. Left out: all nodes.',
+        'The initial members, such as [n1, n2, n3]. Other nodes stay idle until a ' +
+          'change-membership request adds them. Default: all nodes.',
       ),
     priorities: z
       .record(z.string(), z.int().min(0).max(1000))
       .optional()
       .describe(
-        'Who should rather lead: { n1: 2, n2: 1 }; who is not named has 0. Between equal logs ' +
-          'nobody votes for a server of lower priority than its own. Left out: all are equal.',
+        'Election priorities, such as { n1: 2, n2: 1 }. Unlisted servers have 0. If logs are ' +
+          'equal, a server does not vote for a candidate of lower priority. Default: all equal.',
       ),
     election_timeout_ms: z
       .tuple([z.number().min(0).max(3_600_000), z.number().min(0).max(3_600_000)], {
-        error: 'expected the least and the most, such as [150, 300]',
+        error: 'expected a minimum and a maximum, such as [150, 300]',
       })
       .refine(([least, most]) => least <= most, { error: 'expected the smaller number first' })
       .optional()
       .describe(
-        'An election timeout is drawn between these, in milliseconds (§9.3: 150 to 300). Left ' +
-          'out: as many times longer as the latency needs.',
+        'The range of the random election timeout, in milliseconds (§9.3: 150 to 300). ' +
+          'Default: that range, scaled up as the latency requires.',
       ),
     heartbeat_ms: z
       .number()
       .positive()
       .max(3_600_000)
       .optional()
-      .describe('Between heartbeats, in milliseconds; left out: a third of the least timeout.'),
+      .describe(
+        'The heartbeat interval in milliseconds. Default: a third of the minimum election timeout.',
+      ),
     pre_vote: z
       .boolean()
       .optional()
-      .describe('Ask before beginning a new term (dissertation §9.6). Default: no.'),
+      .describe(
+        'Collect pre-votes before starting a new term (dissertation §9.6). Default: false.',
+      ),
     check_quorum: z
       .boolean()
       .optional()
-      .describe('A leader that does not hear from a majority steps down (§6.2). Default: no.'),
-    max_entries: count(1).describe('Entries in one AppendEntries at most. Default 64.'),
+      .describe('A leader that does not hear from a majority steps down (§6.2). Default: false.'),
+    max_entries: count(1).describe(
+      'The maximum number of entries in one AppendEntries. Default: 64.',
+    ),
     max_inflight: count(0).describe(
-      'Messages with entries on their way to a follower at most; it is probed first. Default 0: ' +
-        'no flow control.',
+      'The maximum number of messages with entries in flight to one follower. The leader ' +
+        'probes the follower first. Default: 0 (no flow control).',
     ),
     max_inflight_bytes: count(0).describe(
-      'The same in characters of commands. Default 0: no such bound.',
+      'The maximum size of the commands in flight to one follower, in characters. Default: 0 ' +
+        '(no limit).',
     ),
     max_uncommitted_bytes: count(0).describe(
-      'Characters of commands that wait for their commitment, from which on a leader takes up no ' +
-        'more. Default 0: no such bound.',
+      'A leader stops accepting requests when its uncommitted commands reach this size, in ' +
+        'characters. Default: 0 (no limit).',
     ),
     reads: z
       .enum(['log', 'read-index', 'lease', 'follower', 'local'])
       .optional()
       .describe(
-        'How get is answered: as a command through the log; by a leader whom a majority has ' +
-          'confirmed (read-index, §6.4), perhaps a while ago (lease, §6.4.1); by any server that ' +
-          'has asked the leader (follower); or by whoever believes to lead, from its own state ' +
-          '(local: unsafe). Default: log.',
+        'How a get is answered. log (default): through the log. read-index: by the leader, ' +
+          'after a majority confirms its leadership (§6.4). lease: by the leader, while its ' +
+          'lease is valid (§6.4.1). follower: by any server, after it gets a read index from the ' +
+          'leader. local (unsafe): by any server that believes it is the leader, from its own ' +
+          'state.',
       ),
     clock_bound_ms: milliseconds.describe(
-      'How far clocks may drift apart within the least election timeout; leases end so much ' +
-        'earlier. Left out: a fifth of that timeout.',
+      'The maximum clock drift during one minimum election timeout. Leases are shortened by ' +
+        'this amount. Default: a fifth of that timeout.',
     ),
-    batch_ms: milliseconds.describe('How long a leader waits for more requests. Default 0.'),
+    batch_ms: milliseconds.describe('How long a leader waits to batch requests. Default: 0.'),
     async_storage: z
       .boolean()
       .optional()
       .describe(
-        'A follower goes on while its disk writes, and acknowledges entries as they become ' +
-          'durable (etcd/raft). Default: no.',
+        'A follower keeps processing messages during disk writes, and acknowledges entries as ' +
+          'they become durable (etcd/raft). Default: false.',
       ),
     apply_ms: milliseconds.describe(
-      'What is committed is applied by a step of its own, at most so much later. Default 0: ' +
-        'at once.',
+      'Apply committed entries in a separate event, at most this much later. Default: 0 ' +
+        '(immediately).',
     ),
     snapshot_threshold: count(0).describe(
-      'A snapshot is taken after so many applied entries (§7); 0: never. Default 1000.',
+      'Take a snapshot after this many applied entries (§7); 0 means never. Default: 1000.',
     ),
-    trailing_entries: count(0).describe('Applied entries kept behind a snapshot. Default 0.'),
-    snapshot_chunk: count(1).describe('Characters of a snapshot in one message. Default 4096.'),
+    trailing_entries: count(0).describe(
+      'How many applied entries stay in the log after a snapshot. Default: 0.',
+    ),
+    snapshot_chunk: count(1).describe(
+      'The size of a snapshot chunk, in characters. Default: 4096.',
+    ),
   })
-  .describe('Options of Raft.');
+  .describe('Raft options.');
 
 type Written = z.output<typeof optionsSchema>;
 
 export const raftEntry: ProtocolEntry = {
   name: 'raft',
-  description: 'A replicated log with a strong leader, for nodes that crash (Ongaro, Ousterhout).',
+  description: 'A replicated log with a strong leader that tolerates crashes (Ongaro, Ousterhout).',
   create: (mutants) => erase(mutatedRaft(mutants)),
   optionsSchema,
   options,
-  // One entry a message and early snapshots: more can go wrong in fewer events. They come in pieces
-  // only where an error is about pieces, for each costs a round trip.
+  // One entry per message and early snapshots expose bugs in fewer events. Snapshots are chunked
+  // only for mutants that need it, because each chunk costs a round trip.
   searchOptions: (needs) => ({
     max_entries: 1,
     snapshot_threshold: needs.includes('snapshot') ? 1 : 0,
@@ -165,7 +177,7 @@ function options(
       snapshotChunkSize: written.snapshot_chunk,
     }),
   ) as RaftOptions;
-  // All servers and all their lives share what `sparse` makes of frozen options.
+  // Freezing lets all servers and incarnations share the cached result of `sparse`.
   return Object.freeze(all);
 }
 
@@ -176,17 +188,19 @@ function optionProblems(writtenOptions: Readonly<Record<string, unknown>>, count
   const nodes = Array.from({ length: count }, (_, i) => nodeName(i));
   const problem = (option: string, name: string) =>
     nodes.includes(name) ? [] : [{ option, message: `there is no node ${name}` }];
-  const endless = `expected less than the least election timeout (${leastMs}): no lease would last`;
+  const endless =
+    `expected less than the minimum election timeout (${leastMs}), or leases would have no ` +
+    'duration';
   const twice = members.filter((name, i) => members.indexOf(name) < i);
   return [
     ...members.flatMap((name) => problem('members', name)),
     ...Object.keys(priorities).flatMap((name) => problem('priorities', name)),
     ...(boundMs >= leastMs ? [{ option: 'clock_bound_ms', message: endless }] : []),
-    ...twice.map((name) => ({ option: 'members', message: `${name} is there twice` })),
+    ...twice.map((name) => ({ option: 'members', message: `${name} is listed twice` })),
   ];
 }
 
-/** What a mutant says its error needs; where servers wait outside, changes of every kind. */
+/** The requests that the mutants need, plus all kinds of membership change if nodes are idle. */
 function searchRequests(
   writtenOptions: Readonly<Record<string, unknown>>,
   nodes: readonly string[],
@@ -212,7 +226,7 @@ function searchRequests(
 function initialDurable({ term, votedFor, log }: InitialNode): object {
   const entries = log.map(({ term: entryTerm, command }, i): Entry => {
     if (command === null) return { term: entryTerm, request: null };
-    // No client asked for it; position and term make its id unique and equal on every server.
+    // No client sent this entry. Index and term give it an id that is the same on every server.
     return {
       term: entryTerm,
       request: { client: `initial-${entryTerm}`, sequence: i + 1, command, stamp: 0 },

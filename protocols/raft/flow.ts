@@ -1,21 +1,22 @@
 /**
- * Flow control: dissertation §10.2.2 (pipelining) as etcd/raft has it (tracker/progress.go,
- * inflights.go). A server whose log is not known is probed with one message at a time; then a
- * window of messages may be under way. A third state, a snapshot under way, is `progress.snapshot`.
+ * Flow control: dissertation §10.2.2 (pipelining), as in etcd/raft (tracker/progress.go,
+ * inflights.go). The leader probes a follower with one message at a time until their logs match,
+ * then keeps a window of messages in flight. The third state, sending a snapshot, is
+ * `progress.snapshot`.
  */
 import type { AppendEntriesReply, Entry } from './messages.ts';
 import { optionsOf, type RaftOptions } from './options.ts';
 import type { RaftRules } from './rules.ts';
 import type { Flow, Progress, RaftState } from './state.ts';
 
-/** The state of flow control towards a server; null when there is none. */
+/** The flow control state for a follower, or null if flow control is off. */
 export function flowOf(progress: Progress, { maxInflight }: RaftOptions): Flow | null {
   if (maxInflight === 0) return null;
   progress.flow ??= { mode: 'probe', isPaused: false, inflight: [] };
   return progress.flow;
 }
 
-/** Whether entries may leave; what does not fit the window is sent without. */
+/** Whether the window has room for entries. If not, messages are sent without entries. */
 export function hasRoom({ inflight }: Flow, options: RaftOptions): boolean {
   const { maxInflight, maxInflightBytes } = options;
   if (inflight.length >= maxInflight) return false;
@@ -23,12 +24,12 @@ export function hasRoom({ inflight }: Flow, options: RaftOptions): boolean {
   return maxInflightBytes === 0 || inflight.length === 0 || bytes < maxInflightBytes;
 }
 
-/** More may leave at once: the follower's place is known, and the window is not full. */
+/** Whether more can be sent now: probing is over and the window is not full. */
 export function isOpen({ mode, isPaused }: Flow): boolean {
   return mode === 'replicate' && !isPaused;
 }
 
-/** A message has left. A probe does not move nextIndex: it may have to be sent again. */
+/** Records a sent message. A probe does not advance nextIndex, because it may be resent. */
 export function noteSent(
   progress: Progress,
   flow: Flow,
@@ -47,7 +48,7 @@ export function noteSent(
   flow.isPaused = !hasRoom(flow, options);
 }
 
-/** Entries are acknowledged up to matchIndex: whoever was probed is known now. */
+/** Records an acknowledgement up to matchIndex, which also ends probing. */
 export function noteMatch(progress: Progress, flow: Flow): void {
   if (flow.mode === 'probe') {
     flow.mode = 'replicate';
@@ -58,7 +59,7 @@ export function noteMatch(progress: Progress, flow: Flow): void {
   flow.isPaused = false;
 }
 
-/** A snapshot has arrived, or a refusal come: where the logs meet has to be found out. */
+/** Returns to probing, after a rejection or a completed snapshot. */
 export function probeFrom(progress: Progress, flow: Flow, nextIndex: number): void {
   progress.nextIndex = nextIndex;
   flow.mode = 'probe';
@@ -66,12 +67,12 @@ export function probeFrom(progress: Progress, flow: Flow, nextIndex: number): vo
   flow.inflight = [];
 }
 
-/** A refusal of anything but the probe that is under way is of a message that left before it. */
+/** While probing, a rejection of any other message than the probe is stale. */
 export function isOfProbe({ nextIndex }: Progress, flow: Flow, reply: AppendEntriesReply): boolean {
   return flow.mode !== 'probe' || reply.prevLogIndex === nextIndex - 1;
 }
 
-/** Whether so much waits for its commitment that a leader takes up no more. */
+/** Whether the uncommitted entries have reached the limit at which a leader rejects requests. */
 export function isFull(rules: RaftRules, state: RaftState): boolean {
   const { maxUncommittedBytes } = optionsOf(state);
   if (maxUncommittedBytes === 0) return false;

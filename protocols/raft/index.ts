@@ -1,4 +1,4 @@
-/** Raft: which handler serves which message. design.md maps sections of the paper to files. */
+/** Raft: maps messages to handlers. design.md maps the sections of the paper to files. */
 import type { Observation, Protocol, Request } from '../../sim/engine/index.ts';
 import { defaultClient, Log, Machine } from '../common/index.ts';
 import { administration } from './membership/administration.ts';
@@ -36,9 +36,9 @@ import {
 
 export type Raft = Protocol<RaftState, RaftMessage, RaftTimer, RaftOptions>;
 
-/** The protocol made from its rules; the paper's own when none are given. */
+/** Builds the protocol from a set of rules, by default the paper's. */
 export function raft(given: RaftRules = paperRules): Raft {
-  // Rules that were merged field by field are a hash table to V8; this copy has a fixed shape.
+  // V8 stores an object merged field by field as a hash table. This copy has a fast, fixed shape.
   const rules = Object.fromEntries(Object.entries(given)) as RaftRules;
   return {
     name: 'raft',
@@ -108,7 +108,7 @@ export function raft(given: RaftRules = paperRules): Raft {
   };
 }
 
-/** Most requests are a client's; an administrator's change who is in the cluster and who leads. */
+/** Dispatches reads, client commands, membership changes and leadership transfers. */
 function onAnyRequest(
   rules: RaftRules,
   state: RaftState,
@@ -128,7 +128,7 @@ function onAnyRequest(
   }
 }
 
-/** What follows from an acknowledgement: reads, a configuration or a transfer may be due. */
+/** After an acknowledgement, advances pending reads, configuration changes and transfers. */
 function settle(rules: RaftRules, state: RaftState, effects: RaftEffects): void {
   settleReads(rules, state, effects);
   settleConfiguration(rules, state, effects);
@@ -175,7 +175,7 @@ function initialState(
   };
 }
 
-/** With leases, a server that comes back may have promised just before: it keeps still as long. */
+/** With leases, a restarted server may just have promised not to vote, so it assumes it did. */
 function promisedAt(
   durable: Partial<RaftState> | null,
   { reads }: RaftOptions,

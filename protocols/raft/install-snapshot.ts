@@ -42,7 +42,7 @@ export function onInstallSnapshot(
   reply(state, message, 0, true, effects);
 }
 
-/** Figure 13, 2–4: pieces are put together in order; returns the whole once it is there. */
+/** Figure 13, 2–4: assembles chunks in order. Returns the full text after the last chunk. */
 function takePiece(rules: RaftRules, state: RaftState, message: InstallSnapshot): string | null {
   const { lastIncludedIndex, lastIncludedTerm, offset, data, done } = message;
   const { incoming } = state;
@@ -51,7 +51,7 @@ function takePiece(rules: RaftRules, state: RaftState, message: InstallSnapshot)
     incoming.lastIncludedTerm === lastIncludedTerm;
   if (!isSame) state.incoming = { lastIncludedIndex, lastIncludedTerm, text: '' };
   const target = state.incoming;
-  // A repeated or early piece changes nothing: the reply says where to go on.
+  // Ignore a duplicated or out-of-order chunk. The reply gives the expected offset.
   if (target === null || !rules.takesPiece(target.text.length, offset)) return null;
   target.text += data;
   return done ? target.text : null;
@@ -97,7 +97,7 @@ function reply(
   });
 }
 
-/** The leader goes on where the follower is; a finished snapshot counts as a match. */
+/** The leader continues at the follower's offset. A completed snapshot counts as a match. */
 export function onInstallSnapshotReply(
   rules: RaftRules,
   state: RaftState,
@@ -125,8 +125,8 @@ export function onInstallSnapshotReply(
     return;
   }
   const { snapshot } = progress;
-  // What is confirmed twice is not answered twice; a lost piece is sent again by the heartbeat. The
-  // place may also go back: a follower that restarted has lost the pieces it had.
+  // Ignore duplicate acknowledgements; the heartbeat resends a lost chunk. The offset may also
+  // decrease, because a restarted follower loses the chunks it had.
   if (snapshot?.lastIncludedIndex !== message.lastIncludedIndex) return;
   if (message.nextOffset === snapshot.offset) return;
   snapshot.offset = message.nextOffset;

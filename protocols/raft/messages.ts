@@ -1,9 +1,9 @@
-/** RPCs of Figure 2 and Figure 13, field for field; a reply is a message of its own. */
+/** The RPCs of Figures 2 and 13, field for field. Each reply is a separate message. */
 import type { Command, Effects, NodeId, RequestId } from '../../sim/engine/index.ts';
 import type { LogEntry } from '../common/index.ts';
 import type { Configuration, ConfigurationAt } from './membership/configuration.ts';
 
-/** A client's request as the log keeps it; `stamp` is the leader's clock (ms) when it came in. */
+/** A client request as stored in the log. `stamp` is the leader's clock (ms) when it arrived. */
 export interface LoggedRequest extends RequestId {
   readonly command: Command;
   readonly stamp: number;
@@ -12,7 +12,7 @@ export interface LoggedRequest extends RequestId {
 /** `request` is null in the no-op that a new leader appends (§8). */
 export interface Entry extends LogEntry {
   readonly request: LoggedRequest | null;
-  /** In an entry that changes the membership (§6): the new configuration. */
+  /** The new configuration, if this entry changes the membership (§6). */
   readonly configuration?: Configuration;
 }
 
@@ -22,7 +22,7 @@ export interface RequestVote {
   readonly candidateId: NodeId;
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
-  /** Dissertation §4.2.3: the old leader wants this election, so it is no disturbance. */
+  /** Dissertation §4.2.3: the old leader asked for this election, so voters must not ignore it. */
   readonly leadershipTransfer?: true;
 }
 
@@ -32,7 +32,7 @@ export interface RequestVoteReply {
   readonly voteGranted: boolean;
 }
 
-/** Dissertation §9.6: would you vote for me in `term`? The term is not yet begun. */
+/** Dissertation §9.6: would you vote for me in `term`? The sender has not started that term yet. */
 export interface PreVote {
   readonly type: 'PreVote';
   readonly term: number;
@@ -56,7 +56,7 @@ export interface AppendEntries {
   readonly prevLogTerm: number;
   readonly entries: readonly Entry[];
   readonly leaderCommit: number;
-  /** In a heartbeat that is to confirm reads (dissertation §6.4): the number of the round. */
+  /** The round number, in a heartbeat that confirms reads (dissertation §6.4). */
   readonly round?: number;
 }
 
@@ -64,26 +64,26 @@ export interface AppendEntriesReply {
   readonly type: 'AppendEntriesReply';
   readonly term: number;
   readonly success: boolean;
-  /** The prevLogIndex of the request that is answered: a stale refusal is told by it. */
+  /** The request's prevLogIndex, which lets the leader recognize a stale rejection. */
   readonly prevLogIndex: number;
-  /** On success the last index that is known to agree with the leader; else 0. */
+  /** On success, the last index known to match the leader's log; otherwise 0. */
   readonly matchIndex: number;
-  /** On refusal (§5.3, last paragraphs): term of the conflicting entry, or 0 when there is none, */
+  /** On rejection (§5.3, last paragraphs): the conflicting entry's term, or 0 if there is none. */
   readonly conflictTerm: number;
-  /** … and the first index stored for that term, or the index behind the last entry. */
+  /** On rejection: the first index of conflictTerm, or the index after the last entry. */
   readonly conflictIndex: number;
-  /** That of the heartbeat which is answered, if it had one. */
+  /** The heartbeat's round number, if it had one. */
   readonly round?: number;
 }
 
-/** Figure 13. `data` is a piece of the snapshot as text. */
+/** Figure 13. `data` is a chunk of the snapshot as text. */
 export interface InstallSnapshot {
   readonly type: 'InstallSnapshot';
   readonly term: number;
   readonly leaderId: NodeId;
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
-  /** Dissertation §5.1: the latest configuration in what the snapshot replaces, if there is any. */
+  /** Dissertation §5.1: the latest configuration in the compacted entries, if any. */
   readonly lastConfig?: ConfigurationAt;
   readonly offset: number;
   readonly data: string;
@@ -94,7 +94,7 @@ export interface InstallSnapshotReply {
   readonly type: 'InstallSnapshotReply';
   readonly term: number;
   readonly lastIncludedIndex: number;
-  /** How much of the snapshot has arrived without a gap; the leader goes on from there. */
+  /** How much of the snapshot has arrived without a gap. The leader continues from there. */
   readonly nextOffset: number;
   readonly done: boolean;
 }
@@ -106,13 +106,13 @@ export interface TimeoutNow {
   readonly leaderId: NodeId;
 }
 
-/** Dissertation §6.4: a follower asks the leader up to where a read must see the log. */
+/** Dissertation §6.4: a follower asks the leader which index a read must wait for. */
 export interface ReadIndex extends RequestId {
   readonly type: 'ReadIndex';
   readonly term: number;
 }
 
-/** The read may be answered by whoever has applied `readIndex`. */
+/** The follower may answer the read once it has applied `readIndex`. */
 export interface ReadIndexReply extends RequestId {
   readonly type: 'ReadIndexReply';
   readonly term: number;
@@ -137,7 +137,7 @@ export type RaftTimer =
 
 export type RaftEffects = Effects<RaftMessage, RaftTimer>;
 
-/** A message in a few words, as golden conversations and traces show it. */
+/** A one-line summary of a message, for traces and golden tests. */
 export function describeMessage(message: RaftMessage): string {
   const term = `term=${message.term}`;
   switch (message.type) {

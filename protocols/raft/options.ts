@@ -1,69 +1,72 @@
-/** What can be chosen about a Raft cluster, in milliseconds and counts. */
+/** Raft's options. Durations are in milliseconds. */
 import { merged, type NodeId } from '../../sim/engine/index.ts';
 
 /**
- * How `get` is answered. `log`: as a command through the log. `read-index`: by the leader, once a
- * majority has confirmed that it leads (dissertation §6.4). `lease`: the same, but a confirmation
- * lasts for a while of the clock (§6.4.1). `follower`: by any server that has asked the leader up
- * to where it must have applied. `local`: by whoever believes to lead, from its own state (unsafe:
- * it may have been deposed without knowing).
+ * How `get` is answered.
+ * - `log`: as a command through the log.
+ * - `read-index`: by the leader, after a majority confirms its leadership (dissertation §6.4).
+ * - `lease`: like `read-index`, but a confirmation stays valid for a fixed time (§6.4.1).
+ * - `follower`: by any server, after it gets a read index from the leader.
+ * - `local`: by any server that believes it leads. Unsafe, because it may have been deposed.
  */
 export type ReadMode = 'log' | 'read-index' | 'lease' | 'follower' | 'local';
 
 export interface RaftOptions {
-  /** With whom the cluster begins; the other nodes wait to be added. Null: all nodes. */
+  /** The initial members, or null for all nodes. Other nodes stay idle until they are added. */
   readonly members: readonly NodeId[] | null;
   /**
-   * Who should rather lead: between equal logs nobody votes for a server of lower priority than
-   * its own; who is not named has 0. Null: all are equal.
+   * Election priorities, or null if all are equal. If logs are equal, a server does not vote for a
+   * candidate of lower priority. Unlisted servers have priority 0.
    */
   readonly priorities: Readonly<Record<NodeId, number>> | null;
   /** §9.3 recommends 150–300 ms. */
   readonly electionTimeoutMinMs: number;
   readonly electionTimeoutMaxMs: number;
   readonly heartbeatMs: number;
-  /** Dissertation §9.6: ask before beginning a new term. */
+  /** Dissertation §9.6: collect pre-votes before starting a new term. */
   readonly preVote: boolean;
   /** Dissertation §6.2: a leader that does not hear from a majority steps down. */
   readonly checkQuorum: boolean;
-  /** Entries in one AppendEntries at most. */
+  /** The maximum number of entries in one AppendEntries. */
   readonly maxEntriesPerAppend: number;
   /**
-   * Messages with entries on their way to a follower at most (etcd/raft: MaxInflightMsgs); 0: no
-   * flow control, entries leave as they come.
+   * The maximum number of messages with entries in flight to one follower (etcd/raft:
+   * MaxInflightMsgs). 0 turns flow control off.
    */
   readonly maxInflight: number;
-  /** The same in characters of commands; 0: no such bound. One message is always allowed. */
+  /** The same limit in characters of commands; 0 for no limit. One message is always allowed. */
   readonly maxInflightBytes: number;
   /**
-   * Characters of commands that are not committed, from which on a leader takes up no more
-   * (etcd/raft: MaxUncommittedEntriesSize); 0: no such bound.
+   * A leader stops accepting requests when its uncommitted commands reach this many characters
+   * (etcd/raft: MaxUncommittedEntriesSize). 0 means no limit.
    */
   readonly maxUncommittedBytes: number;
-  /** A leader waits this long for more requests before it sends them; 0: not at all. */
+  /** How long a leader waits to batch requests. 0 turns batching off. */
   readonly batchMs: number;
   /**
-   * Asynchronous storage writes (etcd/raft): a follower goes on while its disk writes, and
-   * acknowledges entries one by one as they become durable.
+   * Asynchronous storage writes (etcd/raft): a follower keeps processing messages during disk
+   * writes, and acknowledges entries one by one as they become durable.
    */
   readonly asyncStorage: boolean;
-  /** What is committed is applied by a step of its own, at most so much later; 0: at once. */
+  /**
+   * Applies committed entries in a separate event, at most this much later; 0 means immediately.
+   */
   readonly applyMs: number;
-  /** §7: a snapshot is taken when so many entries have been applied since the last; 0: never. */
+  /** §7: takes a snapshot after this many applied entries; 0 means never. */
   readonly snapshotThreshold: number;
-  /** Applied entries that stay in the log behind a snapshot, for followers that lag a little. */
+  /** How many applied entries stay in the log after a snapshot, for slightly lagging followers. */
   readonly trailingEntries: number;
-  /** Characters of a snapshot in one InstallSnapshot. */
+  /** The size of an InstallSnapshot chunk, in characters. */
   readonly snapshotChunkSize: number;
   readonly reads: ReadMode;
   /**
-   * For leases: how far two clocks may drift apart while one of them measures the least election
-   * timeout; a lease is so much shorter.
+   * The maximum drift between two clocks during one minimum election timeout. Leases are shortened
+   * by this amount.
    */
   readonly clockBoundMs: number;
   /** Client sessions filter duplicates (dissertation §6.3); off only in a mutant. */
   readonly deduplicate: boolean;
-  /** How long an answer is kept for a retry, in log time. */
+  /** How long a response is kept for a retry, in log time. */
   readonly dedupWindowMs: number;
 }
 
@@ -91,10 +94,10 @@ export const defaultOptions: RaftOptions = Object.freeze({
   dedupWindowMs: 300_000,
 });
 
-/** Options as a server's state holds them: plain, and only those that differ from the defaults. */
+/** The options that differ from the defaults. A server's state holds only these. */
 export type SparseOptions = Readonly<Partial<RaftOptions>>;
 
-/** Recorded states should not repeat what never changes. */
+/** Drops default values, to keep recorded states small. */
 export function sparse(options: RaftOptions): SparseOptions {
   const known = sparseOf.get(options);
   if (known !== undefined) return known;
@@ -108,10 +111,10 @@ export function sparse(options: RaftOptions): SparseOptions {
 /** The servers of a cluster share one object. */
 const sparseOf = new WeakMap<RaftOptions, SparseOptions>();
 
-/** Copies of a state share its frozen options, so they are completed once. */
+/** Copies of a state share its frozen options, so defaults are filled in only once. */
 const complete = new WeakMap<SparseOptions, RaftOptions>();
 
-/** Nearly always the same are asked for again. */
+/** A one-entry cache: consecutive calls nearly always pass the same options. */
 const last = { options: {} as SparseOptions, whole: defaultOptions };
 
 /** All options of a server. */
@@ -128,10 +131,10 @@ export function optionsOf({ options }: { readonly options: SparseOptions }): Raf
 }
 
 /**
- * Timeouts for a cluster whose links take `latencyMs` one way (median) and whose disks sync in
- * `syncMs`. §9.3's 150 to 300 ms suit broadcast times up to 15 ms; §5.6 wants timeouts an order of
- * magnitude above them. In a large cluster many servers time out within one round trip, so the
- * interval is wider, or votes would split for ever.
+ * Timeouts for a cluster with a median one-way latency of `latencyMs` and a disk sync time of
+ * `syncMs`. The 150 to 300 ms of §9.3 suit broadcast times up to 15 ms, and §5.6 requires timeouts
+ * an order of magnitude above the broadcast time. A large cluster needs a wider range. Otherwise
+ * many servers time out within one round trip, and votes split forever.
  */
 export function scaledOptions(nodes: number, latencyMs: number, syncMs: number): RaftOptions {
   const roundTripMs = 2 * (latencyMs + syncMs);
@@ -147,8 +150,8 @@ export function scaledOptions(nodes: number, latencyMs: number, syncMs: number):
 }
 
 /**
- * Dissertation §6.4.1: while a leader's clock measures a lease, those that it has reached measure a
- * promise, which is longer by the bound; each of the two clocks may use up half of it.
+ * The clock drift that leases tolerate (dissertation §6.4.1). A follower's promise not to vote
+ * outlasts the leader's lease by `clockBoundMs`, and each of the two clocks may use up half of it.
  */
 export function driftBoundPpm(options: RaftOptions): number | null {
   const { reads, clockBoundMs, electionTimeoutMinMs } = options;

@@ -1,10 +1,10 @@
-/** Raft for the eye: the log of every server, and what the leader believes of the others. */
+/** Raft's viewer panel: each server's log, and the leader's progress table. */
 import type { Panel } from '../../sim/engine/index.ts';
 import { logPanel } from '../common/index.ts';
 
 interface Traced {
   readonly role: string;
-  /** Of a leader, by server (Figure 2: nextIndex, matchIndex). */
+  /** A leader's nextIndex and matchIndex for each server (Figure 2). */
   readonly progress: Readonly<Record<string, { matchIndex: number; nextIndex: number }>>;
 }
 

@@ -1,4 +1,6 @@
-/** Pre-Vote: Ongaro's dissertation §9.6. A server asks first, and disturbs nobody if refused. */
+/**
+ * Pre-Vote: Ongaro's dissertation §9.6. A server checks that it could win before it starts a term.
+ */
 import type { NodeId } from '../../sim/engine/index.ts';
 import { decided } from './agreement.ts';
 import { startElection } from './election.ts';
@@ -36,7 +38,7 @@ function askForPreVotes(rules: RaftRules, state: RaftState, effects: RaftEffects
   sendToVoters(state, request, effects);
 }
 
-/** Grants without changing anything: neither the term, nor the vote, nor the timer. */
+/** Answers a pre-vote without changing the term, the vote or the election timer. */
 export function onPreVote(
   rules: RaftRules,
   state: RaftState,

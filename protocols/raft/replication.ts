@@ -13,7 +13,7 @@ import { configurationOf, type Progress, type RaftState } from './state.ts';
 import { adoptNewerTerm } from './terms.ts';
 import { optionsOf } from './options.ts';
 
-/** The leader takes a new entry into its own log; it is sent and counted by others. */
+/** Appends an entry to the leader's own log. The caller replicates it. */
 export function appendEntry(
   rules: RaftRules,
   state: RaftState,
@@ -31,7 +31,7 @@ export function appendEntry(
   noteWrite(state, token);
 }
 
-/** The disk has the leader's entries up to some write: from now on its own copy counts. */
+/** A write has completed, so the leader's own copies of those entries now count. */
 export function onOwnEntriesDurable(
   rules: RaftRules,
   state: RaftState,
@@ -42,7 +42,7 @@ export function onOwnEntriesDurable(
   const { persisting } = state;
   while (persisting.length > 0 && (persisting[0]?.token ?? Infinity) <= token) {
     const written = persisting.shift();
-    // An entry that was overwritten in the meantime is not the one that was written.
+    // Skip an entry that was overwritten while the write was in progress.
     if (written !== undefined && state.log.termAt(written.index) === written.term) {
       durable = written.index;
     }
@@ -72,7 +72,7 @@ export function broadcastAppendEntries(
   const members = membersOf(configurationOf(state));
   for (let i = 0; i < members.length; i++) {
     const server = members[i] as NodeId;
-    // A snapshot goes piece by piece, each when the one before it is confirmed.
+    // A snapshot is sent one chunk at a time, each after the previous one is acknowledged.
     const isTakingSnapshot = (state.progress[server]?.snapshot ?? null) !== null;
     if (server === effects.self || isTakingSnapshot) continue;
     sendAppendEntries(rules, state, server, effects);
@@ -84,7 +84,7 @@ export function restartHeartbeatTimer(state: RaftState, effects: RaftEffects): v
   effects.setTimer('heartbeat', heartbeatMs, heartbeatMs);
 }
 
-/** Figure 2, leaders: an empty AppendEntries to everyone, now and again and again. */
+/** Figure 2, leaders: sends an empty AppendEntries to every member and restarts the timer. */
 export function sendHeartbeats(rules: RaftRules, state: RaftState, effects: RaftEffects): void {
   restartHeartbeatTimer(state, effects);
   const round = beginRound(rules, state, effects);
@@ -93,7 +93,7 @@ export function sendHeartbeats(rules: RaftRules, state: RaftState, effects: Raft
     const server = members[i] as NodeId;
     if (server === effects.self) continue;
     const matchIndex = state.progress[server]?.matchIndex ?? 0;
-    // It attaches to what is known to match, so nobody refuses it; else to the very beginning.
+    // Use matchIndex (or 0 if that is compacted), so that the follower cannot reject it.
     const prevLogIndex = state.log.termAt(matchIndex) < 0 ? 0 : matchIndex;
     const heartbeat: AppendEntries = {
       type: 'AppendEntries',
@@ -129,7 +129,7 @@ export function sendAppendEntries(
   const hasEntries = flow === null || hasRoom(flow, options);
   const last = hasEntries ? prevLogIndex + options.maxEntriesPerAppend : prevLogIndex;
   const entries = state.log.slice(progress.nextIndex, last);
-  // Optimistic: the next message continues here. A refusal sets it back.
+  // Pipelining: advance nextIndex optimistically. A rejection moves it back.
   if (flow === null) progress.nextIndex += entries.length;
   else noteSent(progress, flow, entries, options);
   effects.send(to, {
@@ -143,7 +143,7 @@ export function sendAppendEntries(
   });
 }
 
-/** Figure 2, leaders: on success remember and commit, on refusal step back and retry. */
+/** Figure 2, leaders: on success, record the match and commit. On rejection, back up and retry. */
 export function onAppendEntriesReply(
   rules: RaftRules,
   state: RaftState,
@@ -179,20 +179,20 @@ function onSuccess(
   if (progress.matchIndex > before) {
     progress.snapshot = null;
     if (flow !== null) noteMatch(progress, flow);
-    // Most acknowledgements come after the majority has spoken.
+    // Most acknowledgements arrive after the entry is already committed.
     if (progress.matchIndex > state.commitIndex) advanceCommitIndex(rules, state, effects);
   }
   if (state.role !== 'leader') return;
-  // More than one message's worth is missing: go on at once. An answer that brought nothing new is
-  // a heartbeat's (0: of one that attached to the very beginning): whatever is unacknowledged may
-  // have been lost, so ask where the follower is.
+  // Send immediately if there are unsent entries. A reply that shows no progress (or index 0)
+  // answers a heartbeat. In that case unacknowledged entries may have been lost, so probe the
+  // follower's log.
   const isBehind = progress.matchIndex < state.log.lastIndex;
   const isHeartbeat = reply.matchIndex === before || reply.matchIndex === 0;
   if (isHeartbeat && flow !== null) flow.isPaused = false;
   if (progress.nextIndex <= state.log.lastIndex || (isBehind && isHeartbeat)) {
     sendAppendEntries(rules, state, from, effects);
   }
-  // A window is filled as far as it goes.
+  // Fill the window.
   if (flow === null) return;
   while (isOpen(flow) && progress.nextIndex <= state.log.lastIndex) {
     sendAppendEntries(rules, state, from, effects);
@@ -210,7 +210,7 @@ function onRefusal(
   const flow = flowOf(progress, optionsOf(state));
   if (flow !== null && !isOfProbe(progress, flow, reply)) return;
   const next = rules.nextAfterRefusal(state, progress, reply);
-  // While a snapshot is under way, refusals are of requests that it will overtake.
+  // While a snapshot is being sent, rejections refer to requests that it makes obsolete.
   if (next >= progress.nextIndex || progress.snapshot !== null) return;
   progress.nextIndex = next;
   if (flow !== null) probeFrom(progress, flow, next);

@@ -1,6 +1,6 @@
 /**
- * Rounds of heartbeats: Ongaro's dissertation, §6.4. Whoever is acknowledged by a majority in a
- * round was still the leader when the round began; for leases (§6.4.1) that is the moment to count.
+ * Heartbeat rounds: Ongaro's dissertation, §6.4. If a majority acknowledges a round, its sender was
+ * still the leader when the round started. A lease (§6.4.1) is measured from that moment.
  */
 import { agreedRound } from './agreement.ts';
 import type { AppendEntriesReply, RaftEffects } from './messages.ts';
@@ -9,7 +9,7 @@ import type { RaftRules } from './rules.ts';
 import type { RaftState, Reading } from './state.ts';
 import { optionsOf } from './options.ts';
 
-/** The leader's table of reads, made when it is first needed. */
+/** The leader's read state, created on first use. */
 export function readingOf(state: RaftState): Reading {
   state.reading ??= {
     round: 0,
@@ -22,7 +22,7 @@ export function readingOf(state: RaftState): Reading {
   return state.reading;
 }
 
-/** The number that heartbeats carry from now on; undefined while there is nothing to confirm. */
+/** Starts a round and returns its number, or undefined if there is nothing to confirm. */
 export function beginRound(
   rules: RaftRules,
   state: RaftState,
@@ -33,13 +33,13 @@ export function beginRound(
   const reading = readingOf(state);
   reading.round = rules.nextRound(reading.round);
   const atMs = effects.now();
-  // Rounds that are older than any lease tell nothing about it.
+  // Rounds older than the longest possible lease cannot extend it.
   const recent = reading.begun.filter((round) => atMs - round.atMs < electionTimeoutMinMs);
   reading.begun = [...recent, { round: reading.round, atMs }];
   return reading.round;
 }
 
-/** A server has answered a heartbeat of a round. */
+/** Records a server's reply to a heartbeat round. */
 export function noteRound(
   rules: RaftRules,
   state: RaftState,
@@ -59,7 +59,7 @@ export function noteRound(
   reading.begun = begun.slice(confirmed.length);
 }
 
-/** A heartbeat and its reply name their round, if there is one. The message is still unsent. */
+/** Adds the round number, if any, to a heartbeat or reply. Mutates the unsent message. */
 export function inRound<Message extends object>(
   message: Message,
   round: number | undefined,

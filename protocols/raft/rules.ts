@@ -1,5 +1,5 @@
 /**
- * The rules of the paper, one function each. The protocol is made from them (`raft(rules)`), and a
+ * The rules of the paper, one function each. The protocol is built from them (`raft(rules)`), and a
  * mutant is the same protocol with one rule replaced.
  */
 import type { NodeId } from '../../sim/engine/index.ts';
@@ -11,20 +11,20 @@ import { committedIndex, majorityOf } from './quorum/majority.ts';
 import { readRules } from './reads/rules.ts';
 import type { Progress, RaftState } from './state.ts';
 
-/** Just enough of a candidate's request: RequestVote and PreVote both have it. */
+/** The fields that RequestVote and PreVote have in common. */
 type LastEntry = Pick<RequestVote, 'lastLogIndex' | 'lastLogTerm'>;
 
 export const paperRules = {
   /** §5.2: more than half of the servers. */
   quorum: majorityOf,
 
-  /** §9.3: drawn at random from this interval, in milliseconds. */
+  /** §9.3: the range of the random election timeout, in milliseconds. */
   electionTimeout: (options: RaftOptions): readonly [number, number] => [
     options.electionTimeoutMinMs,
     options.electionTimeoutMaxMs,
   ],
 
-  /** Figure 2: the vote belongs to the term, so it is forgotten exactly when the term grows. */
+  /** Figure 2: a vote belongs to one term, so it is cleared exactly when the term increases. */
   voteInTerm: (oldTerm: number, newTerm: number, votedFor: NodeId | null): NodeId | null =>
     newTerm > oldTerm ? null : votedFor,
 
@@ -34,7 +34,7 @@ export const paperRules = {
   /** §5.2: only a vote that was granted restarts the election timer. */
   voteRestartsTimer: (voteGranted: boolean): boolean => voteGranted,
 
-  /** Figure 2, RequestVote 2: at most one vote a term, first come first served (§5.2). */
+  /** Figure 2, RequestVote 2: at most one vote per term, first come first served (§5.2). */
   voteIsFree: (state: RaftState, candidateId: NodeId): boolean =>
     state.votedFor === null || state.votedFor === candidateId,
 
@@ -44,25 +44,25 @@ export const paperRules = {
     return candidate.lastLogIndex >= log.lastIndex;
   },
 
-  /** A vote counts only in the term for which it was asked. */
+  /** A vote counts only in the term for which it was requested. */
   countsVoteReply: (state: RaftState, replyTerm: number): boolean =>
     replyTerm === state.currentTerm,
 
-  /** An acknowledgement counts only for the leadership that asked for it. */
+  /** An acknowledgement counts only in the term in which the entries were sent. */
   countsAppendReply: (state: RaftState, replyTerm: number): boolean =>
     replyTerm === state.currentTerm,
 
   countsSnapshotReply: (state: RaftState, replyTerm: number): boolean =>
     replyTerm === state.currentTerm,
 
-  /** §5.2: votes are counted by server, so a repeated reply adds nothing. */
+  /** §5.2: votes are counted by server, so a duplicated reply adds nothing. */
   addVote: (votes: readonly NodeId[], voter: NodeId): NodeId[] =>
     votes.includes(voter) ? [...votes] : [...votes, voter],
 
   /** §5.3, Leader Append-Only: where a leader puts a new entry. */
   positionOfNewEntry: (state: RaftState): number => state.log.lastIndex + 1,
 
-  /** Figure 2: what a leader knows of the others' logs is its own, and begins afresh each time. */
+  /** Figure 2: a new leader starts with an empty progress table. */
   progressRemembered: (
     _progress: Readonly<Record<NodeId, Progress>>,
   ): Record<NodeId, Progress> => ({}),
@@ -72,8 +72,8 @@ export const paperRules = {
     log.termAt(index) === term,
 
   /**
-   * Figure 2, AppendEntries 3: the last index to keep before appending. The log is cut only where
-   * an existing entry conflicts (same index, other term) with a new one.
+   * Figure 2, AppendEntries 3: the last index to keep before appending. The log is truncated only
+   * where an existing entry conflicts (same index, different term) with a new one.
    */
   keepBefore: (log: Log<LogEntry>, message: AppendEntries): number => {
     for (let i = 0; i < message.entries.length; i++) {
@@ -85,23 +85,23 @@ export const paperRules = {
     return log.lastIndex;
   },
 
-  /** What a follower may claim to share with its leader: what this very message proved. */
+  /** The matchIndex that a follower reports: only the prefix that this message verified. */
   provenMatch: (_log: Log<LogEntry>, message: AppendEntries): number =>
     message.prevLogIndex + message.entries.length,
 
-  /** Figure 2, AppendEntries 5: never past the last new entry, and never back. */
+  /** Figure 2, AppendEntries 5: the commit index never passes the last new entry or decreases. */
   followerCommit: (state: RaftState, message: AppendEntries): number => {
     const lastNew = message.prevLogIndex + message.entries.length;
     return Math.max(state.commitIndex, Math.min(message.leaderCommit, lastNew));
   },
 
-  /** What is known to be replicated never shrinks, however late a reply comes. */
+  /** matchIndex never decreases, even if a reply is delayed. */
   newMatchIndex: (progress: Progress, reply: AppendEntriesReply): number =>
     Math.max(progress.matchIndex, reply.matchIndex),
 
   /**
-   * §5.3: where to try next after a refusal. A refusal of an older request is ignored, and nothing
-   * goes back behind what is known to match.
+   * §5.3: the next index to try after a rejection. A rejection of an older request is ignored, and
+   * nextIndex always stays above matchIndex.
    */
   nextAfterRefusal: (state: RaftState, progress: Progress, reply: AppendEntriesReply): number => {
     if (reply.prevLogIndex < progress.matchIndex) return progress.nextIndex;
@@ -119,38 +119,38 @@ export const paperRules = {
    */
   majorityMatch: committedIndex,
 
-  /** Figure 2, all servers: what may be applied now. */
+  /** Figure 2, all servers: the last index that may be applied. */
   appliesUpTo: (state: RaftState): number => state.commitIndex,
 
   /** §5.4.2: only entries of the current term are committed by counting replicas. */
   mayCommit: (state: RaftState, index: number): boolean =>
     state.log.termAt(index) === state.currentTerm,
 
-  /** etcd/raft, MaxUncommittedEntriesSize: where that begins which has to be bounded. */
+  /** etcd/raft, MaxUncommittedEntriesSize: the first entry that counts towards the limit. */
   firstUncommitted: (state: RaftState): number => state.commitIndex + 1,
 
   /** §7: the follower needs entries that the log no longer has. */
   needsSnapshot: (log: Log<LogEntry>, nextIndex: number): boolean => nextIndex <= log.baseIndex,
 
-  /** Figure 13, 2–4: a piece counts only at the place where the last one ended. */
+  /** Figure 13, 2–4: a chunk is accepted only at the offset where the previous one ended. */
   takesPiece: (received: number, offset: number): boolean => offset === received,
 
-  /** Figure 13: a snapshot of what is already committed here brings nothing. */
+  /** Figure 13: a snapshot is useful only if it goes beyond this server's commit index. */
   wantsSnapshot: (state: RaftState, lastIncludedIndex: number): boolean =>
     lastIncludedIndex > state.commitIndex,
 
-  /** Figure 13, 6: entries behind the snapshot stay if the log agrees with its last entry. */
+  /** Figure 13, 6: entries after the snapshot stay if the log matches its last entry. */
   keepsSuffix: (log: Log<LogEntry>, lastIncludedIndex: number, lastIncludedTerm: number): boolean =>
     log.termAt(lastIncludedIndex) === lastIncludedTerm,
 
   ...membershipRules,
   ...readRules,
 
-  /** etcd/raft: a write that was overtaken makes durable only what the log has kept of it. */
+  /** etcd/raft: after a truncation, a pending write makes only the surviving entries durable. */
   writtenAfterCut: (index: number, kept: number): number => Math.min(index, kept),
 } satisfies Record<string, unknown>;
 
-/** Booleans widen, so that a mutant may flip them. */
+/** Boolean literals are widened so that a mutant can flip them. */
 export type RaftRules = {
   readonly [Rule in keyof typeof paperRules]: (typeof paperRules)[Rule] extends boolean
     ? boolean

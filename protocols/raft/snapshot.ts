@@ -1,11 +1,11 @@
-/** Log compaction: extended Raft paper §7. Taking snapshots and sending them in pieces. */
+/** Log compaction: extended Raft paper §7. Taking snapshots and sending them in chunks. */
 import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
 import { configurationAt, forgetCompacted } from './membership/log.ts';
 import type { RaftEffects } from './messages.ts';
 import type { Progress, RaftState, Snapshot } from './state.ts';
 import { optionsOf } from './options.ts';
 
-/** Each server takes snapshots on its own, of what it has applied. */
+/** Each server snapshots its applied entries independently. */
 export function takeSnapshotIfDue(state: RaftState, effects: RaftEffects): void {
   const { snapshotThreshold, trailingEntries } = optionsOf(state);
   const since = state.lastApplied - (state.snapshot?.lastIncludedIndex ?? 0);
@@ -22,7 +22,7 @@ export function takeSnapshotIfDue(state: RaftState, effects: RaftEffects): void 
   effects.persist({ barrier: false });
 }
 
-/** Sends the next piece of the snapshot that is under way, else the first of the newest. */
+/** Sends the next chunk of the current transfer, or starts sending the newest snapshot. */
 export function sendSnapshot(
   state: RaftState,
   to: NodeId,

@@ -1,4 +1,4 @@
-/** The "State" box of Figure 2, and the few steps that every section shares. */
+/** The "State" box of Figure 2, and a few shared helpers. */
 import type { NodeId, RequestId } from '../../sim/engine/index.ts';
 import type { Log, Machine, MachineSnapshot } from '../common/index.ts';
 import {
@@ -15,20 +15,20 @@ type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 export interface Progress {
   nextIndex: number;
   matchIndex: number;
-  /** Heard from since the last look of CheckQuorum. */
+  /** Whether the server has responded since the last CheckQuorum check. */
   active: boolean;
   snapshot: Outgoing | null;
   /** With flow control only. */
   flow?: Flow;
 }
 
-/** How a leader may send to a server (etcd/raft, tracker/progress.go). */
+/** The flow control state for one follower (etcd/raft, tracker/progress.go). */
 export interface Flow {
-  /** `probe`: where the logs meet is not known, one message at a time. `replicate`: a window. */
+  /** `probe`: the match point is unknown, so send one message at a time. `replicate`: a window. */
   mode: 'probe' | 'replicate';
-  /** Nothing more is sent until an answer comes. */
+  /** Nothing more is sent until a reply arrives. */
   isPaused: boolean;
-  /** Messages with entries that are not acknowledged, the oldest first. */
+  /** Unacknowledged messages with entries, oldest first. */
   inflight: readonly InFlight[];
 }
 
@@ -37,7 +37,7 @@ interface InFlight {
   readonly bytes: number;
 }
 
-/** A snapshot on its way to a follower; it is finished even when a newer one is taken meanwhile. */
+/** A snapshot being sent to a follower. The transfer finishes even if a newer one is taken. */
 interface Outgoing {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
@@ -52,11 +52,11 @@ export interface Snapshot {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
   readonly machine: MachineSnapshot;
-  /** The configuration as of lastIncludedIndex; null: the one that the cluster began with. */
+  /** The configuration as of lastIncludedIndex, or null for the initial one. */
   readonly lastConfig: ConfigurationAt | null;
 }
 
-/** A snapshot that is arriving in pieces (Figure 13). */
+/** A snapshot that is arriving in chunks (Figure 13). */
 interface Incoming {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
@@ -67,7 +67,7 @@ interface Incoming {
 export interface Storage {
   /** The log is durable up to here. */
   stableIndex: number;
-  /** Writes under way, and up to where each makes the log durable as it is now. */
+  /** Pending writes, each with the last index of the current log that it makes durable. */
   writing: readonly { readonly token: number; readonly index: number }[];
   /** Acknowledgements that wait for entries to become durable. */
   acknowledgements: readonly Acknowledgement[];
@@ -78,30 +78,30 @@ interface Acknowledgement {
   readonly reply: AppendEntriesReply;
 }
 
-/** A leadership on its way to another server (dissertation §3.10). */
+/** A leadership transfer in progress (dissertation §3.10). */
 export interface Transfer {
   readonly to: NodeId;
-  /** Who asked for it. */
+  /** The request that started the transfer. */
   readonly request: RequestId;
   /** TimeoutNow has been sent. */
   readonly isTold: boolean;
 }
 
-/** A read that waits (dissertation §6.4). */
+/** A pending read at the leader (dissertation §6.4). */
 export interface Read extends RequestId {
   readonly key: string;
-  /** The follower that asks on behalf of its client; null: the client asked the leader. */
+  /** The follower that forwarded the read, or null if the client sent it to the leader. */
   readonly asker: NodeId | null;
-  /** The leader's commit index when it took up the read; 0: it may not do so yet. */
+  /** The leader's commit index when it started the read; 0 if it cannot start it yet. */
   readIndex: number;
   /** The round of heartbeats that has to be acknowledged. */
   round: number;
 }
 
-/** A follower's read: it has asked the leader. `readIndex` is 0 until the leader has answered. */
+/** A pending read at a follower. `readIndex` is 0 until the leader replies. */
 export type AskedRead = Pick<Read, 'client' | 'sequence' | 'key' | 'readIndex'>;
 
-/** What a leader knows of reads and of its lease (dissertation §6.4). */
+/** A leader's pending reads and lease (dissertation §6.4). */
 export interface Reading {
   /** The latest round of heartbeats. */
   round: number;
@@ -111,7 +111,7 @@ export interface Reading {
   acknowledged: Record<NodeId, number>;
   /** The leader's clock when the latest confirmed round began; null: none is confirmed. */
   confirmedAtMs: number | null;
-  /** Somebody was told to begin an election at once: no promise keeps it from being elected. */
+  /** Whether TimeoutNow was sent. The target's election bypasses the lease, so it is void. */
   isHandedOver: boolean;
   waiting: Read[];
 }
@@ -140,25 +140,25 @@ export interface RaftState {
 
   // Volatile state on leaders.
   progress: Record<NodeId, Progress>;
-  /** Own entries on their way to the disk: the leader counts itself only afterwards. */
+  /** The leader's entries that are being written. Its own copy counts only once it is durable. */
   persisting: { readonly token: number; readonly index: number; readonly term: number }[];
-  /** The timer of a batch is running: requests wait for it. */
+  /** Whether the batch timer is running. New entries wait for it. */
   isBatching: boolean;
 
   /** With asynchronous storage writes only. */
   storage: Storage | null;
-  /** The batch that is being applied goes up to here; 0: nothing is. */
+  /** The last index of the batch being applied, or 0 if there is none. */
   applying: number;
 
-  /** Reads without a log entry; null unless this server leads and has had one. */
+  /** State for reads without a log entry. Null unless this server leads and has needed it. */
   reading: Reading | null;
-  /** Reads of clients for which this server has asked the leader. */
+  /** Client reads for which this follower has requested a read index. */
   asked: readonly AskedRead[];
 
-  /** Until somebody leads: a leader that has stepped down still waits for its target. */
+  /** Stays set until a leader is known, because the old leader still waits for its target. */
   transfer: Transfer | null;
 
-  /** §6: the one in force, last, and those before it to which a truncation may lead back. */
+  /** §6: the current configuration (last), and earlier ones that a truncation could restore. */
   configurations: readonly ConfigurationAt[];
   readonly options: SparseOptions;
 }
@@ -188,7 +188,7 @@ export function configurationOf(state: Pick<RaftState, 'configurations'>): Confi
   return latestConfiguration(state).configuration;
 }
 
-/** The transfer is over: the target leads, or another server, or still this one. */
+/** Ends a transfer. It has succeeded only if `leaderId` is the target. */
 export function stopTransfer(state: RaftState, effects: RaftEffects, leaderId: NodeId): void {
   const { transfer } = state;
   if (transfer === null) return;

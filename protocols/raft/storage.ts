@@ -1,19 +1,19 @@
 /**
  * Asynchronous storage writes, as in etcd/raft (doc.go, "Usage with Asynchronous Storage Writes"):
- * appending and applying are steps of their own, and the server goes on meanwhile. Entries are
- * acknowledged as they become durable.
+ * appending and applying are separate events, and the server keeps processing messages meanwhile.
+ * Entries are acknowledged as they become durable.
  */
 import type { AppendEntriesReply, RaftEffects } from './messages.ts';
 import type { RaftRules } from './rules.ts';
 import type { RaftState, Storage } from './state.ts';
 import type { NodeId } from '../../sim/engine/index.ts';
 
-/** At the start of a life the disk has all of the log. */
+/** When a server starts, its whole log is on disk. */
 export function initialStorage(isAsync: boolean, lastIndex: number): Storage | null {
   return isAsync ? { stableIndex: lastIndex, writing: [], acknowledgements: [] } : null;
 }
 
-/** The log was cut behind `kept`: what is durable or being written beyond it is something else. */
+/** Records a truncation after `kept`. Earlier writes no longer cover the indices beyond it. */
 export function noteCut(rules: RaftRules, state: RaftState, kept: number): void {
   const { storage } = state;
   if (storage === null) return;
@@ -24,19 +24,19 @@ export function noteCut(rules: RaftRules, state: RaftState, kept: number): void 
   }));
 }
 
-/** A write of the log as it is now is under way. */
+/** Records a pending write of the current log. */
 export function noteWrite({ storage, log }: RaftState, token: number): void {
   if (storage === null) return;
   storage.writing = [...storage.writing, { token, index: log.lastIndex }];
 }
 
-/** Whatever is sent next says that the log is there: it leaves when all of it is durable. */
+/** Delays all following messages until the whole log is durable. */
 export function waitForDisk(state: RaftState, effects: RaftEffects): void {
   const { storage } = state;
   if (storage !== null && storage.writing.length > 0) noteWrite(state, effects.persist());
 }
 
-/** The disk has everything up to some write: acknowledgements that waited for it leave. */
+/** A write has completed. Sends the acknowledgements that waited for it. */
 export function onLogDurable(state: RaftState, token: number, effects: RaftEffects): void {
   const { storage } = state;
   if (storage === null || (storage.writing[0]?.token ?? Infinity) > token) return;
@@ -47,12 +47,12 @@ export function onLogDurable(state: RaftState, token: number, effects: RaftEffec
   const { acknowledgements } = storage;
   storage.acknowledgements = acknowledgements.filter(({ reply }) => !isStable(storage, reply));
   for (const { to, reply } of acknowledgements) {
-    // An acknowledgement to the leader of an earlier term is of no use to anybody.
+    // Drop acknowledgements to the leader of an earlier term.
     if (reply.term === state.currentTerm && isStable(storage, reply)) effects.send(to, reply);
   }
 }
 
-/** Sends an acknowledgement, now or when the entries that it is about are durable. */
+/** Sends an acknowledgement as soon as the entries that it covers are durable. */
 export function acknowledge(
   state: RaftState,
   to: NodeId,

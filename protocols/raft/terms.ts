@@ -1,4 +1,4 @@
-/** Terms (§5.1): a server that learns of a newer one follows, and waits for its leader. */
+/** Terms (§5.1): a server that learns of a newer term becomes a follower. */
 import type { RaftEffects } from './messages.ts';
 import { optionsOf } from './options.ts';
 import type { RaftRules } from './rules.ts';
@@ -16,7 +16,7 @@ export function adoptNewerTerm(
   return true;
 }
 
-/** The server follows, in `term`, nobody yet. Its vote is free again only if the term is new. */
+/** Becomes a follower in `term`. The vote is cleared only if the term is new. */
 export function becomeFollower(
   rules: RaftRules,
   state: RaftState,
@@ -40,7 +40,7 @@ export function becomeFollower(
   }
 }
 
-/** §5.2: timeouts are drawn anew each time, from a fixed interval. */
+/** §5.2: each timeout is chosen at random from a fixed range. */
 export function restartElectionTimer(
   rules: RaftRules,
   state: RaftState,
@@ -50,7 +50,7 @@ export function restartElectionTimer(
   effects.setTimer('election', least, most);
 }
 
-/** Reads have no effect, so whoever leads no more can tell their clients to ask elsewhere. */
+/** Reads have no side effects, so a former leader can safely tell clients to retry elsewhere. */
 function dropReads(state: RaftState, effects: RaftEffects): void {
   for (const read of state.reading?.waiting ?? []) {
     if (read.asker === null) effects.respond(read, { type: 'error', code: 'LEADER_NOT_FOUND' });

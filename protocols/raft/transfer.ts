@@ -10,7 +10,7 @@ import type { RaftRules } from './rules.ts';
 import { stopTransfer, type RaftState } from './state.ts';
 import { optionsOf } from './options.ts';
 
-/** 1: the leader stops accepting requests, and 2: brings the target up to date. */
+/** Steps 1 and 2: the leader stops accepting requests and brings the target up to date. */
 export function onTransferLeadership(
   rules: RaftRules,
   state: RaftState,
@@ -26,7 +26,7 @@ export function onTransferLeadership(
     effects.respond(request, { type: 'error', code: 'PERMANENT_FAILURE' });
     return;
   }
-  // A later wish replaces an earlier one.
+  // A new transfer request replaces the previous one.
   stopTransfer(state, effects, effects.self);
   const { client, sequence } = request;
   state.transfer = { to, request: { client, sequence }, isTold: false };
@@ -36,7 +36,7 @@ export function onTransferLeadership(
   if (!state.transfer.isTold) sendAppendEntries(rules, state, to, effects);
 }
 
-/** 3: as soon as the target has all of the log it is told to begin an election at once. */
+/** Step 3: once the target has the whole log, the leader sends it TimeoutNow. */
 export function proceedWithTransfer(
   rules: RaftRules,
   state: RaftState,
@@ -52,16 +52,16 @@ export function proceedWithTransfer(
   state.transfer = { ...transfer, isTold: true };
   const term = state.currentTerm;
   effects.send(transfer.to, { type: 'TimeoutNow', term, leaderId: effects.self });
-  // §6.4.1: for the rest of the term, since the message may arrive at any time.
+  // §6.4.1: give up the lease for the rest of the term, as TimeoutNow may arrive at any time.
   if (optionsOf(state).reads === 'lease') readingOf(state).isHandedOver = true;
 }
 
-/** An election timeout has passed: the target is not up to it, and the leader goes on leading. */
+/** The target has not taken over within an election timeout, so the leader aborts the transfer. */
 export function onTransferTimer(state: RaftState, effects: RaftEffects): void {
   stopTransfer(state, effects, effects.self);
 }
 
-/** The target does not wait and asks for no pre-votes: the leader itself wants this election. */
+/** The target campaigns immediately and skips pre-vote, because the leader asked for it. */
 export function onTimeoutNow(
   rules: RaftRules,
   state: RaftState,

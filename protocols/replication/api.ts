@@ -1,3 +1,3 @@
-/** Primary and backups, with the rules to override. */
+/** Primary-backup replication and its overridable rules. */
 export { replication } from './index.ts';
 export { paperRules, type ReplicationRules } from './rules.ts';

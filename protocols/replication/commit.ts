@@ -1,10 +1,10 @@
-/** When a write counts as done: acknowledgement by mode, application, answers, MySQL's fallback. */
+/** Committing writes: acknowledgement modes, applying, responding, and MySQL's fallback. */
 import { nthLargest } from '../common/index.ts';
 import type { ReplicationEffects } from './messages.ts';
 import type { ReplicationRules } from './rules.ts';
 import { newMachine, type ReplicationState } from './state.ts';
 
-/** The primary looks how far its mode allows it to acknowledge by now. */
+/** Advances the primary's commit index as far as its mode allows. */
 export function advance(
   rules: ReplicationRules,
   state: ReplicationState,
@@ -18,7 +18,7 @@ export function advance(
   if (index > state.committed && rules.mayCommit(state.log.termAt(index), state.epoch)) {
     state.committed = index;
     effects.log({ event: 'log_replicated', term: state.epoch, context: { index } });
-    // Somebody has answered: the time begins anew for the writes that still wait.
+    // A backup has answered, so restart the fallback timer for the remaining writes.
     state.isAwaiting = false;
   }
   apply(rules, state, effects);
@@ -26,7 +26,7 @@ export function advance(
   awaitBackups(rules, state, effects);
 }
 
-/** Applies what may be seen by now; a primary keeps the answers until they may be given. */
+/** Applies the entries that may be visible. A primary holds responses until they are committed. */
 export function apply(
   rules: ReplicationRules,
   state: ReplicationState,
@@ -73,7 +73,7 @@ function applyUpTo(state: ReplicationState, upTo: number, effects: ReplicationEf
   }
 }
 
-/** Entries behind `lastIndex` are gone: what was applied of them is taken back (pg_rewind). */
+/** Undoes applied entries after `lastIndex`, which have been truncated (like pg_rewind). */
 export function rewind(state: ReplicationState, lastIndex: number): void {
   state.committed = Math.min(state.committed, lastIndex);
   if (state.applied <= lastIndex) return;
@@ -85,7 +85,7 @@ export function rewind(state: ReplicationState, lastIndex: number): void {
   }
 }
 
-/** The timeout of MySQL's semi-synchronous replication: from now on nobody is waited for. */
+/** MySQL's semi-synchronous timeout: the primary stops waiting for backups. */
 export function onFallbackTimer(
   rules: ReplicationRules,
   state: ReplicationState,

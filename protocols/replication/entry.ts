@@ -1,4 +1,4 @@
-/** Primary–backup replication in scenarios: its options, its invariants, its mutants. */
+/** Registers primary-backup replication for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
 import { replicationInvariants } from './invariants/index.ts';
 import { mutatedReplication, mutatedRules, replicationMutants } from './mutants.ts';
@@ -18,49 +18,57 @@ const optionsSchema = z
       })
       .optional()
       .describe(
-        'When a write is acknowledged: all backups have it, wait_for of them, or the primary ' +
-          'alone (a failover may lose it). Default: semi-synchronous.',
+        'When a write is acknowledged. synchronous: all backups have it. semi-synchronous ' +
+          '(default): wait_for backups have it. asynchronous: the primary has it, so a failover ' +
+          'may lose it.',
       ),
     wait_for: z
       .int()
       .min(1)
       .max(999)
       .optional()
-      .describe('Backups that a semi-synchronous write waits for. Default 1.'),
+      .describe('How many backups a semi-synchronous write waits for. Default: 1.'),
     fallback_ms: milliseconds
       .optional()
       .describe(
-        'After so long without an acknowledgement the primary goes on alone, as MySQL does ' +
-          '(10000). Left out: it waits, as PostgreSQL does.',
+        'After this long without an acknowledgement, the primary continues alone, as MySQL ' +
+          'does (10000). Default: it keeps waiting, as PostgreSQL does.',
       ),
     reads: z
       .enum(['log', 'primary', 'replica'], { error: 'expected log, primary or replica' })
       .optional()
       .describe(
-        'How get is answered: as a command through the log; by whoever believes to be the ' +
-          'primary, from its own state; by any replica (stale by the lag). Default: log.',
+        'How a get is answered. log (default): through the log. primary: by any node that ' +
+          'believes it is the primary, from its own state. replica: by any replica, which may ' +
+          'lag.',
       ),
     apply_ms: z
       .number()
       .min(0)
       .max(3_600_000)
       .optional()
-      .describe('How long a backup takes to apply one write. Default 0.'),
+      .describe('How long a backup takes to apply one write. Default: 0.'),
     failover_timeout_ms: z
       .tuple([milliseconds, milliseconds], {
-        error: 'expected the least and the most, such as [150, 300]',
+        error: 'expected a minimum and a maximum, such as [150, 300]',
       })
       .refine(([least, most]) => least <= most, { error: 'expected the smaller number first' })
       .optional()
       .describe(
-        'A backup that hears no primary for so long proposes a view. Left out: by latency.',
+        'A backup proposes a new view after this long without hearing from the primary. ' +
+          'Default: scaled to the latency.',
       ),
     heartbeat_ms: milliseconds
       .optional()
-      .describe('Between heartbeats; left out: a third of the least failover timeout.'),
-    max_entries: z.int().min(1).max(1_000_000).optional().describe('In one message. Default 64.'),
+      .describe('The heartbeat interval. Default: a third of the minimum failover timeout.'),
+    max_entries: z
+      .int()
+      .min(1)
+      .max(1_000_000)
+      .optional()
+      .describe('The maximum number of entries in one message. Default: 64.'),
   })
-  .describe('Options of primary–backup replication.');
+  .describe('Primary-backup replication options.');
 
 type Written = z.output<typeof optionsSchema>;
 
@@ -71,7 +79,7 @@ export const replicationEntry: ProtocolEntry = {
   optionsSchema,
   options,
   optionProblems,
-  // One entry a message: more can go wrong in fewer events.
+  // One entry per message exposes bugs in fewer events.
   searchOptions: () => ({ max_entries: 1 }),
   client: (chosen, mutants) => clientFor(mutatedRules(mutants), chosen as ReplicationOptions),
   consistency: 'linearizable',
@@ -104,7 +112,7 @@ function options(
   });
 }
 
-/** More backups than there are never answer. */
+/** A write cannot wait for more backups than exist. */
 function optionProblems(written: Readonly<Record<string, unknown>>, nodes: number) {
   const { wait_for: waitFor = 0 }: Written = optionsSchema.parse(written);
   if (waitFor < nodes || waitFor <= 1) return [];

@@ -1,14 +1,14 @@
-/** The formulas of the specification, "Replication Strategies", as functions. Pure. */
+/** Formulas for the latency of synchronous and the lag of asynchronous replication. */
 
 export interface SyncReplication {
-  /** Copies that a write waits for; as many as there are latencies. */
+  /** The number of replicas that a write waits for. Must equal the number of latencies. */
   readonly replicas: number;
-  /** Until each replica's acknowledgement is back, in milliseconds. */
+  /** The time until each replica's acknowledgement arrives, in milliseconds. */
   readonly latenciesMs: readonly number[];
 }
 
 export interface AsyncReplication {
-  /** Writes a second at the primary, and applications a second at the replica. */
+  /** Writes per second at the primary, and writes applied per second at the replica. */
   readonly writeRate: number;
   readonly applyRate: number;
   readonly durationSeconds: number;
@@ -27,9 +27,9 @@ export function simulateSyncReplication({ replicas, latenciesMs }: SyncReplicati
 }
 
 /**
- * A replica that applies more slowly than the primary writes falls behind, by the difference of the
- * rates in every second. `lagSeconds` is how long it takes to apply what is missing; Infinity for a
- * replica that applies nothing.
+ * A replica that applies more slowly than the primary writes falls behind by the difference of the
+ * two rates. `lagSeconds` is the time needed to apply the backlog, or Infinity if the apply rate is
+ * 0.
  */
 export function simulateAsyncReplication(input: AsyncReplication): {
   readonly lagMessages: number;
@@ -49,7 +49,7 @@ function isAmount(value: number): boolean {
   return Number.isFinite(value) && value >= 0;
 }
 
-/** Throws a RangeError that names everything that does not hold. */
+/** Throws a RangeError that lists every failed condition. */
 function requireAll(rules: readonly (readonly [holds: boolean, problem: string])[]): void {
   const problems = rules.filter(([holds]) => !holds).map(([, problem]) => problem);
   if (problems.length > 0) throw new RangeError(problems.join('; '));

@@ -1,4 +1,4 @@
-/** Primary–backup replication: which handler serves which message. design.md says why. */
+/** Primary-backup replication: maps messages to handlers. design.md explains the design. */
 import type { Observation, Protocol } from '../../sim/engine/index.ts';
 import { Log } from '../common/index.ts';
 import { onApplyTimer, onFallbackTimer } from './commit.ts';
@@ -26,7 +26,7 @@ export type Replication = Protocol<
   ReplicationOptions
 >;
 
-/** The protocol made from its rules; the clean ones when none are given. */
+/** Builds the protocol from a set of rules, by default the correct ones. */
 export function replication(rules: ReplicationRules = paperRules): Replication {
   return {
     name: 'replication',
@@ -82,7 +82,7 @@ export function replication(rules: ReplicationRules = paperRules): Replication {
   };
 }
 
-/** The first epoch is led by the first node, by agreement before the start. */
+/** By convention, the first node leads the first epoch. */
 function begin(
   state: ReplicationState,
   isFirst: boolean,

@@ -1,18 +1,18 @@
-/** The messages of primary–backup replication: shipping the log, and agreeing on a new view. */
+/** The messages of primary-backup replication, for log shipping and view changes. */
 import type { Effects, NodeId, RequestId, Response } from '../../sim/engine/index.ts';
 import type { LoggedCommand } from '../common/index.ts';
 
 /** One write in the log; `term` is the epoch of the primary that put it there. */
 export type Entry = {
   readonly term: number;
-  /** Null: what a new primary begins its epoch with. */
+  /** Null in the no-op with which a new primary starts its epoch. */
   readonly request: (LoggedCommand & { readonly stamp: number }) | null;
 };
 
-/** The epoch is the fencing token of whoever sends. */
+/** The epoch is the sender's fencing token. */
 type Fenced = { readonly epoch: number };
 
-/** Append these entries behind (previousIndex, previousEpoch). */
+/** Append these entries after (previousIndex, previousEpoch). */
 export interface Replicate extends Fenced {
   readonly type: 'Replicate';
   readonly previousIndex: number;
@@ -22,24 +22,24 @@ export interface Replicate extends Fenced {
   readonly committed: number;
 }
 
-/** The sender's disk agrees with the primary's log up to `index`. */
+/** The sender's disk matches the primary's log up to `index`. */
 export interface Acknowledge extends Fenced {
   readonly type: 'Acknowledge';
   readonly index: number;
 }
 
-/** The entries do not fit: begin behind `lastIndex` at most. */
+/** The entries do not match the backup's log. Resend from `lastIndex` + 1 or earlier. */
 export interface Missing extends Fenced {
   readonly type: 'Missing';
   readonly lastIndex: number;
 }
 
-/** Your epoch is over: it is this one. */
+/** Tells the receiver that its epoch is over, and gives the current one. */
 interface Stale extends Fenced {
   readonly type: 'Stale';
 }
 
-/** Promise to listen to nobody of a lower epoch, and say how far your log goes. */
+/** Asks the receiver to reject all lower epochs and to report the end of its log. */
 export interface NewView extends Fenced {
   readonly type: 'NewView';
 }
@@ -50,7 +50,7 @@ export interface PromiseView extends Fenced {
   readonly lastIndex: number;
 }
 
-/** Yours is the best log of all that promised: lead this epoch. */
+/** Tells the promising node with the most advanced log to lead this epoch. */
 export interface Promote extends Fenced {
   readonly type: 'Promote';
 }
@@ -58,18 +58,20 @@ export interface Promote extends Fenced {
 export type ReplicationMessage =
   Replicate | Acknowledge | Missing | Stale | NewView | PromiseView | Promote;
 
-/** `failover`: no primary is heard; `fallback`: no backup acknowledges; `apply`: one more write. */
+/**
+ * `failover`: the primary is silent. `fallback`: the backups are. `apply`: apply the next write.
+ */
 export type ReplicationTimer = 'heartbeat' | 'failover' | 'fallback' | 'apply';
 
 export type ReplicationEffects = Effects<ReplicationMessage, ReplicationTimer>;
 
-/** How far a log goes: the greater epoch, then the greater index, is ahead. */
+/** The end of a log. Logs are compared by last epoch, then by last index. */
 export type Extent = { readonly lastEpoch: number; readonly lastIndex: number };
 
-/** A promise as the candidate keeps it. */
+/** A promise as stored by the candidate. */
 export type Promised = Extent & { readonly node: NodeId };
 
-/** A client that waits for an entry; its answer, once the entry is applied. */
+/** A client that waits for an entry, and its response once the entry is applied. */
 export interface Waiting extends RequestId {
   readonly index: number;
   answer: Response | null;

@@ -1,4 +1,4 @@
-/** The mutants of primary–backup replication: one deliberate, documented error each. */
+/** The mutants of primary–backup replication: one deliberate, documented bug each. */
 import { withErrors, type RuleMutant } from '../common/index.ts';
 import { replication, type Replication } from './index.ts';
 import { paperRules, type ReplicationRules } from './rules.ts';
@@ -11,7 +11,9 @@ const SAME_LOG = 'replication/same-log';
 export const replicationMutants: readonly RuleMutant<ReplicationRules>[] = [
   {
     id: 'async-failover-loss',
-    description: 'A write is acknowledged when the primary has it; a failover loses the tail.',
+    description:
+      'A write is acknowledged when only the primary has it, so a failover loses the latest ' +
+      'writes.',
     violates: [STORED, SURVIVES],
     needs: ['clients', 'partition'],
     minNodes: 2,
@@ -20,7 +22,7 @@ export const replicationMutants: readonly RuleMutant<ReplicationRules>[] = [
   },
   {
     id: 'split-brain-no-fencing',
-    description: 'Backups take writes from a primary whose epoch is over.',
+    description: 'Backups accept writes from the primary of an old epoch.',
     violates: [SURVIVES, SAME_LOG],
     needs: ['clients', 'pause'],
     minNodes: 3,
@@ -29,7 +31,7 @@ export const replicationMutants: readonly RuleMutant<ReplicationRules>[] = [
   },
   {
     id: 'semisync-timeout-fallback',
-    description: 'When no backup answers for 10 s, the primary silently goes on alone.',
+    description: 'When no backup answers for 10 s, the primary silently continues alone.',
     violates: [STORED, SURVIVES],
     needs: ['clients', 'partition'],
     minNodes: 2,
@@ -38,8 +40,7 @@ export const replicationMutants: readonly RuleMutant<ReplicationRules>[] = [
   },
   {
     id: 'semisync-after-commit-phantom',
-    description:
-      'The primary commits before a backup has the write, so that others see it already.',
+    description: 'The primary makes a write visible to readers before any backup has it.',
     violates: [STORED, SURVIVES],
     needs: ['clients', 'crash'],
     minNodes: 2,
@@ -48,7 +49,7 @@ export const replicationMutants: readonly RuleMutant<ReplicationRules>[] = [
   },
   {
     id: 'gap-log-shipping',
-    description: 'A backup appends what it gets without asking whether it has all before it.',
+    description: 'A backup appends entries without checking that it has all earlier ones.',
     violates: [SAME_LOG],
     needs: ['clients', 'reorder'],
     minNodes: 2,
@@ -66,7 +67,7 @@ export const replicationMutants: readonly RuleMutant<ReplicationRules>[] = [
   },
   {
     id: 'promise-not-persisted',
-    description: 'A node forgets in a crash which view it has promised, and promises it twice.',
+    description: 'A node forgets its promised epoch in a crash, and promises the same epoch twice.',
     violates: [ONE_PRIMARY, SURVIVES],
     needs: ['crash'],
     minNodes: 3,
@@ -75,7 +76,7 @@ export const replicationMutants: readonly RuleMutant<ReplicationRules>[] = [
   },
   {
     id: 'promotion-without-view-service',
-    description: 'A backup that hears no primary makes itself the primary and asks nobody.',
+    description: 'A backup that does not hear from the primary promotes itself without a quorum.',
     violates: [ONE_PRIMARY, SURVIVES],
     needs: ['partition'],
     minNodes: 3,
@@ -84,7 +85,7 @@ export const replicationMutants: readonly RuleMutant<ReplicationRules>[] = [
   },
   {
     id: 'promotes-first-answer',
-    description: 'The view is led by whoever proposed it, whatever is missing in its log.',
+    description: 'The candidate leads the new view even if its log lacks entries.',
     violates: [SURVIVES],
     needs: ['clients'],
     minNodes: 3,
@@ -93,7 +94,8 @@ export const replicationMutants: readonly RuleMutant<ReplicationRules>[] = [
   },
   {
     id: 'view-quorum-misses-writes',
-    description: 'A majority makes a view, though one backup of four suffices for a write.',
+    description:
+      'A majority is enough for a new view, although a write needs only one backup of four.',
     violates: [SURVIVES, STORED],
     needs: ['clients'],
     minNodes: 5,
@@ -111,7 +113,7 @@ export const replicationMutants: readonly RuleMutant<ReplicationRules>[] = [
   },
   {
     id: 'network-error-as-success',
-    description: 'A client library says that a write has succeeded when its connection breaks.',
+    description: 'A client library reports a write as successful when its connection breaks.',
     violates: ['history/linearizable'],
     needs: ['clients', 'partition'],
     minNodes: 1,
@@ -120,12 +122,12 @@ export const replicationMutants: readonly RuleMutant<ReplicationRules>[] = [
   },
 ];
 
-/** The rules with the errors of these mutants; the papers' own for none. Ids must exist. */
+/** The rules with the given mutants applied. Every id must exist. */
 export function mutatedRules(ids: readonly string[]): ReplicationRules {
   return withErrors(paperRules, replicationMutants, ids);
 }
 
-/** The protocol with the errors of these mutants; the clean one for none. Ids must exist. */
+/** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedReplication(ids: readonly string[]): Replication {
   return replication(mutatedRules(ids));
 }

@@ -1,30 +1,32 @@
-/** What can be chosen about primary–backup replication, in milliseconds and counts. */
+/** The options of primary-backup replication. Durations are in milliseconds. */
 
-/** An alias, so that it counts as plain data. */
+/** A type alias, not an interface, so that it type-checks as plain data. */
 export type ReplicationOptions = {
-  /** When a write is acknowledged: all backups have it, `waitFor` of them, or none need to. */
+  /** Whether a write waits for all backups, `waitFor` of them, or none. */
   readonly acknowledgement: 'synchronous' | 'semi-synchronous' | 'asynchronous';
-  /** Backups that a semi-synchronous write waits for. */
+  /** How many backups a semi-synchronous write waits for. */
   readonly waitFor: number;
   /**
-   * After so long without an acknowledgement the primary goes on alone, as MySQL does
-   * (rpl_semi_sync_source_timeout); null: it waits, as PostgreSQL does.
+   * After this long without an acknowledgement, the primary continues alone, as MySQL does
+   * (rpl_semi_sync_source_timeout). If null, it keeps waiting, as PostgreSQL does.
    */
   readonly fallbackMs: number | null;
   /**
-   * How `get` is answered. `log`: like a write, when its mode acknowledges it; `primary`: by
-   * whoever believes to be the primary, from its own state; `replica`: likewise by anybody.
+   * How `get` is answered.
+   * - `log`: through the log, like a write.
+   * - `primary`: by any node that believes it is the primary, from its own state.
+   * - `replica`: by any node, from its own state.
    */
   readonly reads: 'log' | 'primary' | 'replica';
-  /** How long a backup takes to apply one write, as a single-threaded applier does; 0: no time. */
+  /** How long a backup takes to apply one write, modelling a single-threaded applier. */
   readonly applyMs: number;
-  /** A backup that hears no primary for so long proposes a new view. */
+  /** A backup proposes a new view after the primary has been silent for a time in this range. */
   readonly failoverMinMs: number;
   readonly failoverMaxMs: number;
   readonly heartbeatMs: number;
-  /** Entries in one Replicate at most. */
+  /** The maximum number of entries in one Replicate. */
   readonly maxEntries: number;
-  /** A retried request is known by its key, and for so long. */
+  /** Whether retried requests are recognized by their key, and for how long. */
   readonly deduplicate: boolean;
   readonly dedupWindowMs: number;
 };
@@ -43,7 +45,7 @@ export const defaultOptions: ReplicationOptions = Object.freeze({
   dedupWindowMs: 300_000,
 });
 
-/** Backups whose disks must have a write before its client hears of it. */
+/** How many backups must persist a write before it is acknowledged. */
 export function backupsAwaited({ acknowledgement, waitFor }: ReplicationOptions, nodes: number) {
   switch (acknowledgement) {
     case 'synchronous':
@@ -55,7 +57,7 @@ export function backupsAwaited({ acknowledgement, waitFor }: ReplicationOptions,
   }
 }
 
-/** Timeouts an order of magnitude above a round trip, as a failure detector needs them. */
+/** Failure detection timeouts, an order of magnitude above a round trip. */
 export function scaledOptions(latencyMs: number, syncMs: number): ReplicationOptions {
   const leastMs = Math.max(defaultOptions.failoverMinMs, Math.ceil(10 * (latencyMs + syncMs)));
   return Object.freeze({

@@ -1,4 +1,4 @@
-/** What clients ask: writes of the primary, reads as the option says. */
+/** Client requests. Writes go to the primary, and reads follow the `reads` option. */
 import type { ClientProtocol, Request } from '../../sim/engine/index.ts';
 import { clientOf, defaultClient, type ClientState } from '../common/index.ts';
 import { advance } from './commit.ts';
@@ -8,7 +8,7 @@ import type { ReplicationRules } from './rules.ts';
 import { append, ship } from './shipping.ts';
 import type { ReplicationState } from './state.ts';
 
-/** Where reads may go to any replica, clients spread them, as behind a load balancer. */
+/** If any replica may serve reads, clients spread them like a load balancer. */
 const spreadingClient = clientOf({ begins: 'anywhere', mayMove: () => true });
 
 export function clientFor(

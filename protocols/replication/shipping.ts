@@ -5,7 +5,7 @@ import type { Acknowledge, Entry, Missing, Replicate, ReplicationEffects } from 
 import type { ReplicationRules } from './rules.ts';
 import { becomeBackup, restartFailover, type ReplicationState } from './state.ts';
 
-/** The primary's own copy counts when its disk has it; nobody else hears of it before. */
+/** Appends an entry. It is counted and shipped only once it is on the primary's disk. */
 export function append(state: ReplicationState, entry: Entry, effects: ReplicationEffects): number {
   state.log.append(entry);
   const index = state.log.lastIndex;
@@ -25,14 +25,14 @@ export function onPersisted(
   advance(rules, state, effects);
 }
 
-/** What backups have not been sent yet. */
+/** Sends each backup the entries that it has not been sent yet. */
 export function ship(state: ReplicationState, effects: ReplicationEffects): void {
   for (const [node, progress] of Object.entries(state.progress)) {
     if (progress.next <= state.log.lastIndex) send(state, node, progress.next, effects);
   }
 }
 
-/** A sign of life for those that have everything; the others get once more what they lack. */
+/** Sends a heartbeat to up-to-date backups, and resends missing entries to the others. */
 export function onHeartbeatTimer(state: ReplicationState, effects: ReplicationEffects): void {
   if (state.role !== 'primary') return;
   for (const [node, { match }] of Object.entries(state.progress)) {
@@ -87,7 +87,7 @@ export function onAcknowledge(
   if (progress.next <= state.log.lastIndex) send(state, from, progress.next, effects);
 }
 
-/** Goes back to where the backup's log ends, or one step, until the logs meet. */
+/** Backs up to the end of the backup's log, or by one entry, until the logs match. */
 export function onMissing(
   state: ReplicationState,
   from: NodeId,
@@ -100,7 +100,7 @@ export function onMissing(
   send(state, from, progress.next, effects);
 }
 
-/** Adds what is new, and drops what an earlier primary had put in its place. */
+/** Appends new entries, replacing conflicting ones from an earlier primary. */
 function take(state: ReplicationState, previous: number, entries: readonly Entry[]): boolean {
   const { log } = state;
   const { version } = log;
@@ -130,7 +130,7 @@ function send(
   if (backup !== undefined) backup.next = Math.max(backup.next, first + entries.length);
 }
 
-/** Null when the answer is to another epoch's primary. */
+/** A backup's progress, or null if the reply was meant for another epoch's primary. */
 function progressOf(state: ReplicationState, node: NodeId, epoch: number) {
   if (state.role !== 'primary' || epoch !== state.epoch) return null;
   return state.progress[node] ?? null;

@@ -1,10 +1,10 @@
-/** What a replica remembers. */
+/** A replica's state. */
 import type { NodeId, WriteToken } from '../../sim/engine/index.ts';
 import { Machine, type Log } from '../common/index.ts';
 import type { Entry, Promised, ReplicationEffects, Waiting } from './messages.ts';
 import type { ReplicationOptions } from './options.ts';
 
-/** How far a primary knows a backup to be. */
+/** What a primary knows about a backup's log. */
 interface Progress {
   /** The backup's disk has everything up to here. */
   match: number;
@@ -14,34 +14,34 @@ interface Progress {
 
 export interface ReplicationState {
   // On disk.
-  /** The view that this node has promised, and with it to refuse every earlier one. */
+  /** The epoch that this node has promised. It rejects all earlier ones. */
   epoch: number;
   log: Log<Entry>;
 
   // Volatile.
   role: 'primary' | 'backup' | 'candidate';
-  /** Who leads the epoch, if known. */
+  /** The primary of the epoch, if known. */
   primary: NodeId | null;
   /** Every position up to here has been acknowledged, as far as this node knows. */
   committed: number;
-  /** Every position up to here is in the machine. */
+  /** The last position applied to the state machine. */
   applied: number;
   machine: Machine;
-  /** The apply timer runs. */
+  /** Whether the apply timer is running. */
   isApplying: boolean;
 
-  // A primary's.
+  // Primary state.
   progress: Record<NodeId, Progress>;
-  /** How far the own log is on the own disk; and the writes that are still under way. */
+  /** The last log index on this node's disk, and its pending writes. */
   stored: number;
   writes: { readonly token: WriteToken; readonly index: number }[];
   waiting: Waiting[];
-  /** The fallback timer runs. */
+  /** Whether the fallback timer is running. */
   isAwaiting: boolean;
-  /** No backup has answered for too long: it acknowledges by itself. */
+  /** Whether the primary has fallen back to acknowledging writes alone. */
   isAlone: boolean;
 
-  // A candidate's.
+  // Candidate state.
   promises: Promised[];
 
   readonly nodes: readonly NodeId[];
@@ -52,7 +52,7 @@ export function newMachine({ deduplicate, dedupWindowMs }: ReplicationOptions): 
   return Machine.empty({ deduplicate, dedupWindowMs });
 }
 
-/** A backup of this epoch from now on; whoever waited for this node as primary hears nothing. */
+/** Becomes a backup in this epoch. Clients that waited for it as primary get no response. */
 export function becomeBackup(
   state: ReplicationState,
   epoch: number,

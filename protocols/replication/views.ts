@@ -1,7 +1,7 @@
 /**
- * Failover. A backup that hears no primary proposes the next epoch; whoever promises it is fenced
- * against all earlier ones and says how far its log goes; when enough have promised, the candidate
- * names the one whose log is ahead, of equals the lowest by name, to lead the epoch.
+ * Failover. A backup that does not hear from a primary proposes the next epoch. A node that
+ * promises it rejects all earlier epochs and reports the end of its log. When enough nodes have
+ * promised, the candidate promotes the one with the most advanced log. Ties go to the lowest name.
  */
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { NewView, Promised, PromiseView, Promote, ReplicationEffects } from './messages.ts';
@@ -26,7 +26,7 @@ export function onFailoverTimer(
   choose(rules, state, effects);
 }
 
-/** Each epoch is promised once: whoever is second to propose it has to propose another. */
+/** A node promises each epoch once, so a second candidate must propose a later one. */
 export function onNewView(
   rules: ReplicationRules,
   state: ReplicationState,
@@ -54,7 +54,7 @@ export function onPromiseView(
   choose(rules, state, effects);
 }
 
-/** A late copy finds that the epoch has begun: this node's log has entries of it. */
+/** Ignores a late duplicate, recognizable because the log already has entries of the epoch. */
 export function onPromote(
   state: ReplicationState,
   { epoch }: Promote,
@@ -64,14 +64,14 @@ export function onPromote(
   beginEpoch(state, effects);
 }
 
-/** A later epoch exists: its token fences this node. */
+/** Steps down, because a later epoch exists. */
 export function onStale(state: ReplicationState, epoch: number, effects: ReplicationEffects): void {
   if (epoch <= state.epoch) return;
   becomeBackup(state, epoch, null, effects);
   effects.persist();
 }
 
-/** The first primary, or the one that a view has named. */
+/** Takes over as the first primary, or as the one that a view has promoted. */
 export function lead(state: ReplicationState, effects: ReplicationEffects): void {
   effects.cancelTimer('failover');
   state.role = 'primary';
@@ -83,7 +83,7 @@ export function lead(state: ReplicationState, effects: ReplicationEffects): void
   effects.setTimer('heartbeat', state.options.heartbeatMs, state.options.heartbeatMs);
 }
 
-/** What an earlier epoch left is settled below an entry of this one. */
+/** Appends a no-op, which commits the entries of earlier epochs with it. */
 function beginEpoch(state: ReplicationState, effects: ReplicationEffects): void {
   lead(state, effects);
   append(state, { term: state.epoch, request: null }, effects);
@@ -111,7 +111,7 @@ function isBetter(rules: ReplicationRules, one: Promised, other: Promised): bool
   return !rules.isAhead(other, one) && one.node < other.node;
 }
 
-/** Promised for good: this node says nothing more before its disk has it. */
+/** Persists a promise. Later messages wait for the write. */
 function persistPromise(rules: ReplicationRules, effects: ReplicationEffects): void {
   if (rules.promiseIsDurable) effects.persist();
 }

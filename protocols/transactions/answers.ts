@@ -1,24 +1,24 @@
-/** Requests of clients that a node has answered for good, and how attempts follow each other. */
+/** Shared coordinator helpers: request deduplication, transaction ids and retry backoff. */
 import type { NodeId, RequestId, Response } from '../../sim/engine/index.ts';
 import type { Table } from '../common/index.ts';
 
-/** A client's last request that was answered for good, with the answer. */
+/** A client's last completed request and its response. */
 type Answered = { readonly sequence: number; readonly response: Response };
 
 /** By client. */
 export type Answers = Table<Answered>;
 
-/** The client has asked for something else since, so the answer to this is gone. */
+/** The client has since sent a newer request, so this one's response is gone. */
 const superseded: Response = Object.freeze({ type: 'error', code: 'DUPLICATE_REQUEST' });
 
-/** The answer to a request that must not be done again; null: it is new. */
+/** The response to a duplicate or outdated request, or null if the request is new. */
 export function knownAnswer(answers: Answers, { client, sequence }: RequestId): Response | null {
   const known = answers.get(client);
   if (known === undefined || known.sequence < sequence) return null;
   return known.sequence === sequence ? known.response : superseded;
 }
 
-/** Keeps the answer unless the client has had a later one. */
+/** Stores the response, unless the client already has a later one. */
 export function remember(
   answers: Answers,
   { client, sequence }: RequestId,
@@ -30,32 +30,32 @@ export function remember(
   }
 }
 
-/** The request may have been done, so a late copy of it is refused. */
+/** Marks a request as possibly executed, so that a late duplicate is rejected. */
 export function supersede(answers: Answers, request: RequestId): void {
   if (knownAnswer(answers, request) === null) remember(answers, request, superseded);
 }
 
-/** What of its effects a coordinator needs to begin anew. */
+/** The effects that a coordinator needs to start an attempt. */
 interface Beginning {
   readonly self: NodeId;
   persist(): unknown;
   setTimer(timer: 'backoff', atLeastMs: number, atMostMs: number, key: string): void;
 }
 
-/** `n1.2.7`, the seventh in this node's second life: no other transaction ever has that name. */
+/** A unique transaction id. `n1.2.7` is transaction 7 of incarnation 2 of n1. */
 export function nextName(
   state: { readonly life: number; begun: number },
   effects: Beginning,
 ): string {
-  // No name of this life may be heard of before the life itself is on the disk.
+  // Persist the incarnation number before sending any id that contains it.
   if (state.begun === 0) effects.persist();
   return `${effects.self}.${state.life}.${++state.begun}`;
 }
 
-/** So often the pause before the next attempt doubles. */
+/** How often the retry delay may double. */
 const DOUBLINGS = 5;
 
-/** The pause after an attempt that failed: `backoffMs`, doubled with each, spread by half. */
+/** Waits before the next attempt: `backoffMs`, doubled per attempt, with 50% jitter. */
 export function backOff(
   { id, attempt }: { readonly id: string; readonly attempt: number },
   backoffMs: number,

@@ -1,4 +1,4 @@
-/** The options that say where keys live, and what is wrong with options that name nodes. */
+/** The options that place keys on shards, and validation of options that name nodes. */
 import { z } from 'zod';
 import type { Homes } from './operations.ts';
 import type { OptionProblem } from '../../sim/scenario/index.ts';
@@ -9,11 +9,11 @@ export const homeOptions = {
     .array(z.string())
     .min(1)
     .optional()
-    .describe('The nodes that hold keys: [n2, n3]. Left out: all.'),
+    .describe('The nodes that hold keys, such as [n2, n3]. Default: all nodes.'),
   placement: z
     .record(z.string(), z.string())
     .optional()
-    .describe('Where keys live: { x: n2, y: n3 }; the others live where their hash says.'),
+    .describe('Explicit key placement, such as { x: n2, y: n3 }. Other keys are placed by hash.'),
 };
 
 interface Written {
@@ -28,23 +28,23 @@ export function homesOf({ shards, placement = {} }: Written): Homes {
   };
 }
 
-/** How often a transaction is tried, and how long it waits before it is tried again. */
+/** The number of attempts per transaction, and the delay between them. */
 export const attemptOptions = {
   attempts: z
     .int()
     .min(1)
     .max(1_000_000)
     .optional()
-    .describe('How often a transaction is tried before it is given up. Default 20.'),
+    .describe('The maximum number of attempts per transaction. Default: 20.'),
   backoff_ms: z
     .number()
     .positive()
     .max(3_600_000)
     .optional()
-    .describe('Before the first retry; doubled with each. Default 5.'),
+    .describe('The delay before the first retry. Doubles with each attempt. Default: 5.'),
 };
 
-/** Of `coordinator`, `shards` and `placement` in a cluster of so many nodes. */
+/** Validates the node names in `coordinator`, `shards` and `placement`. */
 export function nameProblems(
   written: Readonly<Record<string, unknown>>,
   nodes: number,
@@ -72,7 +72,7 @@ export function nameProblems(
     ...problems,
     ...outside.map((name) => ({
       option: 'placement',
-      message: `${name} holds no keys: it is not one of shards`,
+      message: `${name} cannot hold keys, because it is not listed in shards`,
     })),
   ];
 }

@@ -1,16 +1,16 @@
-/** What clients ask: transactions of reads, writes and appends; and where each key lives. */
+/** Transactions of reads, writes and appends, and the placement of keys on shards. */
 import { finish, mixString } from '../../sim/engine/index.ts';
 import type { Command, NodeId, Plain } from '../../sim/engine/index.ts';
 
-/** One step: append to a list, write, or read (with null for the answer). */
+/** One step: append to a list, write, or read (with null in place of the result). */
 export type Step = readonly [kind: 'append' | 'w' | 'r', key: string, value: Plain];
 
-/** Keys that were placed by hand; every other one lives where its hash says. */
+/** Explicitly placed keys. All others are placed by hash. */
 export type Placement = { readonly [key: string]: NodeId };
 
 /**
- * The steps of a command: `txn` as the store has it, or with its steps as a script writes them
- * (`ops=r:x,append:y:1`); `get` and `put` are transactions of one step. Null: no transaction.
+ * The steps of a command, or null if it is not a transaction. `txn` takes a list of steps or the
+ * script form (`ops=r:x,append:y:1`). `get` and `put` are one-step transactions.
  */
 export function stepsOf(command: Command): readonly Step[] | null {
   const { type, key, value, ops } = command;
@@ -20,7 +20,7 @@ export function stepsOf(command: Command): readonly Step[] | null {
   return type === 'put' ? [['w', key, value ?? null]] : null;
 }
 
-/** What a client hears: `values` has what each step read, and null for the others. */
+/** The client's result. `values` holds what each read step found, and null for other steps. */
 export function answerTo(command: string, steps: readonly Step[], values: readonly Plain[]): Plain {
   if (command === 'get') return values[0] ?? null;
   if (command === 'put') return null;
@@ -31,7 +31,7 @@ export function answerTo(command: string, steps: readonly Step[], values: readon
   );
 }
 
-/** What a key holds after a step; null: the step does not fit what is there. */
+/** A key's value after a step, or undefined if the step does not fit the value's type. */
 export function after([kind, , value]: Step, held: Plain): Plain | undefined {
   if (kind === 'r') return held;
   if (kind === 'w') return value;
@@ -43,18 +43,18 @@ export function writes([kind]: Step): boolean {
   return kind !== 'r';
 }
 
-/** The keys of some steps, each once, in the order in which they are first met. */
+/** The distinct keys of the steps, in order of first use. */
 export function keysOf(steps: readonly Step[]): readonly string[] {
   return [...new Set(steps.map(([, key]) => key))];
 }
 
-/** What steps find, and what their keys hold afterwards. */
+/** The value that each step found, and each key's final value. */
 export interface Performed {
   readonly found: readonly Plain[];
   readonly held: ReadonlyMap<string, Plain>;
 }
 
-/** Does the steps on what their keys hold; null: one of them does not fit what is there. */
+/** Performs the steps on the given values. Returns null if one does not fit a value's type. */
 export function perform(
   steps: readonly Step[],
   before: Iterable<readonly [key: string, value: Plain]>,
@@ -72,9 +72,9 @@ export function perform(
   return { found, held };
 }
 
-/** Options that say where keys live. */
+/** The options that place keys on shards. */
 export type Homes = {
-  /** The nodes that hold keys; null: all. */
+  /** The nodes that hold keys, or null for all nodes. */
   readonly shards: readonly NodeId[] | null;
   readonly placement: Placement;
 };
@@ -87,7 +87,7 @@ export function homeOf(
   return shardOf(key, options.shards ?? nodes, options.placement);
 }
 
-/** The shard of a key: by hand, else by its hash. */
+/** A key's shard: its explicit placement, or else by hash. */
 export function shardOf(key: string, shards: readonly NodeId[], placement: Placement): NodeId {
   const placed = placement[key];
   if (placed !== undefined) return placed;

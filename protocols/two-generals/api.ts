@@ -1,2 +1,2 @@
-/** The two generals, with the rules to override. */
+/** The two generals and their overridable rules. */
 export { twoGenerals, paperRules, type GeneralsRules } from './index.ts';

@@ -1,4 +1,4 @@
-/** What a scenario may say of the two generals: options, invariants, mutants. */
+/** Registers the two generals for scenarios: the options, invariants and mutants. */
 import { z } from 'zod';
 import { agreement, attack } from './invariants.ts';
 import { generalsMutants, mutatedTwoGenerals } from './mutants.ts';
@@ -13,16 +13,19 @@ const generalsOptions = z
       .min(1)
       .optional()
       .describe(
-        'A general attacks that has heard of so many levels. Left out: one who is certain.',
+        'A general attacks after this many levels of confirmation. Default: only when certain, ' +
+          'which is never.',
       ),
-    resend_ms: milliseconds.default(50).describe('Who hears nothing new sends again.'),
+    resend_ms: milliseconds
+      .default(50)
+      .describe('How long a general waits before resending the last message.'),
     dawn_ms: milliseconds.default(1000).describe('When the generals decide.'),
   })
   .describe('Options of the two generals.');
 
 export const twoGeneralsEntry: ProtocolEntry = {
   name: 'two-generals',
-  description: 'Two generals who must attack together, and messengers who may be caught.',
+  description: 'Two generals who must attack together, and messengers who may be captured.',
   create: (mutants) => erase(mutatedTwoGenerals(mutants)),
   optionsSchema: generalsOptions,
   options(written) {

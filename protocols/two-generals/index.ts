@@ -1,7 +1,7 @@
 /**
- * Two generals, n1 and n2, win only if both attack at dawn, and their messengers may be caught
- * (Akkoyunlu, Ekanadham and Huber, SOSP 1975; Gray 1978 gave it its name). n1 proposes the attack;
- * whoever hears something new confirms it. Each confirmation is one more "he knows that I know".
+ * Two generals, n1 and n2, win only if both attack at dawn, and their messengers may be captured
+ * (Akkoyunlu, Ekanadham and Huber, SOSP 1975; named by Gray 1978). n1 proposes the attack, and a
+ * general confirms each new message. Each confirmation adds one level of "he knows that I know".
  */
 import type { Effects, Protocol } from '../../sim/engine/index.ts';
 import { leaderless } from '../common/index.ts';
@@ -12,9 +12,9 @@ type Messenger = { readonly type: 'Messenger'; readonly level: number };
 type GeneralsTimer = 'messenger' | 'dawn';
 
 type GeneralsOptions = {
-  /** A general attacks that has heard of so many levels; null: only one that is certain. */
+  /** A general attacks after this many levels, or only when certain if null. */
   readonly enough: number | null;
-  /** Who hears nothing new sends the latest messenger again after so long. */
+  /** How long a general waits before resending the last message. */
   readonly resendMs: number;
   readonly dawnMs: number;
 };
@@ -29,9 +29,9 @@ export interface GeneralsState {
 
 export const paperRules = {
   /**
-   * A general that is certain knows that the other one attacks. The last messenger that arrived
-   * might have been caught, and then the other one would be where this one was a level earlier: so
-   * by induction no level makes certain.
+   * To be certain, a general must know that the other will attack. But the last message that he
+   * sent may have been lost, leaving the other one level behind. By induction, no level gives
+   * certainty.
    */
   isCertain: (_heard: number): boolean => false,
 };
@@ -80,7 +80,7 @@ export function twoGenerals(rules: GeneralsRules = paperRules): TwoGenerals {
   };
 }
 
-/** Confirms the latest that was heard; n1 begins. */
+/** Confirms the latest level received. n1 sends the first message. */
 function send(state: GeneralsState, effects: GeneralsEffects): void {
   const [first, second] = effects.nodes;
   if (state.heard === 0 && effects.self !== first) return;
@@ -90,7 +90,7 @@ function send(state: GeneralsState, effects: GeneralsEffects): void {
   effects.setTimer('messenger', state.options.resendMs, state.options.resendMs);
 }
 
-/** There may be more nodes; they watch. */
+/** Any nodes after the first two are idle. */
 function isGeneral({ self, nodes }: GeneralsEffects): boolean {
   return nodes.indexOf(self) < 2;
 }

@@ -1,4 +1,4 @@
-/** What the generals need, and cannot have both: agreement, and an attack. */
+/** The two properties that the generals need but cannot both have: agreement and an attack. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
 import type { GeneralsState } from './index.ts';
 
@@ -14,8 +14,8 @@ export const agreement: Invariant = {
 
 export const attack: Invariant = {
   id: 'two-generals/attack',
-  title: 'the generals attack in the end',
-  source: 'Halpern and Moses, JACM 1990, §3 (it takes common knowledge, which never comes)',
+  title: 'the generals eventually attack',
+  source: 'Halpern and Moses, JACM 1990, §3 (it requires common knowledge, which is unattainable)',
   create: () => {
     const monitor: Monitor = { afterEvent: () => null, atEnd: staysAtHome, fork: () => monitor };
     return monitor;
@@ -47,7 +47,7 @@ function staysAtHome(world: WorldView): Finding | null {
   if (all.length === 0 || all.some(({ decision }) => decision === 'attack')) return null;
   const heard = Math.max(...all.map((general) => general.heard));
   return {
-    message: `${heard} messengers have confirmed each other, and nobody attacks`,
+    message: `${heard} messengers have confirmed each other, but neither general attacks`,
     facts: all.map(({ id, heard: own }) => ({
       text: `${id} has heard ${own}, and cannot know whether its answer has arrived`,
       node: id,

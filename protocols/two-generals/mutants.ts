@@ -1,11 +1,11 @@
-/** Mutants: errors of generals who take hope for knowledge. */
+/** Mutants in which a general attacks without certainty. */
 import { withErrors, type RuleMutant } from '../common/index.ts';
 import { paperRules, twoGenerals, type GeneralsRules, type TwoGenerals } from './index.ts';
 
 export const generalsMutants: readonly RuleMutant<GeneralsRules>[] = [
   {
     id: 'general-trusts-his-messenger',
-    description: 'A general who has confirmed the attack takes it for agreed.',
+    description: 'A general assumes that the attack is agreed as soon as he has confirmed it.',
     violates: ['two-generals/agreement'],
     needs: ['loss'],
     minNodes: 2,

@@ -1,2 +1,2 @@
-/** Unique ids, with the rules to override. */
+/** Unique ids and their overridable rules. */
 export { uniqueIds, paperRules, type IdRules } from './index.ts';

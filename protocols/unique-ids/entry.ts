@@ -1,4 +1,4 @@
-/** What a scenario may say of unique identifiers: invariants and mutants. */
+/** Registers unique ids for scenarios: the invariants and mutants. */
 import { z } from 'zod';
 import { uniqueness } from './invariants.ts';
 import { idMutants, mutatedUniqueIds } from './mutants.ts';
@@ -8,9 +8,9 @@ import { mutantEntry } from '../common/entry.ts';
 
 export const uniqueIdsEntry: ProtocolEntry = {
   name: 'unique-ids',
-  description: 'Identifiers made of time, node and counter, without asking anybody (Snowflake).',
+  description: 'Identifiers made of time, node and counter, without coordination (Snowflake).',
   create: (mutants) => erase(mutatedUniqueIds(mutants)),
-  optionsSchema: z.strictObject({}).describe('There are none.'),
+  optionsSchema: z.strictObject({}).describe('This protocol has no options.'),
   options: () => Object.freeze({}),
   consistency: 'nothing',
   invariants: [uniqueness],

@@ -1,24 +1,24 @@
 /**
- * Identifiers without coordination, after Snowflake (Twitter, 2010): the time, the node that gives
- * the id, and a counter for ids of one millisecond. Nobody is asked, so nobody is waited for.
+ * Identifiers without coordination, based on Snowflake (Twitter, 2010). An id consists of the time,
+ * the issuing node, and a counter within the millisecond.
  */
 import type { Protocol } from '../../sim/engine/index.ts';
 import { leaderless } from '../common/index.ts';
 
 export interface IdState {
-  /** The time in the latest id, in milliseconds, and how many ids of that time went before it. */
+  /** The latest id's time in milliseconds, and its counter within that millisecond. */
   lastMs: number;
   sequence: number;
-  /** How many ids this node has given, and the latest of them. */
+  /** How many ids this node has issued, and the latest one. */
   given: number;
   latest: string | null;
 }
 
 export const paperRules = {
-  /** Snowflake refuses while its clock is behind the latest id; here time stands still instead. */
+  /** If the clock is behind the latest id, reuse that id's time. Snowflake fails instead. */
   timeOf: (clockMs: number, lastMs: number): number => Math.max(clockMs, lastMs),
 
-  /** What the clock has shown survives a crash, during which it may be set back. */
+  /** The latest time is persisted, because the clock may be set back during a crash. */
   onDisk: ['lastMs', 'sequence', 'given', 'latest'] as readonly (keyof IdState)[],
 };
 
@@ -33,7 +33,7 @@ export function uniqueIds(rules: IdRules = paperRules): UniqueIds {
     start: (durable) => ({ lastMs: -1, sequence: 0, given: 0, latest: null, ...durable }),
     onMessage: {},
     onTimer: {},
-    /** Whatever a client asks for, it gets an id. */
+    /** Answers every request with a new id. */
     onRequest(state, request, effects) {
       const ms = rules.timeOf(Math.floor(effects.now()), state.lastMs);
       state.sequence = ms === state.lastMs ? state.sequence + 1 : 0;

@@ -1,21 +1,21 @@
-/** What an identifier is for. */
+/** Ids must be unique. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
 import type { IdState } from './index.ts';
 
 export const uniqueness: Invariant = {
   id: 'unique-ids/uniqueness',
-  title: 'no id is given twice',
-  source: 'Leach, Mealling and Salz, RFC 4122, §4.1.5 (what a clock that is set back does)',
+  title: 'no id is issued twice',
+  source: 'Leach, Mealling and Salz, RFC 4122, §4.1.5 (clocks that are set back)',
   create: () => new Uniqueness(new Map(), new Map()),
 };
 
-/** A generator as it was last seen. */
+/** A generator's last observed state. */
 interface Before {
   readonly incarnation: number;
   readonly given: number;
 }
 
-/** Who gave an id: the `number`th of this node, by this event. */
+/** An id's origin: the node, its count of ids at that point, and the event. */
 interface Given {
   readonly node: number;
   readonly number: number;
@@ -47,9 +47,9 @@ class Uniqueness implements Monitor {
     this.ids.set(latest, { node, number: given, event: world.eventIndex });
     if (first === undefined) return null;
     return {
-      message: `${name} gives the id ${latest} for the second time`,
+      message: `${name} issues the id ${latest} for the second time`,
       facts: [first.event, world.eventIndex].map((event) => ({
-        text: `${name} gives the id ${latest}`,
+        text: `${name} issues the id ${latest}`,
         node: name,
         event,
       })),
@@ -60,7 +60,7 @@ class Uniqueness implements Monitor {
     return new Uniqueness(new Map(this.ids), new Map(this.before));
   }
 
-  /** An answer waits for the disk: an id that a disk has lost in a crash was told to nobody. */
+  /** Responses wait for the disk, so an id lost in a crash never reached a client. */
   private forget(node: number, given: number): void {
     for (const [id, { node: by, number }] of this.ids) {
       if (by === node && number > given) this.ids.delete(id);

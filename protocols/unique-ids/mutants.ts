@@ -1,4 +1,4 @@
-/** Mutants: errors with clocks that are set back. */
+/** Mutants that mishandle a clock that is set back. */
 import { withErrors, type RuleMutant } from '../common/index.ts';
 import { paperRules, uniqueIds, type IdRules, type UniqueIds } from './index.ts';
 
@@ -7,7 +7,7 @@ const UNIQUE = ['unique-ids/uniqueness'];
 export const idMutants: readonly RuleMutant<IdRules>[] = [
   {
     id: 'id-clock-back',
-    description: 'An id has the time that the clock shows, even if it showed a later one before.',
+    description: 'An id uses the current clock time, even if the clock has jumped back.',
     violates: UNIQUE,
     needs: ['clients', 'clock'],
     minNodes: 1,
@@ -26,7 +26,7 @@ export const idMutants: readonly RuleMutant<IdRules>[] = [
   },
   {
     id: 'id-time-forgotten',
-    description: 'A generator that restarts has forgotten how late it was.',
+    description: 'A restarted generator forgets the time of its last id.',
     violates: UNIQUE,
     needs: ['clients', 'crash'],
     minNodes: 1,

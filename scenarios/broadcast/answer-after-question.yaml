@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: an answer waits at its reader until the question has arrived
+name: causal order holds an answer back until the question has arrived
 description: >
-  The same posts as in answer-before-question, in causal order: a post says what its author had
-  seen (a vector clock), and n3 keeps the answer until it has seen that, too.
+  The same posts as in answer-before-question, delivered in causal order. Each post carries a vector
+  clock of what its author had seen, so n3 buffers the answer until it has the question.
 protocol: broadcast
 options: { order: causal }
 cluster_config: { nodes: 3 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: somebody reads an answer before the question
+name: a node reads an answer before the question
 description: >
-  n1 asks, n2 answers what it has read, and the answer is faster to n3 than the question. FIFO order
-  is kept: each author's posts come in order. What is broken is causal order, between authors. The
-  cure: answer-after-question.
+  n1 posts a question and n2 answers it. The answer reaches n3 before the question. FIFO order
+  holds, because each author's posts arrive in order, but causal order between authors is violated.
+  The fix is in answer-after-question.
 protocol: broadcast
 options: { order: fifo }
 cluster_config: { nodes: 3 }
@@ -24,33 +24,33 @@ lesson:
   level: core
   time: 5m
   question: >
-    n1 posts a question to all. n2 reads it and posts the answer to all. Every node delivers the
-    posts of each author in the order in which they were made. Can n3 read the answer first?
+    n1 broadcasts a question. n2 reads it and broadcasts the answer. Every node delivers each
+    author's posts in the order in which they were made. Can n3 read the answer first?
   choices:
     - 'No: the question was posted earlier'
-    - 'Yes: two authors, two orders'
+    - 'Yes: posts by different authors are not ordered'
     - 'Only if a message is lost'
   answer: 2
   hint: 'What does the order of the posts of n1 say about the posts of n2?'
   beats:
     - when: event 2
       say: >
-        The question has reached n2. Its copy for n3 is still on its way.
+        The question has reached n2. The copy for n3 is still in flight.
       focus: [n2, n3]
     - when: event 4
       say: >
-        n2 answers. For an answer to make sense, the question has to be there.
+        n2 answers. The answer only makes sense after the question.
       focus: [n2]
       pause: true
     - when: event 5
       say: >
-        n3 reads the answer, and there is no question. No author's posts are out of order.
+        n3 reads the answer without the question, although no author's posts are out of order.
       focus: [n3]
   try:
-    - say: 'Ask for causal order. What does n3 do with the answer now?'
+    - say: 'Switch to causal order. What does n3 do with the answer now?'
       replace: 'order: fifo'
       by: 'order: causal'
-      shows: 'n3 keeps the answer until the question has come, and then reads both in order.'
+      shows: 'n3 buffers the answer until the question arrives, then reads both in order.'
   source:
     - 'Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Multicast, 1991'
     - 'Hadzilacos and Toueg, TR 94-1425, 1994'

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: one node gives all posts their places, and everybody reads them in that order
+name: a sequencer numbers all posts, and every node reads them in that order
 description: >
-  The same posts as in two-orders, in total order: n1 numbers all posts, and the others wait for the
-  number. Even n2 reads its own post only then. That is what consensus is for: n1 must not crash.
+  The same posts as in two-orders, delivered in total order. n1 assigns sequence numbers, and the
+  other nodes wait for them. Even n2 waits before it reads its own post. This works only while n1 is
+  up; replacing a failed sequencer needs consensus.
 protocol: broadcast
 options: { order: total }
 cluster_config: { nodes: 3 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: along a tree a post costs one message a node, and up to four hops
+name: along a tree, a post costs one message per node and takes up to four hops
 description: >
-  n1 is the root, n2 and n3 are its children, and so on: each passes a post on to its neighbours in
-  the tree. Compare the times with those of storm. What it costs when an inner node is down:
-  tree-broken.
+  n1 is the root, n2 and n3 are its children, and so on. Each node forwards a post to its neighbours
+  in the tree. Compare the delivery times with storm. tree-broken shows what happens when an inner
+  node is down.
 protocol: broadcast
 options: { spread: tree }
 cluster_config: { nodes: 7 }

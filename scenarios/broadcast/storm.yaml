@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: seven nodes that pass on whatever is new to them send six times as much as they need
+name: flooding among seven nodes sends six times as many messages as needed
 description: >
-  Flooding: whoever hears of something new tells everybody else. It takes one hop, and the loss of
-  any node or link does no harm; it costs (n - 1)² messages a post. The same with a tree: storm-calmed.
+  With flooding, a node forwards every new post to all other nodes. Delivery takes one hop and
+  survives the loss of any node or link, but costs (n - 1)² messages per post. storm-calmed uses a
+  tree instead.
 protocol: broadcast
 options: { spread: flood }
 cluster_config: { nodes: 7 }

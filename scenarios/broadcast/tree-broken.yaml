@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: one inner node of the tree is down, and those behind it never hear the news
+name: an inner node of the tree is down, so its subtree never receives the post
 description: >
-  The tree of storm-calmed, without n3. Set spread to flood and everybody hears of it again: what
-  looked like waste was insurance.
+  The tree of storm-calmed, with n3 down. Set spread to flood and every running node receives the
+  post again: the redundant messages buy fault tolerance.
 protocol: broadcast
 options: { spread: tree }
 cluster_config: { nodes: 7 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: two posts that know nothing of each other come in two orders
+name: two concurrent posts are delivered in different orders
 description: >
-  n1 and n2 post at once, and each reads its own post first. Causal order allows that: neither post
-  is the reason for the other. Replicas that apply them as commands would differ. The cure:
-  one-order.
+  n1 and n2 post at the same time, and each reads its own post first. Causal order allows this,
+  because neither post depends on the other. Replicas that applied the posts as commands would
+  diverge. The fix is in one-order.
 protocol: broadcast
 options: { order: causal }
 cluster_config: { nodes: 3 }

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: every message of one replica has a wrong field, and the others throw such messages away
+name: every message from one replica is corrupted, and the others discard those messages
 description: >
-  For five seconds one field of everything that n1, the primary, sends is wrong: off by one, another
-  value of the run, a damaged digest. Digests cover the requests, signatures cover the rest, and the
-  requests are signed by their clients, so nobody takes a corrupted request for a true one. What n1
-  signs itself it may get wrong as it likes; it takes more than one replica to make others believe
-  it. The backups give up on n1 and go on in view 1.
+  For five seconds, every message from the primary n1 has one wrong field: off by one, a value from
+  elsewhere in the run, or a damaged digest. Clients sign their requests, digests cover the
+  requests, and signatures cover the rest, so no replica accepts a corrupted request. n1 can sign
+  wrong messages of its own, but one replica is not enough to convince the others. The backups time
+  out on n1 and continue in view 1.
 protocol: pbft
 cluster_config: { nodes: 4, failure_tolerance: 1 }
 network_assumptions: { latency_ms: 10, byzantine: true }

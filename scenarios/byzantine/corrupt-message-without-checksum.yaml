@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: one number is corrupted on its way, nobody checks, and two logs differ for ever
+name: a number is corrupted in transit without a checksum, and two logs diverge
 description: >
-  n1 leads and sends the entry "balance = 100" to n2. One number in the message changes on its way:
-  it arrives as 101. Raft leaves integrity to the transport; here there is none, so n2 appends what
-  it was given, and Log Matching is gone. With its acknowledgement the entry would be committed as
-  two different commands. The cure is in corrupt-message-with-checksum.
+  The leader n1 sends the entry "balance = 100" to n2, and it arrives as 101. Raft leaves message
+  integrity to the transport, which has no checksum here. n2 appends the corrupted entry, which
+  violates Log Matching. Its acknowledgement would commit the entry as two different commands. The
+  fix is in corrupt-message-with-checksum.
 protocol: raft
 cluster_config: { nodes: 3 }
 network_assumptions: { latency_ms: 10, shape: fixed, byzantine: [n1] }

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a primary that tells half of its backups another story is found out and replaced
+name: an equivocating primary makes no progress and is replaced
 description: >
-  n1, the primary of view 0, gives n2 and n3 other requests for the same sequence numbers than n4,
-  each properly signed. Of two stories at most one can gather 2f + 1 votes: the prepare phase is
-  there for this (Castro and Liskov, 1999, §4.2). n2 and n3 prepare theirs, but n4 has heard another
-  and n1 votes for neither, so nothing commits and nothing is executed. The backups lose patience and
-  move on to view 1, whose primary is honest. Watch the clients wait, and go on with n2.
+  n1, the primary of view 0, sends n2 and n3 different requests than n4 for the same sequence
+  numbers, all correctly signed. The prepare phase ensures that at most one version can collect 2f +
+  1 votes (Castro and Liskov, 1999, §4.2). n2 and n3 prepare theirs, but n4 has the other and n1
+  votes for neither, so nothing commits. The backups time out and move to view 1, whose primary is
+  correct. Watch the clients wait and then continue with n2.
 protocol: pbft
 cluster_config: { nodes: 4, failure_tolerance: 1 }
 network_assumptions: { latency_ms: 10, byzantine: true }

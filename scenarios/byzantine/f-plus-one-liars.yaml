@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: two liars among four are one too many, and correct replicas execute different requests
+name: with two Byzantine nodes among four, correct replicas execute different requests
 description: >
-  3f + 1 = 4 replicas survive one liar. Here the primary and a backup share their secrets and their
-  story: n4 hears of other requests than n3, and both liars vote for both. Each of the two correct
-  replicas sees 2f + 1 = 3 signed commits, as it should, and executes; only not the same. Any two
-  quorums meet in f + 1 replicas, of which one has to be correct (Castro and Liskov, 1999, §3): with
-  f + 1 liars the meeting may be of liars alone.
+  3f + 1 = 4 replicas tolerate one Byzantine node. Here the primary and a backup collude: they send
+  n3 and n4 different requests and vote for both. Each of the two correct replicas sees the required
+  2f + 1 = 3 signed commits, and they execute different requests. Any two quorums overlap in f + 1
+  replicas, one of which must be correct (Castro and Liskov, 1999, §3). With f + 1 Byzantine nodes,
+  the whole overlap can be Byzantine.
 protocol: pbft
 options: { max_batch: 1 }
 cluster_config: { nodes: 4, failure_tolerance: 1 }

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: the next primary hides what has prepared, and nobody believes its new view
+name: a Byzantine primary hides prepared requests, and the replicas reject its new view
 description: >
-  n1, the primary, is cut off; the backups change to view 1, whose primary n2 lies: its VIEW-CHANGE
-  leaves out certificates, its NEW-VIEW forgets places or fills them with null requests, all well
-  signed. Every replica works out for itself what the 2f + 1 view changes demand (Castro and Liskov,
-  1999, §4.4) and refuses any other new view. Watch the views go by until one has an honest primary:
-  what was prepared is still there, and no client has lost an answer.
+  The primary n1 is partitioned, so the backups change to view 1. Its primary n2 is Byzantine: its
+  VIEW-CHANGE omits certificates, and its NEW-VIEW omits sequence numbers or fills them with null
+  requests, all correctly signed. Every replica recomputes the new view from the 2f + 1 view changes
+  (Castro and Liskov, 1999, §4.4) and rejects any other. Watch the views advance until one has a
+  correct primary. All prepared requests survive, and no client loses a result.
 protocol: pbft
 cluster_config: { nodes: 4, failure_tolerance: 1 }
 network_assumptions: { latency_ms: 10, byzantine: true }

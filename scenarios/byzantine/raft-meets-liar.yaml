@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: one server that lies is enough to break a protocol for servers that only crash
+name: one Byzantine server breaks a protocol that tolerates only crashes
 description: >
-  Raft believes what its servers say: it is made for servers that stop, not for servers that lie.
-  Half a second after its election the leader begins to lie: half of the others get other entries
-  than the rest for the same positions of the log. Each half believes it and acknowledges, and the
-  leader commits. 100 ms later two servers have applied different commands at one position. 3f+1
-  servers do not help, for nobody compares what he was told with what the others were told: that is
-  what PBFT's prepare phase is for (Castro and Liskov, 1999, §4.2); see equivocating-primary.
+  Raft tolerates crashes but trusts every message. Half a second after its election, the leader
+  turns Byzantine and sends two halves of the cluster different entries for the same log positions.
+  Both halves acknowledge, and the leader commits. 100 ms later, two servers have applied different
+  commands at one position. Having 3f+1 servers does not help, because followers never compare what
+  they received. That is the job of PBFT's prepare phase (Castro and Liskov, 1999, §4.2); see
+  equivocating-primary.
 protocol: raft
 cluster_config: { nodes: 4, failure_tolerance: 1 }
 network_assumptions: { latency_ms: 10, byzantine: true }

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: three nodes cannot agree when one of them is a traitor
 description: >
-  Lamport, Shostak and Pease, "The Byzantine Generals Problem" (TOPLAS 1982): with one traitor among
-  three there is no solution. The commander n1 orders one thing of n2 and another of n3; each
-  lieutenant hears the other report a different order, and cannot tell whether n1 or the other lies.
-  PBFT asked for three replicas counts f = 0, takes two votes for a quorum, and the two lieutenants
-  execute different requests. A fourth replica would have made the difference.
+  Lamport, Shostak and Pease, "The Byzantine Generals Problem" (TOPLAS 1982), show that there is no
+  solution with one traitor among three. The commander n1 gives n2 and n3 different orders. Each
+  lieutenant hears the other report a different order, and cannot tell which of the two is lying.
+  With three replicas, PBFT has f = 0 and a quorum of two, so the lieutenants execute different
+  requests. A fourth replica would prevent this.
 protocol: pbft
 options: { max_batch: 1 }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: the head acknowledges before the tail has the update, and crashes
 description: >
-  The error of the mutant chain-ack-early: the client is told by the head, not by the tail. When
-  the head is cut off, what it had acknowledged and not yet passed on is gone. Watch the
-  acknowledged position that the tail lacks. Without the mutant: head-crash.
+  The mutant chain-ack-early lets the head answer the client instead of the tail. When the head is
+  partitioned, the updates that it acknowledged but had not forwarded are lost. Watch for the
+  acknowledged position that the tail lacks. head-crash runs without the mutant.
 protocol: chain-replication
 options: { reads: confirmed }
 cluster_config: { nodes: 4, failure_tolerance: 1 }

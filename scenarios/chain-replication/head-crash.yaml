@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: the head crashes, its successor takes over, and it comes back at the end of the chain
+name: the head crashes, its successor takes over, and it rejoins as the tail
 description: >
-  Writes enter at the head n1, the tail n3 answers, n4 is the master. The head crashes: the
-  master takes it out, n2 becomes the head, and what n1 had not passed on was acknowledged to
-  nobody. When n1 is back it forgets its history, gets that of the tail and becomes the next
-  tail. Watch Configure: its epoch fences the old chain (van Renesse and Schneider 2004, §3).
+  Writes enter at the head n1, the tail n3 answers, and n4 is the master. When the head crashes, the
+  master removes it and n2 becomes the head. The updates that n1 had not forwarded were never
+  acknowledged. After its restart, n1 erases its history, copies the tail's, and becomes the new
+  tail. Watch Configure: its epoch fences off the old chain (van Renesse and Schneider 2004, §3).
 protocol: chain-replication
 options: { reads: confirmed }
 cluster_config: { nodes: 4, failure_tolerance: 1 }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a tail asks the master before it answers, and one that is cut off answers nobody
+name: a tail checks with the master before each read, so a partitioned tail answers none
 description: >
-  The same as stale-tail, but every read takes a round trip to the master, who answers only for
-  the present configuration. Watch Confirm and Confirmed around each read.
+  The same as stale-tail, but every read takes a round trip to the master, which confirms only the
+  current configuration. Watch Confirm and Confirmed around each read.
 protocol: chain-replication
 options: { reads: confirmed }
 cluster_config: { nodes: 4, failure_tolerance: 1 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a tail that was wrongly suspected goes on answering reads from before
+name: a wrongly suspected tail keeps serving stale reads
 description: >
-  The paper assumes fail-stop: who is suspected has crashed. Here the tail is only cut off from
-  the other nodes; the master makes its predecessor the tail, and clients that still reach the
-  old one read values that have been overwritten. The cure, stale-tail-cured: before the tail
-  answers, the master confirms that it still is the tail.
+  The paper assumes fail-stop: a suspected server has really crashed. Here the tail is only
+  partitioned from the other nodes. The master makes its predecessor the tail, and clients that
+  still reach the old tail read overwritten values. In the fix, stale-tail-cured, the tail asks the
+  master for confirmation before it answers.
 protocol: chain-replication
 options: { reads: tail }
 cluster_config: { nodes: 4, failure_tolerance: 1 }

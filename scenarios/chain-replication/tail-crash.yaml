@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: the tail crashes, and its predecessor has all that it had acknowledged
+name: the tail crashes, and its predecessor has every acknowledged update
 description: >
-  An update reaches the tail only through all others, so whoever is before it has every
-  acknowledged one and may answer at once. Watch the new tail answer what the old one left open
-  (§3.1).
+  An update passes through all other servers before it reaches the tail. The predecessor therefore
+  has every acknowledged update and can take over immediately. Watch the new tail answer the
+  requests that the old one left pending (§3.1).
 protocol: chain-replication
 options: { reads: confirmed }
 cluster_config: { nodes: 4, failure_tolerance: 1 }

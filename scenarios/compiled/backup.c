@@ -1,5 +1,5 @@
-/* A register on a primary, n1, with copies on the other nodes, and with a deliberate error: the
- * primary tells of a write before its own disk has it. The option `mended` makes it wait. */
+/* A register on a primary, n1, replicated to the other nodes. It has a deliberate bug: the
+ * primary replicates a write before it is on its own disk. The option `mended` makes it wait. */
 #include "register.h"
 
 SCHISM_CORE({"messages": ["Update"], "timers": ["repeat"], "roles": ["backup", "primary"],

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: the Raft of etcd takes snapshots and changes its members
+name: etcd's Raft library takes snapshots and changes its membership
 description: >
-  The published Go library, unchanged and compiled to WebAssembly by `npm run cores`. Three of four
-  nodes begin; a search may add the fourth, remove one, and transfer leadership.
+  The published Go library, unmodified and compiled to WebAssembly by `npm run cores`. The cluster
+  starts with three of four nodes. A search may add the fourth, remove one, and transfer leadership.
 protocol: ../../out/cores/etcd.wasm
 cluster_config: { nodes: 4 }
 options:

@@ -1,4 +1,4 @@
-/* The state machine of the cores in C: one register with get and put, which knows retries. */
+/* The state machine of the C examples: one register with get and put, and deduplication. */
 #include "schism.h"
 
 enum { CLIENTS = 8 };

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: two people type at once, apart, and get the same text
+name: two people type on different sides of a partition and end up with the same text
 description: >
-  A sequence (RGA): clients append words to a shared text at different replicas while the
-  network is split. Every word keeps its place among its neighbours, and after the heal all
-  replicas have the same text.
+  A sequence CRDT (RGA). Clients append words to a shared text at different replicas during a
+  partition. Every word keeps its position relative to its neighbours, and all replicas have the
+  same text once the partition heals.
 protocol: conflict-resolution
 options: { type: sequence, gossip: delta }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

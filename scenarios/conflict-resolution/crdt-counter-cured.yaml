@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a counter that keeps a sum for each node counts everything once
+name: a counter with one count per node counts every increment once
 description: >
-  A merge takes the greater count of each node: commutative, associative, idempotent. The
-  network duplicates, reorders and splits, and in the end all replicas have the same sum (strong
-  eventual consistency).
+  A merge takes the maximum of each node's count, which is commutative, associative and idempotent.
+  The network duplicates and reorders messages and is partitioned, yet all replicas end with the
+  same sum (strong eventual consistency).
 protocol: conflict-resolution
 options: { type: pn-counter, gossip: delta }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

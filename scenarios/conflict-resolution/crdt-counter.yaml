@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a counter that adds up what it hears counts everything twice that comes twice
+name: a counter whose merge adds counts every duplicate twice
 description: >
-  The error of the mutant crdt-counter-retry: the merge adds. Gossip repeats itself, so replicas
-  that have the same additions have different sums. The cure: crdt-counter-cured.
+  In the mutant crdt-counter-retry, the merge adds counts. Gossip delivers the same state
+  repeatedly, so replicas with the same increments have different sums. The fix is in
+  crdt-counter-cured.
 protocol: conflict-resolution
 options: { type: g-counter }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: replicas that break ties alike converge
+name: replicas that break ties the same way converge
 description: >
-  The same as data-divergence with a rule for ties: the greater name of the writer, then the
-  greater value (resolveConflictLww). Which one wins does not matter, only that all choose the
-  same. Watch the replicas become equal when the writes have ended.
+  The same as data-divergence, with a tie-breaking rule: the greater writer name wins, then the
+  greater value (resolveConflictLww). It does not matter which version wins, as long as all replicas
+  choose the same one. Watch the replicas converge after the writes end.
 protocol: conflict-resolution
 options: { type: lww-register, clock: logical }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

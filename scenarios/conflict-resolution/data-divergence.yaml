@@ -1,10 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: two replicas that keep their own of two equal versions differ for ever
+name: two replicas that each keep their own version in a tie diverge forever
 description: >
-  The error of the mutant lww-tie-drop: two clients write in the same instant at different
-  replicas, the timestamps are equal, and each replica keeps what it has. All have heard of
-  both, and they differ, for good. Data divergence; the cure is a rule that all replicas decide
-  alike: data-divergence-cured.
+  With the mutant lww-tie-drop, two clients write at the same instant at different replicas. The
+  timestamps are equal, and each replica keeps its own version. All replicas have seen both writes,
+  yet they differ permanently. The fix is a deterministic tie-breaking rule: data-divergence-cured.
 protocol: conflict-resolution
 options: { type: lww-register, clock: logical }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

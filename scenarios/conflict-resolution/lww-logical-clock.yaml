@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: logical timestamps need no clock at all
 description: >
-  The same clocks once more, with Lamport's logical timestamps: a write goes one beyond what its
-  replica has seen. They say nothing about real time, and lose no write to one that was seen.
+  The skewed clocks of lww-lost-update, but with Lamport timestamps: a write's timestamp is one
+  higher than any that its replica has seen. They say nothing about real time, but a write never
+  loses to one that it has seen.
 protocol: conflict-resolution
 options: { type: lww-register, clock: logical }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

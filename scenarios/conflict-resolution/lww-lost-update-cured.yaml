@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a hybrid clock puts a write behind everything that its replica has seen
+name: a hybrid clock orders a write after everything that its replica has seen
 description: >
-  The same clocks, but timestamps are hybrid (Kulkarni et al. 2014): physical time, unless
-  something later was heard of. Who overwrites what it has seen wins, whatever the clocks say.
-  Of truly concurrent writes one is still lost: that is what last writer wins means. Watch
-  conflict_resolved in the log.
+  The skewed clocks of lww-lost-update, but with hybrid timestamps (Kulkarni et al. 2014): physical
+  time, unless the replica has seen a later timestamp. A write always beats the version that it has
+  seen, regardless of the clocks. Of two concurrent writes, one is still lost; that is inherent in
+  last writer wins. Watch conflict_resolved in the log.
 protocol: conflict-resolution
 options: { type: lww-register, clock: hybrid }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

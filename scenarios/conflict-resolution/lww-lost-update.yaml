@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a write is confirmed and dropped at once, for its clock is behind the version that is there
+name: a write is confirmed and immediately dropped, because its replica's clock is behind
 description: >
-  Every replica stamps what is written with its own clock, and the last writer wins, by those
-  clocks. The clock of n1 is 300 ms ahead: for 300 ms whatever is written elsewhere after a
-  write through n1 loses to it, though its writer had seen that one. Watch a write that its own
-  replica confirms and does not keep. The cure: lww-lost-update-cured.
+  Every replica timestamps writes with its own clock, and the highest timestamp wins. The clock of
+  n1 is 300 ms ahead. For 300 ms after a write through n1, writes at other replicas lose to it, even
+  if they have seen it. Watch for a write that its own replica confirms but does not keep. The fix
+  is in lww-lost-update-cured.
 protocol: conflict-resolution
 options: { type: lww-register, clock: physical }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: once the writes have ended and the gossip has settled, all clients read the same
+name: once writes stop and gossip converges, all clients read the same values
 description: >
-  Clients write through any replica, ten operations each, and then only read. For a while their
-  answers differ, for gossip takes its time: settle_ms after the last write and the last fault
-  they are the same, whoever is asked. Only reads after that are judged.
+  Each client does ten operations at any replica, and then only reads. Results differ for a while,
+  because gossip takes time. They must agree at all replicas settle_ms after the last write and the
+  last fault. Only reads after that point are checked.
 protocol: conflict-resolution
 options: { type: lww-register, clock: logical }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: vectors that count servers take a blind write for an overwrite
+name: per-server version vectors mistake a concurrent write for an overwrite
 description: >
-  The error of the mutant version-vector-per-server (Preguiça et al. 2012): two clients write
-  through one server without having read each other. The server counts 1, then 2, and the second
-  seems to have seen the first. Watch a sibling vanish that its successor's client had never
-  read. The cure: siblings.
+  With the mutant version-vector-per-server (Preguiça et al. 2012), two clients write through one
+  server without having read each other's value. The server numbers the writes 1 and 2, so the
+  second appears to have seen the first. Watch a sibling vanish that the second client never read.
+  The fix is in siblings.
 protocol: conflict-resolution
 options: { type: version-vectors }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

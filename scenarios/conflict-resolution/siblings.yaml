@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: concurrent writes stay side by side until somebody who has read them writes again
+name: concurrent writes are kept as siblings until a client that has read them writes again
 description: >
-  A multi-value register with dotted version vectors: the network is split, both sides write,
-  and when it heals a read finds two values. The next write of a client that has read both takes
-  their place. Nothing is lost, but the application has to merge. The checker of histories knows
-  no lists of siblings, so only the inner invariants are asked.
+  A multi-value register with dotted version vectors. Both sides of a partition write, and after it
+  heals a read returns two values. The next write by a client that has read both replaces them.
+  Nothing is lost, but the application must merge the siblings. The history checker does not support
+  siblings, so only the internal invariants are checked.
 protocol: conflict-resolution
 options: { type: mv-register, gossip: delta }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a deletion that is forgotten too early comes undone
+name: a deleted value comes back when its tombstone is dropped too early
 description: >
-  The error of the mutant tombstone-gc-resurrection: a replica forgets a deleted key before all
-  others have heard of the deletion (gc_grace_seconds). Whoever was cut off meanwhile still has
-  the value and spreads it again.
+  With the mutant tombstone-gc-resurrection, a replica drops a tombstone before all others have
+  received it (compare gc_grace_seconds). A replica that was partitioned at the time still has the
+  value and spreads it again.
 protocol: conflict-resolution
 options: { type: lww-register }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

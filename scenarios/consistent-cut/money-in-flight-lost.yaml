@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a snapshot that asks only what everybody has misses the money that is on its way
+name: a snapshot that records only balances misses the money in flight
 description: >
-  Three branches have 100 coins each. n2 pays n1 10 coins; before they arrive n1 begins a snapshot.
-  n2 has 90 by now and n1 still 100, so ten coins are nowhere. The cure, money-in-flight: what
-  arrives at n1 before the marker of n2 was on its way, and n1 records it.
+  Three branches have 100 coins each. n2 pays n1 10 coins, and n1 starts a snapshot before they
+  arrive. n2 now has 90 and n1 still has 100, so ten coins are missing. In the fix, money-in-flight,
+  n1 also records what arrives before the marker from n2.
 protocol: consistent-cut
 options: { pay_ms: 3600000, snapshot_ms: 3600000 }
 cluster_config: { nodes: 3 }
@@ -18,18 +18,18 @@ schedule:
 after_schedule: continue
 expect: { consistent-cut/total: violates }
 lesson:
-  title: 'Money on its way'
+  title: 'Money in flight'
   level: core
   time: 5m
   question: >
-    Three branches of a bank have 100 coins each and pay each other all the time. Nobody can stop
-    them. n1 asks everybody to write down what they have. Is the sum 300?
+    Three bank branches have 100 coins each and pay each other continuously. They cannot be paused.
+    n1 asks every branch to record its balance. Is the sum 300?
   choices:
     - 'Yes, if all clocks agree'
     - 'Never'
-    - 'Only if nothing is on its way'
+    - 'Only if no payment is in flight'
   answer: 3
-  hint: 'Who has the coins that have left n2, and have not arrived at n1?'
+  hint: 'Where are the coins that have left n2 but have not reached n1?'
   beats:
     - when: event 1
       say: >
@@ -37,18 +37,18 @@ lesson:
       focus: [n2]
     - when: event 3
       say: >
-        n1 writes down its 100 coins and sends markers: write down what you have, now.
+        n1 records its 100 coins and sends markers, which tell the others to record their balances.
       focus: [n1]
       pause: true
     - when: event 12
       say: >
-        All have written down what they had: 290 coins. The ten arrived at n1 when its 100 were on
-        paper, and n2 had crossed them out before.
+        The recorded balances add up to 290 coins. The ten coins left n2 before it recorded, and
+        reached n1 after n1 had recorded.
       focus: [n1, n2]
   try:
-    - say: 'Let n1 also write down what arrives before the marker of n2. Is the sum right?'
+    - say: 'Let n1 also record what arrives before the marker from n2. Is the sum right?'
       replace: 'mutants: [cut-forgets-channels]'
       by: 'mutants: []'
-      shows: 'Yes: 100 and 90 and 100 coins, and ten that were on their way.'
+      shows: 'Yes: 100, 90 and 100 coins, plus ten in flight.'
   source:
     - 'Chandy and Lamport, Distributed Snapshots, 1985'

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: a snapshot records what arrives before a channel's marker, and shows all the money
 description: >
-  The same payment and the same snapshot as in money-in-flight-lost. The ten coins arrive at n1
-  before the marker of n2: they were on their way when n2 wrote down its 90, and n1 adds them.
+  The same payment and snapshot as in money-in-flight-lost. The ten coins reach n1 before the marker
+  from n2, so they were in flight when n2 recorded its 90. n1 adds them to the snapshot.
 protocol: consistent-cut
 options: { pay_ms: 3600000, snapshot_ms: 3600000 }
 cluster_config: { nodes: 3 }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a follower answers before its disk has the entry, and a crash takes it away
+name: a follower acknowledges an entry before it is on disk, and loses it in a crash
 protocol: raft
 cluster_config: { nodes: 3 }
 disk: { sync_ms: 1 }
@@ -25,13 +25,14 @@ schedule:
 after_schedule: stop
 expect: { raft/leader-completeness: violates }
 lesson:
-  title: 'Said before done'
+  title: 'Acknowledged too early'
   level: core
   time: 5m
   needs: [lessons/late-message-cuts]
   question: >
-    A disk takes a millisecond. To be faster, n1 answers "I have it" before its disk has it. n3
-    counts that answer and commits. Then the power of n1 fails. Is one lost copy of two a problem?
+    A disk write takes a millisecond. To save that time, n1 acknowledges an entry before it is on
+    disk. n3 counts the acknowledgement and commits. Then n1 loses power. Does it matter that one of
+    the two copies is lost?
   choices:
     - 'No: n3 still has it'
     - 'Yes: a majority without n3 can elect a leader that lacks it'
@@ -44,25 +45,26 @@ lesson:
       focus: [n3]
     - when: event 5
       say: >
-        n1 takes the entry and answers at once; its write has only begun.
+        n1 receives the entry and acknowledges it immediately. Its disk write has only started.
       focus: [n1]
     - when: decided 1
       say: >
-        n3 and n1: a majority, or so n3 believes.
+        n3 believes that a majority, n3 and n1, has the entry.
       focus: [n3]
     - when: event 9
       say: >
-        The power failed before the disk was done: n1 is back without the entry.
+        The power failed before the write completed, so n1 restarts without the entry.
       focus: [n1]
       pause: true
     - when: event 14
       say: >
-        n1 and n2, neither of which has it, elect n1. What was committed is gone.
+        Neither n1 nor n2 has the entry, and they elect n1. The committed entry is lost.
       focus: [n1, n2]
   try:
-    - say: 'Let n1 answer only when its disk has the entry. What does n3 commit?'
+    - say: 'Let n1 acknowledge only after its disk write. What does n3 commit?'
       replace: 'mutants: [ack-before-fsync]'
       by: 'mutants: []'
-      shows: 'Nothing yet. The run stops where the early answer would arrive, for it waits for the disk.'
+      shows: >-
+        Nothing yet. The run stops where the early reply would arrive, because n1 is still writing.
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.6'

@@ -28,38 +28,39 @@ lesson:
   needs: [lessons/retried-and-applied-twice]
   question: >
     A transaction writes x at n2 and y at n3. Both have voted yes. Then the coordinator n1 crashes
-    before anybody hears its decision. What may n2 and n3 do?
+    before it announces a decision. What can n2 and n3 safely do?
   choices:
     - 'Commit: both have voted yes, they can ask each other'
     - 'Abort: the coordinator is gone'
     - 'Nothing but wait'
   answer: 3
-  hint: 'Could the coordinator have decided something before it crashed? Could it have decided otherwise?'
+  hint: 'Could the coordinator have made a decision before it crashed? Which one?'
   beats:
     - when: event 4
       say: >
-        n1 leads the transaction through both shards. Each locks what it touches.
+        n1 runs the transaction on both shards. Each shard locks the keys that it touches.
       focus: [n2, n3]
     - when: event 7
       say: >
-        Prepare: who votes yes can no longer change its mind, and keeps its locks.
+        Prepare: a shard that votes yes can no longer abort, and keeps its locks.
       focus: [n2, n3]
     - when: event 9
       say: >
-        n1 has one vote when it crashes. The other is still on its way.
+        n1 has received one vote when it crashes. The other is still in flight.
       focus: [n1]
       pause: true
     - when: event 15
       say: >
-        n2 and n3 ask, and ask. Had n1 heard both votes, it might have told somebody; it did not,
-        but they cannot know. So the locks stay, and whoever wants x or y waits as well. Two-phase
-        commit blocks.
+        n2 and n3 keep asking. They cannot know whether n1 received both votes and announced a
+        decision. So they keep their locks, and every transaction that needs x or y waits too.
+        Two-phase commit blocks.
       focus: [n2, n3]
   try:
-    - say: 'Let n1 come back at once. What does it say to n2 and n3?'
+    - say: 'Let n1 restart immediately. What does it tell n2 and n3?'
       replace: '  - run 300ms'
       by: "  - restart n1\n  - run 300ms"
-      shows: 'Abort. It has written down no decision, so it cannot have told anybody of one. The locks are free.'
+      shows: >-
+        Abort. It has no decision on disk, so it cannot have announced one. The locks are released.
   source:
     - 'Skeen: Nonblocking Commit Protocols (1981)'
     - 'Gray, Lamport: Consensus on Transaction Commit (2006), §1'

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a follower believes more to be committed than the leader has proved
+name: a follower commits beyond the entries that are known to match the leader's
 protocol: raft
 cluster_config: { nodes: 3 }
 disk: { sync_ms: 0 }
@@ -20,35 +20,35 @@ schedule:
 after_schedule: stop
 expect: { raft/state-machine-safety: violates }
 lesson:
-  title: 'One is one?'
+  title: 'Same position, different entry'
   level: deep
   time: 5m
   needs: [raft/figure-8]
   question: >
-    The leader of term 2 says: "everything up to position 1 is committed". The follower n1 has
-    something at position 1, from its own time as leader. It applies that. What did it overlook?
+    The leader of term 2 announces that everything up to position 1 is committed. The follower n1
+    has an entry at position 1 from its own time as leader, and applies it. What did it overlook?
   choices:
-    - 'That its entry may be another one than the leader means'
+    - "That its entry may differ from the leader's"
     - 'That a heartbeat carries no entries'
   answer: 1
   hint: 'Two leaders of different terms may each write something to position 1.'
   beats:
     - when: leader elected in n1
       say: >
-        n1 leads term 1 and appends its own entry at position 1. Nobody gets it.
+        n1 leads term 1 and appends an entry at position 1. No other server receives it.
       focus: [n1]
     - when: leader elected in n3
       say: >
-        n3 leads term 2; its entry at position 1 is another.
+        n3 leads term 2 and has a different entry at position 1.
       focus: [n3]
     - when: decided 1
       say: >
-        n3 and n2 have the entry of term 2: committed.
+        n3 and n2 have the entry from term 2, so it is committed.
       focus: [n2, n3]
     - when: event 9
       say: >
-        The heartbeat proves nothing about the log of n1, for it matches at position 0 only. n1
-        may commit up to what was proved, not up to its own last entry.
+        The heartbeat matches only at position 0, so it proves nothing about the log of n1. n1 may
+        commit only up to the last matching entry, not up to its own last entry.
       focus: [n1]
   try:
     - say: 'Let n1 commit only what the message proves. What does it apply?'

@@ -13,36 +13,36 @@ lesson:
   level: intro
   time: 3m
   question: >
-    Three servers start at the same moment, and each is as good as the others. They may only send
-    messages, which take about 10 ms. How does one of them become the leader?
+    Three identical servers start at the same moment. They can only communicate by messages, which
+    take about 10 ms. How does one of them become the leader?
   choices:
     - 'The one with the lowest number leads'
-    - 'They draw lots together, through a message to all'
-    - 'Whoever waits the shortest time asks the others for their votes'
+    - 'They broadcast random numbers and compare them'
+    - 'The first one to time out asks the others for their votes'
   answer: 3
-  hint: 'They cannot agree on anything before they have talked, and somebody has to begin.'
+  hint: 'They cannot agree on anything before they communicate, and one of them has to start.'
   beats:
     - when: event 0
       say: >
-        Every server waits for a random while. The first whose time is up becomes a candidate: it
-        begins term 1, votes for itself, and asks the others.
+        Every server waits for a random time. The first to time out becomes a candidate: it starts
+        term 1, votes for itself, and asks the others for their votes.
     - when: event 1
       say: >
-        The request arrives. This server has not voted in term 1 yet, so it gives its vote, and
-        writes it down before it answers.
+        The request arrives. This server has not voted in term 1 yet, so it grants its vote, and
+        writes the vote to disk before it replies.
     - when: leader elected
       say: >
-        Two votes of three are a majority: its own and this one. The star is where it begins to
-        lead. Two majorities of three servers always have a server in common, and nobody votes
-        twice: so a term has one leader at most.
+        Its own vote and this one make a majority of three. The star marks where it becomes the
+        leader. Any two majorities share a server, and no server votes twice in a term, so a term
+        has at most one leader.
   try:
-    - say: 'Take five servers. How many votes does it need now?'
+    - say: 'Use five servers. How many votes does the candidate need now?'
       replace: 'nodes: 3'
       by: 'nodes: 5'
       shows: 'Three: its own and two others.'
-    - say: 'Draw other waiting times. Who leads now?'
+    - say: 'Use another seed for the random timeouts. Which server leads now?'
       replace: 'seed: 1'
       by: 'seed: 2'
-      shows: 'n1, whose time was up first. The same seed always gives the same run.'
+      shows: 'n1, which timed out first. The same seed always gives the same run.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.2'

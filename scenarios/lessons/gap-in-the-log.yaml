@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a follower takes an entry without looking at the one before it
+name: a follower appends an entry without checking the previous one
 protocol: raft
 cluster_config: { nodes: 3 }
 disk: { sync_ms: 0 }
@@ -15,7 +15,7 @@ schedule:
 after_schedule: stop
 expect: { raft/log-matching: violates }
 lesson:
-  title: 'The missing page'
+  title: 'The missing entry'
   level: core
   time: 3m
   needs: [lessons/vote-from-the-past]
@@ -33,14 +33,15 @@ lesson:
       focus: [n1]
     - when: event 5
       say: >
-        The message says: behind position 1, term 1. n2 has no position 1, and does not look. The
-        entry lands at the wrong place, and the two logs disagree for ever. One comparison, of
-        position and term, keeps all logs equal by induction.
+        The message says that the entry follows position 1, term 1. n2 has no position 1, but does
+        not check. The entry lands in the wrong position, and the logs diverge permanently. This one
+        check of position and term is what keeps all logs equal, by induction.
       focus: [n2]
   try:
-    - say: 'Let n2 look at what comes before the entry. What does it do?'
+    - say: 'Let n2 check the previous entry. What does it do?'
       replace: 'mutants: [no-prev-check]'
       by: 'mutants: []'
-      shows: 'It refuses, and its log stays empty. The leader has to send what comes before.'
+      shows: >-
+        It rejects the entry and keeps an empty log. The leader must first send the earlier entry.
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.3: the Log Matching Property'

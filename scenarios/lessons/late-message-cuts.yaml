@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a late message makes a follower throw away what it has acknowledged
+name: a delayed message makes a follower delete an entry that it has acknowledged
 protocol: raft
 cluster_config: { nodes: 3 }
 disk: { sync_ms: 0 }
@@ -20,14 +20,14 @@ schedule:
 after_schedule: stop
 expect: { raft/leader-completeness: violates }
 lesson:
-  title: 'The scissors'
+  title: 'Truncated by a delayed message'
   level: core
   time: 5m
   needs: [lessons/leader-tidies-up]
   question: >
-    A follower gets an entry, and answers. Then another message of the leader arrives, which it
-    sent before: "nothing new behind position 0". The follower cuts its log to what the message
-    says. Why is that wrong?
+    A follower receives an entry and acknowledges it. Then an earlier message from the leader
+    arrives, with no entries after position 0. The follower truncates its log to match that message.
+    Why is that wrong?
   choices:
     - 'The message is only older: it does not contradict the entry'
     - 'The message is from an old term'
@@ -40,24 +40,24 @@ lesson:
       focus: [n3]
     - when: event 3
       say: >
-        n2 has the first entry, and says so.
+        n2 has the first entry and acknowledges it.
       focus: [n2]
     - when: event 5
       say: >
-        A message that knows nothing of the entry. n2 cuts behind it, and the entry is gone.
+        This older message does not contain the entry. n2 truncates its log, and the entry is gone.
       focus: [n2]
       pause: true
     - when: decided 1
       say: >
-        The answer that n2 has the entry was right when it was sent: n3 commits.
+        n2's acknowledgement was true when it was sent, and n3 commits.
       focus: [n3]
     - when: event 9
       say: >
-        n2 and n1, neither of which has it, elect n2. The paper says: delete an entry only when it
-        conflicts with a new one.
+        Neither n1 nor n2 has the entry, and they elect n2. The paper's rule is to delete an entry
+        only if it conflicts with a new one.
       focus: [n1, n2]
   try:
-    - say: 'Let n2 delete an entry only when another one takes its place. What is lost?'
+    - say: 'Let n2 delete only conflicting entries. What is lost?'
       replace: 'mutants: [truncate-on-stale-ae]'
       by: 'mutants: []'
       shows: 'Nothing: n2 keeps the entry, and leads with it.'

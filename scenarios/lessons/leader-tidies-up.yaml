@@ -23,8 +23,8 @@ lesson:
   time: 4m
   needs: [lessons/short-log-wins]
   question: >
-    n2 has an entry, but has not heard yet that it is committed. It becomes leader, and tidies up:
-    what is not known to be committed goes. Is that safe?
+    n2 has an entry, but does not know yet that it is committed. It becomes the leader and deletes
+    all entries that it does not know to be committed. Is that safe?
   choices:
     - 'Yes: uncommitted entries may be lost'
     - 'No: it may be committed without n2 knowing'
@@ -32,22 +32,23 @@ lesson:
   beats:
     - when: decided 1
       say: >
-        n1 knows that two of three have the entry, and commits. n2 has not heard of that yet.
+        n1 knows that two of three servers have the entry, and commits it. n2 does not know that
+        yet.
       focus: [n1, n2]
     - when: event 5
       say: >
-        n2 stands for term 2 with the entry in its log.
+        n2 becomes a candidate for term 2, with the entry in its log.
       focus: [n2]
       pause: true
     - when: event 7
       say: >
-        It leads, and drops the entry. A leader never deletes from its own log: it cannot know
-        what others have decided.
+        n2 is elected and deletes the entry. A leader must never delete from its own log, because it
+        cannot know what earlier leaders have committed.
       focus: [n2]
   try:
-    - say: 'Forbid a leader to delete. What becomes of the entry?'
+    - say: 'Stop the leader from deleting entries. What happens to this one?'
       replace: 'mutants: [leader-truncates-own-log]'
       by: 'mutants: []'
-      shows: 'n2 leads with the entry in its log, and will bring it to the others.'
+      shows: 'n2 leads with the entry in its log, and will replicate it to the others.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.3: Leader Append-Only'

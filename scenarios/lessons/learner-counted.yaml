@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: the answer of a server without a vote is counted, and a committed entry is lost
+name: a learner's acknowledgement is counted, and a committed entry is lost
 protocol: raft
 options: { members: [n1, n2, n3], max_entries: 1 }
 cluster_config: { nodes: 4 }
@@ -26,15 +26,15 @@ schedule:
 after_schedule: stop
 expect: { raft/leader-completeness: violates }
 lesson:
-  title: 'The guest who voted'
+  title: 'The learner that was counted'
   level: deep
   time: 6m
   needs: [lessons/commit-beyond-proof]
   question: >
-    n4 is a learner: it receives entries, but has no vote. n1 counts the answer of n4 when it asks
-    whether a majority has an entry. Why does it matter who is counted?
+    n4 is a learner: it receives entries but has no vote. n1 counts n4's acknowledgement towards the
+    majority for an entry. Why does it matter which servers are counted?
   choices:
-    - 'Those who elect have to overlap with those who are counted'
+    - 'Election quorums must overlap with commit quorums'
     - 'It does not: the entry is on two servers'
   answer: 1
   beats:
@@ -44,11 +44,11 @@ lesson:
       focus: [n1]
     - when: event 6
       say: >
-        n4 is to become a learner: the change is an entry in the log of n1.
+        n1 adds n4 as a learner. The change is an entry in the log of n1.
       focus: [n1, n4]
     - when: event 12
       say: >
-        n4 has it, and its answer is counted: committed, says n1, with no other voter that has it.
+        n4 acknowledges the entry, and n1 commits it although no other voter has it.
       focus: [n1, n4]
       pause: true
     - when: leader elected in n3
@@ -59,6 +59,7 @@ lesson:
     - say: 'Do not count n4. Is the entry committed?'
       replace: 'mutants: [learner-counted]'
       by: 'mutants: []'
-      shows: 'No. Of the three voters only n1 has it, so nothing was promised when n3 leads without it.'
+      shows: >-
+        No. Only one of three voters has it, so no promise is broken when n3 leads without it.
   source:
     - 'Ongaro: Consensus: Bridging Theory and Practice (dissertation), §4.2.1'

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: two servers of two lead the same term, for half of them counts as a majority
+name: two servers lead the same term, because half of the cluster counts as a majority
 protocol: raft
 cluster_config: { nodes: 2 }
 disk: { sync_ms: 0 }
@@ -17,7 +17,7 @@ lesson:
   time: 2m
   needs: [lessons/split-vote]
   question: >
-    In a cluster of two somebody has changed the rule: half of the servers are enough to lead.
+    In a cluster of two, the quorum has been changed so that half of the servers can elect a leader.
     What can go wrong?
   choices:
     - 'Each server elects itself'
@@ -27,19 +27,19 @@ lesson:
   beats:
     - when: event 0
       say: >
-        n1 votes for itself. One of two is half: it leads.
+        n1 votes for itself. One of two is half, so it becomes the leader.
       focus: [n1]
     - when: event 1
       say: >
-        n2 has heard of nothing, votes for itself, and leads the same term. Two quorums of one
-        server each have no server in common: that is all a majority is for.
+        n2 has received nothing, votes for itself, and leads the same term. The two quorums have no
+        server in common, which is exactly what a majority prevents.
       focus: [n2]
   try:
-    - say: 'Ask for a majority again. Who leads?'
+    - say: 'Require a majority again. Which server leads?'
       replace: 'mutants: [quorum-half]'
       by: 'mutants: []'
-      shows: 'Nobody: each has one vote, its own, and it takes two.'
-    - say: 'Take three servers; half of three is rounded down to one. Is that better?'
+      shows: 'Neither: each has only its own vote, and needs two.'
+    - say: 'Use three servers, where half rounds down to one. Is that better?'
       replace: 'nodes: 2'
       by: 'nodes: 3'
       shows: 'No: again each elects itself.'

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a client asks again and its word is appended twice
+name: a client retries, and its word is appended twice
 protocol: raft
 options: { max_entries: 1, snapshot_threshold: 0 }
 cluster_config: { nodes: 2 }
@@ -30,15 +30,15 @@ schedule:
 after_schedule: stop
 expect: { history/exactly-once: violates }
 lesson:
-  title: 'Once is not twice'
+  title: 'Applied twice'
   level: intro
   time: 5m
   needs: [lessons/split-brain]
   question: >
-    A client appends a word to a text. The network delivers its request twice, as a client does
-    that asks again when an answer is late. How often is the word in the text?
+    A client appends a word to a text. The network delivers its request twice, just as if the client
+    had retried after a timeout. How often does the word appear in the text?
   choices:
-    - 'Twice, unless somebody remembers the number'
+    - 'Twice, unless the servers remember request numbers'
     - 'Once: both requests have the same number'
   answer: 1
   beats:
@@ -48,7 +48,7 @@ lesson:
       focus: [n2]
     - when: event 6
       say: >
-        The request is on its way twice.
+        Two copies of the request are in flight.
     - when: event 10
       say: >
         It is applied, and the client has its answer.
@@ -60,11 +60,11 @@ lesson:
       pause: true
     - when: event 17
       say: >
-        The client reads its own word two times. A leader has to remember, for each client, which
-        number it has answered, and that memory has to be in the replicated state.
+        The client reads its word twice. The servers must remember each client's last request
+        number, as part of the replicated state.
       focus: [n2]
   try:
-    - say: 'Let the leader remember the numbers of requests. What does the client read?'
+    - say: 'Let the servers remember request numbers. What does the client read?'
       replace: 'mutants: [retry-no-dedup]'
       by: 'mutants: []'
       shows: 'Its word, once. The second copy is in the log, too, but it is not applied.'

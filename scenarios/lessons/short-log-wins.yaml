@@ -18,15 +18,15 @@ schedule:
 after_schedule: stop
 expect: { raft/leader-completeness: violates }
 lesson:
-  title: 'The voter who did not ask'
+  title: 'The vote without a log check'
   level: core
   time: 4m
   needs: [lessons/gap-in-the-log]
   question: >
-    n1 has committed an entry: it is on n1 and n3. n2 has nothing, and asks n3 for its vote. n3
-    votes for whoever comes first, without looking at logs. What is lost?
+    n1 has committed an entry, which is on n1 and n3. n2 has an empty log and asks n3 for its vote.
+    n3 votes for the first candidate that asks, without comparing logs. What is lost?
   choices:
-    - 'The committed entry: its leader does not have it'
+    - 'The committed entry: the new leader does not have it'
     - 'Nothing: the entry is on two servers of three'
   answer: 1
   beats:
@@ -36,17 +36,18 @@ lesson:
       focus: [n1]
     - when: decided 1
       say: >
-        n3 has the entry, so n1 calls it committed: it may tell a client so.
+        n3 has the entry, so n1 commits it and may answer a client.
       focus: [n1, n3]
     - when: event 5
       say: >
-        n2 stands for term 2 with an empty log.
+        n2 becomes a candidate for term 2 with an empty log.
       focus: [n2]
       pause: true
     - when: event 7
       say: >
-        n3 has voted for a server that lacks what is committed. A leader never takes entries from
-        others: n2 will write over it. A voter has to refuse whoever has the older log.
+        n3 has voted for a server that lacks a committed entry. A leader never copies entries from
+        followers, so n2 will overwrite it. A voter must reject a candidate whose log is behind its
+        own.
       focus: [n2, n3]
   try:
     - say: 'Let n3 compare the logs before it votes. Does n2 win?'

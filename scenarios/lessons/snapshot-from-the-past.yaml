@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a late snapshot takes a server back to an older state
+name: a delayed snapshot rolls a server back to an older state
 protocol: raft
 options: { snapshot_threshold: 1 }
 cluster_config: { nodes: 3 }
@@ -25,7 +25,7 @@ schedule:
 after_schedule: stop
 expect: { raft/monotonic-commit-index: violates }
 lesson:
-  title: "Yesterday's newspaper"
+  title: 'A snapshot from the past'
   level: deep
   time: 5m
   needs: [lessons/learner-counted]
@@ -43,7 +43,7 @@ lesson:
       focus: [n1]
     - when: event 9
       say: >
-        n3 misses an entry, and says so. The leader has thrown it away: it is in a snapshot.
+        n3 reports that it is missing an entry. The leader has already compacted it into a snapshot.
       focus: [n3]
     - when: event 13
       say: >
@@ -52,12 +52,11 @@ lesson:
       pause: true
     - when: event 14
       say: >
-        Now the older one arrives, and n3 installs it, too. It had told others that position 2 is
-        committed; now it knows of position 1 only. Whatever is not newer than what is here has to
-        be ignored.
+        Now the older snapshot arrives, and n3 installs it too. Its commit index falls from 2 to 1.
+        A server must ignore a snapshot that is not newer than its own state.
       focus: [n3]
   try:
-    - say: 'Let n3 ignore a snapshot that is older than what it has. Where does it stand?'
+    - say: 'Let n3 ignore a snapshot that is older than its state. What is its commit index?'
       replace: 'mutants: [stale-snapshot-rewinds]'
       by: 'mutants: []'
       shows: 'At position 2, as before.'

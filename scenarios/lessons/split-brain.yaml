@@ -35,11 +35,12 @@ lesson:
   time: 6m
   needs: [lessons/quorum-of-half]
   question: >
-    Five servers have a leader. Then the network splits: the leader and one other on one side,
-    three on the other. A client writes x=1 through the old leader. What becomes of that write?
+    Five servers have a leader. Then the network is partitioned, with the leader and one follower on
+    one side and three servers on the other. A client writes x=1 through the old leader. What
+    happens to that write?
   choices:
     - 'It is stored: the leader has accepted it'
-    - 'It is never committed, and lost in the end'
+    - 'It is never committed, and is eventually lost'
     - 'It is merged with what the others write'
   answer: 2
   hint: 'How many servers can the old leader reach, itself included? How many does it need?'
@@ -54,38 +55,40 @@ lesson:
       focus: [n1]
     - when: event 9
       say: >
-        The network splits. n1 and n2 are on one side; no message crosses the dashed line. n1 does
-        not know.
+        The network is partitioned. n1 and n2 are on one side, and no message crosses the dashed
+        line. n1 is unaware of this.
       focus: [n1, n2]
     - when: event 13
       say: >
-        n1 has appended x=1 and n2 has it too. Two of five: no majority, so n1 may not commit it,
-        and does not answer its client.
+        n1 has appended x=1, and n2 has it too. Two of five is not a majority, so n1 cannot commit
+        it and does not answer its client.
       focus: [n1, n2]
       pause: true
     - when: leader elected in n3 n4 n5
       say: >
-        On the other side three servers elect n3, in term 2. Now two servers believe that they
-        lead, but not the same term: n1 leads term 1, n3 leads term 2.
+        On the other side, three servers elect n3 in term 2. Now two servers believe that they lead,
+        but in different terms: n1 in term 1 and n3 in term 2.
       focus: [n1, n3]
     - when: decided 2 in n3 n4 n5
       say: >
-        What n3 has written in term 2 is on three servers: committed. It goes over the place at
-        which n1 has x=1.
+        n3's entry from term 2 is on three servers, so it is committed. It has the same position as
+        x=1 on n1.
       focus: [n3]
     - when: converged
       say: >
-        The network has healed. n1 and n2 hear from n3, and x=1 is overwritten. No client had been
-        told that it was stored: nothing was promised, and nothing is broken.
+        The partition has healed. n1 and n2 hear from n3, and x=1 is overwritten. That write was
+        never acknowledged to a client, so no guarantee is broken.
       focus: [n1]
   try:
-    - say: 'Cut the network between n3 and n4 instead. What becomes of x=1?'
+    - say: 'Put the partition between n3 and n4 instead. What happens to x=1?'
       replace: "partition n1 n2 | n3 n4 n5\n  - request n1 put x 1"
       by: "partition n1 n2 n3 | n4 n5\n  - request n1 put x 1\n  - run until decided 2 in n1"
-      shows: 'It is committed: n1, n2 and n3 are a majority. The rest of the old script does not fit any more, so the run ends there.'
-    - say: 'Never mend the network. Can n1 or n2 lead again?'
+      shows: >-
+        It is committed, because n1, n2 and n3 are a majority. The rest of the script no longer
+        applies, so the run ends there.
+    - say: 'Never heal the partition. Can n1 or n2 lead again?'
       replace: "  - heal all\n  - run until converged"
       by: '  - run 300ms'
-      shows: 'No. They ask for votes again and again, and two of five are too few.'
+      shows: 'No. They keep asking for votes, but two of five are too few.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.3, §5.4'

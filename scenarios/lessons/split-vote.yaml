@@ -27,17 +27,17 @@ lesson:
   time: 4m
   needs: [lessons/first-election]
   question: >
-    Two of four servers lose their patience in the same moment, and each asks for votes. Each gets
-    one other vote. What happens in this term?
+    Two of four servers time out at the same moment, and both ask for votes. Each gets one other
+    vote. What happens in this term?
   choices:
     - 'The one with the higher number wins'
-    - 'Both lead, each its half'
-    - 'Nobody leads; they try again in the next term'
+    - 'Each leads its own half'
+    - 'Neither leads; they try again in the next term'
   answer: 3
   beats:
     - when: event 1
       say: >
-        Two candidates of term 1, each with its own vote.
+        There are two candidates in term 1, and each has voted for itself.
       focus: [n1, n2]
     - when: event 5
       say: >
@@ -45,15 +45,15 @@ lesson:
       focus: [n1, n2]
     - when: event 8
       say: >
-        Whoever has voted says no to the other, until the term is over.
+        A server that has voted rejects the other candidate for the rest of the term.
       focus: [n3, n4]
     - when: leader elected
       say: >
-        Timeouts are random, so one of them loses its patience first: n1 begins term 2, is alone
-        this time, and wins. The term that nobody led has cost time and nothing else.
+        Timeouts are random, so one candidate times out first. n1 starts term 2, has no rival this
+        time, and wins. The term without a leader only cost time.
       focus: [n1]
   try:
-    - say: 'Let time decide instead of the script. Who tries again first?'
+    - say: 'Use real timeouts instead of the script. Which server tries again first?'
       replace: "  - fire n1 election\n  - deliver n3<-n1 RequestVote term=2\n  - deliver n4<-n1 RequestVote term=2\n  - deliver n1<-n3 RequestVoteReply term=2\n  - deliver n1<-n4 RequestVoteReply term=2"
       by: '  - run until leader elected'
       shows: 'n2, and it wins term 2.'

@@ -18,17 +18,17 @@ schedule:
 after_schedule: stop
 expect: { raft/election-safety: violates }
 lesson:
-  title: 'The term that never was'
+  title: 'The forgotten term'
   level: core
   time: 4m
   needs: [lessons/vote-forgotten]
   question: >
-    This time n2 does write down for whom it votes, but not in which term. It votes for n1 in term
-    1, restarts, and believes to be in term 0. A request for term 1 arrives. Does the stored vote
-    protect it?
+    This time n2 persists its vote, but not its term. It votes for n1 in term 1, restarts, and
+    believes that it is in term 0. Another request for term 1 arrives. Does the stored vote prevent
+    a second vote?
   choices:
     - 'Yes: the vote is on the disk'
-    - 'No: a newer term wipes the vote away'
+    - 'No: a newer term clears the vote'
   answer: 2
   hint: 'What does a server do with its vote when it hears of a higher term?'
   beats:
@@ -38,17 +38,17 @@ lesson:
       focus: [n1, n2]
     - when: event 5
       say: >
-        After the restart n2 is in term 0 again. Its vote is still there: look closer.
+        After the restart, n2 is in term 0 again. Inspect its state: the vote is still there.
       focus: [n2]
     - when: event 7
       say: >
-        Term 1 is new to it, so it begins term 1 with a clean sheet, and votes again. Vote and
-        term are one thing: they have to be written together.
+        Term 1 looks new to n2, so it clears its vote and votes again. The term and the vote must be
+        persisted together.
       focus: [n2, n3]
   try:
-    - say: 'Let n2 write down the term, too. What does it say to n3?'
+    - say: 'Let n2 persist the term too. Does it vote for n3?'
       replace: 'mutants: [term-not-persisted]'
       by: 'mutants: []'
-      shows: 'No: it is in term 1 still, and has voted.'
+      shows: 'No: it is still in term 1, and has already voted.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), Figure 2: currentTerm is persistent'

@@ -18,13 +18,13 @@ schedule:
 after_schedule: stop
 expect: { raft/election-safety: violates }
 lesson:
-  title: 'The voter who forgot'
+  title: 'The forgotten vote'
   level: core
   time: 4m
   needs: [lessons/first-election]
   question: >
-    n1 and n3 both stand for term 1. n2 votes for n1, crashes, and restarts. It did not write its
-    vote to the disk. Then the request of n3 arrives. What does n2 do?
+    n1 and n3 are both candidates in term 1. n2 votes for n1, crashes, and restarts. It did not
+    write its vote to disk. Then the request from n3 arrives. What does n2 do?
   choices:
     - 'It votes for n3'
     - 'It refuses: it has voted in this term'
@@ -34,7 +34,7 @@ lesson:
   beats:
     - when: event 1
       say: >
-        Two candidates of one term. n2 decides who wins.
+        There are two candidates in one term. The vote of n2 decides the election.
       focus: [n1, n3]
     - when: leader elected
       say: >
@@ -42,22 +42,24 @@ lesson:
       focus: [n1, n2]
     - when: event 5
       say: >
-        n2 is back. Its memory was lost with the crash, and the disk says that it never voted.
+        n2 has restarted. The crash erased its memory, and its disk has no vote.
       focus: [n2]
       pause: true
     - when: event 7
       say: >
-        So it votes again, in the same term, for the other one. Two leaders of one term: whoever
-        writes through either of them is lied to.
+        So it votes again in the same term, for the other candidate. The term now has two leaders,
+        and writes acknowledged by either can be lost.
       focus: [n2, n3]
   try:
-    - say: 'Let n2 write its vote to the disk. What does it say to n3?'
+    - say: 'Let n2 write its vote to disk. Does it vote for n3?'
       replace: 'mutants: [vote-not-persisted]'
       by: 'mutants: []'
       shows: 'No: it remembers, and only n1 leads.'
-    - say: 'Keep the error, and leave out the crash. Who notices?'
+    - say: 'Keep the bug, but remove the crash. Does anything fail?'
       replace: "  - crash n2\n  - restart n2\n"
       by: ''
-      shows: 'Nobody. This error shows only when a server crashes at the wrong moment: that is why it lives so long.'
+      shows: >-
+        No. This bug shows only if a server crashes at the wrong moment, which is why it survives
+        testing.
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), Figure 2: votedFor is persistent'

@@ -17,40 +17,40 @@ schedule:
 after_schedule: stop
 expect: { raft/election-safety: violates }
 lesson:
-  title: 'A letter from the past'
+  title: 'A vote from the past'
   level: core
   time: 4m
   needs: [lessons/term-forgotten]
   question: >
-    n2 stands for term 1; the vote of n1 is slow on its way. Meanwhile n2 tries again in term 2.
-    Now the old vote arrives. n2 counts it. Is a vote a vote?
+    n2 is a candidate in term 1, and the vote from n1 is delayed. Meanwhile n2 tries again in term
+    2. Now the old vote arrives, and n2 counts it. Is the vote still valid?
   choices:
     - 'Yes: n1 did vote for n2'
-    - 'No: it was for another term, and n1 may have voted for another since'
+    - 'No: it was for an earlier term, and n1 may have voted again since'
   answer: 2
   beats:
     - when: event 1
       say: >
-        n1 votes for n2 in term 1. Its answer is on its way.
+        n1 votes for n2 in term 1. Its reply is in flight.
       focus: [n1, n2]
     - when: leader elected
       say: >
-        n1 has begun term 2 itself and won it, with the vote of n3.
+        n1 has started term 2 itself and won it, with the vote of n3.
       focus: [n1, n3]
     - when: event 5
       say: >
-        n2 stands for term 2, too. It does not know of n1.
+        n2 also becomes a candidate in term 2. It does not know that n1 leads.
       focus: [n2]
       pause: true
     - when: event 6
       say: >
-        The vote of term 1 arrives and is counted for term 2. Two leaders of one term. Messages
-        may be late, twice or never: whoever receives one has to look at its term first.
+        The vote from term 1 arrives and is counted for term 2, which now has two leaders. Messages
+        can be delayed, duplicated or lost, so a receiver must always check their term first.
       focus: [n2]
   try:
-    - say: 'Let n2 look at the term of the vote. Does it lead?'
+    - say: 'Let n2 check the term of the vote. Does it lead?'
       replace: 'mutants: [stale-vote-reply]'
       by: 'mutants: []'
-      shows: 'No: the vote is of term 1, and n2 is in term 2. It is ignored.'
+      shows: 'No: the vote is from term 1 and n2 is in term 2, so it is ignored.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.1'

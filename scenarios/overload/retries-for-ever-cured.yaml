@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a server that does not work for those who have gone is itself again after a moment
+name: a server that sheds expired requests recovers quickly from a pause
 description: >
-  The same second of standstill and the same retries as in retries-for-ever. The server throws away
-  what has waited for longer than its clients do, so every answer that it gives is one that somebody
-  waits for.
+  The same one-second pause and the same retries as in retries-for-ever. The server drops requests
+  that have waited longer than the client timeout, so it works only on requests whose client is
+  still waiting.
 protocol: overload
 options: { service_ms: 10, patience_ms: 100, recover_ms: 4000 }
 cluster_config: { nodes: 1 }

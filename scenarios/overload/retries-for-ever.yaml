@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a server that was paused for a second is overloaded ever after, by retries
+name: after a one-second pause, retries keep a server overloaded forever
 description: >
-  60 requests a second come to a server that can serve 100. Then it stands still for a second. Its
-  clients wait for 100 ms and ask again, so the queue that has built up grows on: each request is
-  served, and nobody waits for the answer any more. The pause is the trigger, retries keep the
-  failure alive (a metastable failure). The cure: retries-for-ever-cured.
+  A server that can handle 100 requests per second receives 60. Then it is paused for one second.
+  Its clients time out after 100 ms and retry, so the queue keeps growing: every request is served
+  only after its client has given up. The pause is the trigger, and retries sustain the overload (a
+  metastable failure). The fix is in retries-for-ever-cured.
 protocol: overload
 options: { service_ms: 10, patience_ms: 100, recover_ms: 4000 }
 cluster_config: { nodes: 1 }

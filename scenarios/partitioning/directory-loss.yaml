@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: the only node of the directory is lost, and whoever has no route finds no owner
+name: the only directory node is lost, and a router without cached routes finds no owner
 description: >
-  The directory is one node, n1, and it does not come back. Routers that know the routes go on as long as
-  nothing moves; n2 comes back from a crash without them and has nobody to ask. A directory that is not
-  replicated is a single point of failure. The cure: directory-replicated.
+  The directory is a single node, n1, which crashes permanently. Routers with cached routes keep
+  working as long as no range moves. n2 restarts without its routes and has no directory to ask. An
+  unreplicated directory is a single point of failure. The fix is in directory-replicated.
 protocol: range-partitioning
 options: { directory: [n1], owners: [n4, n5], boundaries: [k5] }
 cluster_config: { nodes: 5 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: a directory that Raft replicates survives the loss of a node
 description: >
-  The same faults with a directory of three nodes: our own Raft, embedded. n1 is lost, and n2 is away for a
-  moment, too; when it is back two of three elect a leader, and routers get their routes.
+  The faults of directory-loss, with the directory replicated on three nodes by an embedded Raft. n1
+  is lost, and n2 is briefly down too. When n2 returns, two of three elect a leader, and routers get
+  their routes.
 protocol: range-partitioning
 options: { directory: [n1, n2, n3], owners: [n4, n5], boundaries: [k5] }
 cluster_config: { nodes: 5 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a hot range is split where half of its operations are, and the busy node gives parts away
+name: a hot range is split in half by load, and the busy node gives parts away
 description: >
-  Every 300 ms nodes tell each other how much they had to do. A range with more operations than 15 is
-  split at the key that halves them; a node that does twice as much as the idlest gives it the range that
-  fits best; cold neighbours are merged again. All the while clients read and write: each change is one
-  compare-and-swap of the replicated directory, and a router with a stale route hears so by the epoch.
+  Every 300 ms, nodes report their load to each other. A range with more than 15 operations is split
+  at the key that halves its load. A node with twice the load of the idlest gives it the
+  best-fitting range, and cold adjacent ranges are merged. Clients keep reading and writing
+  throughout. Each change is one compare-and-swap on the replicated directory, and routers detect
+  stale routes by their epoch.
 protocol: range-partitioning
 options:
   { balance: true, boundaries: [k2], owners: [n1, n1], balance_ms: 300, split_operations: 15 }

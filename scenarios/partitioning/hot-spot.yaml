@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: nine operations in ten go to four keys, and all of them to one node
 description: >
-  Keys are skewed, as they always are, and the ranges stay where they were put: n1 answers everything
-  while three nodes look on. Nothing is wrong with it, but that n1 is the limit. The cure: hot-spot-split.
+  The key distribution is skewed and ranges never move, so n1 serves the load while three nodes are
+  idle. No invariant is violated, but n1 is the bottleneck. The fix is in hot-spot-split.
 protocol: range-partitioning
 options:
   { balance: false, boundaries: [k2], owners: [n1, n1], balance_ms: 300, split_operations: 15 }

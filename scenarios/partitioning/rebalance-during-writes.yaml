@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: ranges move, split and crash in the middle while clients write, and nothing is lost
+name: ranges move and split while nodes crash and clients write, and nothing is lost
 description: >
-  An owner that gives a range away stops to serve it, sends its content, and when that is on the next
-  owner's disk swaps the entry of the directory. Both nodes crash in the middle once: who comes back
-  asks the directory what has become of it. Every key has one owner in every epoch; retries are known to
-  the range wherever it is, for the sessions of clients move with it.
+  To move a range, its owner stops serving it and sends its contents. Once the next owner has
+  persisted them, it swaps the directory entry. Each of the two nodes crashes once during a move,
+  and asks the directory for the outcome after its restart. Every key has one owner in every epoch.
+  Client sessions move with the range, so retries are still recognized.
 protocol: range-partitioning
 options: { boundaries: [k4, k7], directory: [n1, n2, n3] }
 cluster_config: { nodes: 4 }

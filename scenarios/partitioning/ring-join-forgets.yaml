@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: an old owner forgets its keys as soon as it has sent them to the new one
+name: an old owner deletes its keys as soon as it has sent them to the new one
 description: >
-  The error of the mutant ring-concurrent-join (scylladb#2308, #6005: writes lost while nodes join). What
-  is on its way is on no disk, and who gets it may not own it any more. The cure: ring-join.
+  The mutant ring-concurrent-join reproduces scylladb#2308 and #6005, where writes were lost while
+  nodes joined. Keys in flight are on no disk, and the receiver may no longer own them. The fix is
+  in ring-join.
 protocol: consistent-hashing
 options: { members: [n1, n2, n3] }
 cluster_config: { nodes: 5 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: nodes join and leave a ring of consistent hashing, and every key finds its new owners
+name: nodes join and leave a consistent hash ring, and every key reaches its new owners
 description: >
-  Keys belong to the next three nodes on the ring. Two nodes join almost at once, one crashes meanwhile,
-  one leaves. Whoever does not own a key any more keeps it until all its owners have confirmed it, in the
-  same ring; so what two of three copies have confirmed stays on two disks at any time (DeCandia et al.
-  2007, §4.8). In the end the copies agree. Without the confirmation: ring-join-forgets.
+  A key belongs to the next three nodes on the ring. Two nodes join almost simultaneously, one
+  crashes meanwhile, and one leaves. A former owner keeps a key until all current owners have
+  confirmed it in the same ring. A write confirmed by two of three copies therefore always stays on
+  two disks (DeCandia et al. 2007, §4.8), and the copies eventually agree. ring-join-forgets skips
+  the confirmation.
 protocol: consistent-hashing
 options: { members: [n1, n2, n3] }
 cluster_config: { nodes: 5 }

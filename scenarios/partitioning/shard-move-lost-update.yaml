@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: writes that come after the copy of a range was taken stay behind with its old owner
+name: writes that arrive after a range was copied are lost with its old owner
 description: >
-  The mutant goes on serving a range while its content is on its way to the next owner. What is written
-  in between is confirmed and gone with the old owner's copy. The cure is to stop first:
-  rebalance-during-writes.
+  The mutant keeps serving a range while its contents are in flight to the next owner. Writes in
+  that interval are confirmed, and then deleted with the old owner's copy. The fix is to stop
+  serving first: rebalance-during-writes.
 protocol: range-partitioning
 options: { boundaries: [k4, k7], directory: [n1, n2, n3] }
 cluster_config: { nodes: 4 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: the old owner of a range goes on answering those whose route is stale
+name: the old owner of a range keeps answering routers with a stale route
 description: >
-  The mutant does not forget a range that it has given away, and does not look at the epoch. Routers that
-  have cached the route from before read there what is long out of date, and write what nobody will see.
-  The cure is to name the epoch with every request: rebalance-during-writes.
+  The mutant keeps a range that it has given away, and does not check the epoch. Routers with the
+  old route read stale values there, and their writes never reach the new owner. The fix is to check
+  the epoch of every request: rebalance-during-writes.
 protocol: range-partitioning
 options: { boundaries: [k4, k7], directory: [n1, n2, n3] }
 cluster_config: { nodes: 4 }

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: an acceptor loses its disk, comes back as if nothing had been, and a chosen value changes
+name: an acceptor loses its disk and rejoins, and a chosen value changes
 description: >
-  n1 and n2 accept a value, so it is chosen. Then n2 loses its disk, restarts, and takes part at
-  once, with nothing promised and nothing accepted. n3 asks n2, hears of no value, proposes its own,
-  and with n2 it has a quorum: a second value is chosen in slot 1. Paxos needs stable storage (Paxos
-  Made Simple, §2.5). Paxos Made Live (§5.1) lets such a replica only listen, until it has seen a whole
-  instance of Paxos begin and end.
+  n1 and n2 accept a value, so it is chosen. Then n2 loses its disk, restarts, and immediately takes
+  part again with no promises or accepted values. n3 runs phase 1 with n2, finds no value, and
+  proposes its own. n3 and n2 form a quorum, so a second value is chosen in slot 1. Paxos needs
+  stable storage (Paxos Made Simple, §2.5). In Paxos Made Live (§5.1), such a replica does not vote
+  until it has observed a complete Paxos instance.
 protocol: multi-paxos
 cluster_config: { nodes: 3 }
 disk: { sync_ms: 0 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: an acceptor that has lost its disk is replaced by another node
 description: >
-  A cure for acceptor-amnesia: whoever has lost its disk never comes back under its old name. n2 loses
-  it and stays away; a new configuration has n4 in its place, which promises before it accepts
-  anything (Paxos Made Simple, §3, end). x=1 was chosen with n2, and survives it at n1.
+  A fix for acceptor-amnesia: a node that has lost its disk never rejoins under its old name. n2
+  loses its disk and stays down. A new configuration replaces it with n4, which promises before it
+  accepts anything (Paxos Made Simple, §3, end). x=1 was chosen with n2, and survives on n1.
 protocol: multi-paxos
 options: { acceptors: [n1, n2, n3], window: 4 }
 cluster_config: { nodes: 4 }

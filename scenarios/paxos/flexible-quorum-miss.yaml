@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: two promises and three acceptances of five need not meet, and two values are chosen
+name: quorums of two and three among five need not overlap, and two values are chosen
 description: >
-  Flexible Paxos lets one choose the quorums of the two phases, as long as each of phase 1 meets
-  each of phase 2: together more than all acceptors. Here they are 2 and 3 of 5, one too few. n1
-  has x=1 chosen by n1, n2 and n3. n5 asks only n4, hears nothing, and gets n4, n5 and n3 to accept
-  x=5 in the same slot. The quorums do meet, but too late: n3 was never asked in phase 1.
+  Flexible Paxos allows any quorum sizes as long as every phase 1 quorum overlaps with every phase 2
+  quorum, so their sum must exceed the number of acceptors. Here they are 2 and 3 of 5, which is one
+  too few. n1, n2 and n3 choose x=1. n5 runs phase 1 with only n4, finds no value, and gets n3, n4
+  and n5 to accept x=5 in the same slot. The phase 2 quorums overlap in n3, but n3 was never asked
+  in phase 1.
 protocol: multi-paxos
 options: { prepare_quorum: 2, accept_quorum: 3 }
 cluster_config: { nodes: 5 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: with small quorums of phase 2 a stable leader needs one other acceptor, and an election four
+name: with flexible quorums, a leader commits with two acceptors but an election needs four
 description: >
-  Promises of four of five make a leader, and two acceptances choose a value: the two always meet
-  (Flexible Paxos, Howard, Malkhi and Spiegelman, 2016). Three followers crash, more than a majority,
-  and the leader goes on with the fourth. Then the leader crashes as well: nobody can be elected
-  before four are back. Watch the operations go on from 2 s to 4 s, and stop from 4 s to 6 s.
+  A leader needs promises from four of five acceptors, and two acceptances choose a value, so the
+  quorums always overlap (Flexible Paxos, Howard, Malkhi and Spiegelman, 2016). Three followers
+  crash, and the leader continues with the fourth. Then the leader crashes too, and no new one can
+  be elected until four nodes are up. Watch operations continue from 2 s to 4 s, and stop from 4 s
+  to 6 s.
 protocol: multi-paxos
 options: { prepare_quorum: 4, accept_quorum: 2 }
 cluster_config: { nodes: 5 }

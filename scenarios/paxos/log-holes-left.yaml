@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a new leader leaves the holes that it finds, and the log never goes on
+name: a new leader does not fill the gaps in the log, so the log stalls
 description: >
-  As log-holes, with the mutant that proposes nothing where phase 1 has found nothing. What lies behind
-  a hole may be chosen, but it is never applied: every node waits for a slot in which nobody will
-  ever propose (Paxos Made Simple, §3). Nothing wrong happens, only nothing more.
+  The same as log-holes, with a mutant that proposes nothing where phase 1 found nothing. Values
+  after a gap may be chosen, but are never applied, because every node waits for a slot that stays
+  empty (Paxos Made Simple, §3). Safety holds, but there is no progress.
 protocol: multi-paxos
 mutants: [paxos-gap-not-filled]
 cluster_config: { nodes: 3, failure_tolerance: 1 }

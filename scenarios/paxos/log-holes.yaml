@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a new leader finds holes in the log and fills them with no-ops
+name: a new leader finds gaps in the log and fills them with no-ops
 description: >
-  n1 proposes in five slots at a time; only the second and the fifth reach n2 before n1 crashes. n2
-  leads, finds those two in phase 1 and nothing in the slots between: it proposes no-ops there, so
-  that what lies behind them can be applied (Paxos Made Simple, §3). n1 comes back, learns it all, and
-  the requests that got lost are simply not there. Watch slots 1, 3 and 4.
+  n1 proposes in five slots at once, and only the second and fifth reach n2 before n1 crashes. n2
+  becomes the leader and finds those two in phase 1. It proposes no-ops in the other slots, so that
+  the later values can be applied (Paxos Made Simple, §3). n1 restarts and learns the log, which
+  does not contain the lost requests. Watch slots 1, 3 and 4.
 protocol: multi-paxos
 cluster_config: { nodes: 3, failure_tolerance: 1 }
 network_assumptions: { latency_ms: 5 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a master whose clock is slow believes in its lease for too long
+name: a master with a slow clock relies on its lease for too long
 description: >
-  As master-lease, but the mutant counts on the whole lease, without a margin, and the clock of the
-  master runs at half speed. Cut off from the others it believes in its lease twice as long as they
-  do: they elect another master and write, and the old one answers a read from its old state.
+  The same as master-lease, but the mutant uses the full lease with no margin, and the master's
+  clock runs at half speed. During a partition, the master believes in its lease twice as long as
+  the others do. They elect another master and write, while the old one serves a stale read.
 protocol: multi-paxos
 mutants: [paxos-master-lease-skew]
 options: { reads: lease, election_timeout_ms: [150, 160], heartbeat_ms: 50, lease_ms: 140 }

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a master answers reads by itself, and gives them up in time when it is cut off
+name: a master serves reads under a lease, and stops in time when it is partitioned
 description: >
-  Reads do not go through the log: a master that holds a lease answers them from its own state
-  (Paxos Made Live, §5.2). Acceptors that have heard it promise nobody else anything for a while; the
-  master counts a little less, for clocks differ, here by a tenth. It is cut off with one follower:
-  its lease runs out before anybody else can lead, so its reads wait. Watch the pause, and that no
-  read is stale.
+  Reads bypass the log: a master that holds a lease answers them from its own state (Paxos Made
+  Live, §5.2). Acceptors that have heard from it make no promises to other proposers for a while.
+  The master uses a slightly shorter lease to allow for clock drift, here 10%. It is partitioned
+  with one follower, and its lease expires before another node can lead, so its reads wait. Watch
+  the pause; no read is stale.
 protocol: multi-paxos
 options: { reads: lease }
 cluster_config: { nodes: 5, failure_tolerance: 2 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a new leader gives up its own value and finishes what another has begun
+name: a new leader adopts the previous leader's value instead of proposing its own
 description: >
-  The cure of own-value: the same schedule with the protocol as it is written. n2 reports that it has
-  accepted x=1, so n3 proposes that in slot 1, whatever its own client wants (rule P2c of Paxos Made
-  Simple, §2.2). The request x=3 goes to slot 2. Watch that nothing is lost, though n1 never told
-  anybody that x=1 was chosen.
+  The fix for own-value: the same schedule with the correct protocol. n2 reports that it has
+  accepted x=1, so n3 proposes that in slot 1 instead of its own client's request (rule P2c of Paxos
+  Made Simple, §2.2). The request x=3 goes to slot 2. Nothing is lost, although n1 never announced
+  that x=1 was chosen.
 protocol: multi-paxos
 cluster_config: { nodes: 3 }
 disk: { sync_ms: 0 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: a new leader proposes its own value where another one was chosen
 description: >
-  n1 and n2 have chosen x=1 in slot 1, and n1 is gone. n3 does phase 1 with n2, which reports what
-  it has accepted. Rule P2c says that n3 must propose that very value; the mutant proposes the
-  request of its own client instead. n2 accepts it under the higher ballot, and slot 1 has two
-  chosen values (Paxos Made Simple, §2.2). Without the mutant n3 finishes what n1 has begun.
+  n1 and n2 have chosen x=1 in slot 1, and n1 is down. n3 runs phase 1 with n2, which reports what
+  it has accepted. Rule P2c requires n3 to propose that value, but the mutant proposes its own
+  client's request. n2 accepts it under the higher ballot, so slot 1 has two chosen values (Paxos
+  Made Simple, §2.2). Without the mutant, n3 completes n1's proposal.
 protocol: multi-paxos
 mutants: [paxos-p1-ignores-accepted]
 cluster_config: { nodes: 3 }

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a configuration that is used before α slots have passed decides slots of the old one
+name: a configuration used before α slots have passed decides a slot of the old one
 description: >
-  The mutant uses a new configuration in the very next slot. n1 has proposed in slots 1 and 2; slot
-  1 replaces n1, n2 and n3 by n1, n4 and n5. Slot 2 is on its way to the old acceptors, n2 and n3,
-  and is chosen there. n5, which has learned slot 1, asks only the new ones, finds nothing, and gets
-  something else chosen in slot 2. With the rule slot 2 belongs to the old acceptors for everyone
-  (Paxos Made Simple, §3, end).
+  The mutant uses a new configuration in the very next slot. n1 has proposed in slots 1 and 2, and
+  slot 1 changes the acceptors from n1, n2, n3 to n1, n4, n5. The proposal for slot 2 is already in
+  flight to the old acceptors n2 and n3, and is chosen there. n5 has learned slot 1, so it asks only
+  the new acceptors, finds nothing, and gets a different value chosen in slot 2. With the α rule,
+  every node uses the old acceptors for slot 2 (Paxos Made Simple, §3, end).
 protocol: multi-paxos
 mutants: [paxos-reconfig-no-alpha]
 options: { acceptors: [n1, n2, n3], window: 2 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: the acceptors are replaced one by one while clients write
 description: >
-  n1, n2 and n3 accept; n4, n5 and n6 wait. An administrator adds and removes them. Each change is a
-  value of the log and is in force α slots later, here 4: until then the old acceptors decide, and the
-  leader fills what is missing with no-ops (Paxos Made Simple, §3, end). Before it proposes to new
-  acceptors, it asks for their promises. Watch the leader go when it may not lead any more.
+  n1, n2 and n3 are the acceptors, and n4, n5 and n6 are spare. An administrator adds and removes
+  acceptors. Each change is a value in the log and takes effect α slots later, here 4. Until then
+  the old acceptors decide, and the leader fills unused slots with no-ops (Paxos Made Simple, §3,
+  end). The leader asks new acceptors for their promises before it proposes to them. Watch the
+  leader step down once it is removed.
 protocol: multi-paxos
 options: { acceptors: [n1, n2, n3], window: 4, snapshot_threshold: 50 }
 cluster_config: { nodes: 6 }

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: acceptors that do not say why they refuse leave their proposers in the dark
+name: without rejections, proposers never learn that their ballots are too low
 description: >
-  n3 is cut off for 40 s and campaigns alone, round after round. When it is back, n1 and n2 promise its
-  high ballot; then it crashes. With the mutant an acceptor ignores whatever is lower, and a proposer
-  counts its own rounds only: n1 and n2 ask for rounds 2, 3, 4, … and hear nothing, and with the
-  growing waits between them they do not get there in time. An answer that names the higher ballot
-  would take them there at once (Paxos Made Simple, §2.4: it is a good idea to tell).
+  n3 is partitioned for 40 s and campaigns alone, round after round. When it returns, n1 and n2
+  promise its high ballot, and then it crashes. With the mutant, an acceptor silently ignores lower
+  ballots, and a proposer only increments its own round. n1 and n2 try rounds 2, 3, 4, … without any
+  reply, and with growing backoff they do not catch up in time. A rejection that names the higher
+  ballot would get them there immediately (Paxos Made Simple, §2.4).
 protocol: multi-paxos
 mutants: [paxos-nack-missing]
 options: { election_timeout_ms: [50, 100] }

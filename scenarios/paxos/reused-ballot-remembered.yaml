@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: a proposer that restarts remembers its round and begins a higher one
 description: >
-  The cure of reused-ballot: the same schedule with the protocol as it is written. A round is on disk
-  before anybody hears of it (Paxos Made Simple, §2.5), so n1 comes back with 2.n1. The old proposal
-  arrives late and does no harm: a ballot tells the two apart.
+  The fix for reused-ballot: the same schedule with the correct protocol. A proposer persists its
+  round before it uses it (Paxos Made Simple, §2.5), so n1 continues with 2.n1 after its restart.
+  The old proposal arrives late but is harmless, because its ballot is different.
 protocol: multi-paxos
 cluster_config: { nodes: 3 }
 disk: { sync_ms: 5 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: proposers, acceptors and learners may be different nodes
 description: >
-  n1 and n2 propose, n3, n4 and n5 accept, and n1, n2 and n6 learn and apply (Paxos Made Simple, §2.1:
-  three roles, which a process may combine or not). A proposer and an acceptor crash; the others are
-  enough. Watch that acceptors remember, but have no state machine.
+  n1 and n2 are proposers; n3, n4 and n5 are acceptors; and n1, n2 and n6 are learners. Paxos Made
+  Simple, §2.1, defines the three roles, which a process may combine. One proposer and one acceptor
+  crash, and the rest continue. Note that the acceptors store proposals but do not apply them.
 protocol: multi-paxos
 options:
   proposers: [n1, n2]

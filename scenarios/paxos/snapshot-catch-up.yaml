@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a node that missed more than others still hold gets a snapshot
+name: a node that missed compacted slots catches up from a snapshot
 description: >
-  n5 sleeps while the others decide hundreds of slots, each keeping only a snapshot of the state and
-  the slots since. When n5 is back, the slots that it needs are gone: it asks, and gets the state
-  that they led to, then the rest slot by slot (Paxos Made Live, §5.5). Acceptors forget with the
-  snapshot what they have accepted, and say so in their promises.
+  n5 is away while the others decide hundreds of slots. Each keeps only a snapshot and the slots
+  after it. When n5 returns, the slots that it needs are gone, so it receives the snapshot and then
+  the remaining slots (Paxos Made Live, §5.5). Acceptors also discard the proposals that a snapshot
+  covers, and report this in their promises.
 protocol: multi-paxos
 options: { snapshot_threshold: 20 }
 cluster_config: { nodes: 5, failure_tolerance: 2 }

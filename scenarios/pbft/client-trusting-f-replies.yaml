@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a client that trusts f replies trusts a liar
+name: a client that trusts f replies accepts a Byzantine replica's result
 description: >
-  A client may believe a result only when f + 1 replicas give it, for then one of them is correct
-  (Castro and Liskov 1999, §2 and §4.1). This one is content with f, here with one. The replicas agree
-  all the time; but n2 answers what it likes, sometimes it is the first to answer, and the client takes
-  the lie for the register's value. Without the mutant pbft-client-f-replies the same liar is harmless.
+  A client may accept a result only after f + 1 matching replies, because one of them is then
+  correct (Castro and Liskov 1999, §2 and §4.1). This client accepts f replies, which here is one.
+  The correct replicas always agree, but the Byzantine n2 sends wrong results. When it answers
+  first, the client accepts a wrong value for the register. Without the mutant
+  pbft-client-f-replies, the same Byzantine node is harmless.
 protocol: pbft
 mutants: [pbft-client-f-replies]
 cluster_config: { nodes: 4, failure_tolerance: 1 }

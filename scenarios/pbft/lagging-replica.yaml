@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a replica that was cut off fetches a checkpoint that the others have proven
+name: a replica that was partitioned catches up from a certified checkpoint
 description: >
-  n4 is cut off for two seconds. The other three go on: with f = 1 they are a quorum. Their checkpoints
-  are stable and their logs of that time discarded (Castro and Liskov 1999, §4.3), so nobody can repeat
-  to n4 what it has missed. It hears 2f + 1 CHECKPOINT messages for a state it does not have, fetches
-  the state from one of them and checks it by its digest.
+  n4 is partitioned for two seconds. The other three continue, because with f = 1 they are a quorum.
+  Their checkpoints become stable and they discard their logs (Castro and Liskov 1999, §4.3), so
+  they cannot resend what n4 missed. n4 receives 2f + 1 CHECKPOINT messages for a state that it
+  lacks, fetches the state from one replica, and verifies its digest.
 protocol: pbft
 options: { checkpoint_interval: 8 }
 cluster_config: { nodes: 4, failure_tolerance: 1 }

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: reads outside the order see every finished write, whatever one replica says
+name: read-only requests see every completed write, despite one Byzantine replica
 description: >
-  A read is asked of all replicas at once and answered without ordering it; the client believes 2f + 1
-  equal replies, and asks again in the ordinary way when writes keep them from being equal (Castro and
-  Liskov 1999, §5.1). Writes take 2f + 1 replies, too, so that each read meets one correct replica that
-  knows them. n2 lies to replicas and clients from the first second on: it can make reads slow, but not
-  wrong. With pbft-readonly-f1 or pbft-readonly-write-f1 they are.
+  A read goes to all replicas and is answered without being ordered. The client needs 2f + 1
+  matching replies, and retries as an ordinary request if concurrent writes make them differ (Castro
+  and Liskov 1999, §5.1). Writes also need 2f + 1 replies, so that every read reaches a correct
+  replica that has them. From the first second on, n2 sends false messages to replicas and clients.
+  It can make reads slow, but not wrong. The mutants pbft-readonly-f1 and pbft-readonly-write-f1
+  allow wrong reads.
 protocol: pbft
 options: { read_only: true }
 cluster_config: { nodes: 4, failure_tolerance: 1 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a silent primary costs a timeout, two in a row cost three, and then the cluster goes on
+name: one silent primary costs a timeout and two in a row cost three, then the cluster resumes
 description: >
-  n1, the primary of view 0, crashes, and so does n2, the primary of view 1, before it can begin its
-  view. The backups wait for a request (250 ms), ask for view 1, wait for it as long again, and ask for
-  view 2 with twice the patience (Castro and Liskov 1999, §4.4, §4.5.2); n1 is back by then, or three
-  of four could not go on. n3 begins view 2, and what clients have asked for meanwhile is executed.
+  n1, the primary of view 0, crashes. n2, the primary of view 1, also crashes before it can start
+  its view. The backups wait 250 ms for a request, ask for view 1, wait as long again, and ask for
+  view 2 with a doubled timeout (Castro and Liskov 1999, §4.4, §4.5.2). n1 has restarted by then,
+  which a quorum of three requires. n3 starts view 2, and the waiting requests are executed.
 protocol: pbft
 options: { view_change_ms: 250 }
 cluster_config: { nodes: 4, failure_tolerance: 1 }

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: what is executed before it has committed is undone when the view changes, and nobody saw it
+name: a view change rolls back a tentative execution before any client has seen it
 description: >
-  Replicas execute a request as soon as it is prepared, and 2f + 1 equal tentative replies of one view
-  end it, one message delay earlier (Castro and Liskov 1999, §5.1). For a while nobody hears n2, and n4
-  does not hear n1 at first: only n2 is prepared, and executes; then the others change the view without it. Reads
-  go outside the order and wait for what is tentative. With pbft-tentative-no-rollback n2 keeps a state
-  that nobody else has.
+  Replicas execute a request as soon as it is prepared, and 2f + 1 matching tentative replies from
+  one view complete it one message delay earlier (Castro and Liskov 1999, §5.1). For a while all
+  messages from n2 are lost, and n4 initially misses those from n1. Only n2 is prepared and
+  executes; the others then change the view without it. Reads are not ordered, and wait for
+  tentative writes to commit. With pbft-tentative-no-rollback, n2 keeps a state that no other
+  replica has.
 protocol: pbft
 options: { tentative: true, read_only: true }
 cluster_config: { nodes: 4, failure_tolerance: 1 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: with two liars of four replicas two correct ones execute different requests
+name: with two Byzantine replicas among four, the correct ones execute different requests
 description: >
-  3f + 1 replicas survive f liars, and no protocol survives more (Castro and Liskov 1999, §3). n1 lives
-  twice, and so does n4: one instance of each agrees with n2 on one request for number 1, the other with
-  n3 on another. Each side has 2f + 1 votes, two of them from liars, so the two quorums share no correct
-  replica.
+  3f + 1 replicas tolerate f Byzantine nodes, and no protocol tolerates more (Castro and Liskov
+  1999, §3). n1 and n4 each run as twins. One instance of each agrees with n2 on a request for
+  sequence number 1, and the other agrees with n3 on a different one. Each side has 2f + 1 votes,
+  two of them Byzantine, so the two quorums share no correct replica.
 protocol: pbft
 cluster_config: { nodes: 4, failure_tolerance: 1 }
 network_assumptions: { byzantine: [n1, n4] }
@@ -31,7 +31,7 @@ schedule:
   - drop n3<-n1 Commit
   - drop n3<-n2 Commit
   - drop n3<-n4 Commit
-  # The others, and n3.
+  # The second instances, and n3.
   - { twin: [n1, n4] }
   - request n1 put x 2
   - deliver n3<-n1 PrePrepare

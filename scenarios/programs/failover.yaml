@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: a Redis failover loses a write that the primary has acknowledged
 description: >
-  A partition leaves the app alone with the primary, which goes on acknowledging writes. Sentinel
-  promotes the replica, which has none of them. When the app reaches the new primary, it is given an
-  invoice number that it has already used.
+  A partition isolates the app with the primary, which keeps acknowledging writes. Sentinel promotes
+  the replica, which has none of them. When the app reaches the new primary, it gets an invoice
+  number that it has already used.
 programs:
   primary: { run: redis }
   replica: { run: redis, options: { replica_of: 'primary:6379' } }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: two of three Redis servers restart, and remember who holds the lock
 description: >
-  As lock.yaml, but each server has a change on its disk before it answers. The restarts do no harm
-  then; a search finds what still does.
+  The same as lock.yaml, but each server persists a change before it replies. Restarts are then
+  harmless, and a search finds the faults that still break the lock.
 programs:
   redis: { run: redis, count: 3, options: { append_only: always } }
   worker: { run: ./lock/worker.ts, count: 2, env: { REDIS: 'redis-1,redis-2,redis-3' } }

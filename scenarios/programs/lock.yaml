@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: two workers hold one lock, for two of three Redis servers restart and forget it
+name: two workers hold one lock, because two of three Redis servers restart and forget it
 description: >
-  The workers take turns by the published redlock over three Redis servers that keep nothing on
-  disk. Whoever has the lock in two of them has it; a server that restarts has forgotten whom it
-  gave it to.
+  The workers take turns using the redlock package, with three Redis servers that have no
+  persistence. A worker holds the lock if two of the servers have granted it. A server that restarts
+  forgets its grant.
 programs:
   redis: { run: redis, count: 3 }
   worker: { run: ./lock/worker.ts, count: 2, env: { REDIS: 'redis-1,redis-2,redis-3' } }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: two workers sell tickets from one row of Postgres
+name: two workers sell tickets from one Postgres row
 description: >
   Each sale reads the count and writes it back in one transaction, at the default level, READ
   COMMITTED. A search finds two transactions that overlap and sell the same ticket.

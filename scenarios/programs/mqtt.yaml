@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a sensor reports to a broker by the published MQTT.js
+name: a sensor publishes to a broker with the MQTT.js package
 description: >
-  Nothing goes wrong here. A search finds the break of a connection after which a message is lost.
+  This run has no faults and passes. A search finds a dropped connection after which a message is
+  lost.
 programs:
   broker: { run: mqtt }
   sensor: { run: ./mqtt/sensor.ts }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a write that asks for the newest timestamp first is never lost to a fast clock
+name: a write that first queries the newest timestamp is never lost to a fast clock
 description: >
-  The same as lost-update, with the same clocks, but a write asks a majority for the newest timestamp
-  and goes one beyond it (Lynch and Shvartsman 1997). It takes one more round trip, and no clock
-  matters any more. Watch the Query in front of each write's Propagate.
+  The same as lost-update, with the same clocks, but a write queries a majority for the newest
+  timestamp and picks the next higher one (Lynch and Shvartsman 1997). This costs one more round
+  trip, and clocks no longer matter. Watch the Query before each write's Propagate.
 protocol: quorum-register
 options: { timestamps: logical }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

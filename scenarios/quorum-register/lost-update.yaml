@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a confirmed write is lost, for its coordinator's clock was behind
+name: a confirmed write is lost, because its coordinator's clock was behind
 description: >
-  A write takes its timestamp from the clock of the node that coordinates it, and the last writer
-  wins, by those clocks: Dynamo's way. n1's clock is 300 ms ahead. Whatever is written through n1
-  wins against everything that is written in the next 300 ms through the others: they confirm their
-  writes, every replica throws them away, and nobody is told. Watch a write that is confirmed and a
-  read right after it that sees the value from before. The cure: lost-update-cured.
+  As in Dynamo-style stores, a write takes its timestamp from its coordinator's clock, and the
+  highest timestamp wins. n1's clock is 300 ms ahead, so a write through n1 beats all writes through
+  other nodes for the next 300 ms. Those writes are confirmed, but every replica silently discards
+  them. Watch for a confirmed write followed by a read that returns the previous value. The fix is
+  in lost-update-cured.
 protocol: quorum-register
 options: { timestamps: clock }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

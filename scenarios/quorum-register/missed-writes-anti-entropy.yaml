@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: replicas that compare what they hold catch up without a reader
+name: anti-entropy repairs a replica without any reads
 description: >
-  The same two writes as in missed-writes. Now and then a replica sends another one, drawn at
-  random, hashes of all that it holds (Digest, a Merkle tree of one level). Where they differ the
-  other answers with its versions (Difference), and gets what it lacks itself (Repair). Once all are
-  equal only digests remain.
+  The same two writes as in missed-writes. Periodically, a replica sends a random peer the hashes of
+  all its data (Digest, a one-level Merkle tree). Where hashes differ, the peer replies with its
+  versions (Difference) and receives those that it lacks (Repair). Once all replicas are equal, they
+  exchange only digests.
 protocol: quorum-register
 cluster_config: { nodes: 3, failure_tolerance: 1 }
 network_assumptions: { latency_ms: 5 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a read repairs the key that it reads, and leaves the other one behind
+name: read repair fixes only the key that is read
 description: >
-  The same two writes as in missed-writes. Then somebody reads x: the reader takes the newest
-  version that a majority knows, and stores it where it is missing (read-repair). Nobody reads y, so
-  n3 still lacks it.
+  The same two writes as in missed-writes. Then a client reads x. The coordinator takes the newest
+  version from a majority and stores it where it is missing (read repair). No client reads y, so n3
+  still lacks it.
 protocol: quorum-register
 cluster_config: { nodes: 3, failure_tolerance: 1 }
 network_assumptions: { latency_ms: 5 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a replica that missed two writes is behind for ever, for nobody reads them
+name: a replica that missed two writes stays behind forever, because they are never read
 description: >
-  n3 is cut off while x and y are written. A majority has them, so clients are content; n3 learns
-  of a key only when somebody reads it. Should n1 or n2 lose its disk now, one replica is left.
-  missed-writes-read-repair shows what a read mends, missed-writes-anti-entropy what needs no
-  reader.
+  n3 is partitioned while x and y are written. A majority has them, so the writes succeed, but n3
+  learns of a key only when a client reads it. If n1 or n2 lost its disk now, only one copy would
+  remain. missed-writes-read-repair shows what a read repairs, and missed-writes-anti-entropy shows
+  repair without reads.
 protocol: quorum-register
 cluster_config: { nodes: 3, failure_tolerance: 1 }
 network_assumptions: { latency_ms: 5 }

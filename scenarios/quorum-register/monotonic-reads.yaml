@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a client sees a new value, looks once more and sees the old one
+name: a client reads a new value, reads again and gets the old one
 description: >
-  Two clients read and write, each time at any replica (R = W = 1). One of them sees a value on a
-  replica that has it already, asks the next replica, and sees the value from before.
-  Nothing is ever lost and all replicas agree in the end, but whoever refreshes a page sees the new
-  comment vanish. The cure: session-guarantees-cured.
+  Two clients read and write at random replicas (R = W = 1). One client reads a value from a replica
+  that already has it, then reads the previous value from another replica. Nothing is lost and the
+  replicas eventually agree, but a user who refreshes a page would see a new comment vanish. The fix
+  is in session-guarantees-cured.
 protocol: quorum-register
 options: { read_quorum: 1, write_quorum: 1, write_back: false }
 cluster_config: { nodes: 3, failure_tolerance: 1 }
@@ -33,7 +33,7 @@ lesson:
   beats:
     - when: event 4
       say: >
-        n1 has stored what c2 writes; n2 will hear of it soon, n3 much later.
+        n1 has stored the write from c2. n2 will receive it soon, and n3 much later.
       focus: [n1, n3]
     - when: event 19
       say: >
@@ -41,17 +41,19 @@ lesson:
       focus: [n1]
     - when: event 36
       say: >
-        Much later c1 reads again. This time n3 answers, which still knows of nothing.
+        Much later, c1 reads again. This time n3 answers, which still does not have the write.
       focus: [n3]
       pause: true
     - when: event 37
       say: >
-        To c1 a value has disappeared, and nobody has deleted it.
+        From c1's point of view, a value has disappeared without being deleted.
       focus: [n3]
   try:
     - say: 'Let every read and write ask two of the three replicas. Can a read still go back?'
       replace: 'read_quorum: 1, write_quorum: 1, write_back: false'
       by: 'read_quorum: 2, write_quorum: 2, write_back: true'
-      shows: 'No: two of three always meet two of three. The price: each answer waits for a second replica.'
+      shows: >-
+        No: any two such quorums overlap. The cost is that each operation waits for a second
+        replica.
   source:
     - 'Terry and others: Session Guarantees for Weakly Consistent Replicated Data (1994)'

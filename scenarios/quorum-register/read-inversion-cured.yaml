@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: readers write back what they have seen, so nobody reads an older value later
+name: reads write back their result, so no later read returns an older value
 description: >
-  The same as read-inversion, but a read stores what it is about to answer at a majority first. It
-  takes one more round trip, and from then on every majority knows at least that value. Watch the
-  second phase of each read: Propagate behind Query (ABD §3).
+  The same as read-inversion, but a read stores its result at a majority before it returns. This
+  costs one more round trip, and from then on every majority has that value or a newer one. Watch
+  the second phase of each read: Propagate after Query (ABD §3).
 protocol: quorum-register
 cluster_config: { nodes: 5, failure_tolerance: 2 }
 network_assumptions: { latency_ms: 10 }

@@ -1,12 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a later read sees an older value, for no reader had written back the newer one
+name: a later read returns an older value, because reads do not write back
 description: >
-  A read takes the newest version that a majority knows and answers, without storing it anywhere.
-  The network holds some messages back, so a write is on two of five replicas for a while before a
-  third one gets it. A read whose majority includes one of the two sees the new value; a later read,
-  with another majority, sees the old value again. Watch the two reads in conflict: the first was
-  over before the second began. The register is regular, but not atomic (ABD §3). The cure:
-  read-inversion-cured.
+  A read returns the newest version in a majority without storing it anywhere. The network delays
+  some messages, so for a while a write is on only two of five replicas. A read whose majority
+  includes one of them sees the new value. A later read with another majority sees the old value.
+  Watch the two conflicting reads: the first ended before the second began. The register is regular,
+  but not atomic (ABD §3). The fix is in read-inversion-cured.
 protocol: quorum-register
 options: { write_back: false }
 cluster_config: { nodes: 5, failure_tolerance: 2 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a client that turns to another replica does not find what it has just written
+name: a client reads from another replica and does not see its own write
 description: >
-  One replica is enough for a write and one for a read (R = W = 1), and a client asks a different
-  node each time, as behind a load balancer. Its write is confirmed by one node while the copies to
-  the others are still on their way; it asks the next node and reads the value from before. No
-  concurrency is needed, one client is enough. The cure: session-guarantees-cured.
+  Reads and writes need only one replica (R = W = 1), and the client uses a different node each
+  time, as it would behind a load balancer. One node confirms a write while the copies for the
+  others are still in flight. The client then reads the previous value from the next node. This
+  needs no concurrency; one client is enough. The fix is in session-guarantees-cured.
 protocol: quorum-register
 options: { read_quorum: 1, write_quorum: 1, write_back: false }
 cluster_config: { nodes: 3, failure_tolerance: 1 }
@@ -26,7 +26,7 @@ lesson:
     the next one. Does it see what it has written?
   choices:
     - 'Yes: it was confirmed'
-    - 'Not always: it depends on whom it asks'
+    - 'Not always: it depends on which replica it asks'
   answer: 2
   beats:
     - when: event 0
@@ -35,16 +35,17 @@ lesson:
       focus: [n1]
     - when: event 3
       say: >
-        n1 has stored it and confirms at once. The other replicas will hear of it later.
+        n1 has stored the write and confirms it immediately. The other replicas will receive it
+        later.
       focus: [n1]
     - when: event 5
       say: >
-        The next request of c1 goes to n2, which has heard of nothing yet.
+        The next request from c1 goes to n2, which has not received the write yet.
       focus: [n2]
       pause: true
     - when: event 8
       say: >
-        The answer: there is no such value. The write of c1 is safe, and yet c1 cannot see it.
+        n2 answers that there is no value. The write is stored, but c1 cannot see it.
       focus: [n2]
   try:
     - say: 'Let every read and write ask two of the three replicas. Does c1 find its writes?'

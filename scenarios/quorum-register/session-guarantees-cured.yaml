@@ -1,10 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: quorums that meet give a client its own writes, whichever node it asks
+name: overlapping quorums let a client read its own writes at any node
 description: >
-  The clients and the network of read-your-writes and monotonic-reads, but reads and writes go to
-  majorities (R = W = 2 of 3), and reads write back. Any two majorities have a node in common, so
-  every read meets what was written or read before it. Watch what it costs: every answer now waits
-  for another node.
+  The clients and network of read-your-writes and monotonic-reads, but reads and writes use
+  majorities (R = W = 2 of 3), and reads write back. Any two majorities share a node, so every read
+  sees all earlier writes and reads. The cost is that every operation waits for another node.
 protocol: quorum-register
 options: { read_quorum: 2, write_quorum: 2, write_back: true }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: clocks that run fast or slow cost elections, never safety
+name: clock drift causes extra elections but never violates safety
 description: >
-  n1's clock runs five times as fast as the others' and n2's at half their speed; n3's jumps ten
-  seconds ahead and back. Raft's safety does not depend on time (§5.6), only its elections do: n1, whose timeouts
-  pass too soon, calls elections, and as a leader it beats too often. Watch who leads.
+  n1's clock runs five times as fast as normal, and n2's at half speed. n3's jumps ten seconds ahead
+  and back. Raft's safety does not depend on timing (§5.6), but its elections do. n1 times out early
+  and starts elections, and as leader it sends heartbeats too often. Watch which server leads.
 protocol: raft
 cluster_config: { nodes: 5, failure_tolerance: 2 }
 network_assumptions: { latency_ms: 10 }

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: clients that give up leave writes behind that take effect later
+name: writes that time out can still take effect later
 description: >
-  Clients try only once and wait 150 ms. Twice the leader is cut off; it goes on taking writes into
-  its log, their clients give up, and nobody can say what will become of them. The first time the
-  network heals before anybody else is elected: the writes are committed after all, long after their
-  clients have turned to something else. The second time there is a new leader, and they are dropped.
-  So such an operation is neither done nor failed: in the history it stays open, and may take effect
-  at any time, or never. Watch how many are in doubt at the end, and that the history holds.
+  Clients try only once and wait 150 ms. The leader is partitioned twice. Each time it keeps
+  appending writes, whose clients time out without knowing the outcome. The first partition heals
+  before another leader is elected, so the writes are committed long after their clients gave up.
+  During the second, a new leader is elected, and the writes are dropped. Such an operation has
+  neither succeeded nor failed: it stays open in the history, and may take effect at any time or
+  never. Watch how many are in doubt at the end; the history is still linearizable.
 protocol: raft
 options: { election_timeout_ms: [500, 800] }
 cluster_config: { nodes: 5, failure_tolerance: 2 }

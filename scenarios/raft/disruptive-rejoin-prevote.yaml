@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: with PreVote a server that was cut off comes back without a disturbance
+name: with PreVote, a partitioned server rejoins without disrupting the leader
 description: >
-  The same as disruptive-rejoin, but a server asks before it begins a new term whether it could win.
-  Cut off, n5 hears no answer, so its term stays where it is; when it is back, it hears the leader
-  and follows. Watch the term: it does not move (dissertation §9.6).
+  The same as disruptive-rejoin, but a server checks whether it could win before it starts a new
+  term. While partitioned, n5 gets no replies, so its term does not change. When it returns, it
+  follows the leader. Watch the term stay constant (dissertation §9.6).
 protocol: raft
 options: { pre_vote: true }
 cluster_config: { nodes: 5, failure_tolerance: 2 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a server that was cut off comes back and deposes a healthy leader
+name: a partitioned server rejoins and deposes a healthy leader
 description: >
-  n5 is cut off for two seconds. It hears no leader, so it calls one election after the other, each
-  in a higher term, and never wins. When it is back, its high term deposes the leader, though n5
-  itself cannot win: its log is behind. Watch the term jump and the clients wait for an election
-  that nobody needed. The same with PreVote: disruptive-rejoin-prevote (dissertation §9.6).
+  n5 is partitioned for two seconds. It hears no leader, so it keeps starting elections in higher
+  and higher terms. When it returns, its high term deposes the leader, although n5 cannot win
+  because its log is behind. Watch the term jump while clients wait for an unnecessary election.
+  disruptive-rejoin-prevote fixes this with PreVote (dissertation §9.6).
 protocol: raft
 options: { pre_vote: false }
 cluster_config: { nodes: 5, failure_tolerance: 2 }

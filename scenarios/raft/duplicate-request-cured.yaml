@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a retried request is recognized and answered, not carried out again
+name: a retried request is recognized and answered without being applied again
 description: >
-  The same as duplicate-request, with Raft as it is: every server remembers the last request of each
-  client and its answer, as part of the replicated state. When a retry comes through the log, it is
-  answered and not applied (dissertation §6.3). Watch the retries: each ends with one word.
+  The same as duplicate-request, with correct Raft. Every server keeps each client's last request
+  and response as part of the replicated state. A retry that goes through the log is answered but
+  not applied (dissertation §6.3). Watch the retries: each word is appended once.
 protocol: raft
 cluster_config: { nodes: 3, failure_tolerance: 1 }
 network_assumptions: { latency_ms: 5 }

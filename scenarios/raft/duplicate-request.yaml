@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: an answer gets lost, the client asks again, and its word is appended twice
+name: a response is lost, the client retries, and its word is appended twice
 description: >
-  Clients append words to a string. One message in five between clients and servers is lost, and
-  when it is an answer, the word is already there: the client cannot know and tries again under the
-  same id. The mutant keeps no sessions, so the leader appends the word once more. Watch the same
-  request reach a leader twice, and the read that finds a word two times. The cure is to remember
-  the last request of each client: duplicate-request-cured (paper §8; dissertation §6.3).
+  Clients append words to a string, and one in five messages between clients and servers is lost. If
+  a response is lost, the word is already appended, but the client cannot know and retries with the
+  same id. The mutant keeps no sessions, so the leader appends the word again. Watch the same
+  request reach a leader twice, and a read return the word twice. The fix is to remember each
+  client's last request: duplicate-request-cured (paper §8; dissertation §6.3).
 protocol: raft
 mutants: [retry-no-dedup]
 cluster_config: { nodes: 3, failure_tolerance: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: an entry of an earlier term is not counted as committed, so nothing is lost
+name: an entry from an earlier term is not committed by counting replicas, so nothing is lost
 description: >
-  The same steps as figure-8, with Raft as it is: in (c) n1 has the old entry on three of five
-  servers and yet does not call it committed, because it is not of n1's own term (§5.4.2). When n5
-  overwrites it in (d), nothing that was promised is lost.
+  The steps of figure-8 with correct Raft. In (c), the old entry is on three of five servers, but n1
+  does not commit it, because it is not from n1's own term (§5.4.2). When n5 overwrites it in (d),
+  no committed entry is lost.
 protocol: raft
 options: { max_entries: 1 }
 cluster_config: { nodes: 5, failure_tolerance: 2 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: any server answers reads, for it asks the leader how far it must be
+name: any server can answer reads after it gets a read index from the leader
 description: >
   Clients may read at any server. A follower asks the leader for its commit index, which the leader
-  tells once it has made sure that it leads; the follower answers when it has applied so much
-  (dissertation §6.4). A server that is cut off gets no answer from its leader and sends its clients
-  elsewhere. Watch that nobody reads an old value, though most reads never reach the leader.
+  returns after confirming that it still leads. The follower answers once it has applied that index
+  (dissertation §6.4). A partitioned server gets no reply from the leader and redirects its clients.
+  No read is stale, although the leader serves few of them itself.
 protocol: raft
 options: { reads: follower }
 cluster_config: { nodes: 5, failure_tolerance: 2 }

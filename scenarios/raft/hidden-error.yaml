@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: all goes well in this run, though its leaders count too early
+name: this run passes, although its leaders commit too early
 description: >
-  The error of Figure 8 (commit-old-term) on a network that does no harm: nothing is violated, and no
-  test that looks like this would ever fail. It is here to be searched: schism search finds the dozen and
-  a half events in which a committed entry is lost.
+  The bug of Figure 8 (commit-old-term) on a fault-free network. No invariant is violated, and a
+  test like this would never fail. Use it to try `schism search`, which finds a sequence of about 18
+  events that loses a committed entry.
 protocol: raft
 cluster_config: { nodes: 3 }
 workload: { clients: 2 }

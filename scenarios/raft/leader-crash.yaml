@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: a leader crashes under load, and clients wait for an election timeout
 description: >
-  The same load as in leader-transfer, but four times the leader crashes instead of handing over. The
-  others have to notice first: that takes an election timeout, many times as long as the handover.
+  The same load as in leader-transfer, but the leader crashes four times instead of handing over.
+  The others need an election timeout to notice, which is many times longer than a transfer.
 protocol: raft
 options: { check_quorum: true, pre_vote: true }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

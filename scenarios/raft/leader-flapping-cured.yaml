@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: with election timeouts far above the slowest messages one leader stays
+name: with election timeouts far above the slowest messages, the leader is stable
 description: >
-  The network of leader-flapping. Followers wait for ten times as long: a leader that has crashed is
-  missed later, and one that has not is left alone.
+  The network of leader-flapping, with election timeouts ten times as long. A crashed leader takes
+  longer to detect, but a healthy one is not deposed.
 protocol: raft
 options: { election_timeout_ms: [300, 600], heartbeat_ms: 50 }
 cluster_config: { nodes: 5, failure_tolerance: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: election timeouts as short as the slowest messages depose one healthy leader after the other
+name: election timeouts as short as the slowest messages keep deposing healthy leaders
 description: >
-  Nothing fails here. Half of the messages take 10 ms, some take ten times as long, and followers
-  wait for only 30 to 60 ms before they suspect their leader. Each false suspicion costs an
-  election, in which nobody commits anything. The cure: leader-flapping-cured.
+  No node fails here. The median message takes 10 ms, but some take ten times as long, and followers
+  suspect their leader after only 30 to 60 ms. Each false suspicion causes an election, during which
+  nothing is committed. The fix is in leader-flapping-cured.
 protocol: raft
 options: { election_timeout_ms: [30, 60], heartbeat_ms: 25 }
 cluster_config: { nodes: 5, failure_tolerance: 2 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a leader that nobody hears is replaced, although it hears everybody
+name: a leader that can receive but not send is replaced
 description: >
-  The links from the leader to the others break; those to it still work. Its followers hear no more
-  heartbeats and elect another leader, whose messages the old one does hear: it learns of the new
-  term at once and steps down, so there are two leaders only for a moment. Compare with a
-  leader that is cut off both ways (split-brain), which learns nothing until the network heals.
+  The links from the leader to the other servers fail, but the links to it still work. Its followers
+  get no more heartbeats and elect another leader. The old leader receives the new one's messages
+  and immediately steps down, so there are two leaders only for a moment. Compare split-brain, where
+  the leader is partitioned in both directions and learns nothing until the partition heals.
 protocol: raft
 cluster_config: { nodes: 5, failure_tolerance: 2 }
 network_assumptions: { latency_ms: 10 }

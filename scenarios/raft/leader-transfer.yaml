@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: leadership changes hands under load, and clients hardly notice
 description: >
-  Every second an administrator asks the leader to hand over. It takes up no more requests, brings
-  its target up to date and tells it to begin an election at once (TimeoutNow, dissertation §3.10);
-  requests that come meanwhile are sent on to the target. Nobody waits for an election timeout, so
-  the gap is a few round trips; compare leader-crash, where the leader just stops.
+  Every second, an administrator asks the leader to transfer leadership. The leader stops accepting
+  requests, brings the target up to date, and tells it to start an election immediately (TimeoutNow,
+  dissertation §3.10). Requests in the meantime are redirected to the target. No server waits for an
+  election timeout, so the gap is only a few round trips. Compare leader-crash.
 protocol: raft
 options: { check_quorum: true, pre_vote: true }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

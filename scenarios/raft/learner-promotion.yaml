@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a server learns first, and becomes a voter when it has caught up
+name: a server joins as a learner, and becomes a voter once it has caught up
 description: >
-  n4 joins a cluster of three that has been busy for a while. As a voter it would count at once, and
-  hold up every commitment until it had the whole log if another server failed; so it joins as a
-  learner (dissertation §4.2.1). An administrator who wants to promote it too early is refused;
-  half a second later n4 has all that is committed, and becomes the fourth voter.
+  n4 joins a cluster of three that already has a long log. As a voter it would count immediately,
+  and if another server failed, commits would stall until n4 had the whole log. So it joins as a
+  learner (dissertation §4.2.1). An early request to promote it is rejected. Half a second later, n4
+  has all committed entries and becomes the fourth voter.
 protocol: raft
 options: { members: [n1, n2, n3], max_entries: 4 }
 cluster_config: { nodes: 4 }

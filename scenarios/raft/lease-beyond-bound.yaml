@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a leader whose clock is slow answers reads when its lease has long run out
+name: a leader with a slow clock serves reads long after its lease has expired
 description: >
-  The same as lease-within-bound, but the leader's clock runs at 10 % of true time, far beyond the
-  bound for which the lease was made: its 90 ms last for 900 ms, while the others wait for 150 ms and
-  elect another leader. Clients write there, and the old leader goes on answering reads at once.
-  Watch the read in conflict. Leases trade safety for speed; read-index does not trust any clock
-  (dissertation §6.4.1).
+  The same as lease-within-bound, but the leader's clock runs at 10 % of real time, far beyond the
+  drift that the lease allows for. Its 90 ms lease lasts 900 ms, while the others elect a new leader
+  after 150 ms. Clients write to the new leader, and the old one keeps serving reads. Watch for the
+  stale read. Leases trade safety for speed; read-index does not depend on clocks (dissertation
+  §6.4.1).
 protocol: raft
 options: { reads: lease, clock_bound_ms: 60 }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a lease is safe while clocks keep to their bound
+name: a lease is safe while clock drift stays within its bound
 description: >
-  The leader answers reads at once for as long as none of those who acknowledged its heartbeats can
-  have voted for another (dissertation §6.4.1). Its clock runs at 70 % of true time, so its lease of
-  90 ms lasts for 129 ms, and the servers that it has reached keep still for 150 ms: the bound of
-  60 ms allows for that. Then it is cut off. Compare lease-beyond-bound: the same, with a slower clock.
+  The leader serves reads locally for as long as no server that acknowledged its heartbeats can have
+  voted for another (dissertation §6.4.1). Its clock runs at 70 % of real time, so its 90 ms lease
+  lasts 129 ms. Those servers do not vote for 150 ms, so the 60 ms bound covers the drift. Then the
+  leader is partitioned. Compare lease-beyond-bound, which has a slower clock.
 protocol: raft
 options: { reads: lease, clock_bound_ms: 60 }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: a new leader repairs followers that miss entries or have wrong ones
 description: >
-  The servers begin with the logs of Figure 7 of the extended Raft paper: n1 has just become able
-  to lead term 8; n2 and n3 miss entries; n4 and n5 have extra ones that were never committed; n6
-  and n7 have both. Watch how n1 finds, for each follower, the last place where the two logs agree,
-  and how everything behind it is replaced (§5.3). At the end all seven logs are equal.
+  The servers start with the logs of Figure 7 of the extended Raft paper, and n1 is about to lead
+  term 8. n2 and n3 are missing entries, n4 and n5 have extra uncommitted ones, and n6 and n7 have
+  both problems. Watch n1 find the last matching index for each follower and replace everything
+  after it (§5.3). At the end, all seven logs are equal.
 protocol: raft
 cluster_config: { nodes: 7, failure_tolerance: 3 }
 network_assumptions: { latency_ms: 5 }
@@ -20,7 +20,7 @@ initial:
   n6: { term: 7, log: [1, 1, 1, 4, 4, 4, 4] }
   n7: { term: 7, log: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3] }
 schedule:
-  # n1 calls an election, and its log is good enough for n2, n3 and n6 (§5.4.1).
+  # n1 starts an election, and its log is up to date enough for n2, n3 and n6 (§5.4.1).
   - fire n1 election
   - deliver n2<-n1 RequestVote
   - deliver n3<-n1 RequestVote
@@ -28,13 +28,13 @@ schedule:
   - deliver n1<-n2 RequestVoteReply
   - deliver n1<-n3 RequestVoteReply
   - deliver n1<-n6 RequestVoteReply
-  # The first AppendEntries of the new leader; most of them do not fit and are refused.
+  # The new leader's first AppendEntries. Most do not match and are rejected.
   - deliver n2<-n1 AppendEntries
   - deliver n3<-n1 AppendEntries
   - deliver n4<-n1 AppendEntries
   - deliver n5<-n1 AppendEntries
   - deliver n6<-n1 AppendEntries
   - deliver n7<-n1 AppendEntries
-  # From here on it goes on by itself.
+  # From here on, the run continues without a script.
   - run until converged
 expect: holds

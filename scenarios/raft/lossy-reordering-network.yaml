@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a network that loses, doubles, delays and reorders slows Raft down but breaks nothing
+name: lost, duplicated, delayed and reordered messages slow Raft down but break nothing
 description: >
-  For the whole run one message in ten is lost, one in twenty arrives twice, one in five is held
-  back so that later ones overtake it, and now and then an old packet comes once more. Raft assumes
-  nothing about the network (§2), so every invariant holds; watch what it costs: elections, retries,
-  refused AppendEntries, and clients that wait.
+  Throughout the run, one message in ten is lost, one in twenty is duplicated, and one in five is
+  delayed so that later ones overtake it. Occasionally an old packet is delivered again. Raft
+  tolerates all of this (§2), so every invariant holds. Watch the cost: elections, retries, rejected
+  AppendEntries, and waiting clients.
 protocol: raft
 cluster_config: { nodes: 5, failure_tolerance: 2 }
 network_assumptions: { latency_ms: 10, shape: heavy-tail, loss: 0.1, duplicate: 0.05 }

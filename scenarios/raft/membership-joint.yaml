@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: from three servers to five by a joint configuration, the old majority keeps its say
+name: joint consensus grows a cluster from three servers to five safely
 description: >
-  The cure of membership-one-step: the same change, the same messages lost, but n1 logs a joint
-  configuration first (§6). An election takes a majority of the three old servers and one of the
-  five new ones, so n4 cannot win term 2 with n1 and n5; n2, with n3, can.
+  The fix for membership-one-step: the same change and the same lost messages, but n1 first logs a
+  joint configuration (§6). An election needs a majority of the three old servers and a majority of
+  the five new ones. n4 therefore cannot win term 2 with n1 and n5, while n2 can with n3.
 protocol: raft
 options: { members: [n1, n2, n3], max_entries: 1 }
 cluster_config: { nodes: 5 }
@@ -38,10 +38,10 @@ lesson:
   time: 5m
   needs: [raft/membership-one-step]
   question: >
-    The same five servers, the same messages. But between the old and the new configuration there
-    is a third one. What does it ask for?
+    The same five servers and the same messages, but there is now a third configuration between the
+    old and the new one. What does it require?
   choices:
-    - 'A majority of the old three and one of the new five'
+    - 'A majority of the old three and a majority of the new five'
     - 'A majority of all five'
   answer: 1
   beats:
@@ -51,18 +51,18 @@ lesson:
       focus: [n1]
     - when: event 11
       say: >
-        n4 has heard of the joint configuration: from now on it needs both majorities.
+        n4 has received the joint configuration, so from now on it needs both majorities.
       focus: [n4]
     - when: event 16
       say: >
-        n4 has the votes of n1, n4 and n5: a majority of the new five, but of the old three only
-        n1. It does not lead.
+        n4 has the votes of n1, n4 and n5. That is a majority of the new five, but includes only one
+        of the old three. It is not elected.
       focus: [n1, n4, n5]
       pause: true
     - when: leader elected in n2
       say: >
-        n2 wins term 2 with n3, two of the old three. It has not heard of the change: and nobody
-        else can lead this term.
+        n2 has not heard of the change, and wins term 2 with n3: two of the old three. No other
+        server can lead this term.
       focus: [n2, n3]
   try:
     - say: 'Let a majority of all five together be enough. Who leads term 2?'

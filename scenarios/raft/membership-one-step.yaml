@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: from three servers to five in one step, there are two leaders in one term
+name: growing from three servers to five in one step elects two leaders in one term
 description: >
-  Figure 10 of the extended Raft paper. n1 logs the configuration of five at once (the mutant), but
-  only n4 and n5 hear of it, so n1, n4 and n5 are a majority of the new configuration while n2 and
-  n3 are still one of the old. Both halves elect a leader of term 2: majorities of the two
-  configurations do not meet. See membership-joint for the cure. Only Election Safety is checked
-  here; raft/configuration-change sees the error as soon as n1 has logged it.
+  Figure 10 of the extended Raft paper. The mutant n1 logs the five-server configuration directly,
+  and only n4 and n5 receive it. n1, n4 and n5 are a majority of the new configuration, while n2 and
+  n3 are still a majority of the old one. The two majorities do not overlap, so both elect a leader
+  for term 2. The fix is in membership-joint. Only Election Safety is checked here;
+  raft/configuration-change would catch the bug as soon as n1 logs the change.
 protocol: raft
 options: { members: [n1, n2, n3], max_entries: 1 }
 cluster_config: { nodes: 5 }
@@ -28,7 +28,7 @@ schedule:
   - deliver n4<-n1 AppendEntries prev=0/0
   - deliver n1<-n4 AppendEntriesReply
   - deliver n4<-n1 AppendEntries prev=1/1
-  # n4 stands for term 2 in the new configuration, n2 in the old one.
+  # n4 campaigns for term 2 in the new configuration, and n2 in the old one.
   - fire n4 election
   - deliver n1<-n4 RequestVote
   - deliver n5<-n4 RequestVote
@@ -44,8 +44,8 @@ lesson:
   time: 6m
   needs: [lessons/learner-counted]
   question: >
-    A cluster of three becomes one of five. Each server changes over as soon as it hears of it. Is
-    there a moment at which two majorities have no server in common?
+    A cluster grows from three servers to five. Each server switches as soon as it receives the new
+    configuration. Can there be two majorities with no server in common?
   choices:
     - 'No: five is more than three'
     - 'Yes: two of the old three, and three of the new five'
@@ -72,6 +72,8 @@ lesson:
     - say: 'Let n1 announce the change first (joint consensus). Does n4 win?'
       replace: 'mutants: [reconfig-one-step]'
       by: 'mutants: []'
-      shows: 'No: until the change is done n4 also needs two of the old three, and has one. Only n2 leads term 2.'
+      shows: >-
+        No: until the change is done n4 also needs two of the old three, and has one. Only n2 leads
+        term 2.
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §6, Figure 10'

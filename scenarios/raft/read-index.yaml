@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: reads cost a round of heartbeats, and no entry in the log
+name: ReadIndex reads cost a heartbeat round but no log entry
 description: >
-  The same as stale-read, but before a leader answers a read it makes sure that it still leads: a
-  majority has to acknowledge a round of heartbeats that began after the read came in (dissertation
-  §6.4). The leader that is cut off finds no majority and answers nobody. Watch the logs: they have
-  writes only, and a read costs no disk; compare stale-read-cured.
+  The same as stale-read, but a leader confirms its leadership before it answers a read: a majority
+  must acknowledge a heartbeat round that started after the read arrived (dissertation §6.4). The
+  partitioned leader gets no majority and answers no reads. The logs contain only writes, so a read
+  needs no disk access; compare stale-read-cured.
 protocol: raft
 options: { reads: read-index }
 cluster_config: { nodes: 5, failure_tolerance: 2 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: with CheckQuorum whoever hears a leader ignores a server that was removed
+name: with CheckQuorum, servers that hear a leader ignore a removed server
 description: >
-  The same as removed-server-disrupts, but a server that has heard from its leader within an election
-  timeout does not look at requests for votes (dissertation §4.2.3), and the leader steps down only
-  if it does not hear from a majority (§6.2). n5 goes on calling elections, and nobody minds: the
-  term of the others stays where it is.
+  The same as removed-server-disrupts, but a server ignores vote requests if it has heard from its
+  leader within an election timeout (dissertation §4.2.3). The leader steps down only if it does not
+  hear from a majority (§6.2). n5 keeps starting elections, but the other servers' term does not
+  change.
 protocol: raft
 options: { check_quorum: true }
 cluster_config: { nodes: 5 }

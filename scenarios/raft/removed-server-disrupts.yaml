@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: a server that was removed without being told deposes one leader after the other
 description: >
-  n5 is cut off while it is removed, so it never hears of it. When the network is whole again, nobody
-  sends it anything: its election timer fires, it begins a new term, and whoever leads hears of that
-  term and steps down. n5 cannot win, for its log is old; but it tries again, and again (dissertation
-  §4.2.3). Watch the terms grow. See removed-server-check-quorum for the cure.
+  n5 is removed during a partition, so it never learns of its removal. After the partition heals, no
+  server sends it heartbeats. It times out and starts a new term, which makes the leader step down.
+  n5 cannot win, because its log is behind, but it keeps trying (dissertation §4.2.3). Watch the
+  terms rise. The fix is in removed-server-check-quorum.
 protocol: raft
 cluster_config: { nodes: 5 }
 network_assumptions: { latency_ms: 10 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: every server crashes once, one after the other, and nothing is lost
 description: >
-  As in a rolling upgrade, each server is down for a second and comes back with what its disk
-  had synced. Never more than one is down, so a majority is always there. Watch leadership move
-  when the leader's turn comes, and each server catch up when it is back.
+  As in a rolling upgrade, each server is down for a second and restarts from its synced disk
+  contents. Only one is down at a time, so a majority is always up. Watch leadership move when the
+  leader restarts, and each server catch up afterwards.
 protocol: raft
 cluster_config: { nodes: 5, failure_tolerance: 2 }
 network_assumptions: { latency_ms: 10 }

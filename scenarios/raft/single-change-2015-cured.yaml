@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a new leader commits an entry of its own term before it changes anybody
+name: a new leader commits an entry in its own term before it changes the membership
 description: >
-  single-change-2015 without the mutant, as far as the schedule goes: n1 refuses to add n5, and n2 to
-  remove n1, for nothing of their own terms is committed yet (Ongaro, 2015). Later both changes are
-  asked for again, when a leader is settled, and happen one after the other.
+  The schedule of single-change-2015 without the mutant. n1 refuses to add n5, and n2 refuses to
+  remove n1, because neither has committed an entry in its own term (Ongaro, 2015). Later both
+  changes are requested again under a stable leader, and take effect one after the other.
 protocol: raft
 options: { members: [n1, n2, n3, n4], max_entries: 1, check_quorum: true }
 cluster_config: { nodes: 5 }

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: two leaders change one server each, and a committed entry is lost
 description: >
-  The error of the dissertation (§4.1) that Ongaro corrected in 2015, with the mutant that leaves the
-  correction out. n1 leads term 1 of four servers and adds n5, which nobody else hears of. n2 leads
-  term 2 and removes n1: of n2, n3 and n4 the first two commit it. n1 comes back with its five
-  servers and wins term 3 with n4 and n5. Each change was of one server, but from the same
-  configuration: majorities of n1, n4, n5 and of n2, n3 do not meet. With the correction n1 would
-  have waited until an entry of its term was committed, see single-change-2015-cured.
+  The bug in the dissertation (§4.1) that Ongaro corrected in 2015; the mutant omits the correction.
+  n1 leads four servers in term 1 and adds n5, but no other server receives the change. n2 leads
+  term 2 and removes n1, which n2 and n3 commit as a majority of n2, n3 and n4. n1 returns with its
+  five-server configuration and wins term 3 with n4 and n5. Each change involved one server, but
+  both started from the same configuration, and the majorities n1, n4, n5 and n2, n3 do not overlap.
+  With the correction, a leader first commits an entry in its own term; see
+  single-change-2015-cured.
 protocol: raft
 options: { members: [n1, n2, n3, n4], max_entries: 1 }
 cluster_config: { nodes: 5 }
@@ -21,7 +22,7 @@ schedule:
   - deliver n1<-n2 RequestVoteReply
   - deliver n1<-n3 RequestVoteReply
   - request n1 change-membership add=n5
-  # Term 2: n2, n3 and n4 of the four servers that they know.
+  # Term 2: n2, n3 and n4 are a majority of their four-server configuration.
   - fire n2 election
   - deliver n3<-n2 RequestVote
   - deliver n4<-n2 RequestVote
@@ -32,7 +33,7 @@ schedule:
   - deliver n3<-n2 AppendEntries prev=1/2
   - deliver n2<-n3 AppendEntriesReply
   - deliver n2<-n3 AppendEntriesReply
-  # Term 3: n1, n4 and n5 of the five servers that n1 knows.
+  # Term 3: n1, n4 and n5 are a majority of n1's five-server configuration.
   - crash n1
   - restart n1
   - fire n1 election
@@ -43,13 +44,13 @@ schedule:
   - deliver n1<-n5 RequestVoteReply
 expect: { raft/leader-completeness: violates }
 lesson:
-  title: 'The error in the dissertation'
+  title: 'The bug in the dissertation'
   level: deep
   time: 8m
   needs: [raft/membership-joint]
   question: >
-    If only one server is added or removed at a time, majorities before and after always overlap.
-    So a leader may begin with a change at once. This stood in a dissertation for a year. What is
+    If only one server is added or removed at a time, the old and new majorities always overlap, so
+    a new leader may start a change immediately. The Raft dissertation said so for a year. What is
     wrong with it?
   choices:
     - 'Two leaders may each make one change to the same configuration'
@@ -59,7 +60,7 @@ lesson:
   beats:
     - when: event 6
       say: >
-        n1 leads term 1 of four servers, and adds n5. Nobody hears of it.
+        n1 leads four servers in term 1 and adds n5. No other server receives the change.
       focus: [n1]
     - when: leader elected in n2
       say: >
@@ -67,19 +68,20 @@ lesson:
       focus: [n2]
     - when: decided 2
       say: >
-        n2 removes n1: of n2, n3 and n4 the first two have the change. It is committed.
+        n2 removes n1. The change is on n2 and n3, a majority of n2, n3 and n4, so it is committed.
       focus: [n2, n3]
       pause: true
     - when: event 25
       say: >
-        n1 comes back with its five servers, n1 to n5, and wins term 3 with n4 and n5. The
-        committed change is unknown to all three. The cure of 2015: a leader first commits an
-        entry of its own term.
+        n1 returns with its configuration of n1 to n5, and wins term 3 with n4 and n5. None of the
+        three has the committed change. The 2015 fix is that a leader first commits an entry in its
+        own term.
       focus: [n1, n4, n5]
   try:
-    - say: 'Give back the rule of 2015. What does n1 say to the request to add n5?'
+    - say: 'Restore the 2015 rule. How does n1 respond to the request to add n5?'
       replace: 'mutants: [reconfig-before-own-term-commit]'
       by: 'mutants: []'
-      shows: 'Not yet: it has committed nothing in its own term. Nor has n2, and the run ends there.'
+      shows: >-
+        Not yet: it has committed nothing in its own term. Nor has n2, and the run ends there.
   source:
     - 'Ongaro: bug in single-server membership changes, raft-dev, 10 July 2015'

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: a leader with a slow disk commits as fast as the others write
 description: >
-  Halfway the leader's disk takes 200 ms a sync, four hundred times as long. Its heartbeats go out
-  in time, so nobody elects another. But entries do not wait for its own disk: they are committed
-  when a majority has written them, and the leader need not be part of it (dissertation §10.2.1).
-  Watch the clients hardly notice. A slow disk in a majority of followers would be another matter.
+  Halfway through, a sync on the leader's disk starts taking 200 ms, 400 times as long as before.
+  Its heartbeats are still on time, so there is no election. Entries do not wait for the leader's
+  disk: they are committed once a majority has written them, and the leader need not be part of it
+  (dissertation §10.2.1). Clients hardly notice. Slow disks on a majority of the servers would slow
+  every commit.
 protocol: raft
 cluster_config: { nodes: 5, failure_tolerance: 2 }
 network_assumptions: { latency_ms: 10 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a server that missed more than the log still holds gets a snapshot
+name: a server that missed compacted entries catches up from a snapshot
 description: >
-  n5 sleeps while the others commit hundreds of entries and throw their old log away: each keeps
-  a snapshot of the state instead. When n5 is back, the entries that it needs no longer exist, so
-  the leader sends its snapshot in pieces (InstallSnapshot, §7), and ordinary entries afterwards.
-  Watch the start of the logs move, and n5 jump.
+  n5 is away while the others commit hundreds of entries and compact their logs into snapshots. When
+  n5 returns, the entries that it needs no longer exist. The leader sends its snapshot in chunks
+  (InstallSnapshot, §7), followed by ordinary entries. Watch the start of the logs advance, and n5
+  jump ahead.
 protocol: raft
 options: { snapshot_threshold: 20, snapshot_chunk: 200 }
 cluster_config: { nodes: 5, failure_tolerance: 2 }

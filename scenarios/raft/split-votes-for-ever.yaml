@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: all servers have the same election timeout, so votes split for ever
+name: all servers have the same election timeout, so votes split forever
 protocol: raft
 cluster_config: { nodes: 3 }
 network_assumptions: { shape: fixed }

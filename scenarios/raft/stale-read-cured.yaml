@@ -1,10 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a leader that is cut off cannot answer reads that go through the log
+name: a partitioned leader cannot answer reads that go through the log
 description: >
-  The same as stale-read, but a read is a command in the log like any other: it is answered when a
-  majority has it. The leader that is cut off finds no majority, so its clients wait, ask others and
-  are answered by the new leader. Watch what it costs: every read is written to the disks of a
-  majority (paper §8).
+  The same as stale-read, but a read is an ordinary log entry and is answered once a majority has
+  it. The partitioned leader gets no majority, so its clients time out, try other servers, and reach
+  the new leader. The cost is that every read is written to the disks of a majority (paper §8).
 protocol: raft
 options: { reads: log }
 cluster_config: { nodes: 5, failure_tolerance: 2 }

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a leader that is cut off answers reads from its own, stale state
+name: a partitioned leader answers reads from its own stale state
 description: >
-  A read is answered by whoever believes to lead, from its own state, without asking anybody. The
-  leader is cut off with one follower; the others elect another leader, and clients write there. The
-  old leader does not know, and a client that still talks to it reads a value that has been
-  overwritten. Watch the read in conflict: the newer write was confirmed before it began. The cure
-  is to send reads through the log: stale-read-cured (paper §8; dissertation §6.4).
+  Any server that believes it is the leader answers reads from its own state, without checking. The
+  leader is partitioned with one follower. The others elect a new leader, and clients write there. A
+  client that still talks to the old leader reads an overwritten value. Watch for the stale read:
+  the newer write was confirmed before it began. The fix is to send reads through the log:
+  stale-read-cured (paper §8; dissertation §6.4).
 protocol: raft
 options: { reads: local }
 cluster_config: { nodes: 5, failure_tolerance: 2 }

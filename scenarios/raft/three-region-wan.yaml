@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: five servers in three regions survive the loss of the region of their leader
+name: five servers in three regions survive the loss of the leader's region
 description: >
-  Europe and the United States have two servers each, Asia has one; a message takes 40 to 120 ms
-  from region to region. Timeouts follow from the longest way. A commit takes a round trip to the
-  nearest majority, so where the leader sits decides what clients wait. After five
-  seconds a region is cut off, with this seed the leader's; the others elect and go on, and it
-  catches up later.
+  Europe and the United States have two servers each, and Asia has one. A message between regions
+  takes 40 to 120 ms, and timeouts are scaled to the slowest link. A commit takes a round trip to
+  the nearest majority, so client latency depends on where the leader is. After five seconds one
+  region is partitioned; with this seed it is the leader's. The others elect a new leader and
+  continue, and the region catches up later.
 protocol: raft
 cluster_config: { nodes: 5, failure_tolerance: 2, regions: [eu, us, asia] }
 network_assumptions:

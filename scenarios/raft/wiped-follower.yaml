@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: a server that has lost its disk is removed, and comes back as a learner
 description: >
-  n3 loses its disk. Under its old name it could vote twice in a term and deny what it has
-  acknowledged, so it does not just go on: an administrator removes it, and takes it back as a learner
-  (dissertation §4.2.1). The leader has compacted its log, so it sends a snapshot, then the rest; when
-  n3 has caught up it gets its vote back. Watch that the same leader does all of it, under load.
+  n3 loses its disk. If it simply rejoined, it could vote twice in a term and lose entries that it
+  had acknowledged. So an administrator removes it and adds it back as a learner (dissertation
+  §4.2.1). The leader has compacted its log, so it sends a snapshot and then the remaining entries.
+  Once n3 has caught up, it is promoted to a voter. The same leader does all of this under load.
 protocol: raft
 options: { snapshot_threshold: 50, snapshot_chunk: 200, pre_vote: true, check_quorum: true }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

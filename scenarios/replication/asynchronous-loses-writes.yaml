@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: a write that was acknowledged before any backup had it is gone after the failover
 description: >
-  The primary answers as soon as its own disk has a write (asynchronous). It is cut off and goes
-  on acknowledging, with nobody behind it; the best of the others leads the next epoch without
-  those writes, though their clients were told that they are safe. Watch the witness, how many
-  acknowledged writes are lost: that is the recovery point, and it is not 0. The cures: semi-
-  synchronous-failover, synchronous-failover.
+  With asynchronous replication, the primary acknowledges a write as soon as it is on its own disk.
+  The primary is partitioned and keeps acknowledging writes that no backup receives. The most
+  advanced backup leads the next epoch without those writes. The witness shows how many acknowledged
+  writes are lost: the recovery point is not 0. The fixes are in semi-synchronous-failover and
+  synchronous-failover.
 protocol: replication
 options: { acknowledgement: asynchronous }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: whoever has promised a later epoch refuses the token of the primary that slept
+name: backups reject the old fencing token of a primary that was paused
 description: >
-  The same pause as in fencing-token, but every backup compares the epoch of what it gets with
-  the one that it has promised. The refusal (Stale) tells the old primary that its time is over.
-  Watch it become a backup, and its clients turn to the new one.
+  The same pause as in fencing-token, but every backup compares each message's epoch with the one
+  that it has promised. The rejection (Stale) tells the old primary that it has been deposed. Watch
+  it become a backup, and its clients switch to the new primary.
 protocol: replication
 options: { acknowledgement: semi-synchronous }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

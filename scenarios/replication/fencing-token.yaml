@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a primary that slept through its deposition writes on, and nobody asks for its token
+name: a paused primary keeps writing after a failover, because fencing tokens are not checked
 description: >
-  The primary is paused, as by a long garbage collection; the others agree on the next epoch. It
-  wakes up, believes to lead as before and ships its writes, and a backup that has promised the
-  later epoch takes them all the same. Watch Replicate with the lower epoch behind one with the
-  higher. The cure: fencing-token-cured (Kleppmann 2016).
+  The primary is paused, as in a long garbage collection, and the others move to the next epoch. It
+  resumes, believes that it still leads, and ships its writes. A backup that has promised the later
+  epoch accepts them anyway. Watch a Replicate with the lower epoch arrive after one with the
+  higher. The fix is in fencing-token-cured (Kleppmann 2016).
 protocol: replication
 options: { acknowledgement: semi-synchronous }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

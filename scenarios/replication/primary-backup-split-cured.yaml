@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a view that takes a majority has one primary, however the network is split
+name: a view that needs a quorum has one primary in any partition
 description: >
-  The same split as in primary-backup-split, but a backup that wants to lead needs the promises
-  of four of five nodes, as many as meet every acknowledged write. No side has them, so there is
-  no second primary; when the network heals there is exactly one.
+  The same partition as in primary-backup-split, but a backup needs promises from four of five nodes
+  to lead, which overlaps with every acknowledged write. Neither side has four, so there is no
+  second primary. After the partition heals, there is exactly one.
 protocol: replication
 options: { acknowledgement: semi-synchronous }
 cluster_config: { nodes: 5, failure_tolerance: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: two backups make themselves primary of the same epoch, for nobody counts votes
+name: two backups promote themselves in the same epoch, because no quorum is required
 description: >
-  A backup that hears no primary takes over and asks nobody: primary and backup without a view
-  service. The network is split; both sides have a primary, each believes to be the only copy.
-  Watch the epochs: both bear the same token, so no fence can tell them apart. The cure:
+  This is primary-backup without a view service: a backup that does not hear from the primary simply
+  takes over. In a partition, each side gets its own primary. Watch the epochs: two primaries have
+  the same fencing token, so fencing cannot tell them apart. The fix is in
   primary-backup-split-cured.
 protocol: replication
 options: { acknowledgement: asynchronous }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a semi-synchronous primary without backups goes on alone, and its writes are lost in the failover
+name: a semi-synchronous primary continues without backups, and the failover loses its writes
 description: >
-  MySQL's default: when no backup acknowledges for a while (here 300 ms, there 10 s), the
-  primary silently turns asynchronous. It is cut off from its backups, waits, goes on alone and
-  acknowledges; the backups have agreed on another primary long before. Watch the fallback
-  timer. The cure is to wait: semi-sync-waits.
+  By default, MySQL silently falls back to asynchronous replication when no backup acknowledges for
+  a while (10 s; here 300 ms). The primary is partitioned from its backups, waits, and then
+  acknowledges writes alone. By then the backups have chosen another primary. Watch the fallback
+  timer. The fix is to keep waiting: semi-sync-waits.
 protocol: replication
 options: { acknowledgement: semi-synchronous, fallback_ms: 300 }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

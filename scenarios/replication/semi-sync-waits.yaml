@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: a semi-synchronous primary without backups waits, as PostgreSQL does, and nothing is lost
 description: >
-  The same as semi-sync-degrades without the fallback: the primary that is cut off acknowledges
-  nothing, its clients ask the new one. Watch what it costs: nobody is answered until the
-  failover is over.
+  The same as semi-sync-degrades, without the fallback. The partitioned primary acknowledges
+  nothing, and its clients switch to the new one. The cost is that no request is answered until the
+  failover is complete.
 protocol: replication
 options: { acknowledgement: semi-synchronous }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: the primary crashes, and a backup that has every acknowledged write takes over
 description: >
-  One of two backups has a write before its client hears of it (semi-synchronous). The primary
-  crashes in the middle of the load; the backup with the longer log leads the next epoch, and nothing
-  that was acknowledged is missing there. Watch NewView, PromiseView and the epoch in all that
-  follows: it is the fencing token.
+  With semi-synchronous replication, one of two backups has a write before it is acknowledged. The
+  primary crashes under load. The backup with the longer log leads the next epoch, and has every
+  acknowledged write. Watch NewView, PromiseView, and the epoch in all later messages, which is the
+  fencing token.
 protocol: replication
 options: { acknowledgement: semi-synchronous }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a client sees a new value at one backup, looks once more at another and sees the old one
+name: a client reads a new value at one backup and then the old value at another
 description: >
-  Two clients, and every read goes to a replica that is drawn. One backup has heard of a write,
-  the other has not yet; a client that asks the one and then the other goes back in time. The
-  cures: stale-read-primary, stale-read-repaired.
+  Two clients send every read to a random replica. One backup has received a write and the other has
+  not, so a client that reads from both in turn goes back in time. The fixes are in
+  stale-read-primary and stale-read-repaired.
 protocol: replication
 options: { acknowledgement: asynchronous, reads: replica }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: a client writes at the primary, reads at a backup and does not find what it wrote
 description: >
-  Reads go to any replica, to spare the primary. A backup learns with the next message that a
-  write was acknowledged, and until then answers from before: replication lag. The client sees
-  its own write vanish. There are two cures: stale-read-primary (route reads to the primary) and
-  stale-read-repaired (quorums that repair what they read).
+  Reads go to any replica to offload the primary. A backup learns that a write was acknowledged only
+  from the next message, and serves the old value until then. This replication lag makes a client's
+  own write seem to vanish. There are two fixes: stale-read-primary (route reads to the primary) and
+  stale-read-repaired (quorum reads with read repair).
 protocol: replication
 options: { acknowledgement: asynchronous, reads: replica }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

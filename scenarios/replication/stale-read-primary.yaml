@@ -1,9 +1,8 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: reads that are routed to the primary find what was written
 description: >
-  The same clients as in stale-read-lag and session-guarantees, but reads go where writes go.
-  Watch what it costs: the backups have nothing to do, and every read crosses the network to one
-  node.
+  The same clients as in stale-read-lag and session-guarantees, but reads go to the primary. The
+  cost is that the backups serve no load, and every read goes to one node.
 protocol: replication
 options: { acknowledgement: asynchronous, reads: primary }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a write that all backups have survives whichever node is lost, and waits while one of them is down
+name: synchronous writes survive the loss of any node, but block while one is down
 description: >
-  A write is acknowledged when the slowest of all backups has it (synchronous). The primary
-  crashes; any backup may lead the next epoch, for each has everything. Watch the price: until
-  the crashed node is back nothing is acknowledged, for all includes it.
+  With synchronous replication, a write is acknowledged once every backup has it. The primary
+  crashes, and any backup can lead the next epoch, because each has every write. The cost is that
+  nothing is acknowledged until the crashed node returns, because it is now one of the backups.
 protocol: replication
 options: { acknowledgement: synchronous }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

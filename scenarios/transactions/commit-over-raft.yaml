@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: votes and decisions that Raft groups keep need no coordinator to come back
+name: with votes and decisions in Raft groups, a crashed coordinator blocks nothing
 description: >
-  Two shards, each a Raft group of three of five nodes. A coordinator swaps its locks into the rows (the
-  votes) and decides with one swap of the transaction's record; all of it is replicated. A coordinator
-  crashes and does not come back, then a partition cuts off another one: whoever meets their locks asks
-  the record, and writes an abort into it where nothing is decided yet. Nobody blocks as long as
-  majorities live, and no partition decides twice: the cure for coordinator-crash-blocks and for
-  three-phase-commit-partition (Gray and Lamport 2006, §4).
+  There are two shards, each a Raft group on three of five nodes. A coordinator votes by swapping
+  locks into the rows, and decides with one swap of the transaction's record. All of this is
+  replicated. One coordinator crashes permanently, and then another is partitioned. A transaction
+  that runs into their locks reads the record, and writes an abort if it is undecided. Nothing
+  blocks while majorities are up, and a partition cannot cause two decisions. This fixes
+  coordinator-crash-blocks and three-phase-commit-partition (Gray and Lamport 2006, §4).
 protocol: commit-over-raft
 options: { groups: { g1: [n1, n2, n3], g2: [n3, n4, n5] } }
 cluster_config: { nodes: 5 }

@@ -1,12 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: the coordinator dies after the votes, and nobody may decide in its place
+name: the coordinator crashes after the votes, and the participants cannot decide without it
 description: >
-  Both shards have voted yes; one vote arrives, then the coordinator crashes and stays down. It may
-  have committed (had the other vote arrived) or not: the shards cannot know, not even together, so
-  they keep their locks and ask, and ask. This is the blocking of two-phase commit (Skeen 1981): the
-  invariant that participants do not stay in doubt is violated, atomicity is not. See
-  two-phase-commit-recovers for how it ends when the coordinator comes back, three-phase-commit for
-  the protocol that does not block here, and heuristic-decision for what impatience costs.
+  Both shards have voted yes. One vote arrives, and then the coordinator crashes permanently. The
+  shards cannot know, even together, whether it received the other vote and committed. So they keep
+  their locks and keep asking. This is how two-phase commit blocks (Skeen 1981): participants stay
+  in doubt, although atomicity holds. two-phase-commit-recovers shows the coordinator returning,
+  three-phase-commit does not block here, and heuristic-decision shows the cost of deciding alone.
 protocol: two-phase-commit
 options: { coordinator: n1, shards: [n2, n3], placement: { x: n2, y: n3 } }
 cluster_config: { nodes: 3 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a waits-for graph shows the circle, and its youngest transaction is ended
+name: a waits-for graph detects the cycle, and its youngest transaction is aborted
 description: >
-  The shards report who waits for whom to one of them; it looks for a circle and ends the youngest
-  transaction in it, which begins again after a pause (Bernstein, Hadzilacos and Goodman 1987, §3.5).
+  The shards send their waits-for edges to one detector. It looks for a cycle and aborts the
+  youngest transaction in it, which retries after a delay (Bernstein, Hadzilacos and Goodman 1987,
+  §3.5).
 protocol: two-phase-commit
 options: { deadlocks: detection }
 cluster_config: { nodes: 3 }

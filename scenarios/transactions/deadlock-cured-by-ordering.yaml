@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: all transactions take their locks in the order of the keys, and no circle can close
+name: all transactions take their locks in key order, so no cycle can form
 description: >
-  Where the keys are known before the transaction begins, their order is enough: whoever waits for a key
-  holds only smaller ones. Nobody is ever ended for it.
+  If the keys are known before a transaction starts, lock ordering prevents deadlocks: a transaction
+  that waits for a key holds only smaller ones. No transaction has to be aborted.
 protocol: two-phase-commit
 options: { deadlocks: ordering }
 cluster_config: { nodes: 3 }

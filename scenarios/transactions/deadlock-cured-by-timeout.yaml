@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: whoever waits for a lock for too long gives up and tries again after a pause
+name: a transaction that waits too long for a lock aborts and retries
 description: >
-  A step that has waited for its lock for so long gives its transaction up; the pause before the next try
-  doubles and is spread, so that the same two do not meet again and again. Nobody has to know the graph,
-  and some give up who were in no deadlock at all.
+  A step that times out on its lock aborts its transaction. Retries use exponential backoff with
+  jitter, so that the same two transactions do not keep colliding. This needs no waits-for graph,
+  but also aborts some transactions that were not deadlocked.
 protocol: two-phase-commit
 options: { deadlocks: timeout }
 cluster_config: { nodes: 3 }

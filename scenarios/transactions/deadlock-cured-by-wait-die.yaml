@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: an older transaction waits for a younger one, which would rather die than wait
+name: with wait-die, an older transaction waits and a younger one aborts
 description: >
-  Waits lead only from older to younger transactions, so never in a circle. Who dies begins again with its
-  old age, and is the oldest some day (Rosenkrantz, Stearns and Lewis 1978).
+  Only older transactions wait for younger ones, so no cycle can form. An aborted transaction
+  retries with its original age, and eventually becomes the oldest (Rosenkrantz, Stearns and Lewis
+  1978).
 protocol: two-phase-commit
 options: { deadlocks: wait-die }
 cluster_config: { nodes: 3 }

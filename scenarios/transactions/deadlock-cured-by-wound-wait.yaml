@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: an older transaction wounds the younger ones that are in its way
+name: with wound-wait, an older transaction aborts the younger ones that block it
 description: >
-  Waits lead only from younger to older transactions, so never in a circle. Whoever is wounded before it has
-  voted gives up and begins again with its old age (Rosenkrantz, Stearns and Lewis 1978).
+  Only younger transactions wait for older ones, so no cycle can form. A transaction that is wounded
+  before it has voted aborts, and retries with its original age (Rosenkrantz, Stearns and Lewis
+  1978).
 protocol: two-phase-commit
 options: { deadlocks: wound-wait }
 cluster_config: { nodes: 3 }

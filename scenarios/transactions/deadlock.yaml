@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: two transactions wait for each other's locks, and would for ever
+name: two transactions wait for each other's locks forever
 description: >
-  Each transaction locks keys in the order of its steps. One has the first key and wants the second,
-  another the other way round; nothing is done about it, so both wait, and soon everybody else waits for
-  them. Watch the operations confirmed come to a halt. Five cures, each a scenario of its own:
-  deadlock-cured-by-detection, -by-timeout, -by-wait-die, -by-wound-wait and -by-ordering.
+  Each transaction locks keys in the order of its steps. One holds the first key and wants the
+  second, and another does the opposite. There is no deadlock policy, so both wait, and soon all
+  other transactions wait for them. Watch the confirmed operations stop. There are five fixes, each
+  in its own scenario: deadlock-cured-by-detection, -by-timeout, -by-wait-die, -by-wound-wait and
+  -by-ordering.
 protocol: two-phase-commit
 options: { deadlocks: none }
 cluster_config: { nodes: 3 }

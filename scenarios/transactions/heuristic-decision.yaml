@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a shard that is tired of waiting commits by itself, and the other one aborts
+name: a shard times out and commits on its own, while the other one aborts
 description: >
-  A participant in doubt decides alone, as XA's heuristic outcomes do. n2 and n3 have voted yes, and
-  n1 is down. n2 hears nothing for so long that it commits. n3 was busy with itself (paused) and asks
-  later; by then n1 is back, has no commit record and presumes the abort. Half of the transaction is
-  there for ever. The cure is to wait: coordinator-crash-blocks, two-phase-commit-recovers.
+  An in-doubt participant decides alone, like a heuristic outcome in XA. n2 and n3 have voted yes,
+  and n1 is down. n2 times out and commits. n3 is paused and asks later. By then n1 has restarted,
+  has no commit record, and presumes abort. Half of the transaction stays applied forever. The fix
+  is to wait: see coordinator-crash-blocks and two-phase-commit-recovers.
 protocol: two-phase-commit
 options: { coordinator: n1, shards: [n2, n3], placement: { x: n2, y: n3 } }
 cluster_config: { nodes: 3 }
@@ -34,8 +34,8 @@ lesson:
   time: 5m
   needs: [lessons/blocked-in-doubt]
   question: >
-    Both shards have voted yes, and the coordinator is down. n2 has waited long enough: everybody
-    voted yes, so it commits by itself. Then the coordinator comes back. What will it say?
+    Both shards have voted yes, and the coordinator is down. n2 times out and commits on its own,
+    since all votes were yes. Then the coordinator restarts. What will it decide?
   choices:
     - 'Abort: it has no record of a decision'
     - 'Commit: it had two votes'
@@ -44,7 +44,7 @@ lesson:
   beats:
     - when: event 7
       say: >
-        n2 and n3 have prepared. Their votes are on the way.
+        n2 and n3 have prepared. Their votes are in flight.
       focus: [n2, n3]
     - when: event 11
       say: >
@@ -52,23 +52,22 @@ lesson:
       focus: [n1]
     - when: event 20
       say: >
-        n2 has asked four times. Now it decides by itself: commit.
+        n2 has asked four times without a reply. Now it commits on its own.
       focus: [n2]
       pause: true
     - when: event 24
       say: >
-        n1 is back. There is no commit record, so it presumes an abort: that is the rule.
+        n1 has restarted. It has no commit record, so it presumes abort.
       focus: [n1]
     - when: event 25
       say: >
-        n3 aborts. Half of the transaction is there, the other half is not, and no later message
-        can mend that.
+        n3 aborts. Only half of the transaction is applied, and no later message can repair that.
       focus: [n2, n3]
   try:
-    - say: 'Let n2 be patient. How does it end?'
+    - say: 'Let n2 keep waiting. How does it end?'
       replace: 'mutants: [2pc-timeout-commit]'
       by: 'mutants: []'
-      shows: 'n1 comes back and says abort, and both abort. n2 has held its lock for 600 ms.'
+      shows: 'n1 restarts and answers abort, so both abort. n2 has held its lock for 600 ms.'
   source:
     - 'X/Open XA, heuristic decisions'
     - 'Mohan, Lindsay, Obermarck: Transaction Management in the R* Distributed Database Management System (1986)'

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: two transactions read a list and write it back, and one append is gone
+name: two transactions read a list and write it back, and one append is lost
 description: >
-  Read-modify-write without a check: the mutant does not look whether somebody has written the key since
-  the transaction began, so the later commit overwrites the earlier one (Berenson et al. 1995, P4). The
-  cure is the rule of the paper, first committer wins: percolator.
+  Read-modify-write without a conflict check. The mutant does not check whether the key was written
+  after the transaction started, so the later commit overwrites the earlier one (Berenson et al.
+  1995, P4). The fix is the paper's rule that the first committer wins: see percolator.
 protocol: percolator
 mutants: [lost-update-rmw]
 cluster_config: { nodes: 3 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: locks that crashed coordinators leave behind are cleared away by whoever meets them
+name: locks left by crashed coordinators are cleaned up by the transactions that find them
 description: >
-  Four clients, three shards, one timestamp oracle (n1). Coordinators crash between the locks and the
-  commit. Whoever meets such a lock asks its primary: committed there, the lock becomes a version; locked
-  there for too long, the transaction is rolled back (Peng and Dabek 2010, §2.2). While n1 is down nothing
-  begins. Clients see strong snapshot isolation throughout.
+  Four clients, three shards, and one timestamp oracle (n1). Coordinators crash between locking and
+  committing. A transaction that runs into such a lock checks its primary. If the primary is
+  committed, the lock becomes a version. If it has been locked too long, its transaction is rolled
+  back (Peng and Dabek 2010, §2.2). No transaction starts while n1 is down. Clients see strong
+  snapshot isolation throughout.
 protocol: percolator
 cluster_config: { nodes: 3 }
 network_assumptions: { latency_ms: 5 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a reader sees what a saga is going to take back
+name: a reader sees a write that its saga later compensates
 description: >
-  The price of sagas: every step is committed at once, so others read it before it is known whether the
-  saga will be completed. Here a list is read with an element whose saga then fails and takes it back.
-  A saga promises that all or nothing remains in the end, and no isolation at all.
+  Every step of a saga commits immediately, so other clients can read it before the saga's outcome
+  is known. Here a client reads a list with an element whose saga then fails and removes it. A saga
+  guarantees only that eventually all steps or none remain. It provides no isolation.
 protocol: saga
 options: { capacity: 5 }
 cluster_config: { nodes: 3 }

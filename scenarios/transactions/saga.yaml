@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: sagas whose last step fails take all the others back, even over a crash
+name: a saga whose last step fails compensates all the others, even across a crash
 description: >
-  A list takes five elements; a step that finds it full fails, and the steps before it are taken back from
-  the last to the first (Garcia-Molina and Salem 1987). Nodes crash in the middle: the saga log says how
-  far a saga was and which way it went. In the end every saga is done or undone.
+  A list holds five elements. A step that finds it full fails, and the earlier steps are compensated
+  in reverse order (Garcia-Molina and Salem 1987). Nodes crash during sagas, and the saga log
+  records each saga's progress and direction. Eventually every saga is completed or compensated.
 protocol: saga
 options: { capacity: 5 }
 cluster_config: { nodes: 3 }

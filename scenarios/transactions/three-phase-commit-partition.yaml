@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a partition makes three-phase commit decide twice, differently
+name: a partition makes three-phase commit reach two different decisions
 description: >
-  n2 is pre-committed when the links to n3 are cut. n1 takes n3 for crashed and commits with n2; n3
-  takes n1 and n2 for crashed, knows of nobody who is pre-committed, and aborts. Timeouts tell a crash
-  from a partition only where messages have a bound: without that no commit protocol is both safe and
-  non-blocking with so few nodes (Skeen 1981; Gray and Lamport 2006, §1). The cure is a decision that a
-  majority has to agree to: commit-over-raft.
+  n2 is pre-committed when n3 is partitioned. n1 assumes that n3 has crashed, and commits with n2.
+  n3 assumes that n1 and n2 have crashed, knows of no pre-committed participant, and aborts.
+  Timeouts can distinguish a crash from a partition only if message delay is bounded. Without that
+  bound, no commit protocol is both safe and non-blocking with this few nodes (Skeen 1981; Gray and
+  Lamport 2006, §1). The fix is a decision by majority: commit-over-raft.
 protocol: three-phase-commit
 options: { coordinator: n1, shards: [n2, n3], placement: { x: n2, y: n3 } }
 cluster_config: { nodes: 3 }
@@ -28,16 +28,17 @@ schedule:
   - partition n1 n2 | n3
 expect: { transactions/atomicity: violates }
 lesson:
-  title: 'Three phases and a cut'
+  title: 'Three phases and a partition'
   level: deep
   time: 6m
   needs: [transactions/heuristic-decision]
   question: >
-    Three-phase commit adds a step, so that those who are left can decide without the coordinator.
-    It works when machines crash. Now nobody crashes, but the network splits. Does it still work?
+    Three-phase commit adds a step so that the surviving participants can decide without the
+    coordinator. It works when machines crash. Now no machine crashes, but the network is
+    partitioned. Does it still work?
   choices:
-    - 'Yes: nobody has crashed'
-    - 'No: both sides decide, each by itself'
+    - 'Yes: no node has crashed'
+    - 'No: each side decides on its own'
   answer: 2
   beats:
     - when: event 9
@@ -46,7 +47,7 @@ lesson:
       focus: [n1]
     - when: event 12
       say: >
-        n2 has it. The one to n3 is lost, and the network splits.
+        n2 receives it. The copy for n3 is lost, and the network is partitioned.
       focus: [n2, n3]
     - when: event 17
       say: >
@@ -55,18 +56,20 @@ lesson:
       pause: true
     - when: event 34
       say: >
-        To n1 it looks as if n3 had crashed: it commits with n2.
+        To n1 it looks as if n3 has crashed, so it commits with n2.
       focus: [n1, n2]
     - when: event 39
       say: >
-        n3 knows of nobody who has pre-committed, and aborts. A timeout cannot tell a crash from a
-        cut.
+        n3 knows of no pre-committed participant, and aborts. A timeout cannot distinguish a crash
+        from a partition.
       focus: [n3]
   try:
-    - say: 'Let n3 crash instead of being cut off. Do they still disagree?'
+    - say: 'Let n3 crash instead of being partitioned. Do they still disagree?'
       replace: 'partition n1 n2 | n3'
       by: 'crash n3'
-      shows: 'No: n1 and n2 commit, and n3 decides nothing while it is down. This is what the third phase was made for.'
+      shows: >-
+        No: n1 and n2 commit, and n3 decides nothing while it is down. This is what the third phase
+        was made for.
   source:
     - 'Skeen: Nonblocking Commit Protocols (1981)'
     - 'Gray, Lamport: Consensus on Transaction Commit (2006), §1'

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: the coordinator of three-phase commit dies, and the participants finish without it
 description: >
-  The coordinator has told n2 that all have voted yes (PreCommit) and crashes before n3 hears of it.
-  The participants ask each other: one of them is pre-committed, so everybody voted yes and nobody can
-  have aborted; n2, the first of those who are up, brings n3 to the same point and both commit
-  (Skeen 1981; Bernstein, Hadzilacos and Goodman 1987, §7.5). Nobody stays in doubt.
+  The coordinator sends n2 a PreCommit, and crashes before n3 gets one. The participants ask each
+  other. One of them is pre-committed, so all voted yes and none can have aborted. n2, the first of
+  the running participants, pre-commits n3, and both commit (Skeen 1981; Bernstein, Hadzilacos and
+  Goodman 1987, §7.5). No participant stays in doubt.
 protocol: three-phase-commit
 options: { coordinator: n1, shards: [n2, n3], placement: { x: n2, y: n3 } }
 cluster_config: { nodes: 3 }

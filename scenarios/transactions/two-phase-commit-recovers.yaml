@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: the coordinator comes back, presumes the abort, and the shards give their locks back
+name: the coordinator restarts and presumes abort, and the shards release their locks
 description: >
-  As in coordinator-crash-blocks, but the coordinator is back after 200 ms. Its disk has no commit
-  record: the transaction is presumed aborted (Mohan, Lindsay and Obermarck 1986, §3.2). The shards
-  ask, hear Abort and go on. Nobody was in doubt for longer than the outage and one tick.
+  The same as coordinator-crash-blocks, but the coordinator restarts after 200 ms. Its disk has no
+  commit record, so the transaction is presumed aborted (Mohan, Lindsay and Obermarck 1986, §3.2).
+  The shards ask, receive Abort, and continue. They were in doubt only for the outage plus one tick.
 protocol: two-phase-commit
 options: { coordinator: n1, shards: [n2, n3], placement: { x: n2, y: n3 } }
 cluster_config: { nodes: 3 }

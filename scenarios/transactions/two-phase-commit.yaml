@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: transactions over three shards go on while nodes crash and come back
+name: transactions over three shards continue while nodes crash and restart
 description: >
-  Four clients append to lists that live on three shards; whoever is asked coordinates. Nodes crash in
-  the middle of transactions. What had no decision on its coordinator's disk is presumed aborted; what
-  had one is committed everywhere, however often a participant was down. Clients see strict
-  serializability, the level that strict two-phase locking under two-phase commit promises (Gray and
-  Lamport 2006, §3; Mohan, Lindsay and Obermarck 1986).
+  Four clients append to lists on three shards, and the node that a client contacts is the
+  coordinator. Nodes crash in the middle of transactions. A transaction with no decision on its
+  coordinator's disk is presumed aborted. One with a decision commits everywhere, however often a
+  participant was down. Clients see strict serializability, which strict two-phase locking with
+  two-phase commit guarantees (Gray and Lamport 2006, §3; Mohan, Lindsay and Obermarck 1986).
 protocol: two-phase-commit
 cluster_config: { nodes: 3 }
 network_assumptions: { latency_ms: 5 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: reads that are locked, too, leave no room for write skew
+name: locking reads as well as writes prevents write skew
 description: >
-  The same transactions; now what a transaction has read is locked at its commit as if it were written
-  (SELECT ... FOR UPDATE). Two that read what the other one writes conflict, and one of them begins again.
+  The transactions of write-skew, but a transaction now locks the keys that it read when it commits
+  (like SELECT ... FOR UPDATE). Two transactions that each read what the other writes conflict, and
+  one of them retries.
 protocol: percolator
 options: { isolation: serializable }
 cluster_config: { nodes: 3 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: two doctors go off call, each because the other one is still there
 description: >
-  Write skew (Berenson et al. 1995, A5B). Two transactions read both lists and each writes another one.
-  Snapshot isolation lets both commit, for they write different keys; no order of the two explains what
-  they read. The protocol keeps the level that it promises, strong snapshot isolation; it is not
-  serializable. The cure: write-skew-cured.
+  Write skew (Berenson et al. 1995, A5B). Two transactions read both lists, and each writes a
+  different one. Snapshot isolation lets both commit, because they write different keys, but no
+  serial order explains their reads. The protocol provides strong snapshot isolation as promised,
+  which is weaker than serializability. The fix is in write-skew-cured.
 protocol: percolator
 options: { isolation: snapshot }
 cluster_config: { nodes: 3 }

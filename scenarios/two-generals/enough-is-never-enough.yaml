@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a general for whom three messages are enough attacks alone when the fourth is lost
+name: a general who attacks after three messages attacks alone when the fourth is lost
 description: >
-  The generals have agreed that whoever has heard three levels of "he knows" attacks. The messenger
-  who would tell n1 the fourth is caught, so n1 has heard two. Set enough to any other number and
-  lose the messenger of the next level: somebody attacks alone again.
+  The generals have agreed to attack after three levels of "he knows". The messenger who carries the
+  fourth level to n1 is captured, so n1 has only two. Set enough to any other number and drop the
+  messenger of the next level, and one general attacks alone again.
 protocol: two-generals
 cluster_config: { nodes: 2 }
 network_assumptions: { latency_ms: 10 }
@@ -26,29 +26,29 @@ lesson:
   time: 4m
   question: >
     n1 proposes to attack at dawn, n2 confirms, n1 confirms the confirmation. Messengers may be
-    caught. After how many confirmations is it safe to attack?
+    captured. After how many confirmations is it safe to attack?
   choices:
     - 'After two: both have heard from each other'
     - 'After three: both know that both have heard'
-    - 'After no number of them'
+    - 'No number is enough'
   answer: 3
-  hint: 'Whoever sent the last messenger: what does he know of him?'
+  hint: 'What does the sender of the last messenger know about his arrival?'
   beats:
     - when: event 2
       say: >
-        n2 has heard three levels: by the rule it attacks. It tells n1, who needs the fourth.
+        n2 has received three levels, so by the rule it attacks. It sends the fourth to n1, which
+        needs it.
       focus: [n2]
       pause: true
     - when: event 12
       say: >
-        The messenger was caught. Nothing that n2 has seen is different from a night in which he
-        arrived.
+        The messenger was captured. n2 cannot distinguish this from a night in which he arrived.
       focus: [n1, n2]
   try:
     - say: 'Ask for four messages instead of three. Who attacks?'
       replace: 'enough: 3'
       by: 'enough: 4'
-      shows: 'Nobody, this night. But now the fifth messenger is the one who must not be caught.'
+      shows: 'Neither, this time. But now the outcome depends on the fifth messenger.'
     - say: 'Let every messenger through. Does it end well?'
       replace: "  - drop n1<-n2 Messenger level=4\n  - partition n1 | n2\n"
       by: ''

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: where every messenger arrives in time one proposal is enough for two generals
+name: if every messenger arrives in time, one proposal is enough for two generals
 description: >
-  The same generals, who attack when they have heard one thing. No messenger is caught, and all know
-  that none can be: now a message sent is a message received. The impossibility is one of the
-  network, so real systems buy themselves better odds: they repeat messages until they are answered.
+  The same generals, who now attack after one message. No messenger can be captured, and both know
+  it, so a sent message is a received message. The impossibility comes from the unreliable network.
+  Real systems improve their odds by resending messages until they are acknowledged.
 protocol: two-generals
 cluster_config: { nodes: 2 }
 network_assumptions: { latency_ms: 10 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: two generals confirm each other's messages all night, and none is ever certain
+name: two generals confirm each other's messages all night, and neither is ever certain
 description: >
-  Both must attack at dawn, or neither. No messenger is caught in this night, but any might be: each
-  general would have to know that his last confirmation has arrived, and that takes another one.
-  Knowledge grows, common knowledge never comes. What happens to a general who says that three are
-  enough: enough-is-never-enough. What cures it is another assumption, not another protocol:
+  Both must attack at dawn, or neither. No messenger is captured in this run, but any might be. Each
+  general would need to know that his last confirmation arrived, which takes another confirmation.
+  Their knowledge grows, but never becomes common knowledge. enough-is-never-enough shows a general
+  who stops at three. The fix is a stronger assumption, not a better protocol:
   messengers-who-always-arrive.
 protocol: two-generals
 cluster_config: { nodes: 2 }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a generator whose clock is set back goes on from the latest time that it has used
+name: a generator whose clock is set back continues from the latest time that it has used
 description: >
-  The same requests and the same clock as in clock-set-back. Time stands still in the ids until the
-  clock has caught up, and the counter keeps them apart.
+  The same requests and clock as in clock-set-back. Ids keep the latest used time until the clock
+  catches up, and the counter keeps them unique.
 protocol: unique-ids
 cluster_config: { nodes: 1 }
 disk: { sync_ms: 0 }

@@ -1,4 +1,4 @@
-/** In which order posts may be delivered: Hadzilacos and Toueg, TR 94-1425, 1994, §3. */
+/** Invariants of delivery order: Hadzilacos and Toueg, TR 94-1425, 1994, §3. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { Counts, Post } from '../messages.ts';
 import type { BroadcastState } from '../state.ts';
@@ -12,7 +12,7 @@ export const fifoOrder: Invariant = {
 
 export const causalOrder: Invariant = {
   id: 'broadcast/causal-order',
-  title: 'a node delivers a post only after all that its author had seen before',
+  title: 'a node delivers a post only after every post that its author had seen',
   source: 'Hadzilacos and Toueg, TR 94-1425, §3.3; Lamport 1978 (happened before)',
   create: () => new Context((before) => before),
 };
@@ -27,28 +27,28 @@ export const totalOrder: Invariant = {
   },
 };
 
-/** How far a node was when it was last looked at. */
+/** A node's last observed progress. */
 interface Before {
   readonly posted: number;
   readonly delivered: number;
   readonly incarnation: number;
-  /** By author: up to which number it had delivered all posts, at least. */
+  /** By author: a lower bound on the prefix of posts that the node has delivered. */
   readonly reached: Counts;
 }
 
-/** What has to come before a post, and the highest number of each author in it. */
+/** The posts that must precede a post, and each author's highest number among them. */
 interface Needed {
   readonly posts: readonly Post[];
   readonly highest: readonly (readonly [author: string, number: number])[];
 }
 
 /**
- * Remembers what each author had seen, whatever its posts say of it. O(posts) a new post, and
- * O(authors) a delivery unless the numbers raise doubt.
+ * Records what each author had seen, independently of what its posts claim. Costs O(posts) per new
+ * post, and O(authors) per delivery unless the numbers suggest a violation.
  */
 class Context implements Monitor {
   private readonly relevant: (before: readonly Post[], post: Post) => readonly Post[];
-  /** By the name of a post. */
+  /** Indexed by post id. */
   private contexts = new Map<string, Needed>();
   private looked = new Map<number, Before>();
 
@@ -61,7 +61,7 @@ class Context implements Monitor {
     if (state === null) return null;
     const { posted, delivered, waiting } = state as BroadcastState;
     const before = this.looked.get(node) ?? { posted: 0, delivered: 0, incarnation, reached: {} };
-    // A crash may take deliveries back.
+    // A crash may undo deliveries.
     const isIntact = before.incarnation === incarnation && before.delivered <= delivered.length;
     let reached = isIntact
       ? before.reached
@@ -105,7 +105,7 @@ function reach(reached: Counts, { author, number }: Post): Counts {
 function neededOf(posts: readonly Post[]): Needed {
   const highest = new Map<string, number>();
   for (const { author, number } of posts) {
-    // A liar's number may be one that counting never reaches.
+    // A Byzantine node may send a number that counting never reaches.
     const counted = Number.isInteger(number) && number > 0 ? number : Infinity;
     if (counted > (highest.get(author) ?? 0)) highest.set(author, counted);
   }
@@ -115,7 +115,7 @@ function neededOf(posts: readonly Post[]): Needed {
 function tooEarly(world: WorldView, name: string, post: Post, missing: Post): Finding {
   const [said, before] = [JSON.stringify(post.text), JSON.stringify(missing.text)];
   return {
-    message: `${name} delivers ${said} of ${post.author} before ${before} of ${missing.author}`,
+    message: `${name} delivers ${said} from ${post.author} before ${before} from ${missing.author}`,
     facts: [
       { text: `${post.author} had seen ${before} when it posted ${said}`, node: post.author },
       { text: `${name} delivers ${said} without it`, node: name, event: world.eventIndex },

@@ -1,22 +1,22 @@
-/** What a broadcast costs, and whom it reaches. */
+/** Invariants of a broadcast's cost and reach. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { BroadcastState } from '../state.ts';
 
 export const frugal: Invariant = {
   id: 'broadcast/frugal',
-  title: 'a post costs one message for each node that has to hear of it',
+  title: 'a post costs one message per recipient',
   source: 'Fly.io and Jepsen, Gossip Glomers 3d (messages per operation)',
   create: () => wherever(dear),
 };
 
 export const reachesAll: Invariant = {
   id: 'broadcast/reaches-all',
-  title: 'in the end every node that runs has delivered what any other has',
+  title: 'every running node eventually delivers every post that another has delivered',
   source: 'Hadzilacos and Toueg, TR 94-1425, §3.1 (agreement)',
   create: () => atTheEnd(unequal),
 };
 
-/** What was sent in vain stays so. */
+/** Checks whenever the run stops, because wasted messages cannot be taken back. */
 function wherever(judge: (world: WorldView) => Finding | null): Monitor {
   const monitor: Monitor = { afterEvent: () => null, atStop: judge, fork: () => monitor };
   return monitor;
@@ -40,7 +40,7 @@ function dear(world: WorldView): Finding | null {
   if (sent <= needed) return null;
   const what = posts === 1 ? 'a post costs' : `${posts} posts cost`;
   return {
-    message: `${what} ${sent} messages, where ${needed} would do`,
+    message: `${what} ${sent} messages, but ${needed} would be enough`,
     facts: nodes.map(({ id, sent: own }) => ({ text: `${id} sent ${own}`, node: id })),
   };
 }
@@ -51,7 +51,9 @@ function unequal(world: WorldView): Finding | null {
   const fewer = nodes.filter(({ delivered }) => delivered.length < (most?.delivered.length ?? 0));
   if (most === undefined || fewer.length === 0) return null;
   return {
-    message: `${fewer.map(({ id }) => id).join(' ')} never hear of all that ${most.id} has`,
+    message:
+      `${fewer.map(({ id }) => id).join(' ')} did not ` +
+      `receive all posts that ${most.id} delivered`,
     facts: [most, ...fewer].map(({ id, delivered }) => ({
       text: `${id} has delivered ${delivered.length}`,
       node: id,

@@ -1,4 +1,4 @@
-/** The invariants of chain replication; what clients see is in `invariants/history`. */
+/** The invariants of chain replication. Client-visible checks are in `invariants/history`. */
 import type { Invariant } from '../../../sim/engine/index.ts';
 import { acknowledgedSurvives } from '../../../invariants/index.ts';
 import { stateOf, tailOf } from './servers.ts';
@@ -7,7 +7,7 @@ import { updatePropagation } from './update-propagation.ts';
 const survives = acknowledgedSurvives(
   {
     id: 'chain-replication/acknowledged-survives',
-    title: 'the tail of a chain has every update that anybody ever counted as acknowledged',
+    title: 'the tail has every update that any server ever counted as acknowledged',
     source: 'van Renesse and Schneider 2004, §2 and §3.3',
   },
   {
@@ -22,5 +22,5 @@ const survives = acknowledgedSurvives(
   },
 );
 
-/** In the order in which they are asked: the first to find something ends the run. */
+/** In checking order. The first violation ends the run. */
 export const chainInvariants: readonly Invariant[] = [updatePropagation, survives];

@@ -1,4 +1,4 @@
-/** What the monitors of chain replication read of a world. */
+/** Helpers that the chain replication invariants use to read node states. */
 import type { WorldView } from '../../../sim/engine/index.ts';
 import type { Configuration } from '../messages.ts';
 import type { ChainState } from '../state.ts';
@@ -8,7 +8,7 @@ export function stateOf(world: WorldView, node: number): ChainState | null {
   return (world.nodes[node]?.state ?? null) as ChainState | null;
 }
 
-/** Who should answer, as this configuration has it. */
+/** The tail of this configuration. */
 export function tailOf({ chain }: Configuration): string | undefined {
   return chain[chain.length - 1];
 }

@@ -6,12 +6,14 @@ import { stateOf } from './servers.ts';
 
 export const updatePropagation: Invariant = {
   id: 'chain-replication/update-propagation',
-  title: 'within a chain the history of a server is a prefix of the history of its predecessor',
+  title: "each server's history is a prefix of its predecessor's history",
   source: 'van Renesse and Schneider 2004, §2',
   create: () => new UpdatePropagation(new Map()),
 };
 
-/** How far a server's history was compared with its predecessor's, and in whose lives. */
+/**
+ * How far a server's history has been compared with its predecessor's, and in which incarnations.
+ */
 interface Compared {
   readonly epoch: number;
   readonly lives: string;
@@ -47,7 +49,7 @@ class UpdatePropagation implements Monitor {
     const [predecessor, state] = [stateOf(world, before), stateOf(world, node)];
     if (predecessor === null || state === null) return null;
     const { epoch } = state.configuration;
-    // Who has not heard of the new chain yet has no place in it.
+    // Skip a predecessor that has not learned of the new chain yet.
     if (predecessor.configuration.epoch !== epoch) return null;
     const { lastIndex } = state.log;
     const lives = [before, node].map((one) => `${one}/${world.nodes[one]?.incarnation}`).join();
@@ -72,7 +74,7 @@ function compare(
     const [name = '', other = ''] = [world.nodeIds[node], world.nodeIds[before]];
     const has = `${name} has ${describeAt(index, own)}`;
     return {
-      message: `${has}, and ${other}, before it in epoch ${configuration.epoch}, has not`,
+      message: `${has}, but its predecessor ${other} in epoch ${configuration.epoch} does not`,
       facts: [
         { text: has, node: name, event: world.eventIndex },
         { text: `${other} has ${describeAt(index, theirs)}`, node: other },

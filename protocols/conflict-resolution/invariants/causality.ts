@@ -1,4 +1,4 @@
-/** Causal consistency of replicas that merge: causes are known before what they led to. */
+/** Causal consistency: a replica has an update's causes before it has the update. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { Table } from '../../common/index.ts';
 import type { Item } from '../messages.ts';
@@ -8,12 +8,12 @@ import { nodeIdOf } from '../../../invariants/index.ts';
 
 export const causal: Invariant = {
   id: 'conflict-resolution/causal',
-  title: 'whoever has an update has its causes, and no client meets a replica that knows less',
+  title: 'a replica has the causes of every update it has, and no client ever sees an older state',
   source: 'Ahamad et al., Distributed Computing 1995; Terry et al., PDIS 1994',
   create: () => new CausesFirst(),
 };
 
-/** Whom a replica has answered, in one of its lives. */
+/** The requests that a replica has answered in one incarnation. */
 interface Answered {
   readonly incarnation: number;
   readonly writes: ConflictState['writes'];
@@ -28,8 +28,8 @@ interface Session {
 }
 
 /**
- * O(keys + clients) after an event at a replica that has changed or answered. What a replica knew
- * when it made an update counts as its causes, and what it knew when it answered as seen.
+ * O(keys + clients) after a replica changes or answers. An update's causes are everything that its
+ * replica had when it was made. A client has seen everything that its replica had when it answered.
  */
 class CausesFirst implements Monitor {
   private replicas = new Map<number, Before>();
@@ -66,7 +66,11 @@ class CausesFirst implements Monitor {
         const missing = causes === undefined ? null : missingIn(state.items, causes);
         if (missing === null) continue;
         const what = `update ${count} of ${key} by ${maker}`;
-        return found(world, node, `has ${what}, and lacks what ${maker} knew of ${missing} then`);
+        return found(
+          world,
+          node,
+          `has ${what}, but lacks updates of ${missing} that ${maker} had at that time`,
+        );
       }
     }
     return null;
@@ -80,16 +84,20 @@ class CausesFirst implements Monitor {
       writes: state.writes.fork(),
       reads: { ...state.seen },
     });
-    // What is there when a life begins was answered before.
+    // Answers that are present when an incarnation starts were given before the restart.
     if (last?.incarnation !== incarnation) return null;
     for (const client of answeredSince(last, state)) {
       const session = this.sessions.get(client);
-      // The last answer of a life that has ended may never have left: the disk comes first.
+      // The last answer before a crash may never have been sent, because it waited for the disk.
       const isNewLife = session?.node === node && session.incarnation !== incarnation;
       const isJudged = session !== undefined && !isNewLife;
       const missing = isJudged ? missingIn(state.items, session.items) : null;
       if (missing !== null) {
-        return found(world, node, `answers ${client}, and lacks what ${client} met of ${missing}`);
+        return found(
+          world,
+          node,
+          `answers ${client}, but lacks updates of ${missing} that ${client} has already seen`,
+        );
       }
       this.sessions.set(client, { node, incarnation, items: state.items.fork() });
     }
@@ -106,7 +114,7 @@ function answeredSince({ writes, reads }: Answered, state: ConflictState): Set<s
   ]);
 }
 
-/** A key of which something is not there; null: all is. */
+/** A key for which `items` lacks an update in `wanted`, or null if it has them all. */
 function missingIn(items: Table<Item>, wanted: Table<Item>): string | null {
   for (const [key, { updates }] of wanted.entries()) {
     if (!includes(items.get(key)?.updates, updates)) return key;

@@ -1,11 +1,11 @@
-/** A replica never forgets: its states only go up (Shapiro et al., SSS 2011, §2.2). */
+/** A replica's state only grows (Shapiro et al., SSS 2011, §2.2). */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import { changeOf, includes, type Before } from './replicas.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
 
 export const knowledgeGrows: Invariant = {
   id: 'conflict-resolution/knowledge-grows',
-  title: 'while it runs, a replica never loses an update that it has had',
+  title: 'a running replica never loses an update',
   source: 'Shapiro et al., SSS 2011, §2.2: updates and merges are inflations',
   create: () => new KnowledgeGrows(new Map()),
 };

@@ -1,4 +1,4 @@
-/** Eventual delivery: what one replica has, all have before long (Shapiro et al. 2011, §2). */
+/** Eventual delivery: every update reaches all replicas in time (Shapiro et al. 2011, §2). */
 import type { Finding, Invariant, WorldView } from '../../../sim/engine/index.ts';
 import type { ConflictOptions } from '../options.ts';
 import type { ConflictState } from '../state.ts';
@@ -7,7 +7,7 @@ import { isSameState, stateOf } from './replicas.ts';
 
 export const liveness: Invariant = {
   id: 'conflict-resolution/liveness',
-  title: 'settle_ms after the last fault and update all replicas are equal',
+  title: 'all replicas are equal settle_ms after the last fault and update',
   source: 'Shapiro et al., SSS 2011, Definition 2.1 (eventual convergence)',
   create: () =>
     new Settled({
@@ -27,7 +27,9 @@ function differing(world: WorldView): Finding | null {
       if (own !== undefined && theirs !== undefined && isSameState(own, theirs)) continue;
       const names = [nodeIdOf(world, 0), nodeIdOf(world, node)];
       return {
-        message: `${names.join(' and ')} still differ in ${key}, though nothing happens any more`,
+        message:
+          `${names.join(' and ')} still differ in ${key}, ` +
+          'although updates and faults have stopped',
         facts: [own, theirs].map((item, i) => ({
           text: `${names[i]} has ${JSON.stringify(item?.state ?? null)}`,
           node: names[i] ?? '',

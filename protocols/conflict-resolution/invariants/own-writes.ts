@@ -1,4 +1,4 @@
-/** What becomes of a write at the replica that makes it: it beats what was seen, and only that. */
+/** A write supersedes the versions that it has seen, and no others. */
 import type { Finding, Invariant, Monitor, Plain, WorldView } from '../../../sim/engine/index.ts';
 import type { Item } from '../messages.ts';
 import type { ConflictOptions } from '../options.ts';
@@ -17,7 +17,7 @@ export const ownWriteWins: Invariant = {
 
 export const unseenStays: Invariant = {
   id: 'conflict-resolution/unseen-stays',
-  title: 'a write takes the place only of siblings that its client had read or written',
+  title: 'a write replaces only the siblings that its client had read or written',
   source: 'Preguiça et al., PODC 2012 (dotted version vectors)',
   create: (world) => new OwnWrites(world, lostUnseen),
 };
@@ -96,7 +96,7 @@ function lostToSeen({ key, client, item }: Written, self: string, type: string):
   if (type !== 'lww-register') return null;
   const winner = item.state as { readonly node: string; readonly counter: number } | null;
   if (winner?.node === self && winner.counter === item.updates[self]) return null;
-  return `confirms a write of ${key} by ${client}, and keeps the version that it had before`;
+  return `confirms a write of ${key} by ${client}, but keeps the previous version`;
 }
 
 function lostUnseen(written: Written, _self: string, type: string): string | null {
@@ -108,10 +108,10 @@ function lostUnseen(written: Written, _self: string, type: string): string | nul
     return !includes({ ...(context as Vector | null), [client]: Infinity }, vector);
   });
   if (lost === undefined) return null;
-  return `drops a version of ${key} (${lost.id}) for a write of ${client}, who had not seen it`;
+  return `drops a version of ${key} (${lost.id}) for a write by ${client}, who had not seen it`;
 }
 
-/** Versions that are side by side; by vector, or (null) by dot. */
+/** An item's sibling versions, identified by vector, or by dot if the vector is null. */
 function siblings(type: string, item: Item | undefined) {
   const state = item?.state ?? null;
   if (state === null) return [];

@@ -1,4 +1,4 @@
-/** What the monitors of conflict resolution read of a world. */
+/** Helpers that the conflict resolution invariants use to read replica states. */
 import { Table } from '../../common/index.ts';
 import type { Item } from '../messages.ts';
 import type { ConflictState } from '../state.ts';
@@ -11,7 +11,7 @@ export function stateOf(world: WorldView, node: number): ConflictState | null {
   return (world.nodes[node]?.state ?? null) as ConflictState | null;
 }
 
-/** Whether everything in the other is in this one: said once more, for it is what is checked. */
+/** Whether `one` includes `other`. Written again here, because the original is under test. */
 export function includes(one: Vector | undefined, other: Vector): boolean {
   return Object.keys(other).every((name) => (one?.[name] ?? 0) >= (other[name] ?? 0));
 }
@@ -24,13 +24,13 @@ export function isSameState(one: Item, other: Item): boolean {
   return one.state === other.state || plainKey(one.state) === plainKey(other.state);
 }
 
-/** A replica as it was last seen, by node. */
+/** A replica's last observed state. */
 export interface Before {
   readonly incarnation: number;
   readonly items: Table<Item>;
 }
 
-/** What was seen of the node in this life, and what is now; null when nothing has changed. */
+/** The node's previous (in this incarnation) and current state, or null if nothing changed. */
 export function changeOf(world: WorldView, node: number, seen: Map<number, Before>) {
   const state = stateOf(world, node);
   if (state === null) return null;

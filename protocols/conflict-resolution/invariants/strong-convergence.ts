@@ -7,7 +7,7 @@ import { nodeIdOf } from '../../../invariants/index.ts';
 
 export const strongConvergence: Invariant = {
   id: 'conflict-resolution/strong-convergence',
-  title: 'replicas that have the same updates of a key have the same state of it',
+  title: 'replicas that have the same updates of a key have the same state for it',
   source: 'Shapiro et al., SSS 2011, Definition 2.2 (strong eventual consistency)',
   create: () => new StrongConvergence(new Map(), new Map()),
 };
@@ -15,11 +15,11 @@ export const strongConvergence: Invariant = {
 /** The replicas that were last seen with the same updates of one key. */
 interface Group {
   readonly size: number;
-  /** The state that all of them have; null when they may differ. */
+  /** The members' common state, or null if they may differ. */
   readonly item: Item | null;
 }
 
-/** Compares a changed item with its group, and with all replicas only if that raises doubt. */
+/** Compares a changed item with its group, and with all replicas only on a mismatch. */
 class StrongConvergence implements Monitor {
   private readonly seen: Map<number, Before>;
   private readonly groups: Map<number, Group>;
@@ -34,7 +34,7 @@ class StrongConvergence implements Monitor {
     const change = changeOf(world, node, this.seen);
     if (change === null) return null;
     const { items } = change.state;
-    // In a new life all items are new.
+    // After a restart, all items count as new.
     const kept = change.before === last ? items : undefined;
     for (const [key, item] of last?.entriesNotIn(kept) ?? []) this.leave(groupOf(key, item));
     for (const [key, item] of items.entriesNotIn(change.before)) {
@@ -73,14 +73,14 @@ class StrongConvergence implements Monitor {
       ...(i === 1 ? { event: world.eventIndex } : {}),
     }));
     const names = `${nodeIdOf(world, other)} and ${nodeIdOf(world, node)}`;
-    return { message: `${names} have the same updates of ${key}, and differ`, facts };
+    return { message: `${names} have the same updates of ${key}, but different states`, facts };
   }
 }
 
-/** A vector is frozen, and goes from replica to replica. */
+/** A hash cache. Vectors are frozen and passed between replicas by reference. */
 const sums = new WeakMap<Item['updates'], number>();
 
-/** Groups whose hashes collide count as one, which only raises doubt more often. */
+/** Groups whose hashes collide are merged, which only causes extra comparisons. */
 function groupOf(key: string, { updates }: Item): number {
   let sum = sums.get(updates);
   if (sum === undefined) {

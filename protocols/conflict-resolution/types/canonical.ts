@@ -1,4 +1,4 @@
-/** Plain data as text: equal data in equal texts, whatever the order of its fields. */
+/** Canonical text for plain data: equal data gives equal text, regardless of field order. */
 import type { Plain } from '../../../sim/engine/index.ts';
 import { byName } from '../vectors.ts';
 

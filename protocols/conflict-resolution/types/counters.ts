@@ -2,7 +2,7 @@
 import { increment, join, zero, type Vector } from '../vectors.ts';
 import type { ReplicatedType } from './type.ts';
 
-/** Grows only. */
+/** A grow-only counter. */
 export const gCounter: ReplicatedType<Vector> = {
   initial: zero,
   update(state, { type, by }, { node }) {
@@ -15,7 +15,7 @@ export const gCounter: ReplicatedType<Vector> = {
 
 export type PnState = { readonly added: Vector; readonly taken: Vector };
 
-/** Two of them: what was added, and what was taken away. */
+/** Two grow-only counters: increments and decrements. */
 export const pnCounter: ReplicatedType<PnState> = {
   initial: Object.freeze({ added: zero, taken: zero }),
   update({ added, taken }, { type, by }, { node }) {
@@ -30,7 +30,7 @@ export const pnCounter: ReplicatedType<PnState> = {
   value: ({ added, taken }) => sum(added) - sum(taken),
 };
 
-/** One node's part of it: all that a delta has to carry. */
+/** One node's entry, which is all that a delta needs. */
 function pick(vector: Vector, node: string): Vector {
   const own = vector[node];
   return own === undefined ? zero : { [node]: own };

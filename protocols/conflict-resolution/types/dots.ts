@@ -1,7 +1,8 @@
 /**
- * Dots and causal contexts (Almeida, Shoker and Baquero 2018, §7): a store of values by the update
- * that brought them, and all updates that were ever seen. A value that is gone, though its dot was
- * seen, was removed; so nothing of it has to be kept. Serves the set and the multi-value register.
+ * Dots and causal contexts (Almeida, Shoker and Baquero 2018, §7). A dot identifies an update. A
+ * store maps dots to values, and its context lists all dots ever seen. A dot that is in the context
+ * but not in the store was removed, so no tombstone is needed. Used by the set and the multi-value
+ * register.
  */
 import type { NodeId, Plain } from '../../../sim/engine/index.ts';
 import { byName, join, zero, type Vector } from '../vectors.ts';
@@ -10,14 +11,14 @@ import { byName, join, zero, type Vector } from '../vectors.ts';
 export type Dot = string;
 
 type Context = {
-  /** Every update of a node up to here was seen. */
+  /** For each node, the prefix of its updates that has been seen. */
   readonly vector: Vector;
-  /** And these beyond, sorted: deltas may leave gaps. */
+  /** Seen dots beyond that prefix, sorted. Deltas may leave gaps. */
   readonly cloud: readonly Dot[];
 };
 
 export type DotStore = {
-  /** What is there, by the update that brought it; sorted. */
+  /** The current values by dot, sorted. */
   readonly dots: { readonly [dot: Dot]: Plain };
   readonly context: Context;
 };
@@ -31,12 +32,12 @@ export function dotOf(node: NodeId, counter: number): Dot {
   return `${node}:${counter}`;
 }
 
-/** A delta: these values are new, and everything under these dots was seen. */
+/** A delta that adds `dots` and marks `seen` as seen. */
 export function storeOf(dots: DotStore['dots'], seen: readonly Dot[]): DotStore {
   return { dots: sorted(dots), context: compact(zero, seen) };
 }
 
-/** What both have, and what one has and the other has not seen yet. */
+/** Keeps the values that both stores have, and those that the other store has not seen yet. */
 export function mergeStores(one: DotStore, other: DotStore): DotStore {
   const kept = [
     ...Object.entries(one.dots).filter(
@@ -54,7 +55,7 @@ function hasSeen({ vector, cloud }: Context, dot: Dot): boolean {
   return counter <= (vector[node] ?? 0) || cloud.includes(dot);
 }
 
-/** Dots that continue the vector go into it. */
+/** Moves dots that extend the vector's prefixes into the vector. */
 function compact(vector: Vector, cloud: readonly Dot[]): Context {
   const known = new Map(Object.entries(vector));
   const rest = new Set<Dot>();

@@ -1,4 +1,4 @@
-/** The replicated types by the names that options give them. */
+/** The replicated types, by their names in the options. */
 import { gCounter, pnCounter } from './counters.ts';
 import { lwwRegister } from './lww-register.ts';
 import { mvRegister } from './mv-register.ts';
@@ -21,7 +21,7 @@ export type TypeName = (typeof typeNames)[number];
 
 export type Types = { readonly [Name in TypeName]: ReplicatedType };
 
-/** What each state is, is between its functions: nobody else looks into it. */
+/** Each type's state is opaque outside that type's own functions. */
 export const replicatedTypes: Types = {
   'lww-register': lwwRegister,
   'mv-register': mvRegister,

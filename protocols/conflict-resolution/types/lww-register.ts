@@ -1,4 +1,6 @@
-/** Last writer wins: one version, the one with the latest timestamp (Thomas, TODS 1979). */
+/**
+ * The last-writer-wins register keeps the version with the latest timestamp (Thomas, TODS 1979).
+ */
 import type { NodeId, Plain } from '../../../sim/engine/index.ts';
 import { resolveConflictLww } from '../lww.ts';
 import type { ReplicatedType } from './type.ts';
@@ -8,7 +10,7 @@ export type LwwState = {
   readonly value: Plain;
   readonly timestamp: number;
   readonly node: NodeId;
-  /** Which update of its node it is. */
+  /** The update's number among its node's updates. */
   readonly counter: number;
 } | null;
 

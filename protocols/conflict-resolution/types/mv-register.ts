@@ -1,7 +1,7 @@
 /**
- * A multi-value register by dotted version vectors (Preguiça et al., PODC 2012): a version is named
- * by the server and its counter, and what its client had seen is another matter; so two writes
- * through one server that know nothing of each other stay siblings.
+ * A multi-value register with dotted version vectors (Preguiça et al., PODC 2012). A version is
+ * identified by its server and counter, separately from what its client had seen. Two concurrent
+ * writes through the same server therefore remain siblings.
  */
 import { emptyStore, dotOf, mergeStores, storeOf, type Dot, type DotStore } from './dots.ts';
 import type { ReplicatedType } from './type.ts';
@@ -17,6 +17,6 @@ export const mvRegister: ReplicatedType<DotStore> = {
   },
   merge: mergeStores,
   value: ({ dots }) => readSiblings(Object.values(dots)),
-  /** Of what is there: what was removed before is in everybody's context already. */
+  /** Only current dots are needed: removed ones are already in every context. */
   contextOf: ({ dots }) => Object.keys(dots),
 };

@@ -3,7 +3,7 @@ import { canonicalText } from './canonical.ts';
 import { dotOf, emptyStore, mergeStores, storeOf, type DotStore } from './dots.ts';
 import type { ReplicatedType } from './type.ts';
 
-/** `put` adds its value, `remove` takes out what was seen of it, `delete` everything seen. */
+/** `put` adds a value, `remove` removes its observed copies, and `delete` removes all observed. */
 export const orSet: ReplicatedType<DotStore> = {
   initial: emptyStore,
   update({ dots }, { type, value = null }, { node, counter }) {

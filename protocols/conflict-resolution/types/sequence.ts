@@ -1,7 +1,8 @@
 /**
- * A sequence: Replicated Growable Array (Roh et al., 2011), as a tree of insertions: every element
- * names the one behind which it was put; of those behind the same one the newest comes first.
- * Removed elements stay as tombstones, for others may have been put behind them.
+ * A sequence: Replicated Growable Array (Roh et al., 2011), stored as a tree of insertions. Each
+ * element names the element after which it was inserted. Among elements inserted after the same
+ * one, the newest comes first. Removed elements stay as tombstones, because others may refer to
+ * them.
  */
 import type { Plain } from '../../../sim/engine/index.ts';
 import { byName } from '../vectors.ts';
@@ -9,9 +10,9 @@ import type { ReplicatedType } from './type.ts';
 
 type Element = {
   readonly value: Plain;
-  /** The name of another element; '' for the front. */
+  /** The element after which this one was inserted, or '' for the front. */
   readonly behind: string;
-  /** Later than that of every element that its writer had seen, of equals the greater node. */
+  /** Greater than the rank of every element that the writer had seen. `node` breaks ties. */
   readonly rank: number;
   readonly node: string;
 };
@@ -19,11 +20,11 @@ type Element = {
 export type SequenceState = {
   /** By name, `n1:3`; sorted. */
   readonly elements: { readonly [name: string]: Element };
-  /** Names of what was removed; sorted. */
+  /** The names of removed elements, sorted. */
   readonly removed: readonly string[];
 };
 
-/** `append` puts its value at the end, `put` at the front; `remove` and `delete` take out. */
+/** `append` inserts at the end and `put` at the front. `remove` and `delete` remove elements. */
 export const sequence: ReplicatedType<SequenceState> = {
   initial: Object.freeze({ elements: Object.freeze({}), removed: Object.freeze([]) }),
   update(state, { type, value = null }, { node, counter }) {
@@ -57,7 +58,7 @@ export const sequence: ReplicatedType<SequenceState> = {
   value: (state) => order(state).map((name) => state.elements[name]?.value ?? null),
 };
 
-/** The names of what is there, in order. An element whose place is not known yet is not shown. */
+/** The names of the visible elements, in order. Elements with an unknown parent are hidden. */
 function order({ elements, removed }: SequenceState): string[] {
   const children = new Map<string, string[]>();
   for (const [name, { behind }] of Object.entries(elements)) {

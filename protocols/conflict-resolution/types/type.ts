@@ -1,16 +1,16 @@
-/** What a replicated data type is: a join semilattice with updates that are deltas. */
+/** The interface of a replicated data type: a join semilattice whose updates are deltas. */
 import type { ClientId, Command, NodeId, Plain } from '../../../sim/engine/index.ts';
 
-/** Names an update, and says what its writer knew. */
+/** Identifies an update and records what its writer had seen. */
 export interface Stamp {
   readonly node: NodeId;
-  /** Of this node's updates of this key: 1, 2, … */
+  /** The update's number among this node's updates of this key: 1, 2, … */
   readonly counter: number;
   readonly timestamp: number;
   readonly client: ClientId;
-  /** Of this client's requests: they count up. */
+  /** The client's request number. */
   readonly sequence: number;
-  /** What the client had read under the key, as `contextOf` gave it; null: nothing. */
+  /** What the client last read for the key, as returned by `contextOf`, or null. */
   readonly context: Plain;
 }
 
@@ -21,11 +21,11 @@ export interface Stamp {
  */
 export interface ReplicatedType<State extends Plain = Plain> {
   readonly initial: State;
-  /** The delta of a command; null: the type does not offer it. */
+  /** The delta for a command, or null if the type does not support the command. */
   update(state: State, command: Command, stamp: Stamp): State | null;
   merge(one: State, other: State): State;
   /** What a client reads. */
   value(state: State): Plain;
-  /** What a client has seen that reads this state, for its next write. */
+  /** The causal context that a client gets by reading this state, for its next write. */
   contextOf?(state: State): Plain;
 }

@@ -1,8 +1,8 @@
 /**
- * Version vectors with siblings (Parker et al. 1983; Dynamo, SOSP 2007, §4.4): each version says
- * what its writer had seen, and concurrent ones are kept side by side until somebody who has seen
- * them all writes again. Writers are clients: with servers in their place a write could seem to
- * have seen what its client had not.
+ * Version vectors with siblings (Parker et al. 1983; Dynamo, SOSP 2007, §4.4). Each version records
+ * what its writer had seen. Concurrent versions are kept until a client that has seen them all
+ * writes again. Vectors count clients: if they counted servers, a write could appear to have seen
+ * versions that its client had not.
  */
 import type { Plain } from '../../../sim/engine/index.ts';
 import { canonicalText } from './canonical.ts';
@@ -11,10 +11,10 @@ import type { ReplicatedType, Stamp } from './type.ts';
 
 type Version = { readonly vector: Vector; readonly value: Plain };
 
-/** Sorted; none has seen another. */
+/** Concurrent versions, sorted. */
 export type SiblingsState = readonly Version[];
 
-/** Whom the vector counts, and how far that one is. */
+/** Picks the vector entry for a write, and its new count. */
 type Writer = (stamp: Stamp) => readonly [writer: string, count: number];
 
 export function versionVectors(
@@ -44,7 +44,7 @@ export function versionVectors(
   };
 }
 
-/** One version is its value; several are a list of them, in an order that all replicas share. */
+/** A single version reads as its value. Several read as a list, in the same order everywhere. */
 export function readSiblings(values: readonly Plain[]): Plain {
   if (values.length <= 1) return values[0] ?? null;
   return values.toSorted((a, b) => (canonicalText(a) < canonicalText(b) ? -1 : 1));

@@ -1,4 +1,4 @@
-/** What Paxos is for: Paxos Made Simple §2.1 and §2.2, P2a. */
+/** The core safety properties: Paxos Made Simple §2.1 and §2.2, P2a. */
 import type { Fact, Finding, WorldView } from '../../../sim/engine/index.ts';
 import { ballotText, describeValue, isSameValue } from './cluster.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
@@ -8,7 +8,7 @@ import { paxosInvariant, type Checker, type StoredChange } from './watch.ts';
 export const agreement = paxosInvariant(
   {
     id: 'multi-paxos/agreement',
-    title: 'at most one value is chosen in a slot, and nobody learns another one',
+    title: 'at most one value is chosen in a slot, and no node learns a different one',
     source: 'Paxos Made Simple, §2.1',
   },
   () => agreementChecker,
@@ -49,7 +49,7 @@ const integrityChecker: Checker = {
     const name = nodeIdOf(world, node);
     const other = `${describeValue(proposal.value)} under ballot ${ballotText(proposal.ballot)}`;
     return {
-      message: `${name} accepted another value in slot ${slot}, in which one had been chosen`,
+      message: `${name} accepted a different value in slot ${slot} after one was chosen`,
       facts: [
         choiceFact(world, slot, choice),
         { text: `${name} accepted ${other}`, node: name, event: world.eventIndex },
@@ -69,6 +69,6 @@ function choiceFact(
   const text =
     how === 'learned'
       ? `${name} learned that ${what} is chosen`
-      : `with ${name} a quorum stored ${what}, so it was chosen`;
+      : `${name} completed a quorum that stores ${what}, so it was chosen`;
   return { text, node: name, event };
 }

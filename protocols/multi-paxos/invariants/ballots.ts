@@ -7,7 +7,7 @@ import { paxosInvariant, type Change, type Checker } from './watch.ts';
 export const monotonicPromise = paxosInvariant(
   {
     id: 'multi-paxos/monotonic-promise',
-    title: 'the promised ballot of an acceptor never falls until it crashes',
+    title: "an acceptor's promised ballot never decreases, except in a crash",
     source: 'Paxos Made Simple, §2.2, phase 1 (b)',
   },
   () => promiseChecker,
@@ -32,7 +32,8 @@ const promiseChecker: Checker = {
 export const monotonicBallot = paxosInvariant(
   {
     id: 'multi-paxos/monotonic-ballot',
-    title: 'what an acceptor accepts in a slot has ever higher ballots, and it has promised them',
+    title:
+      'an acceptor accepts only increasing ballots in a slot, and promises each one it accepts',
     source: 'Paxos Made Simple, §2.2, P1a',
   },
   () => acceptedChecker,
@@ -47,7 +48,7 @@ const acceptedChecker: Checker = {
     if (was !== undefined && was.ballot > proposal.ballot) {
       const had = ballotText(was.ballot);
       return {
-        message: `${name} replaced ballot ${had} by the lower ${now} in slot ${slot}`,
+        message: `${name} replaced ballot ${had} with the lower ${now} in slot ${slot}`,
         facts: [{ text: `${name} had accepted ballot ${had}`, node: name }, accepted],
         witness: 'lower than before',
       };
@@ -82,14 +83,16 @@ interface Counted {
 export const promiseKept = paxosInvariant(
   {
     id: 'multi-paxos/promise-kept',
-    title: 'an acceptor whose promise was counted never stands below it, crashes included',
+    title:
+      "once an acceptor's promise is counted, it never returns to a lower ballot, even after a " +
+      'crash',
     source: 'Paxos Made Simple, §2.2, P1a; §2.5',
   },
   () => new PromiseKept([]),
 );
 
 class PromiseKept implements Checker {
-  /** By acceptor, the highest. */
+  /** The highest counted promise of each acceptor. */
   private readonly counted: (Counted | undefined)[];
 
   constructor(counted: (Counted | undefined)[]) {
@@ -131,7 +134,7 @@ class PromiseKept implements Checker {
     const { ballot, proposer, event } = this.counted[acceptor] as Counted;
     const [name, who] = [nodeIdOf(world, acceptor), nodeIdOf(world, proposer)];
     const counted = `${who} counted a promise of ${name} for ballot ${ballotText(ballot)}`;
-    const stands = `${name} stands at ballot ${ballotText(promised)}`;
+    const stands = `${name} is at ballot ${ballotText(promised)}`;
     return {
       message: `${stands}, below a promise that ${who} has counted`,
       facts: [
@@ -142,7 +145,7 @@ class PromiseKept implements Checker {
   }
 }
 
-/** Who led a ballot, in which of its lives. */
+/** The node and incarnation that led a ballot. */
 interface Leadership {
   readonly node: number;
   readonly incarnation: number;
@@ -152,7 +155,7 @@ interface Leadership {
 export const oneLeaderABallot = paxosInvariant(
   {
     id: 'multi-paxos/one-leader-a-ballot',
-    title: 'a ballot is led once: by one node, in one of its lives',
+    title: 'a ballot has one leader: one node, in one incarnation',
     source: 'Paxos Made Simple, §2.2 and §2.5: proposal numbers are never used twice',
   },
   () => new OneLeader(new Map()),
@@ -177,7 +180,8 @@ class OneLeader implements Checker {
     const isAgain = first.node === node && first.incarnation === incarnation;
     if (isAgain) return null;
     const names = [nodeIdOf(world, first.node), nodeIdOf(world, node)];
-    const who = names[0] === names[1] ? `${names[0]}, in two lives,` : names.join(' and ');
+    const who =
+      names[0] === names[1] ? `${names[0]}, before and after a restart,` : names.join(' and ');
     return {
       message: `${who} led ballot ${ballotText(ballot)}`,
       facts: [first, second].map((one) => ({

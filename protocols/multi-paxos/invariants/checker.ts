@@ -1,11 +1,11 @@
-/** What an invariant of Multi-Paxos may ask to be told: changes of nodes, of disks, of slots. */
+/** The hooks that a Multi-Paxos invariant can implement, for changes to nodes, disks and slots. */
 import type { Finding, WorldView } from '../../../sim/engine/index.ts';
 import type { Proposal } from '../messages.ts';
 import type { Slots } from '../slots.ts';
 import type { MultiPaxosState } from '../state.ts';
 import type { Held, Ledger } from './ledger.ts';
 
-/** A node as it was when it was last looked at; null fields: not in this life. */
+/** A node's last observed state. Fields are null if not yet observed in this incarnation. */
 export interface Before {
   readonly incarnation: number;
   readonly promised: number;
@@ -21,7 +21,7 @@ export interface Before {
   readonly ballot: number;
 }
 
-/** Something has come to be on a disk; its node may be down. */
+/** A proposal has reached a node's disk. The node may be down. */
 export interface StoredChange {
   readonly world: WorldView;
   readonly node: number;
@@ -41,26 +41,26 @@ export interface Change {
 export interface SlotChange extends Change {
   readonly slot: number;
   readonly proposal: Proposal;
-  /** What was in the slot before, in this life. */
+  /** The slot's previous proposal in this incarnation. */
   readonly was: Proposal | undefined;
 }
 
 export type Answer = Finding | null;
 
-/** An invariant's part: a memory, and what it wants to hear of. */
+/** One invariant's state and its hooks for each kind of change. */
 export interface Checker {
-  /** Its proposer has counted another promise. */
+  /** The node's proposer has counted another promise. */
   onCounted?(change: Change): Answer;
-  /** Its proposer has something else in flight, perhaps. */
+  /** The node's proposals in flight may have changed. */
   onProposing?(change: Change): Answer;
-  /** A new life, or another promised ballot. */
+  /** The node has restarted, or its promised ballot has changed. */
   onPromised?(change: Change): Answer;
   onAccepted?(change: SlotChange): Answer;
   /** A node begins to lead a ballot. */
   onLead?(change: Change): Answer;
   /** Two values are stored under one ballot. */
   onConflict?(change: StoredChange, other: Held): Answer;
-  /** A quorum has come to store what is stored here now. */
+  /** This write has completed a quorum for the proposal. */
   onQuorum?(change: StoredChange): Answer;
   onLearned?(change: SlotChange): Answer;
   onProgress?(change: Change): Answer;

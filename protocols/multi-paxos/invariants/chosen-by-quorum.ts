@@ -1,4 +1,4 @@
-/** When a value is chosen: Paxos Made Simple §2.3; and what one ballot may propose, §2.2. */
+/** When a value is chosen (Paxos Made Simple §2.3), and what one ballot may propose (§2.2). */
 import type { Fact, WorldView } from '../../../sim/engine/index.ts';
 import type { Proposal } from '../messages.ts';
 import { acceptQuorumOf, ballotText, describeValue, isSameValue, storedBy } from './cluster.ts';
@@ -9,7 +9,7 @@ import { paxosInvariant, type Checker } from './watch.ts';
 export const chosenByQuorum = paxosInvariant(
   {
     id: 'multi-paxos/chosen-by-quorum',
-    title: 'nobody learns a value before a quorum stores it under the same ballot in that slot',
+    title: 'no node learns a value before a quorum stores it under the same ballot in that slot',
     source: 'Paxos Made Simple, §2.3; §2.5 for stable storage',
   },
   () => quorumChecker,
@@ -41,9 +41,9 @@ const quorumChecker: Checker = {
 };
 
 /**
- * An acceptor that takes a snapshot before anybody sees its acceptance on disk has the slot there,
- * and no longer the ballot: the value may just have been chosen, or be proposed anew by a later
- * leader.
+ * An acceptor may compact a slot before its acceptance is ever observed on disk. The snapshot then
+ * has the slot but not the ballot. The value may have just been chosen, or proposed again by a
+ * later leader.
  */
 function isInSnapshots(
   world: WorldView,

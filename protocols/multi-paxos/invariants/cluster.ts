@@ -1,4 +1,4 @@
-/** What the monitors of Multi-Paxos ask of a world: states, disks, quorums, and values in words. */
+/** Helpers that the Multi-Paxos invariants use to read states, disks and quorums. */
 import type { NodeView, WorldView } from '../../../sim/engine/index.ts';
 import type { Value } from '../messages.ts';
 import type { MultiPaxosOptions } from '../options.ts';
@@ -6,7 +6,7 @@ import type { Slots } from '../slots.ts';
 import type { MultiPaxosState } from '../state.ts';
 import { plainKey } from '../../../invariants/history/index.ts';
 
-/** How many slots below the highest forgotten one are remembered for nodes that lag behind. */
+/** How many slots below the highest compacted one are remembered for lagging nodes. */
 const REMEMBERED = 8192;
 
 /** Null while the node is down. */
@@ -14,7 +14,7 @@ export function stateOf(world: WorldView, node: number): MultiPaxosState | null 
   return (world.nodes[node] as NodeView).state as MultiPaxosState | null;
 }
 
-/** What the node would still have accepted after a crash now; null: nothing. */
+/** The node's accepted proposals on disk, or null if there are none. */
 export function storedBy(world: WorldView, node: number): Slots | null {
   const { durable }: { readonly durable: Partial<MultiPaxosState> | null } = world.nodes[
     node
@@ -26,18 +26,18 @@ export function optionsOf(world: WorldView): MultiPaxosOptions {
   return world.options as MultiPaxosOptions;
 }
 
-/** How many of so many acceptors choose a value. */
+/** The size of a phase 2 quorum for this number of acceptors. */
 export function acceptQuorumOf(world: WorldView, acceptors: number): number {
   const { acceptQuorum } = optionsOf(world);
   return acceptQuorum === null ? (acceptors >> 1) + 1 : Math.min(acceptors, acceptQuorum);
 }
 
-/** `3.n2`; the round and the node of a ballot, see protocols/multi-paxos/ballot.ts. */
+/** Formats a ballot as `3.n2` (round and node); see protocols/multi-paxos/ballot.ts. */
 export function ballotText(ballot: number): string {
   return ballot === 0 ? '0' : `${Math.floor(ballot / 10_000)}.n${ballot % 10_000}`;
 }
 
-/** Values travel by reference, so the slow comparison is for errors and for what was read back. */
+/** Usually the same object. After a bug or a load from a file, compare the contents. */
 export function isSameValue(a: Value, b: Value): boolean {
   return a === b || plainKey(a) === plainKey(b);
 }
@@ -51,7 +51,7 @@ export function describeValue({ request, acceptors }: Value): string {
   return `${type}${words.join('')} of ${request.client}`;
 }
 
-/** No learner that is left has anything to compare at or below this slot. */
+/** The highest slot that the invariants no longer need to remember. */
 export function lowestBase(world: WorldView): number {
   let lowest = Infinity;
   let highest = 0;

@@ -1,4 +1,4 @@
-/** The invariants of Multi-Paxos: what every run of the protocol is checked against. */
+/** The invariants that every Multi-Paxos run is checked against. */
 import type { Invariant } from '../../../sim/engine/index.ts';
 import { agreement, integrity } from './agreement.ts';
 import { monotonicBallot, monotonicPromise, oneLeaderABallot, promiseKept } from './ballots.ts';
@@ -7,7 +7,7 @@ import { liveness } from './liveness.ts';
 import { configurationOfSlot, logPrefix, monotonicDecided } from './log-prefix.ts';
 import { validity } from './validity.ts';
 
-/** Whatever holds in every state, in the order in which they are asked. */
+/** The safety invariants, in checking order. */
 export const safety: readonly Invariant[] = [
   agreement,
   validity,

@@ -1,22 +1,22 @@
 /**
- * What acceptors have on their disks, slot by slot: which proposals, who holds each, and which of
- * them a quorum holds, so that it is chosen. All that is said of chosen values rests on it.
+ * Records, for each slot, which proposals are on which acceptors' disks, and which of them a quorum
+ * stores. The invariants use this as the ground truth for what is chosen.
  */
 import { finish, hashPlain, mix, type NodeId, type WorldView } from '../../../sim/engine/index.ts';
 import type { Configuration, Proposal, Snapshot, Value } from '../messages.ts';
 import { nodeIdOf, Positions } from '../../../invariants/index.ts';
 import { acceptQuorumOf, isSameValue, optionsOf } from './cluster.ts';
 
-/** A proposal with all acceptors that have ever stored it. Never changed: forks share it. */
+/** A proposal and all acceptors that have ever stored it. Immutable, because forks share it. */
 export interface Held extends Proposal {
   readonly holders: readonly number[];
-  /** A quorum of those who accept in the slot is among them. */
+  /** Whether the holders include a quorum of the slot's acceptors. */
   readonly isChosen: boolean;
-  /** When the first of them did. */
+  /** The event in which the first holder stored it. */
   readonly event: number;
 }
 
-/** How a value came to count as chosen. */
+/** A chosen value, and how the choice was first observed. */
 export interface Choice {
   readonly value: Value;
   readonly ballot: number;
@@ -49,7 +49,7 @@ export class Ledger {
     return new Ledger(null, this);
   }
 
-  /** An acceptor has stored a proposal; returns what other value it stores under this ballot. */
+  /** Records a stored proposal. Returns a conflicting value under the same ballot, if any. */
   store(world: WorldView, node: number, slot: number, proposal: Proposal): Held | null {
     const { held, choice } = this.records.get(slot) ?? nothing;
     const { ballot, value } = proposal;
@@ -71,7 +71,7 @@ export class Ledger {
     return held.isChosen || this.isQuorum(world, slot, held.holders);
   }
 
-  /** Notes a choice; returns an earlier one of another value, if there is one. */
+  /** Records a choice. Returns an earlier choice of a different value, if any. */
   choose(slot: number, choice: Choice): Choice | null {
     const record = this.records.get(slot) ?? nothing;
     if (record.choice !== null) {
@@ -82,8 +82,8 @@ export class Ledger {
   }
 
   /**
-   * Follows the prefix of chosen slots, for the configurations in it. A slot may be chosen and be
-   * in a snapshot within one event; then only the snapshot tells whether it held a configuration.
+   * Advances the chosen prefix to track its configurations. A slot may be chosen and compacted in
+   * one event. Then only the snapshot shows whether it held a configuration.
    */
   advance(window: number, snapshot: Snapshot | null): void {
     for (;;) {
@@ -99,7 +99,7 @@ export class Ledger {
     }
   }
 
-  /** Who accepts in a slot, which is at most α beyond the chosen ones. */
+  /** The acceptors of a slot, which must be at most α beyond the chosen prefix. */
   acceptorsAt(slot: number): readonly NodeId[] {
     const { configurations } = this;
     let i = configurations.length - 1;
@@ -143,7 +143,7 @@ export class Ledger {
   }
 }
 
-/** The list without `old`, and with `last` at its end. It has no spare room: thousands are kept. */
+/** Copies the list without `old` and with `last` appended. Sized exactly: thousands are kept. */
 function endingWith<T>(list: readonly T[], old: T | undefined, last: T): T[] {
   const gone = old === undefined ? -1 : list.indexOf(old);
   const length = gone < 0 ? list.length : list.length - 1;

@@ -1,4 +1,4 @@
-/** Bounded liveness: once faults are over, the cluster decides again before long. */
+/** Bounded liveness: the cluster decides again soon after the last fault ends. */
 import type { Fact, Invariant, NodeId, WorldView } from '../../../sim/engine/index.ts';
 import type { MultiPaxosState } from '../state.ts';
 import {
@@ -10,18 +10,18 @@ import {
 } from '../../../invariants/index.ts';
 import { acceptQuorumOf, ballotText, optionsOf, stateOf } from './cluster.ts';
 
-/** In the longest election timeouts without back-off; duelling proposers need a few of them. */
+/** Counted in maximum election timeouts without backoff. Duelling proposers need several. */
 const defaultElectionTimeouts = 15;
 
 /**
- * It presupposes events in the order of virtual time, and a proposer and quorums of both phases
- * that are up when the time is over.
+ * Assumes that events run in virtual-time order, and that a proposer and quorums of both phases are
+ * up at the deadline.
  */
 function livenessWithin(electionTimeouts: number): Invariant {
   const progress = progressWithin(electionTimeouts);
   return {
     id: 'multi-paxos/liveness',
-    title: `within ${electionTimeouts} election timeouts of the last fault a leader decides again`,
+    title: `a leader decides a slot within ${electionTimeouts} election timeouts of the last fault`,
     source: 'Paxos Made Simple, §2.4',
     create: () => new ProgressMonitor(progress),
   };
@@ -49,14 +49,14 @@ function progressWithin(electionTimeouts: number): Progress {
   };
 }
 
-/** A leader has decided more than it knew then; a new one counts when it has recovered. */
+/** Whether a leader has finished recovery and has decided a slot since the mark. */
 function isNew(world: WorldView, node: number, { last }: Mark): boolean {
   const state = stateOf(world, node);
   if (state === null || state.role !== 'leader') return false;
   return state.decided > last && state.decided >= state.recoversUpTo;
 }
 
-/** A leader that a quorum follows and that owes nothing of what it found at its election. */
+/** Whether this leader has a quorum and has decided all slots that were open at its election. */
 function isSettled(world: WorldView, node: number): boolean {
   const state = stateOf(world, node);
   if (state?.role !== 'leader' || state.decided < state.recoversUpTo) return false;
@@ -73,7 +73,7 @@ function isIdleLeader(world: WorldView, node: number): boolean {
   return state !== null && Object.keys(state.proposals).length === 0 && state.waiting.length === 0;
 }
 
-/** Somebody is up who may lead, and the quorums of every configuration that a node has in force. */
+/** Whether a proposer is up, and every configuration in use has its quorums up. */
 function isServed(world: WorldView): boolean {
   const isUp = (node: number) => world.nodes[node]?.status === 'up';
   const { proposers } = optionsOf(world);
@@ -88,7 +88,7 @@ function acceptorsOf({ configurations }: MultiPaxosState): readonly (readonly No
   return configurations.map(({ acceptors }) => acceptors);
 }
 
-/** Whether so many nodes are quorums of both phases in each of these groups. */
+/** Whether the counted nodes form quorums of both phases in each of these groups. */
 function isQuorum(
   world: WorldView,
   groups: readonly (readonly NodeId[])[],

@@ -1,4 +1,6 @@
-/** The replicated log: Paxos Made Simple §3. Everybody applies the same commands in one order. */
+/**
+ * The replicated log: Paxos Made Simple §3. All nodes apply the same commands in the same order.
+ */
 import { finish, hashPlain, mix } from '../../../sim/engine/index.ts';
 import type { Finding, NodeId, WorldView } from '../../../sim/engine/index.ts';
 import type { Configuration, Value } from '../messages.ts';
@@ -7,7 +9,7 @@ import { nodeIdOf, Positions } from '../../../invariants/index.ts';
 import { describeValue, isSameValue, lowestBase } from './cluster.ts';
 import { paxosInvariant, type Change, type Checker } from './watch.ts';
 
-/** What was first applied in a slot. */
+/** The first value that any node applied in a slot. */
 interface Applied {
   readonly value: Value;
   readonly node: number;
@@ -17,7 +19,7 @@ interface Applied {
 export const logPrefix = paxosInvariant(
   {
     id: 'multi-paxos/log-prefix',
-    title: 'what a node has applied is a prefix of one log: every slot, in order, no slot missing',
+    title: 'every node applies a prefix of the same log, in order and without gaps',
     source: 'Paxos Made Simple, §3',
   },
   () => new LogPrefix(new Positions()),
@@ -85,7 +87,7 @@ function differ(world: WorldView, slot: number, first: Applied, second: Applied)
 export const monotonicDecided = paxosInvariant(
   {
     id: 'multi-paxos/monotonic-decided',
-    title: 'what a node knows to be decided, and what it has applied, never shrinks in a life',
+    title: "a node's decided and applied prefixes never shrink, except in a crash",
     source: 'Paxos Made Simple, §2.3 and §3',
   },
   () => decidedChecker,
@@ -112,7 +114,7 @@ const decidedChecker: Checker = {
 export const configurationOfSlot = paxosInvariant(
   {
     id: 'multi-paxos/configuration-of-slot',
-    title: 'whoever may propose in a slot takes those acceptors that the log says, α slots before',
+    title: 'a proposer uses the acceptors that the log specified α slots earlier',
     source: 'Paxos Made Simple, §3, end',
   },
   () => configurationChecker,
@@ -128,10 +130,10 @@ const configurationChecker: Checker = {
       if (found === expected || found.join(' ') === expected.join(' ')) continue;
       const name = nodeIdOf(world, node);
       return {
-        message: `${name} takes wrong acceptors for slot ${slot}`,
+        message: `${name} uses the wrong acceptors for slot ${slot}`,
         facts: [
-          { text: `for ${name} they are ${found.join(' ')}`, node: name, event: world.eventIndex },
-          { text: `the log says ${expected.join(' ')} for slot ${slot}` },
+          { text: `${name} uses ${found.join(' ')}`, node: name, event: world.eventIndex },
+          { text: `the log specifies ${expected.join(' ')} for slot ${slot}` },
         ],
       };
     }

@@ -8,13 +8,13 @@ import { paxosInvariant, type Change, type Checker, type SlotChange } from './wa
 export const validity = paxosInvariant(
   {
     id: 'multi-paxos/validity',
-    title: 'a slot holds only values that a proposer took from a client for it, and no-ops',
+    title: 'a slot holds only no-ops and client requests that were proposed for that slot',
     source: 'Paxos Made Simple, §2.1: only a value that has been proposed may be chosen',
   },
   (world) => new Validity(storedAtFirst(world)),
 );
 
-/** What disks hold when a run begins was proposed before it. */
+/** Values that are on disk at the start of a run count as proposed. */
 function storedAtFirst(world: WorldView): Positions<readonly Value[]> {
   const proposed = new Positions<readonly Value[]>();
   for (let node = 0; node < world.nodes.length; node++) {
@@ -27,16 +27,16 @@ function storedAtFirst(world: WorldView): Positions<readonly Value[]> {
 }
 
 class Validity implements Checker {
-  /** By slot, what proposers have taken from clients for it. */
+  /** The client requests that were proposed for each slot. */
   private readonly proposed: Positions<readonly Value[]>;
 
   constructor(proposed: Positions<readonly Value[]>) {
     this.proposed = proposed;
   }
 
-  /** Where a proposer decides alone within one event, its word is taken: see `onAccepted`. */
+  /** A proposer that decides alone within one event is trusted; see `onAccepted`. */
   onProposing({ state }: Change): null {
-    // The newest are the highest; below the first that is known all are known.
+    // Scan from the newest slot down. Once a proposal is known, all older ones are too.
     const { nextSlot, decided, proposals } = state;
     for (let slot = nextSlot - 1; slot > decided; slot--) {
       const proposal = proposals[slot];
@@ -60,7 +60,7 @@ class Validity implements Checker {
     const name = nodeIdOf(world, node);
     const what = `${describeValue(value)} under ballot ${ballotText(proposal.ballot)}`;
     return {
-      message: `${name} accepted in slot ${slot} what nobody proposed for it`,
+      message: `${name} accepted a value in slot ${slot} that was never proposed for it`,
       facts: [
         { text: `${name} accepted ${what}`, node: name, event: world.eventIndex },
         ...known.map((other) => ({

@@ -1,6 +1,6 @@
 /**
- * One look at a node after each event: what changed there? Only then the invariants are asked, so
- * an event that changed nothing costs a few comparisons.
+ * After each event, finds what changed on the node and calls only the hooks for those changes. An
+ * event that changes nothing costs a few comparisons.
  */
 import { finish, merged, mix } from '../../../sim/engine/index.ts';
 import type { Invariant, Monitor, NodeView, WorldView } from '../../../sim/engine/index.ts';
@@ -25,7 +25,7 @@ type Facts = Pick<Invariant, 'id' | 'title' | 'source'>;
 
 const makers = new Map<string, (world: WorldView) => Checker>();
 
-/** An invariant whose part is asked by the one monitor that looks for all of them. */
+/** Builds an invariant whose checker runs in the monitor that all of them share. */
 export function paxosInvariant(facts: Facts, create: (world: WorldView) => Checker): Invariant {
   makers.set(facts.id, create);
   return {
@@ -62,7 +62,7 @@ class Watch implements Monitor {
   private readonly hooks: PaxosHooks;
   private readonly checkers: readonly Checker[];
   private readonly ledger: Ledger;
-  /** By node; notes are replaced, never changed. */
+  /** Indexed by node. Elements are replaced, never mutated. */
   private readonly seen: Before[];
 
   constructor(hooks: PaxosHooks, checkers: readonly Checker[], ledger: Ledger, seen: Before[]) {
@@ -109,7 +109,7 @@ class Watch implements Monitor {
     return mix(h, sum);
   }
 
-  /** What is new on a disk may make a quorum. */
+  /** Checks whether new proposals on a disk complete a quorum. */
   private lookAtDisk(world: WorldView, node: number, stored: Slots, known: Before): Answer {
     const { ledger } = this;
     this.advance(world, node);
@@ -123,7 +123,7 @@ class Watch implements Monitor {
       if (!ledger.chosenBy(world, slot, proposal.ballot)) continue;
       finding = ask(this.hooks.onQuorum, this.checkers, about);
       this.choose(world, node, slot, proposal, 'a quorum stores it');
-      // The next slot on this disk may belong to the configuration that this one has chosen.
+      // This slot may have chosen the configuration of the next slot on this disk.
       this.advance(world, node);
       if (finding !== null) return finding;
     }
@@ -169,7 +169,7 @@ class Watch implements Monitor {
     for (const slot of filled(slots, old)) {
       const proposal = slots.get(slot);
       const was = old?.get(slot);
-      // Where it is not known what changed, most has not.
+      // When all slots have to be scanned, most are unchanged.
       if (proposal === undefined || proposal === was) continue;
       const about: SlotChange = { world, node, state, before, ledger, slot, proposal, was };
       finding ??= ask(hook, this.checkers, about);
@@ -233,7 +233,7 @@ function copyOf(slots: Slots, before: Slots | null): Slots {
   return before !== null && slots.version === before.version ? before : slots.fork();
 }
 
-/** The slots that were filled in the meantime; all of them where that is not known. */
+/** The slots filled since `before`, or all slots if that is unknown. */
 function filled(slots: Slots, before: Slots | null): readonly number[] {
   const recent = before === null ? null : slots.filledSince(before.changes);
   return recent ?? slots.range(slots.base + 1, slots.last).map(({ slot }) => slot);

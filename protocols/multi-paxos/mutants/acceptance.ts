@@ -17,7 +17,7 @@ const overtaken = [
 export const acceptanceMutants: readonly MultiPaxosMutant[] = [
   {
     id: 'paxos-accept-not-persisted',
-    description: 'An acceptor does not write to disk what it accepts.',
+    description: 'An acceptor does not persist the proposals that it accepts.',
     violates: [QUORUM, INTEGRITY, AGREEMENT],
     needs: ['crash'],
     minNodes: 3,
@@ -27,7 +27,7 @@ export const acceptanceMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-accept-before-fsync',
-    description: 'An acceptor says that it has accepted before its disk has it.',
+    description: 'An acceptor acknowledges a proposal before it is on disk.',
     violates: [QUORUM, INTEGRITY, AGREEMENT],
     needs: ['crash', 'disk'],
     minNodes: 3,
@@ -36,7 +36,7 @@ export const acceptanceMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-own-copy-before-fsync',
-    description: 'A leader counts its own acceptance before its disk has it.',
+    description: 'A leader counts its own acceptance before it is on disk.',
     violates: [QUORUM, INTEGRITY, AGREEMENT],
     needs: ['crash', 'disk'],
     minNodes: 3,
@@ -45,7 +45,9 @@ export const acceptanceMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-accept-keeps-promise',
-    description: 'Accepting a ballot does not promise it, so a lower one may follow.',
+    description:
+      'Accepting a ballot does not raise the promise, so a lower ballot can be accepted ' +
+      'afterwards.',
     violates: [BALLOT, INTEGRITY, AGREEMENT],
     needs: ['reorder'],
     minNodes: 3,
@@ -64,7 +66,7 @@ export const acceptanceMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-accept-unchecked',
-    description: 'An acceptor accepts whatever it is asked to, below its promise as well.',
+    description: 'An acceptor accepts every proposal, even one below its promise.',
     violates: [BALLOT, INTEGRITY, AGREEMENT],
     needs: ['reorder'],
     minNodes: 3,
@@ -74,7 +76,8 @@ export const acceptanceMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-accept-wrong-key',
-    description: 'An acceptor compares a ballot with what it accepted there, not with its promise.',
+    description:
+      "An acceptor compares a ballot with the slot's accepted ballot instead of its promise.",
     violates: [BALLOT, INTEGRITY, AGREEMENT],
     needs: ['reorder'],
     minNodes: 3,
@@ -86,7 +89,7 @@ export const acceptanceMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-learner-mixes-ballots',
-    description: 'Acceptances of one slot are counted together, under whatever ballots.',
+    description: 'Acceptances for a slot are counted together even if their ballots differ.',
     violates: [QUORUM, AGREEMENT],
     needs: ['reorder'],
     minNodes: 3,
@@ -109,7 +112,8 @@ export const acceptanceMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-acceptance-counted-twice',
-    description: 'Acceptances are counted by message, so a repeated one counts twice.',
+    description:
+      'A leader counts replies instead of acceptors, so a duplicated reply counts twice.',
     violates: [QUORUM, INTEGRITY, AGREEMENT],
     needs: ['duplicate'],
     minNodes: 4,
@@ -118,7 +122,7 @@ export const acceptanceMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-nonmember-counted',
-    description: 'Whoever answers counts, whether it belongs to the acceptors or not.',
+    description: 'A proposer counts replies from nodes that are not acceptors.',
     violates: [QUORUM, INTEGRITY, AGREEMENT],
     needs: ['membership'],
     minNodes: 4,
@@ -128,7 +132,7 @@ export const acceptanceMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-apply-out-of-order',
-    description: 'A slot is applied as soon as it is decided, whatever lies before it.',
+    description: 'A slot is applied as soon as it is chosen, even if earlier slots are not.',
     violates: ['multi-paxos/log-prefix'],
     needs: ['reorder'],
     minNodes: 3,
@@ -147,7 +151,7 @@ export const acceptanceMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-catch-up-unchosen',
-    description: 'A node that is asked what is chosen tells what it has accepted.',
+    description: 'A node answers a catch-up request with accepted values that may not be chosen.',
     violates: [QUORUM, AGREEMENT],
     needs: ['partition'],
     minNodes: 3,
@@ -169,7 +173,7 @@ export const acceptanceMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-read-no-round',
-    description: 'A read answers with a value that is accepted, but not yet chosen.',
+    description: 'A read returns a value that is accepted but not yet chosen.',
     violates: [LINEARIZABLE],
     needs: ['clients'],
     minNodes: 3,

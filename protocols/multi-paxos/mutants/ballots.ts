@@ -9,7 +9,7 @@ const PROPOSAL = 'multi-paxos/one-proposal-a-ballot';
 export const ballotMutants: readonly MultiPaxosMutant[] = [
   {
     id: 'paxos-promise-not-persisted',
-    description: 'An acceptor does not write its promises to disk, so a restart forgets them.',
+    description: 'An acceptor does not persist its promises, so it forgets them when it restarts.',
     violates: [KEPT, INTEGRITY, AGREEMENT],
     needs: ['crash', 'reorder'],
     minNodes: 3,
@@ -19,7 +19,7 @@ export const ballotMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-promise-before-fsync',
-    description: 'An acceptor sends its promise before the disk has it.',
+    description: 'An acceptor sends its promise before it is on disk.',
     violates: [KEPT, INTEGRITY, AGREEMENT],
     needs: ['crash', 'disk'],
     minNodes: 3,
@@ -28,7 +28,7 @@ export const ballotMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-promise-unchecked',
-    description: 'An acceptor promises any ballot, lower ones than before as well.',
+    description: 'An acceptor promises any ballot, even one below an earlier promise.',
     violates: ['multi-paxos/monotonic-promise', KEPT, INTEGRITY, AGREEMENT],
     needs: ['reorder'],
     minNodes: 3,
@@ -87,7 +87,7 @@ export const ballotMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-stale-promise',
-    description: 'A promise for an earlier ballot of the same proposer is counted for the present.',
+    description: 'A proposer counts a promise for one of its earlier ballots.',
     violates: [KEPT, INTEGRITY, AGREEMENT],
     needs: ['reorder'],
     minNodes: 3,
@@ -105,7 +105,7 @@ export const ballotMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-amnesia-rejoin',
-    description: 'A replica that comes back without its disk promises and accepts at once.',
+    description: 'A replica that lost its disk immediately promises and accepts again.',
     violates: [KEPT, INTEGRITY, AGREEMENT],
     needs: ['crash'],
     minNodes: 3,
@@ -114,7 +114,7 @@ export const ballotMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-dueling',
-    description: 'A proposer that was pre-empted begins its next campaign almost at once.',
+    description: 'A pre-empted proposer starts its next campaign almost immediately.',
     violates: [LIVENESS],
     needs: [],
     minNodes: 3,
@@ -123,7 +123,9 @@ export const ballotMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-nack-missing',
-    description: 'An acceptor ignores a ballot that is too low, and its proposer never learns why.',
+    description:
+      'An acceptor silently ignores a ballot that is too low, so the proposer never learns the ' +
+      'higher one.',
     violates: [LIVENESS],
     needs: ['partition'],
     minNodes: 3,

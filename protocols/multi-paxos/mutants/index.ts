@@ -1,4 +1,4 @@
-/** The mutants of Multi-Paxos, and the protocol with some of them switched on. */
+/** The Multi-Paxos mutants, and the protocol with some of them applied. */
 import { chosen, withErrors } from '../../common/index.ts';
 import { multiPaxos, type MultiPaxos } from '../index.ts';
 import { paperRules } from '../rules.ts';
@@ -10,24 +10,27 @@ import { recoveryMutants } from './recovery.ts';
 
 export type { MultiPaxosMutant } from './mutant.ts';
 
-/** In the end these errors break agreement; this is what sees them before, and why. */
+/** These invariants fire before agreement is violated. Each remark explains why. */
 const beforeAgreement: Readonly<Record<string, string>> = {
   'multi-paxos/promise-kept':
-    'Agreement suffers only when a lower ballot makes use of the promise that is broken here.',
+    'Agreement is violated only later, when a lower ballot exploits the broken promise.',
   'multi-paxos/monotonic-promise':
-    'Agreement suffers only when a lower ballot makes use of the promise that is broken here.',
+    'Agreement is violated only later, when a lower ballot exploits the broken promise.',
   'multi-paxos/monotonic-ballot':
-    'Agreement suffers only when such an acceptance completes a quorum for another value.',
+    'Agreement is violated only later, when such an acceptance completes a quorum for a ' +
+    'different value.',
   'multi-paxos/chosen-by-quorum':
-    'Agreement suffers only when another value is chosen where this one has no quorum.',
+    'Agreement is violated only later, when a different value is chosen in the same slot.',
   'multi-paxos/one-leader-a-ballot':
-    'Agreement suffers only when both leaders have proposed and each has a quorum.',
+    'Agreement is violated only later, when both leaders propose and each gets a quorum.',
   'multi-paxos/integrity':
-    'Agreement suffers when a quorum has taken the other value; the first acceptor is seen here.',
+    'Agreement is violated once a quorum accepts the other value. This invariant catches the ' +
+    'first acceptor.',
   'multi-paxos/configuration-of-slot':
-    'Agreement suffers only when the two configurations choose differently.',
+    'Agreement is violated only later, when the two configurations choose different values.',
   'multi-paxos/validity':
-    'Agreement suffers only when another value has been chosen in the slot to which this one went.',
+    'Agreement is violated only if a different value was chosen in the slot that this one ' +
+    'moved to.',
 };
 
 export const multiPaxosMutants: readonly MultiPaxosMutant[] = [
@@ -43,7 +46,7 @@ function withRemark(mutant: MultiPaxosMutant): MultiPaxosMutant {
   return remark === undefined ? mutant : { ...mutant, remark };
 }
 
-/** Multi-Paxos with the errors of these mutants; the clean protocol for none. Ids must exist. */
+/** Multi-Paxos with the given mutants applied. Every id must exist. */
 export function mutatedMultiPaxos(ids: readonly string[]): MultiPaxos {
   const protocol = multiPaxos(withErrors(paperRules, multiPaxosMutants, ids));
   const durable = chosen(multiPaxosMutants, ids).findLast((mutant) => mutant.durable)?.durable;

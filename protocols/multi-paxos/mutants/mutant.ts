@@ -1,4 +1,4 @@
-/** What a mutant of Multi-Paxos is: its rules and its options. */
+/** The type of a Multi-Paxos mutant, and common opening steps for scripts. */
 import type { Mutant } from '../../../sim/engine/index.ts';
 import type { MultiPaxosOptions } from '../options.ts';
 import type { MultiPaxosRules } from '../rules.ts';
@@ -9,7 +9,7 @@ export interface MultiPaxosMutant extends Mutant {
   /** Replaces the list of durable fields. */
   readonly durable?: readonly (keyof MultiPaxosState)[];
   readonly options?: Partial<MultiPaxosOptions>;
-  /** What a search asks leaders for beside operations: the administrator's part in the error. */
+  /** The administrative requests that a search must send to trigger the bug. */
   readonly requests?: readonly { readonly type: string; readonly [field: string]: string }[];
 }
 
@@ -17,7 +17,7 @@ export const AGREEMENT = 'multi-paxos/agreement';
 export const INTEGRITY = 'multi-paxos/integrity';
 export const LIVENESS = 'multi-paxos/liveness';
 
-/** n1 leads ballot 1.n1 with the promise of n2. The beginning of many scripts. */
+/** n1 becomes the leader of ballot 1.n1 with the promise of n2. */
 export const n1Leads: readonly string[] = [
   'fire n1 election',
   'deliver n2<-n1 Prepare',

@@ -11,7 +11,9 @@ const three = { acceptors: ['n1', 'n2', 'n3'], window: 2 };
 export const reconfigurationMutants: readonly MultiPaxosMutant[] = [
   {
     id: 'paxos-reconfig-no-alpha',
-    description: 'A new configuration is used in the very next slot, though others are under way.',
+    description:
+      'A new configuration takes effect in the very next slot, although later slots are ' +
+      'already in flight.',
     violates: [CONFIGURATION, QUORUM, INTEGRITY, AGREEMENT],
     needs: ['membership'],
     minNodes: 4,
@@ -32,7 +34,8 @@ export const reconfigurationMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-window-ignored',
-    description: 'A leader proposes in any slot, beyond those whose configuration is known, too.',
+    description:
+      'A leader proposes beyond the window, in slots whose configuration is not yet known.',
     violates: [QUORUM, CONFIGURATION, INTEGRITY, AGREEMENT],
     needs: ['membership'],
     minNodes: 4,
@@ -56,7 +59,7 @@ export const reconfigurationMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-reconfig-state-lost',
-    description: 'A leader proposes to new acceptors without phase 1 among them.',
+    description: 'A leader proposes to new acceptors without running phase 1 on them.',
     violates: [INTEGRITY, AGREEMENT],
     needs: ['membership'],
     minNodes: 5,
@@ -87,7 +90,7 @@ export const reconfigurationMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-snapshot-without-configuration',
-    description: 'A snapshot does not hold the configuration, so the first one comes back.',
+    description: 'A snapshot omits the configuration, so the node reverts to the initial one.',
     violates: [CONFIGURATION, QUORUM, AGREEMENT],
     needs: ['membership', 'snapshot', 'crash'],
     minNodes: 3,
@@ -109,7 +112,7 @@ export const reconfigurationMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-prune-early',
-    description: 'An acceptor forgets what it accepted as soon as it has learned what is chosen.',
+    description: 'An acceptor discards an accepted proposal as soon as it learns the chosen value.',
     violates: [INTEGRITY, AGREEMENT],
     needs: [],
     minNodes: 3,
@@ -129,7 +132,7 @@ export const reconfigurationMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'vr-getstate-truncates',
-    description: 'A snapshot that arrives takes away what was accepted behind it as well.',
+    description: 'Installing a snapshot also discards the accepted proposals after it.',
     violates: [INTEGRITY, AGREEMENT],
     needs: ['snapshot', 'partition'],
     minNodes: 3,
@@ -163,7 +166,7 @@ export const reconfigurationMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-stale-snapshot',
-    description: 'A snapshot is taken although more is decided already.',
+    description: 'A node installs a snapshot that is older than its decided prefix.',
     violates: ['multi-paxos/monotonic-decided'],
     needs: ['snapshot', 'reorder'],
     minNodes: 3,
@@ -191,7 +194,7 @@ export const reconfigurationMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-master-lease-skew',
-    description: 'A master counts on its lease to the last moment, though clocks differ in speed.',
+    description: 'A master uses the full lease duration, with no allowance for clock drift.',
     violates: [LINEARIZABLE],
     needs: ['clients', 'clocks', 'partition'],
     minNodes: 3,
@@ -201,7 +204,8 @@ export const reconfigurationMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-lease-before-recovery',
-    description: 'A new master answers reads before it has learned what was chosen before it.',
+    description:
+      'A new master answers reads before it has learned the values chosen under earlier masters.',
     violates: [LINEARIZABLE],
     needs: ['clients', 'crash'],
     minNodes: 3,

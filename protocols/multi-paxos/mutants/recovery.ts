@@ -8,7 +8,7 @@ import {
   type MultiPaxosMutant,
 } from './mutant.ts';
 
-/** n3 campaigns with a ballot above those of n1, and is promised by n2. */
+/** n3 campaigns with a higher ballot than n1's, and n2 promises it. */
 const n3Leads = [
   'fire n3 election',
   'deliver n2<-n3 Prepare',
@@ -18,7 +18,7 @@ const n3Leads = [
 export const recoveryMutants: readonly MultiPaxosMutant[] = [
   {
     id: 'paxos-p1-ignores-accepted',
-    description: 'A new leader proposes its own values, whatever promises have reported.',
+    description: 'A new leader proposes its own values and ignores those reported in phase 1.',
     violates: [INTEGRITY, AGREEMENT],
     needs: [],
     minNodes: 3,
@@ -28,7 +28,8 @@ export const recoveryMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-p1-any-accepted',
-    description: 'A new leader takes the first value that is reported, not that of highest ballot.',
+    description:
+      'A new leader adopts the first reported value instead of the one with the highest ballot.',
     violates: [INTEGRITY, AGREEMENT],
     needs: ['reorder'],
     minNodes: 3,
@@ -53,7 +54,8 @@ export const recoveryMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-promised-accepted-one-field',
-    description: 'One field holds what was promised and what was accepted, so old values look new.',
+    description:
+      'One field holds both the promised and the accepted ballot, so old values look new.',
     violates: [INTEGRITY, AGREEMENT],
     needs: ['reorder', 'partition'],
     minNodes: 3,
@@ -79,7 +81,9 @@ export const recoveryMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-gap-filled-blindly',
-    description: 'Phase 1 asks only for slots behind the own last one; gaps before it are filled.',
+    description:
+      "Phase 1 covers only slots after the proposer's last accepted one, so earlier gaps are " +
+      'filled blindly.',
     violates: [INTEGRITY, AGREEMENT],
     needs: ['partition'],
     minNodes: 3,
@@ -102,7 +106,7 @@ export const recoveryMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-gap-not-filled',
-    description: 'A new leader proposes nothing in the gaps that it finds.',
+    description: 'A new leader does not fill the gaps in the log.',
     violates: [LIVENESS],
     needs: ['partition'],
     minNodes: 3,
@@ -111,7 +115,8 @@ export const recoveryMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'paxos-log-merge-offset',
-    description: 'Reports are merged by their place in the list, not by their slots.',
+    description:
+      'Reported proposals are merged by their position in the list instead of their slot.',
     violates: ['multi-paxos/validity', INTEGRITY, AGREEMENT],
     needs: [],
     minNodes: 3,
@@ -132,7 +137,7 @@ export const recoveryMutants: readonly MultiPaxosMutant[] = [
   },
   {
     id: 'flexible-quorum-disjoint',
-    description: 'Quorums of phase 1 are so small that they need not meet those of phase 2.',
+    description: 'Phase 1 quorums are too small to always overlap with phase 2 quorums.',
     violates: [INTEGRITY, AGREEMENT],
     needs: ['partition'],
     minNodes: 3,

@@ -1,4 +1,4 @@
-/** The stable leader: how it begins, and how it shows that it is there (PMS §3, PML §4.1). */
+/** The stable leader: taking office and sending heartbeats (PMS §3, PML §4.1). */
 import { promise } from '../acceptor.ts';
 import { epochOf } from '../ballot.ts';
 import { catchUpAsLeader } from '../catch-up.ts';
@@ -10,7 +10,7 @@ import type { MultiPaxosState } from '../state.ts';
 import { stepDown } from '../following.ts';
 import { proposeMore, resendAccepts } from './propose.ts';
 
-/** Phase 1 is done, for all slots that are open: what was found is proposed first. */
+/** Phase 1 is complete for all open slots. The leader first proposes the values that it found. */
 export function lead(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -31,22 +31,22 @@ export function lead(
 }
 
 /**
- * Whoever promises may have forgotten slots: what is chosen there can only be learned. Acceptors of
- * a new configuration promise later than the others, and may be further than anybody before.
+ * Skips the slots that promising acceptors have compacted, since those can only be learned.
+ * Acceptors of a new configuration promise later, and may be further ahead than the others.
  */
 export function recover(state: MultiPaxosState): void {
   state.nextSlot = Math.max(state.nextSlot, state.base + 1);
   state.recoversUpTo = Math.max(state.lastAdopted, state.base);
 }
 
-/** Also asks again whoever has not answered: the network may have lost it. */
+/** Sends heartbeats, and resends requests that have no reply yet in case they were lost. */
 export function onHeartbeatTimer(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
   effects: MultiPaxosEffects,
 ): void {
   if (state.role !== 'leader') return;
-  // PMS §3, end: once its successors decide, a leader that may not lead them has nothing to do.
+  // PMS §3, end: a leader that is not a proposer in the new configuration steps down.
   const isOver = state.decided + 1 >= latestConfiguration(state).from;
   if (isOver && !isProposer(state, effects.self)) {
     stepDown(rules, state, effects);
@@ -72,7 +72,7 @@ function sendHeartbeats(
   catchUpAsLeader(rules, state, effects);
 }
 
-/** Where a configuration has opened, a quorum of it has to promise first. */
+/** Runs phase 1 on the acceptors of a newly opened configuration. */
 export function prepareNewcomers(
   state: MultiPaxosState,
   rules: MultiPaxosRules,
@@ -88,7 +88,7 @@ export function prepareNewcomers(
   }
 }
 
-/** A leader that did not accept when it campaigned may be a newcomer itself. */
+/** A leader that was not an acceptor when it campaigned may have become one. */
 function askOwnAcceptor(
   rules: MultiPaxosRules,
   state: MultiPaxosState,

@@ -10,7 +10,7 @@ import { hearOf, type MultiPaxosState } from '../state.ts';
 import { restartElectionTimer } from '../following.ts';
 import { lead, recover } from './leader.ts';
 
-/** Phase 1a: a new ballot, above all that this node has heard of. */
+/** Phase 1a: starts a ballot higher than any that this node has seen. */
 export function startCampaign(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -30,7 +30,7 @@ export function startCampaign(
   effects.log({ event: 'election_started', term });
   const asked = allAsked(rules, state);
   const { ballot } = state;
-  // The own acceptor is asked as well; the round has to be on disk before anybody hears of it.
+  // This node's acceptor promises too. The round must be on disk before any Prepare is sent.
   const asksItself = asked.includes(effects.self) && rules.mayPromise(state, ballot);
   if (asksItself) promise(state, ballot);
   const token = effects.persist();
@@ -41,7 +41,7 @@ export function startCampaign(
   }
 }
 
-/** The own promise is on disk. */
+/** This node's own promise has reached its disk. */
 export function onOwnPromise(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -69,7 +69,7 @@ export function onPromised(
   else if (isPreparedForAll(rules, state)) lead(rules, state, effects);
 }
 
-/** P2c: in each slot the proposal with the highest ballot counts. */
+/** P2c: in each slot, adopts the reported proposal with the highest ballot. */
 function adopt(rules: MultiPaxosRules, state: MultiPaxosState, message: Promised): void {
   const { slot: first, accepted } = message;
   for (let nth = 0; nth < accepted.length; nth++) {

@@ -21,13 +21,13 @@ export function proposeMore(
   effects: MultiPaxosEffects,
 ): void {
   while (state.role === 'leader') {
-    // What has been learned from others needs no proposal.
+    // Skip slots that were learned from other nodes.
     const slot = Math.max(state.nextSlot, state.decided + 1);
     state.nextSlot = slot;
     if (slot > rules.lastSlotOpen(state)) return;
     const isChosen = state.chosen.get(slot) !== undefined;
     if (!isChosen && !hasProposal(state, slot)) return;
-    // Asked last: it counts promises, and most of the time there is nothing to propose.
+    // Checked last, because counting promises is costly and usually there is nothing to propose.
     const acceptors = acceptorsAt(state, slot);
     if (rules.preparesNewConfigurations && !isPrepared(rules, state, acceptors)) return;
     if (!isChosen) proposeIn(rules, state, slot, effects);
@@ -35,7 +35,7 @@ export function proposeMore(
   }
 }
 
-/** PMS §3, end: whoever wants a new configuration soon fills the slots before it. */
+/** PMS §3, end: no-ops also fill the slots before a new configuration, to activate it sooner. */
 function hasProposal(state: MultiPaxosState, slot: number): boolean {
   const { adopted, lastAdopted, waiting } = state;
   if (adopted[slot] !== undefined || slot < lastAdopted || waiting.length > 0) return true;
@@ -76,7 +76,7 @@ function fill(
   send(rules, state, slot, { value, source: 'no-op' }, effects);
 }
 
-/** Phase 2a. Others may write in parallel with the own acceptor: no barrier. */
+/** Phase 2a. There is no write barrier, so other acceptors write in parallel with this node. */
 function send(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -102,7 +102,7 @@ function send(
   }
 }
 
-/** Asks again whoever has not accepted what was proposed before the last heartbeat. */
+/** Resends proposals older than the last heartbeat to the acceptors that have not accepted them. */
 export function resendAccepts(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
@@ -132,7 +132,7 @@ export function onAccepted(
   count(rules, state, from, slot, effects);
 }
 
-/** PMS §2.3: a quorum has accepted it, so it is chosen; everyone is told. */
+/** Counts an acceptance. PMS §2.3: at a quorum the value is chosen, and all learners are told. */
 export function count(
   rules: MultiPaxosRules,
   state: MultiPaxosState,

@@ -1,4 +1,4 @@
-/** What an administrator may ask a node to do with a range that it owns. */
+/** Administrative requests for a range that the node owns. */
 import type { Command, Request } from '../../../sim/engine/index.ts';
 import type { Host } from '../../common/index.ts';
 import type { RangeEffects } from './messages.ts';
@@ -7,14 +7,14 @@ import { contains, type Change } from './routes.ts';
 import type { RangeRules } from './rules.ts';
 import type { RangeState } from './state.ts';
 
-/** The commands, and the fields that each has to have. */
+/** The request types and their required fields. */
 export const administration: Readonly<Record<string, readonly string[]>> = {
   'move-range': ['key', 'to'],
   'split-range': ['key'],
   'merge-range': ['key'],
 };
 
-/** True when the request was an administrator's. It is answered when the change has begun. */
+/** Returns true if this was an administrative request. It is answered once the change starts. */
 export function onAdministration(
   host: Host,
   rules: RangeRules,

@@ -1,4 +1,4 @@
-/** Ranges under a directory that Raft replicates, with the rules to override. */
+/** Range partitioning with a Raft-replicated directory, and its overridable rules. */
 import { raft } from '../../raft/index.ts';
 import { rangePartitioning as rangesOver, type RangePartitioning } from './index.ts';
 import { rules as paperRules, type RangeRules } from './rules.ts';
@@ -6,7 +6,7 @@ import { erase } from '../../../sim/engine/index.ts';
 
 export { paperRules, type RangeRules };
 
-/** The protocol with these rules, over the Raft of the paper. */
+/** The protocol with these rules, on top of unmodified Raft. */
 export function rangePartitioning(rules: RangeRules = paperRules): RangePartitioning {
   return rangesOver(erase(raft()), rules);
 }

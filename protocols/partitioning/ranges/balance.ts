@@ -6,7 +6,7 @@ import { begin, rightOf } from './owner.ts';
 import type { RangeRules } from './rules.ts';
 import type { Held, RangeState } from './state.ts';
 
-/** A node gives away when it does so many times as much as the idlest. */
+/** A node gives a range away when its load is this multiple of the idlest node's. */
 const IMBALANCE = 2;
 
 export function onBalanceTimer(
@@ -54,7 +54,7 @@ function improve(
   );
   if (idlest !== null && operations > IMBALANCE * (idlest.operations + 1)) {
     const gap = operations - idlest.operations;
-    // What is given away must not make the other one the busier.
+    // The moved range must not make the receiver busier than this node.
     const fitting = state.held.filter((held) => countOf(state, held) * 2 <= gap);
     const [busiest] = fitting.toSorted((a, b) => countOf(state, b) - countOf(state, a));
     if (busiest !== undefined && state.held.length > 1 && countOf(state, busiest) > 0) {
@@ -77,7 +77,7 @@ function countOf(state: RangeState, { start }: Held): number {
   return state.counts.find((one) => one.start === start)?.operations ?? 0;
 }
 
-/** The key at which half of the operations are to the left; null when one key has them all. */
+/** The key that splits the range's load in half, or null if one key has all the load. */
 function hotMiddle(state: RangeState, { start }: Held): string | null {
   const own = state.counts.find((one) => one.start === start);
   const keys = Object.entries(own?.keys ?? {}).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));

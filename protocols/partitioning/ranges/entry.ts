@@ -1,4 +1,4 @@
-/** Range partitioning in scenarios: its directory is replicated by our own Raft. */
+/** Registers range partitioning for scenarios, with Raft as the directory's protocol. */
 import { z } from 'zod';
 import { rangeInvariants, reachable } from './invariants.ts';
 import { administration } from './administration.ts';
@@ -20,43 +20,43 @@ const optionsSchema = z
       .min(1)
       .optional()
       .describe(
-        'The nodes that replicate the directory: [n1, n2, n3]; one alone is a single point of ' +
-          'failure. Default: the first three.',
+        'The nodes that replicate the directory, such as [n1, n2, n3]. One node is a single ' +
+          'point of failure. Default: the first three.',
       ),
-    raft: raftEntry.optionsSchema
-      .optional()
-      .describe('Options of the directory, as those of raft.'),
+    raft: raftEntry.optionsSchema.optional().describe('The Raft options of the directory.'),
     boundaries: z
       .array(z.string().min(1))
       .optional()
-      .describe('Where ranges begin at first, beside the one that begins with nothing: [k4, k7].'),
+      .describe('The keys at which the initial ranges are split, such as [k4, k7].'),
     owners: z
       .array(z.string())
       .min(1)
       .optional()
-      .describe('Who owns the first ranges, in turn. Default: all nodes.'),
+      .describe('The owners of the initial ranges, assigned round-robin. Default: all nodes.'),
     balance: z
       .boolean()
       .optional()
-      .describe('Whether nodes split, merge and move ranges by themselves. Default: no.'),
-    balance_ms: milliseconds.describe('How often they look at their load. Default 500.'),
+      .describe('Whether nodes split, merge and move ranges automatically. Default: false.'),
+    balance_ms: milliseconds.describe('How often nodes check their load. Default: 500.'),
     split_operations: count.describe(
-      'A range with more operations in that time is split. Default 30.',
+      'A range with more operations than this in one interval is split. Default: 30.',
     ),
-    split_keys: count.describe('A range with more keys is split. Default 100.'),
+    split_keys: count.describe('A range with more keys than this is split. Default: 100.'),
     merge_operations: count.describe(
-      'Neighbours with fewer operations together are merged. Default 4.',
+      'Adjacent ranges with fewer operations than this in total are merged. Default: 4.',
     ),
-    resend_ms: milliseconds.describe('What is not answered is said again after so long.'),
-    patience: count.describe('A router gives up after so many times. Default 20.'),
+    resend_ms: milliseconds.describe(
+      'How long a node waits before it resends an unanswered message.',
+    ),
+    patience: count.describe('How many times a router resends before it gives up. Default: 20.'),
   })
-  .describe('Options of range partitioning.');
+  .describe('Range partitioning options.');
 
 type Written = z.output<typeof optionsSchema>;
 
 export const rangePartitioningEntry: ProtocolEntry = {
   name: 'range-partitioning',
-  description: 'Keys in ranges that split, merge and move; a directory that Raft replicates.',
+  description: 'Key ranges that split, merge and move, with a directory replicated by Raft.',
   create: (mutants) => erase(mutatedRanges(erase(raft()), mutants)),
   optionsSchema,
   options,
@@ -108,7 +108,7 @@ function optionProblems(writtenOptions: Readonly<Record<string, unknown>>, nodes
   return [...strangers, ...innerProblems(raftEntry, written.raft ?? {}, nodes)];
 }
 
-/** Unknown fields and nodes of an administrator's command. */
+/** Checks an administrative request for missing fields and unknown nodes. */
 function requestProblem(command: ScriptCommand, nodes: readonly string[]): string | null {
   const fields = administration[command.type];
   if (fields === undefined) return null;

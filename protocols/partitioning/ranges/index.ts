@@ -1,4 +1,4 @@
-/** Range partitioning with a directory: which handler serves which message. */
+/** Range partitioning with a directory: maps messages to handlers. */
 import {
   merged,
   type AnyProtocol,
@@ -23,10 +23,10 @@ import { firstHeld, groupsOf, keepTicking, type RangeState } from './state.ts';
 
 export type RangePartitioning = Protocol<RangeState, RangeMessage, RangeTimer, RangeOptions>;
 
-/** A question to a silent member of the directory is put to the next one after so long. */
+/** How long to wait for a directory member before trying the next one. */
 const ASK_AGAIN_MS = 200;
 
-/** `inner` keeps the directory: a protocol that replicates the key-value store. */
+/** `inner` is the protocol that replicates the directory's key-value store. */
 export function rangePartitioning(
   inner: AnyProtocol,
   rules: RangeRules = paperRules,
@@ -78,7 +78,7 @@ export function rangePartitioning(
     },
     onPersisted: (state, token, effects) =>
       host.onPersisted(state, token, groupsOf(state.options), effects),
-    // Whoever is asked routes; a repeated request is known to the range, wherever that is by then.
+    // Any node can route. Sessions move with a range, so retries are always recognized.
     client: clientOf({ begins: 'anywhere', mayMove: () => true }),
     observe: leaderless('node'),
     describe: (message) => describeMessage(host, message),
@@ -109,7 +109,7 @@ function start(
   return state;
 }
 
-/** The directory has answered: a router, or an owner that wants to change it. */
+/** Handles the directory's response to a router, or to an owner that is changing a range. */
 function onDirectory(
   host: Host,
   rules: RangeRules,
@@ -128,7 +128,7 @@ function onDirectory(
     if (value === null) router.lookUp(host, state, effects);
     else owner.onDirectoryRead(host, state, about, value, rules, effects);
   } else {
-    // Whether it was swapped or not: what the directory says now decides.
+    // Whether or not the swap succeeded, continue from the directory's current contents.
     const held = state.held.find((one) => one.start === about.start);
     if (held !== undefined) owner.advance(host, rules, state, held, effects);
   }

@@ -1,4 +1,4 @@
-/** Every key has one owner, and is somewhere; what is served is not replaced. */
+/** Every key has exactly one owner and is never lost, and a served range never reverts. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { RangeOptions } from './options.ts';
 import type { Held, RangeState } from './state.ts';
@@ -12,13 +12,13 @@ export const rangeInvariants: readonly Invariant[] = [
   },
   {
     id: 'partitioning/nothing-lost',
-    title: 'every key is in a range that is on some disk, also while ranges move',
+    title: "every key's range is on some disk, even while ranges move",
     source: 'MIT 6.5840, lab 5; scylladb/scylladb#2308',
     create: () => new NothingLost(new Map()),
   },
   {
     id: 'partitioning/served-ranges-stay',
-    title: 'the log time of a range that is served does not go back',
+    title: 'a served range never reverts to an older state',
     source: 'cockroachdb/cockroach#7600, #1644',
     create: () => new ServedRangesStay(new Map()),
   },
@@ -28,14 +28,14 @@ function stateOf(world: WorldView, node: number): RangeState | null {
   return (world.nodes[node]?.state ?? null) as RangeState | null;
 }
 
-/** From one key up to another; null: without end. */
+/** A key interval. A null `end` means unbounded. */
 type Extent = Pick<Held, 'start' | 'end'>;
 
 function overlap(a: Held, b: Held): boolean {
   return (b.end === null || a.start < b.end) && (a.end === null || b.start < a.end);
 }
 
-/** O(ranges of this node × ranges); it has nothing to remember. */
+/** O(ranges of this node × ranges). Stateless. */
 const oneOwner: Monitor = {
   afterEvent(world: WorldView, node: number): Finding | null {
     const own = (stateOf(world, node)?.held ?? []).filter(({ phase }) => phase === 'serving');
@@ -64,7 +64,7 @@ const oneOwner: Monitor = {
   fork: () => oneOwner,
 };
 
-/** O(ranges of all nodes). Remembers what each node begins with: that needs no disk. */
+/** O(ranges of all nodes). Remembers each node's initial ranges, which need no disk. */
 class NothingLost implements Monitor {
   private readonly first: Map<number, readonly Extent[]>;
 
@@ -100,7 +100,7 @@ class NothingLost implements Monitor {
   }
 }
 
-/** Where the first key is that is in no range; null: there is none. */
+/** The first key that is in no range, or null if all are covered. */
 function firstGap(extents: readonly Extent[]): string | null {
   const sorted = extents.toSorted((a, b) => (a.start < b.start ? -1 : a.start > b.start ? 1 : 0));
   let covered = '';
@@ -116,7 +116,7 @@ type Served = { readonly epoch: number; readonly answered: number; readonly cloc
 
 /** O(ranges of this node). */
 class ServedRangesStay implements Monitor {
-  /** By node and start: the epoch, and how far the sessions of its clients had come. */
+  /** By node and range start: the epoch, and the progress of the range's client sessions. */
   private readonly seen: Map<string, Served>;
 
   constructor(seen: Map<string, Served>) {
@@ -133,9 +133,9 @@ class ServedRangesStay implements Monitor {
       const known = this.seen.get(key);
       this.seen.set(key, { epoch, answered, clockMs });
       if (known?.epoch !== epoch || answered >= known.answered) continue;
-      // Sessions expire as the range's time goes on.
+      // Sessions expire as the range's clock advances.
       if (clockMs > known.clockMs) continue;
-      // After a crash what was not written yet is gone: nobody has heard of it.
+      // A crash may lose unwritten state, which no client has seen.
       if (isRestart) continue;
       const name = world.nodeIds[node] ?? '';
       const message = `${name} serves [${start}.. @${epoch} as it was before its last answers`;
@@ -162,10 +162,10 @@ function told({ start, end, epoch }: Held): string {
   return `[${start}..${end ?? ''}) @${epoch}`;
 }
 
-/** What is lost with an unreplicated directory: asked for by scenarios, promised by nobody. */
+/** Fails when an unreplicated directory is down. Not guaranteed, so scenarios must opt in. */
 export const reachable: Invariant = {
   id: 'partitioning/reachable',
-  title: 'a router finds whoever serves a key before its patience ends',
+  title: "a router finds a key's owner before it runs out of retries",
   source: 'Bigtable (OSDI 2006), §5.1: the root of the directory is in Chubby',
   create: () => reachableMonitor,
 };

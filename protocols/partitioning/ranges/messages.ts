@@ -1,8 +1,8 @@
-/** The messages of range partitioning: requests on their way to an owner, ranges on their way. */
+/** The messages of range partitioning: forwarded requests and range transfers. */
 import type { Command, Effects, RequestId, Response } from '../../../sim/engine/index.ts';
 import type { Host, HostMessage, HostTimer, MachineSnapshot } from '../../common/index.ts';
 
-/** A request, from the router that a client has asked to whom it believes to own the key. */
+/** A request that a router forwards to the presumed owner of its key. */
 export type Forward = RequestId & {
   readonly type: 'Forward';
   readonly command: Command;
@@ -13,19 +13,19 @@ export type Forward = RequestId & {
 
 export type Forwarded = RequestId & {
   readonly type: 'Forwarded';
-  /** Of which range this is the answer: a scan has several. */
+  /** The range that answered. A scan gets answers from several. */
   readonly start: string;
   readonly response: Response;
 };
 
-/** Not mine, or not in this epoch: the route is stale. */
+/** The route is stale: the receiver does not own the range in that epoch. */
 export type Misrouted = RequestId & { readonly type: 'Misrouted'; readonly start: string };
 
-/** A range with all that is in it, from its owner to the next one. */
+/** A range and its contents, sent from its owner to the next owner. */
 export interface Transfer {
   readonly type: 'Transfer';
   readonly start: string;
-  /** The first key that is not in it; null: it has no end. */
+  /** The exclusive end key, or null if the range is unbounded. */
   readonly end: string | null;
   /** The epoch in which the receiver will own it. */
   readonly epoch: number;
@@ -39,14 +39,14 @@ export interface Transferred {
   readonly epoch: number;
 }
 
-/** The directory names you now. */
+/** Tells the receiver that the directory now names it as the owner. */
 export interface Activate {
   readonly type: 'Activate';
   readonly start: string;
   readonly epoch: number;
 }
 
-/** How much a node had to do since the last report. */
+/** A node's number of operations since its last report. */
 interface Load {
   readonly type: 'Load';
   readonly operations: number;

@@ -1,4 +1,4 @@
-/** The mutants of range partitioning: one deliberate, documented error each. */
+/** The mutants of range partitioning: one deliberate, documented bug each. */
 import type { AnyProtocol } from '../../../sim/engine/index.ts';
 import { withErrors, type RuleMutant } from '../../common/index.ts';
 import { rangePartitioning, type RangePartitioning } from './index.ts';
@@ -11,7 +11,7 @@ const NOTHING_LOST = 'partitioning/nothing-lost';
 export const rangeMutants: readonly RuleMutant<RangeRules>[] = [
   {
     id: 'stale-directory-route',
-    description: 'The old owner of a range goes on answering whoever has a route from before.',
+    description: 'The old owner of a range keeps answering requests that use a stale route.',
     violates: [ONE_OWNER, LINEARIZABLE],
     needs: ['clients', 'move'],
     minNodes: 2,
@@ -25,7 +25,7 @@ export const rangeMutants: readonly RuleMutant<RangeRules>[] = [
   },
   {
     id: 'shard-move-lost-update',
-    description: 'A range is written to after its content has been copied for its next owner.',
+    description: 'A range accepts writes after its contents were copied to the next owner.',
     violates: [ONE_OWNER, LINEARIZABLE],
     needs: ['clients', 'move'],
     minNodes: 2,
@@ -36,7 +36,7 @@ export const rangeMutants: readonly RuleMutant<RangeRules>[] = [
       options: { directory: ['n3'], owners: ['n1'] },
       steps: [
         'run 1s',
-        // The directory has nothing in it before somebody asks.
+        // The directory stays empty until the first request.
         'request n2 get k1',
         'run 500ms',
         'request n1 move-range key=k1 to=n2',
@@ -52,7 +52,7 @@ export const rangeMutants: readonly RuleMutant<RangeRules>[] = [
   },
   {
     id: 'split-clobbers-uninitialised',
-    description: 'A copy of a range that comes late replaces what has been served since.',
+    description: 'A delayed copy of a range overwrites the state that has been served since.',
     violates: ['partitioning/served-ranges-stay', LINEARIZABLE],
     needs: ['clients', 'move', 'duplicate'],
     minNodes: 2,
@@ -97,7 +97,7 @@ export const rangeMutants: readonly RuleMutant<RangeRules>[] = [
   },
 ];
 
-/** The protocol with the errors of these mutants; the clean one for none. Ids must exist. */
+/** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedRanges(inner: AnyProtocol, ids: readonly string[]): RangePartitioning {
   return rangePartitioning(inner, withErrors(paperRules, rangeMutants, ids));
 }

@@ -1,28 +1,28 @@
-/** What can be chosen about ranges and their directory, in milliseconds and counts. */
+/** The options of range partitioning. Durations are in milliseconds. */
 import type { NodeId } from '../../../sim/engine/index.ts';
 
-/** An alias, so that it counts as plain data. */
+/** A type alias, not an interface, so that it type-checks as plain data. */
 export type RangeOptions = {
-  /** The nodes that keep the directory: one, or a group that replicates it. */
+  /** The nodes that store the directory: one node, or a replicating group. */
   readonly directory: readonly NodeId[];
   /** The inner protocol's options. */
   readonly inner: unknown;
-  /** Where the ranges begin at first, beside the first one, which begins with ''. */
+  /** The start keys of the initial ranges, except the first, which starts at ''. */
   readonly boundaries: readonly string[];
-  /** Who owns them at first, in turn; null: all nodes. */
+  /** The initial owners, assigned round-robin, or null for all nodes. */
   readonly owners: readonly NodeId[] | null;
-  /** Whether nodes split, merge and move ranges by themselves. */
+  /** Whether nodes split, merge and move ranges automatically. */
   readonly balance: boolean;
-  /** How often they look at their load. */
+  /** How often nodes check their load. */
   readonly balanceMs: number;
-  /** A range with more operations in that time is hot, and is split. */
+  /** A range with more operations than this in one interval is split. */
   readonly splitOperations: number;
-  /** A range with more keys is big, and is split. */
+  /** A range with more keys than this is split. */
   readonly splitKeys: number;
-  /** Two neighbours with fewer operations together are merged. */
+  /** Two adjacent ranges with fewer operations than this in total are merged. */
   readonly mergeOperations: number;
   readonly resendMs: number;
-  /** Ticks without an answer after which a router tells its client. */
+  /** The number of ticks without an answer after which a router returns an error. */
   readonly patience: number;
   readonly deduplicate: boolean;
   readonly dedupWindowMs: number;

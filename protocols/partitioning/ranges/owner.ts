@@ -1,4 +1,4 @@
-/** The owner of a range answers; it moves, splits and merges it through the directory. */
+/** A range's owner answers requests, and moves, splits and merges the range via the directory. */
 import type { NodeId, Plain } from '../../../sim/engine/index.ts';
 import { Machine, type Host, type MachineSnapshot } from '../../common/index.ts';
 import type { Activate, Forward, RangeEffects, Transfer, Transferred } from './messages.ts';
@@ -20,7 +20,7 @@ export function onForward(
     effects.send(from, { type: 'Misrouted', client, sequence, start });
     return;
   }
-  // It is about to change hands: the router asks again.
+  // The range is being changed. The router will retry.
   if (!rules.serves(held, epoch)) return;
   if (command.type === 'scan') {
     const value = scanned(held.machine.snapshot().values, command);
@@ -49,7 +49,7 @@ function count(state: RangeState, start: string, key: string): void {
   own.keys[key] = (own.keys[key] ?? 0) + 1;
 }
 
-/** From here on the range is not served, also after a crash, until the directory has decided. */
+/** Starts a change. The range is not served, even after a crash, until the directory decides. */
 export function begin(
   host: Host,
   rules: RangeRules,
@@ -76,7 +76,7 @@ export function rightOf(state: RangeState, { end }: Held): Held | undefined {
   return end === null ? undefined : heldAt(state, end);
 }
 
-/** The next thing to do for a change: send the content, or ask the directory. */
+/** Takes the next step of a change: sends the contents, or contacts the directory. */
 export function advance(
   host: Host,
   rules: RangeRules,
@@ -110,7 +110,9 @@ function ask(
   host.ask(state, group, command, tag, effects);
 }
 
-/** The directory's present content: the change is proposed on it, or it has happened already. */
+/**
+ * Given the directory's contents, proposes the change, or finishes it if it has already happened.
+ */
 export function onDirectoryRead(
   host: Host,
   state: RangeState,
@@ -136,7 +138,7 @@ export function onDirectoryRead(
   else settle(rules, state, held, routes, effects);
 }
 
-/** The change makes no sense (any more): nothing has happened. */
+/** Abandons a change that is no longer valid, and resumes serving. */
 function giveUp(state: RangeState, held: Held, effects: RangeEffects): void {
   const right = held.change?.kind === 'merge' ? rightOf(state, held) : undefined;
   held.change = null;
@@ -145,7 +147,7 @@ function giveUp(state: RangeState, held: Held, effects: RangeEffects): void {
   effects.persist();
 }
 
-/** The directory has changed: the owner's ranges become what it says. */
+/** The directory has changed, so update the owner's ranges to match it. */
 function settle(
   rules: RangeRules,
   state: RangeState,
@@ -193,7 +195,7 @@ function settle(
   effects.persist();
 }
 
-/** A part has its values; it may be asked again for everything that its clients have asked. */
+/** One part of a split. It gets its own values but all sessions, since any retry may reach it. */
 function part(machine: Machine, start: string, end: string | null): Machine {
   const whole = machine.snapshot();
   return Machine.restore({
@@ -202,7 +204,7 @@ function part(machine: Machine, start: string, end: string | null): Machine {
   });
 }
 
-/** Of each client the later request counts: it has at most one open. */
+/** Merges two ranges. Each client's later session wins, as it has at most one pending request. */
 function joined(left: MachineSnapshot, right: MachineSnapshot): Machine {
   const sessions = new Map(left.sessions.map((session) => [session.client, session]));
   for (const session of right.sessions) {
@@ -229,7 +231,7 @@ export function onTransfer(
   const known = heldAt(state, start);
   if (rules.takesTransfer(known, epoch)) {
     const machine = Machine.restore(content);
-    // What comes late finds its range served already, unless nobody looks.
+    // Only a mutant accepts a late copy of a range that is already served.
     const phase = known?.phase === 'serving' ? 'serving' : 'incoming';
     const held: Held = { start, end, epoch, phase, change: null, machine };
     state.held = [...state.held.filter((other) => other !== known), held];
@@ -260,18 +262,18 @@ export function onActivate(
 ): void {
   const held = heldAt(state, start);
   if (held?.phase !== 'incoming' || held.epoch !== epoch) return;
-  // A crash has taken the routes, which tell an old word from a new one: the directory decides.
+  // A restart loses the routes needed to recognize a stale Activate, so ask the directory then.
   if (state.routes !== null || state.life === 1) activate(state, held, effects);
 }
 
-/** Not a late copy of a range that this node has served and passed on since. */
+/** Starts serving, unless this is a late copy of a range that this node has since passed on. */
 function activate(state: RangeState, held: Held, effects: RangeEffects): void {
   if (isOutdated(state.routes, held)) return;
   held.phase = 'serving';
   effects.persist();
 }
 
-/** Who holds a range that nobody has told it to serve asks the directory. */
+/** Handles the directory's answer to a node that holds a range but has not received Activate. */
 export function onIncomingRead(
   state: RangeState,
   start: string,
@@ -280,19 +282,19 @@ export function onIncomingRead(
 ): void {
   const held = heldAt(state, start);
   const routes = routesIn(value);
-  // A directory that has decided nothing yet may still decide for this copy.
+  // An empty directory may still assign the range to this node.
   if (held?.phase !== 'incoming' || routes === null) return;
   const route = routes.find((one) => one.start === start);
   if (route?.owner === effects.self && route.epoch === held.epoch) {
     activate(state, held, effects);
   } else if (route === undefined || route.epoch >= held.epoch) {
-    // Somebody else has it, in this epoch or a later one: the copy is worth nothing.
+    // Another node owns the range in this epoch or a later one, so discard the copy.
     state.held = state.held.filter((other) => other !== held);
     effects.persist();
   }
 }
 
-/** At every tick: what is on its way goes on. */
+/** Retries all changes in progress. Called on every tick. */
 export function pursueChanges(
   host: Host,
   rules: RangeRules,

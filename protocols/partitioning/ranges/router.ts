@@ -1,4 +1,4 @@
-/** The router: whoever a client asks finds the owner, by routes that may be stale. */
+/** The router: the node that a client contacts finds the owner, using routes that may be stale. */
 import type { Command, NodeId, Plain, Request, Response } from '../../../sim/engine/index.ts';
 import type { Host } from '../../common/index.ts';
 import type { Forwarded, Misrouted, RangeEffects } from './messages.ts';
@@ -25,7 +25,7 @@ export function onRequest(
   keepTicking(state, effects);
 }
 
-/** Sends the request to the owner of its key; a scan to all owners of ranges in its reach. */
+/** Sends a request to its key's owner, or a scan to the owners of all ranges that it covers. */
 function forward(host: Host, state: RangeState, routed: Routed, effects: RangeEffects): void {
   if (state.routes === null) {
     lookUp(host, state, effects);
@@ -53,7 +53,7 @@ function targetsOf(state: RangeState, { request, parts }: Routed): readonly Rout
   });
 }
 
-/** Asks the directory, unless it has been asked. */
+/** Asks the directory for the routes, unless a request is already pending. */
 export function lookUp(host: Host, state: RangeState, effects: RangeEffects): void {
   if (state.looksUp) return;
   state.looksUp = true;
@@ -61,7 +61,7 @@ export function lookUp(host: Host, state: RangeState, effects: RangeEffects): vo
   host.ask(state, group, { type: 'get', key: KEY }, { why: 'routes' }, effects);
 }
 
-/** The first to ask finds nothing, and writes what all nodes know to be the beginning. */
+/** Stores the routes. If the directory is empty, the first reader writes the initial routes. */
 export function onRoutes(
   host: Host,
   state: RangeState,
@@ -102,7 +102,7 @@ export function onForwarded(
   finish(state, routed, { type: 'ok', value }, effects);
 }
 
-/** The route is stale: the directory knows better. */
+/** The route is stale, so refresh it from the directory. */
 export function onMisrouted(
   host: Host,
   state: RangeState,
@@ -124,7 +124,7 @@ function finish(
   effects.respond({ client, sequence }, response);
 }
 
-/** Says again what has not been answered; at times asks whether the routes still hold. */
+/** Resends unanswered requests, and occasionally refreshes the routes. */
 export function pursue(host: Host, state: RangeState, effects: RangeEffects): void {
   for (const routed of state.routed.slice()) {
     routed.ticks++;
@@ -146,7 +146,7 @@ function find(
   );
 }
 
-/** Entries of a range that a scan reaches: `[key, value]`, in the order of the keys. */
+/** The entries of a range that a scan covers, as `[key, value]` in key order. */
 export function scanned(
   values: readonly (readonly [string, Plain])[],
   { from, to }: Command,

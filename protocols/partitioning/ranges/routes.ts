@@ -1,13 +1,13 @@
-/** The directory's content: who owns which range, and since which epoch. Pure functions. */
+/** The directory's contents: each range's owner and epoch. Pure functions. */
 import type { NodeId, Plain } from '../../../sim/engine/index.ts';
 
-/** A range reaches up to where the next one begins. */
+/** A range ends where the next one starts. */
 export type Route = { readonly start: string; readonly owner: NodeId; readonly epoch: number };
 
-/** All ranges in the order of their keys: together they have every key, each exactly once. */
+/** All ranges in key order. Together they cover every key exactly once. */
 export type Routes = readonly Route[];
 
-/** A change of the directory that an owner wants. */
+/** A directory change that an owner requests. */
 export type Change =
   | { readonly kind: 'move'; readonly to: NodeId }
   | { readonly kind: 'split'; readonly at: string }
@@ -17,7 +17,7 @@ export function initialRoutes(boundaries: readonly string[], owners: readonly No
   const starts = ['', ...boundaries.toSorted((a, b) => (a < b ? -1 : a > b ? 1 : 0))];
   return starts.map((start, i) => ({
     start,
-    owner: owners[i % owners.length] as NodeId, // There is an owner.
+    owner: owners[i % owners.length] as NodeId, // There is at least one owner.
     epoch: 1,
   }));
 }
@@ -26,17 +26,17 @@ export function routeOf(routes: Routes, key: string): Route | undefined {
   return routes.findLast(({ start }) => start <= key);
 }
 
-/** Whether the routes know a later epoch for this key: those of a key only grow. */
+/** Whether the routes have a later epoch for this key. A key's epoch only grows. */
 export function isOutdated(routes: Routes | null, { start, epoch }: Omit<Route, 'owner'>): boolean {
   return (routeOf(routes ?? [], start)?.epoch ?? 0) > epoch;
 }
 
-/** Answers of the directory may overtake one another. */
+/** The newer of two route lists. Directory responses may arrive out of order. */
 export function later(known: Routes | null, read: Routes): Routes | null {
   return read.some((route) => isOutdated(known, route)) ? known : read;
 }
 
-/** Where the range that begins here ends; null: nowhere. */
+/** The end of the range that starts at `start`, or null if it is unbounded. */
 export function endOf(routes: Routes, start: string): string | null {
   return routes.find((route) => route.start > start)?.start ?? null;
 }
@@ -46,8 +46,8 @@ export function contains(start: string, end: string | null, key: string): boolea
 }
 
 /**
- * The routes after a change of the range that begins at `start`, in an epoch of its own; null when
- * it is not the owner's any more, or the change makes no sense.
+ * The routes after a change to the range `own`, with a new epoch. Returns null if the range has a
+ * different owner by now, or the change is invalid.
  */
 export function changed(routes: Routes, own: Route, change: Change): Routes | null {
   const at = routes.findIndex(({ start }) => start === own.start);

@@ -1,4 +1,4 @@
-/** What a node remembers: ranges that it holds, requests that it routes, routes. */
+/** A node's state: its ranges, the requests that it is routing, and its cached routes. */
 import type { NodeId, Plain, Request } from '../../../sim/engine/index.ts';
 import { Machine, type Group, type HostState } from '../../common/index.ts';
 import type { RangeEffects } from './messages.ts';
@@ -6,8 +6,9 @@ import type { RangeOptions } from './options.ts';
 import { endOf, initialRoutes, type Change, type Routes } from './routes.ts';
 
 /**
- * `serving`: it answers. `changing`: it has stopped to, for its owner wants to change the
- * directory. `incoming`: it is here, and the directory may not say so yet.
+ * - `serving`: the range answers requests.
+ * - `changing`: it has stopped answering while its owner changes the directory.
+ * - `incoming`: it has been received, but the directory may not name this node yet.
  */
 type Phase = 'serving' | 'changing' | 'incoming';
 
@@ -16,7 +17,7 @@ export interface Held {
   end: string | null;
   epoch: number;
   phase: Phase;
-  /** What the owner wants, while it is changing. */
+  /** The pending change, in the phase `changing`. */
   change: Change | null;
   machine: Machine;
 }
@@ -24,13 +25,13 @@ export interface Held {
 /** A request that this node routes. */
 export interface Routed {
   readonly request: Request;
-  /** Of a scan: the answers of the ranges so far. */
+  /** For a scan, the ranges' answers so far. */
   parts: { start: string; value: Plain }[];
   ticks: number;
 }
 
 export interface RangeState extends HostState {
-  // On disk, beside the directory's part.
+  // Persisted, along with the directory group's state.
   held: Held[];
 
   // Volatile.
@@ -41,7 +42,7 @@ export interface RangeState extends HostState {
   looksUp: boolean;
   /** Ranges whose transfer the next owner has confirmed, by start. */
   confirmed: string[];
-  /** Operations since the last report: by start of the range, and which keys. */
+  /** Operations since the last report, per range and per key. */
   counts: { start: string; operations: number; keys: Record<string, number> }[];
   loads: { node: NodeId; operations: number }[];
 
@@ -51,7 +52,7 @@ export interface RangeState extends HostState {
 
 const DIRECTORY = 'directory';
 
-/** The directory is a group of its own. */
+/** The directory is the only embedded group. */
 export function groupsOf({ directory, inner }: RangeOptions): readonly [Group] {
   return [{ name: DIRECTORY, members: directory, options: inner }];
 }
@@ -63,7 +64,7 @@ export function firstRoutes(
   return initialRoutes(boundaries, owners ?? nodes);
 }
 
-/** The ranges that a node owns before anything has happened. */
+/** A node's initial ranges. */
 export function firstHeld(options: RangeOptions, effects: RangeEffects): Held[] {
   const routes = firstRoutes(options, effects.nodes);
   const { deduplicate, dedupWindowMs } = options;
@@ -83,7 +84,7 @@ export function heldAt(state: RangeState, start: string): Held | undefined {
   return state.held.find((one) => one.start === start);
 }
 
-/** Ticks while somebody waits for an answer, or a range is on its way. */
+/** Keeps the timer running while a request or a range change is pending. */
 export function keepTicking(state: RangeState, effects: RangeEffects): void {
   const waits = state.routed.length > 0 || state.held.some(({ phase }) => phase !== 'serving');
   if (state.ticks || !waits) return;

@@ -1,4 +1,4 @@
-/** A store on a hash ring, with the rules to override. */
+/** A store on a hash ring, and its overridable rules. */
 import { ringStore } from './index.ts';
 
 export { ringStore as consistentHashing };

@@ -1,4 +1,4 @@
-/** Whoever is asked coordinates: D §4.5, get and put with N copies, R and W. */
+/** The node that a client contacts coordinates its get or put, with N, R and W: D §4.5. */
 import {
   merged,
   type NodeId,
@@ -27,7 +27,7 @@ export function onRequest(state: StoreState, request: Request, effects: StoreEff
   else write(state, request, key, value, effects);
 }
 
-/** A write that comes again has its stamp: a second one would be a second write. */
+/** A retried write keeps its timestamp. With a new one, it would be a second write. */
 function write(
   state: StoreState,
   request: Request,
@@ -49,7 +49,7 @@ function write(
   else open(state, request, key, known.version, effects);
 }
 
-/** `version` is what is written; null: it is read. */
+/** Starts an operation. `version` is the value to write, or null for a read. */
 function open(
   state: StoreState,
   { client, sequence }: Request,
@@ -95,7 +95,7 @@ export function onStored(
   finish(state, operation, { type: 'ok', value: null }, effects);
 }
 
-/** Of the answers the newest counts. */
+/** Keeps the newest of the answers. */
 export function onFetched(
   state: StoreState,
   from: NodeId,
@@ -112,7 +112,7 @@ export function onFetched(
   finish(state, operation, { type: 'ok', value: operation.version?.value ?? null }, effects);
 }
 
-/** D §4.5: W of N copies, or R; a ring with fewer nodes can have no more. */
+/** D §4.5: W or R, capped by the number of owners in a small ring. */
 function quorumOf(state: StoreState, { key, isRead }: Operation): number {
   const { readQuorum, writeQuorum } = state.options;
   return Math.min(isRead ? readQuorum : writeQuorum, ownersHere(state, key).length);

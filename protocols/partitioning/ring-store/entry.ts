@@ -1,4 +1,4 @@
-/** The store on a ring in scenarios: its options, its invariants, its mutants. */
+/** Registers the ring store for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
 import { ringInvariants } from './invariants.ts';
 import { mutatedRing, ringMutants } from './mutants.ts';
@@ -17,23 +17,25 @@ const optionsSchema = z
       .min(1)
       .optional()
       .describe(
-        'Who is in the ring at first: [n1, n2, n3]; the others wait for a request (join-ring). ' +
-          'Left out: all nodes.',
+        'The initial ring members, such as [n1, n2, n3]. Other nodes wait for a join-ring ' +
+          'request. Default: all nodes.',
       ),
-    copies: count.describe('N: so many nodes have a key. Default 3.'),
-    write_quorum: count.describe('W: so many have stored a write that is confirmed. Default 2.'),
-    read_quorum: count.describe('R: so many are heard before a read is answered. Default 2.'),
-    virtual_nodes: count.describe('Places on the ring for each node. Default 16.'),
-    resend_ms: milliseconds.describe('Who has not answered is asked again after so long.'),
-    gossip_ms: milliseconds.describe('So often a node compares its copies with another one.'),
+    copies: count.describe('N: how many nodes store each key. Default: 3.'),
+    write_quorum: count.describe(
+      'W: how many nodes must store a write before it is confirmed. Default: 2.',
+    ),
+    read_quorum: count.describe('R: how many nodes must answer a read. Default: 2.'),
+    virtual_nodes: count.describe('The number of ring positions per node. Default: 16.'),
+    resend_ms: milliseconds.describe('How long a coordinator waits before it resends a request.'),
+    gossip_ms: milliseconds.describe('How often a node compares its copies with another node.'),
   })
-  .describe('Options of the store on a ring.');
+  .describe('Ring store options.');
 
 type Written = z.output<typeof optionsSchema>;
 
 export const consistentHashingEntry: ProtocolEntry = {
   name: 'consistent-hashing',
-  description: 'Keys on a ring with copies at the next nodes, which come and go (Dynamo).',
+  description: 'Keys on a hash ring, replicated to the next nodes, with joins and leaves (Dynamo).',
   create: (mutants) => erase(mutatedRing(mutants)),
   optionsSchema,
   options,
@@ -41,7 +43,7 @@ export const consistentHashingEntry: ProtocolEntry = {
   consistency: 'eventual',
   invariants: ringInvariants,
   operations: 'map',
-  // With a copy at every node no key ever moves.
+  // Use one copy, because no key ever moves if every node has a copy.
   searchOptions: () => ({ copies: 1, write_quorum: 1, read_quorum: 1 }),
   searchRequests: () => [{ type: 'join-ring' }, { type: 'leave-ring' }],
   mutants: ringMutants.map((mutant) => mutantEntry('consistent-hashing', mutant)),
@@ -81,7 +83,7 @@ function optionProblems(writtenOptions: Readonly<Record<string, unknown>>, nodes
       .filter((option) => (written[option] ?? 1) > copies)
       .map((option) => ({
         option,
-        message: `expected at most ${copies}, the copies of a key, found ${written[option]}`,
+        message: `expected at most ${copies}, the number of copies, found ${written[option]}`,
       })),
   ];
 }

@@ -1,7 +1,7 @@
 /**
- * Copies: written for a coordinator, compared with other owners from time to time (D §4.7), and
- * handed over when the ring changes (D §4.8). One way for all: a node offers what another one
- * should have until that one confirms it.
+ * Replica handling: writes from a coordinator, anti-entropy (D §4.7), and handover when the ring
+ * changes (D §4.8). Anti-entropy and handover are one mechanism: a node keeps offering a copy to
+ * each node that should have it until that node confirms it.
  */
 import type { NodeId } from '../../../sim/engine/index.ts';
 import { changed, merged } from './membership.ts';
@@ -30,14 +30,14 @@ export function onFetch(
   effects.send(from, { type: 'Fetched', client, sequence, version });
 }
 
-/** True when it was news. */
+/** Stores a version if it is newer. Returns whether it was. */
 function take(rules: StoreRules, state: StoreState, key: string, version: Version): boolean {
   if (!rules.takes(state.items.get(key), version)) return false;
   state.items.set(key, version);
   return true;
 }
 
-/** This node joins the ring or leaves it, and tells everybody. */
+/** This node joins or leaves the ring, and notifies all other nodes. */
 export function changeRing(state: StoreState, joins: boolean, effects: StoreEffects): void {
   const ring = changed(state.ring, effects.self, joins);
   if (ring === null) return;
@@ -49,7 +49,7 @@ export function changeRing(state: StoreState, joins: boolean, effects: StoreEffe
   }
 }
 
-/** Offers one of those who lack something what they lack; if nobody does, tells of the ring. */
+/** Sends a peer the copies that it has not confirmed. If there are none, sends only the ring. */
 export function onGossipTimer(rules: StoreRules, state: StoreState, effects: StoreEffects): void {
   const offers = offersOf(state, effects.self);
   const others = state.nodes.filter((node) => node !== effects.self);
@@ -90,7 +90,7 @@ function isSame(one: Version, other: Version): boolean {
   return one.at === other.at && one.node === other.node;
 }
 
-/** Whatever comes is kept; only who owns a key answers for it. */
+/** Keeps everything received, but confirms only the keys that this node owns. */
 export function onHandover(
   rules: StoreRules,
   state: StoreState,
@@ -136,7 +136,7 @@ export function onTakenOver(
   );
 }
 
-/** Gives up what is not this node's any more, as far as others have it. */
+/** Deletes keys that this node no longer owns, if they are stored elsewhere. */
 function forget(
   state: StoreState,
   isElsewhere: (key: string, version: Version) => boolean,

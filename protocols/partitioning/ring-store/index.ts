@@ -1,4 +1,4 @@
-/** A key-value store on a ring of consistent hashing: which handler serves which message. */
+/** A key-value store on a consistent hash ring: maps messages to handlers. */
 import type { Protocol } from '../../../sim/engine/index.ts';
 import { clientOf, leaderless, withLoopback } from '../../common/index.ts';
 import * as coordinator from './coordinator.ts';
@@ -9,7 +9,7 @@ import { settleMsOf, start, type StoreOptions, type StoreState } from './state.t
 
 export type RingStore = Protocol<StoreState, StoreMessage, StoreTimer, StoreOptions>;
 
-/** Made from its rules; the paper's own when none are given. */
+/** Builds the protocol from a set of rules, by default the paper's. */
 export function ringStore(rules: StoreRules = paperRules): RingStore {
   return withLoopback<StoreState, StoreMessage, StoreTimer, StoreOptions>({
     name: 'consistent-hashing',
@@ -34,7 +34,7 @@ export function ringStore(rules: StoreRules = paperRules): RingStore {
       gossip: (state, effects) => handover.onGossipTimer(rules, state, effects),
     },
     onRequest: coordinator.onRequest,
-    // A write is repeated only where it was first sent: that node knows its stamp.
+    // A write is retried only at the node that first received it, which knows its timestamp.
     client: clientOf({ begins: 'anywhere', mayMove: ({ command }) => command.type === 'get' }),
     observe: leaderless('replica'),
     settlesMs: settleMsOf,

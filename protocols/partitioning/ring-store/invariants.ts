@@ -1,4 +1,4 @@
-/** A store on a ring: what was confirmed is on disks, and copies agree in the end. */
+/** Invariants of the ring store: confirmed writes are durable, and replicas converge. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { Table } from '../../common/index.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
@@ -9,15 +9,15 @@ import type { StoreOptions, StoreState } from './state.ts';
 export const ringInvariants: readonly Invariant[] = [
   {
     id: 'consistent-hashing/acknowledged-is-stored',
-    title:
-      'a write that was confirmed, or a later one, is on W disks, also while nodes come and go',
+    title: 'a confirmed write, or a later one, is on W disks, even while nodes join and leave',
     source: 'DeCandia et al. 2007, §4.5 and §4.8; scylladb/scylladb#2308',
     create: () => new AcknowledgedIsStored(),
   },
   {
     id: 'consistent-hashing/copies-agree',
     title:
-      'after the last write and fault the owners of a key have one version of it, and no others',
+      "after the last write and fault, a key's owners have the same version, and no other node " +
+      'has it',
     source: 'DeCandia et al. 2007, §4.7; Vogels, ACM Queue 2008',
     create: () => new CopiesAgree(),
   },
@@ -31,22 +31,22 @@ function isLater(one: Version, other: Version): boolean {
   return one.at === other.at ? one.node > other.node : one.at > other.at;
 }
 
-/** Every join and every leave counts: who has an odd number is in the ring. */
+/** The ring's size. A node is a member if its count of joins and leaves is odd. */
 function sizeOf(ring: Membership): number {
   return Object.values(ring).filter((changes) => changes % 2 === 1).length;
 }
 
 /** O(clients + keys of this node) after an event that changed its writes or its disk, else O(1). */
 class AcknowledgedIsStored implements Monitor {
-  /** By key: the latest version that a client was told to be written. */
+  /** By key: the latest version confirmed to a client. */
   private readonly known: Map<string, Version>;
   /**
-   * The smallest ring since a version was written, of those that may count yet: that ring had no
-   * more copies, and a larger one gets them in time.
+   * For each version that may still matter, the smallest ring size since it was written. That ring
+   * could not hold more copies, and a larger ring needs time to get them.
    */
   private readonly fewest: Map<Version, number>;
   private readonly rings: Map<number, Membership>;
-  /** By node: its smallest ring since the one on its disk, which may skip some. */
+  /** By node: its smallest ring size since the last ring on its disk, which may skip some rings. */
   private readonly sizes: Map<number, number>;
   private readonly writes: Map<number, StoreState['writes']>;
   private readonly items: Map<number, Table<Version>>;
@@ -87,9 +87,9 @@ class AcknowledgedIsStored implements Monitor {
     }
   }
 
-  /** Keys of which this node has just confirmed a later version than anybody before. */
+  /** The keys for which this node has just confirmed the newest version so far. */
   private confirmed(world: WorldView, node: number): string[] {
-    // By its disk: an answer waits until the coordinator's own copy is there, too.
+    // Read the disk, because the response also waits for the coordinator's own write.
     const { writes } = (world.nodes[node]?.durable ?? {}) as Partial<StoreState>;
     const before = this.writes.get(node);
     if (writes === undefined || writes.version === before?.version) return [];
@@ -117,7 +117,7 @@ class AcknowledgedIsStored implements Monitor {
     if (this.known.get(key) !== version) this.fewest.delete(version);
   }
 
-  /** Keys that this node's disk has no more, or otherwise. */
+  /** The keys that were removed from or changed on this node's disk. */
   private changed({ nodes }: WorldView, node: number): string[] {
     const { items } = (nodes[node]?.durable ?? {}) as Partial<StoreState>;
     const before = this.items.get(node);
@@ -142,7 +142,7 @@ class AcknowledgedIsStored implements Monitor {
     const where = holders.length === 0 ? 'no disk' : `the disk of ${holders.join(', ')} only`;
     const what = `${key}=${JSON.stringify(version.value)}`;
     return {
-      message: `${what} was confirmed by ${version.node}, and is on ${where}`,
+      message: `${what} was confirmed by ${version.node}, but is on ${where}`,
       facts: [
         { text: `${version.node} confirmed ${what}`, node: version.node },
         { text: `it is on ${where}`, node: nodeIdOf(world, node), event: world.eventIndex },
@@ -155,7 +155,7 @@ class AcknowledgedIsStored implements Monitor {
 /** O(1) after an event; O(keys × nodes) at the end. */
 class CopiesAgree implements Monitor {
   judged = false;
-  /** When a node last took a write of a client, in microseconds. */
+  /** When a node last accepted a client's write, in microseconds. */
   private writtenAt = 0;
   private versions = new Map<number, number>();
 
@@ -199,7 +199,7 @@ function differences(world: WorldView): string | null {
     const held = states.flatMap(({ items }) => items.get(key) ?? []);
     const [first, ...others] = held as [Version, ...Version[]];
     if (held.length !== wanted)
-      return `${key} is on ${held.length} nodes, and should be on ${wanted}`;
+      return `${key} is on ${held.length} nodes, but should be on ${wanted}`;
     if (others.some((other) => isLater(first, other) || isLater(other, first))) {
       return `nodes have different versions of ${key}`;
     }

@@ -1,4 +1,4 @@
-/** Who is in the ring: D §4.8.1. Every join and leave is counted, so views can be merged. */
+/** Ring membership: D §4.8.1. Every join and leave is counted, so views can be merged. */
 import type { NodeId } from '../../../sim/engine/index.ts';
 import { ConsistentHashRing } from '../ring.ts';
 
@@ -15,13 +15,13 @@ export function isMember(ring: Membership, node: NodeId): boolean {
   return (ring[node] ?? 0) % 2 === 1;
 }
 
-/** The node joins or leaves; null: it had already. */
+/** The membership after a join or leave, or null if that changes nothing. */
 export function changed(ring: Membership, node: NodeId, joins: boolean): Membership | null {
   if (isMember(ring, node) === joins) return null;
   return Object.freeze({ ...ring, [node]: (ring[node] ?? 0) + 1 });
 }
 
-/** What both know: of each node the later change. `own` itself when nothing is new. */
+/** Merges two views, keeping each node's later change. Returns `own` itself if nothing is new. */
 export function merged(own: Membership, other: Membership): Membership {
   const news = Object.entries(other).filter(([node, changes]) => changes > (own[node] ?? 0));
   return news.length === 0 ? own : Object.freeze({ ...own, ...Object.fromEntries(news) });
@@ -31,7 +31,7 @@ export function isSameRing(one: Membership, other: Membership): boolean {
   return merged(one, other) === one && merged(other, one) === other;
 }
 
-/** A ring follows from its members alone, so it is made once for each membership. */
+/** A ring depends only on its members, so it is built once per membership. */
 const rings = new WeakMap<Membership, ConsistentHashRing>();
 
 /** The nodes that should have a key: its owner and those that follow on the ring (D §4.3). */

@@ -1,25 +1,25 @@
-/** The messages of a store on a ring: to write and read copies, and to compare them. */
+/** The ring store's messages, for writing, reading and comparing copies. */
 import type { Effects, NodeId, Plain, RequestId } from '../../../sim/engine/index.ts';
 import type { Membership } from './membership.ts';
 
-/** A value as its coordinator stamped it: the greater time, then the greater name, is the later. */
+/** A value with its coordinator's timestamp. Ordered by time, then by node name. */
 export type Version = { readonly value: Plain; readonly at: number; readonly node: NodeId };
 
-/** DeCandia et al. 2007 (D) §4.5: keep this, unless you hold something newer. */
+/** DeCandia et al. 2007 (D) §4.5: asks a replica to store a version unless it has a newer one. */
 export type Store = RequestId & {
   readonly type: 'Store';
   readonly key: string;
   readonly version: Version;
 };
 
-/** It, or something newer, is on the sender's disk. */
+/** The version, or a newer one, is on the sender's disk. */
 export type Stored = RequestId & { readonly type: 'Stored' };
 
 export type Fetch = RequestId & { readonly type: 'Fetch'; readonly key: string };
 
 export type Fetched = RequestId & { readonly type: 'Fetched'; readonly version: Version | null };
 
-/** D §4.7 and §4.8: who is in the ring, for all the sender knows; what the receiver should have. */
+/** D §4.7 and §4.8: the sender's view of the ring, and the copies that the receiver should have. */
 export interface Handover {
   readonly type: 'Handover';
   readonly ring: Membership;
@@ -35,7 +35,7 @@ export interface TakenOver {
 
 export type StoreMessage = Store | Stored | Fetch | Fetched | Handover | TakenOver;
 
-/** `resend` serves the operations of clients, `gossip` compares copies. */
+/** `resend` retries client operations, and `gossip` compares copies. */
 export type StoreTimer = 'resend' | 'gossip';
 
 export type StoreEffects = Effects<StoreMessage, StoreTimer>;

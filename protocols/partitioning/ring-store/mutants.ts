@@ -1,4 +1,4 @@
-/** The ring's mutants: one deliberate, documented error each. */
+/** The ring store's mutants: one deliberate, documented bug each. */
 import { withErrors, type RuleMutant } from '../../common/index.ts';
 import { ringStore, type RingStore } from './index.ts';
 import { paperRules, type StoreRules } from './rules.ts';
@@ -10,8 +10,8 @@ export const ringMutants: readonly RuleMutant<StoreRules>[] = [
   {
     id: 'ring-concurrent-join',
     description:
-      'A node forgets all keys that it does not own any more as soon as it has sent some to one ' +
-      'who joins: nobody has them yet, and a second one that joins is sent nothing.',
+      'After sending some keys to a joining node, a node deletes all keys that it no longer ' +
+      'owns. No other node has them yet, and a second joining node receives nothing.',
     violates: [STORED],
     needs: ['clients', 'join'],
     minNodes: 2,
@@ -61,7 +61,7 @@ export const ringMutants: readonly RuleMutant<StoreRules>[] = [
   },
   {
     id: 'ring-last-arrival-wins',
-    description: 'A replica keeps whatever arrives last, not what was written last.',
+    description: 'A replica keeps the version that arrives last instead of the newest one.',
     violates: [AGREE, STORED],
     needs: ['clients', 'reorder'],
     minNodes: 2,
@@ -70,7 +70,7 @@ export const ringMutants: readonly RuleMutant<StoreRules>[] = [
   },
 ];
 
-/** The protocol with the errors of these mutants; the clean one for none. Ids must exist. */
+/** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedRing(ids: readonly string[]): RingStore {
   return ringStore(withErrors(paperRules, ringMutants, ids));
 }

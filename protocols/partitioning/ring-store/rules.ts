@@ -1,17 +1,19 @@
-/** The rules of a store on a ring, after DeCandia et al. 2007 (D); a mutant replaces one. */
+/** The ring store's rules, from DeCandia et al. 2007 (D). A mutant replaces one. */
 import type { RulesOf } from '../../common/index.ts';
 import { isSameRing, type Membership } from './membership.ts';
 import type { Version } from './messages.ts';
 
 export const paperRules = {
-  /** A replica never goes back: the last writer wins. */
+  /** A replica accepts only newer versions: the last writer wins. */
   takes: (held: Version | undefined, version: Version): boolean =>
     held === undefined || isLater(version, held),
 
-  /** D §4.8: who does not own a key any more keeps it until all its owners have it. */
+  /** D §4.8: a former owner keeps a key until all current owners have it. */
   keepsUntilTaken: true,
 
-  /** Who confirms a copy in another ring may have given it away since. */
+  /**
+   * A confirmation counts only in the same ring. Otherwise the sender may have passed the key on.
+   */
   counts: (own: Membership, theirs: Membership): boolean => isSameRing(own, theirs),
 } satisfies Record<string, unknown>;
 

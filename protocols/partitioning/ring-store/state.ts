@@ -1,24 +1,24 @@
-/** What a node of the ring remembers, and what can be chosen. */
+/** A ring node's options and state. */
 import type { NodeId, RequestId } from '../../../sim/engine/index.ts';
 import { Table } from '../../common/index.ts';
 import { founded, ownersOf, type Membership } from './membership.ts';
 import type { StoreEffects, Version } from './messages.ts';
 
-/** An alias, so that it counts as plain data. */
+/** A type alias, not an interface, so that it type-checks as plain data. */
 export type StoreOptions = {
-  /** Who is in the ring at first; the others wait until they are told to join. Null: all. */
+  /** The initial ring members, or null for all nodes. Others wait until they are told to join. */
   readonly members: readonly NodeId[] | null;
-  /** N: so many nodes should have a key. */
+  /** N: how many nodes should store each key. */
   readonly copies: number;
-  /** W and R: so many have stored a write before it is confirmed, so many answer a read. */
+  /** W and R: how many nodes must store a write, and how many must answer a read. */
   readonly writeQuorum: number;
   readonly readQuorum: number;
   readonly virtualNodes: number;
-  /** Who has not answered is asked again after so long. */
+  /** How long a coordinator waits before it resends a request. */
   readonly resendMs: number;
-  /** So often; then the client hears QUORUM_UNREACHABLE. */
+  /** The number of resends before the client gets QUORUM_UNREACHABLE. */
   readonly resends: number;
-  /** So often a node compares copies with another one. */
+  /** How often a node compares copies with another node. */
   readonly gossipMs: number;
 };
 
@@ -33,7 +33,7 @@ export const defaultOptions: StoreOptions = Object.freeze({
   gossipMs: 50,
 });
 
-/** A client's last write here: repeated, it is the same version, and not another one. */
+/** A client's last write at this node, so that a retry reuses the same version. */
 type Write = {
   readonly sequence: number;
   readonly key: string;
@@ -44,7 +44,7 @@ type Write = {
 /** A request that this node coordinates. */
 export interface Operation extends RequestId {
   readonly key: string;
-  /** What is written; of a read the newest that has been found. */
+  /** The version to write, or the newest version that a read has found so far. */
   version: Version | null;
   readonly isRead: boolean;
   answered: NodeId[];
@@ -57,12 +57,12 @@ export interface StoreState {
   ring: Membership;
   /** By client. */
   writes: Table<Write>;
-  /** The last time that this node stamped a version with: never one twice. */
+  /** This node's last timestamp, so that it never uses one twice. */
   stamped: number;
 
   // Volatile.
   operations: Operation[];
-  /** By key: which version other nodes have confirmed to have, in the ring as it is now. */
+  /** By key: the version that other nodes have confirmed in the current ring. */
   taken: Record<string, { readonly version: Version; readonly by: readonly NodeId[] }>;
 
   readonly nodes: readonly NodeId[];
@@ -97,15 +97,16 @@ export function ownersHere({ ring, options }: StoreState, key: string): readonly
   return ownersOf(ring, key, options);
 }
 
-/** A stamp that is later than all that this node has given or seen. */
+/** A timestamp later than all that this node has issued or seen. */
 export function nextStamp(state: StoreState, seen: number, effects: StoreEffects): number {
   state.stamped = Math.max(Math.round(effects.now() * 1000), state.stamped + 1, seen + 1);
   return state.stamped;
 }
 
 /**
- * How long copies may differ after the last write and fault: a node compares with one other at a
- * time, with those that lack something first, so once for each copy, and for news of the ring.
+ * How long copies may differ after the last write and fault. A node gossips with one peer at a
+ * time, starting with those that lack something. It needs a round per copy, plus rounds to spread
+ * the ring.
  */
 export function settleMsOf({ copies, gossipMs }: StoreOptions): number {
   return (4 * copies + 20) * gossipMs;

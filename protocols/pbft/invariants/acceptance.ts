@@ -41,12 +41,15 @@ function prePrepareProblem(change: Change, slot: Slot, old: Slot | null): Proble
   const { prePrepare, batch } = slot;
   if (prePrepare === null) return null;
   if (batch !== null && batch !== old?.batch && hasOtherBatch(change, prePrepare, batch)) {
-    return `other requests for ${slot.sequence} than a correct replica has under the same digest`;
+    return (
+      `requests for ${slot.sequence} that differ from a correct replica's under ` +
+      'the same digest'
+    );
   }
   // A replica that restarts reads pre-prepares of earlier views from its disk.
   if (prePrepare === old?.prePrepare || change.before === null) return null;
   const { view, isActive } = change.state;
-  if (!isActive) return 'a pre-prepare while it changes the view';
+  if (!isActive) return 'a pre-prepare during a view change';
   if (prePrepare.view !== view) return `a pre-prepare of view ${prePrepare.view} in view ${view}`;
   return orderProblem(change.world, prePrepare);
 }
@@ -61,7 +64,7 @@ function votesProblem(
   return firstProblem(votes, (vote) => {
     if (known.includes(vote)) return null;
     const isSecond = (other: Vote) => other.replica === vote.replica && other.view === vote.view;
-    if (votes.filter(isSecond).length > 1) return `two ${type} messages of ${vote.replica}`;
+    if (votes.filter(isSecond).length > 1) return `two ${type} messages from ${vote.replica}`;
     return voteProblem(change.world, vote, type);
   });
 }
@@ -71,7 +74,7 @@ function quorumProblem({ world, before }: Change, slot: Slot, old: Slot | null):
   const isNew = certificate !== null && certificate !== old?.certificate;
   const problem = isNew ? preparedProblem(world, certificate) : null;
   if (problem !== null || !isCommitted || old?.isCommitted === true) return problem;
-  // On its disk, commits for a later view may have replaced those that it committed with.
+  // On disk, commits for a later view may have replaced the original ones.
   if (before === null) return null;
   if (!isPrepared || prePrepare === null) return 'commits although it is not prepared';
   return committedProblem(world, prePrepare, commits);
@@ -86,7 +89,7 @@ function certifiedProblem({ world }: Change, certified: CertifiedCheckpoint): Pr
   );
 }
 
-/** Its own timer moves a replica one view on; to skip views it needs f + 1 others. */
+/** A timeout advances a replica by one view. Skipping views needs f + 1 other replicas. */
 function viewProblem({ world, state, before }: Change): Problem {
   const { view, isActive, viewChanges, self } = state;
   if (before === null) return null;
@@ -100,14 +103,14 @@ function viewProblem({ world, state, before }: Change): Problem {
 export const acceptanceRules: readonly Invariant[] = [
   rule(
     'pre-prepare-valid',
-    'a correct replica accepts only signed pre-prepares of its view, with their own requests',
+    'a correct replica accepts only signed pre-prepares of its view that match their requests',
     '§4.2',
     {
       onSlot: (change, slot, old) =>
         finding(change, 'accepts', prePrepareProblem(change, slot, old)),
     },
   ),
-  rule('votes-valid', 'a correct replica keeps only signed votes, one of each replica', '§4.2', {
+  rule('votes-valid', 'a correct replica keeps only signed votes, one per replica', '§4.2', {
     onSlot(change, { prepares, commits }, old) {
       const problem =
         votesProblem(change, 'Prepare', prepares, old?.prepares) ??
@@ -126,18 +129,18 @@ export const acceptanceRules: readonly Invariant[] = [
   ),
   rule(
     'checkpoint-proven',
-    'a correct replica believes a checkpoint only with 2f + 1 equal, signed messages',
+    'a correct replica trusts a checkpoint only with 2f + 1 matching, signed messages',
     '§4.3',
     {
-      onStable: (change, stable) => finding(change, 'believes', certifiedProblem(change, stable)),
-      onTarget: (change, target) => finding(change, 'believes', certifiedProblem(change, target)),
+      onStable: (change, stable) => finding(change, 'trusts', certifiedProblem(change, stable)),
+      onTarget: (change, target) => finding(change, 'trusts', certifiedProblem(change, target)),
       onCheckpointVote: (change, vote) =>
         finding(change, 'accepts', checkpointProblem(change.world, vote)),
     },
   ),
   rule(
     'view-change-valid',
-    'a correct replica accepts only VIEW-CHANGE and NEW-VIEW messages whose evidence holds',
+    'a correct replica accepts only VIEW-CHANGE and NEW-VIEW messages with valid evidence',
     '§4.4',
     {
       onViewChange: (change, message) =>
@@ -151,7 +154,7 @@ export const acceptanceRules: readonly Invariant[] = [
   ),
   rule(
     'views-ascend',
-    'the view of a correct replica only grows, by one unless f + 1 others ask for more',
+    "a correct replica's view only increases, and by one unless f + 1 others ask for more",
     '§4.4 and §4.5.2',
     { onView: (change) => finding(change, 'changes to', viewProblem(change)) },
   ),

@@ -7,16 +7,16 @@ import { nodeIdOf, Positions } from '../../../invariants/index.ts';
 import { contentOf, describe, hashOf, isSameBatch } from './replicas.ts';
 import { pbftInvariant, type Change, type Checker } from './watch.ts';
 
-/** Who was first seen to execute something at a number, and after which event. */
+/** The first observed execution at a sequence number: the replica and the event. */
 interface First {
   readonly entry: Executed;
   readonly node: number;
   readonly event: number;
-  /** The life of the replica, if its certificate was not on its disk yet; else null. */
+  /** The replica's incarnation, if its certificate was not yet on disk; otherwise null. */
   readonly unsyncedIn: number | null;
 }
 
-/** So many numbers below the highest are remembered for replicas that lag behind. */
+/** How many sequence numbers below the highest are remembered for lagging replicas. */
 const REMEMBERED = 4096;
 
 export const agreement = pbftInvariant(
@@ -28,7 +28,7 @@ export const agreement = pbftInvariant(
   () => new Agreement(new Positions()),
 );
 
-/** A crash has taken the certificate, and with it the COMMIT and the reply that waited for it. */
+/** Whether a crash lost the certificate, along with the COMMIT and reply that waited for it. */
 function isUndone({ nodes }: WorldView, sequence: number, first: First): boolean {
   if (first.unsyncedIn === null) return false;
   const { state, incarnation, durable } = nodes[first.node] as NodeView;
@@ -116,14 +116,14 @@ export const executedOnce = pbftInvariant(
   {
     id: 'pbft/executed-once',
     title:
-      'at a correct replica a request takes effect once, and no older one of its client after it',
+      'a correct replica applies a request once, and never after a newer one from the same client',
     source: 'Castro and Liskov 1999, §4.1: exactly-once semantics by timestamps',
   },
   () => new ExecutedOnce(new Map()),
 );
 
 class ExecutedOnce implements Checker {
-  /** By replica and client: the last request that took effect in this life of the replica. */
+  /** By replica and client: the last request that took effect in this incarnation. */
   private readonly last: Map<number, Map<string, readonly [number, number]>>;
 
   constructor(last: Map<number, Map<string, readonly [number, number]>>) {
@@ -172,7 +172,7 @@ function again(
 export const executedPrefix = pbftInvariant(
   {
     id: 'pbft/executed-prefix',
-    title: 'a correct replica executes all numbers in order, each when it has committed there',
+    title: 'a correct replica executes all sequence numbers in order, each after committing it',
     source: 'Castro and Liskov 1999, §4.2',
   },
   () => prefixChecker,
@@ -185,10 +185,11 @@ const prefixChecker: Checker = {
     const slot = state.slots.get(sequence);
     const problem =
       log.lastIndex !== lastExecuted
-        ? `says that it has executed up to ${lastExecuted}, and has executed ${log.lastIndex}`
+        ? `reports that it has executed up to ${lastExecuted}, but has executed up to ` +
+          `${log.lastIndex}`
         : sequence <= stable.sequence || isCommitted(slot, digest)
           ? null
-          : `executes ${sequence}, which has not committed there`;
+          : `executes ${sequence}, which it has not committed`;
     if (problem === null) return null;
     return {
       message: `${name} ${problem}`,

@@ -26,14 +26,14 @@ interface Prepared {
 export const preparedUnique = pbftInvariant(
   {
     id: 'pbft/prepared-unique',
-    title: 'in one view no two correct replicas are prepared for different requests at one number',
+    title: 'in one view, no two correct replicas prepare different requests at one sequence number',
     source: 'Castro and Liskov 1999, §4.2: the pre-prepare and prepare phases',
   },
   () => new PreparedUnique(new Map()),
 );
 
 class PreparedUnique implements Checker {
-  /** By view and number, as far as somebody may still need it. */
+  /** Indexed by view and sequence number, above the lowest stable checkpoint. */
   private readonly prepared: Map<string, Prepared>;
 
   constructor(prepared: Map<string, Prepared>) {
@@ -89,7 +89,8 @@ function requestsOf({ batch, digest }: Prepared): string {
 export const committedIsPrepared = pbftInvariant(
   {
     id: 'pbft/committed-is-prepared',
-    title: 'what a correct replica has committed, a quorum without its liars has prepared',
+    title:
+      'if a correct replica commits a request, all correct members of a quorum have prepared it',
     source: 'Castro and Liskov 1999, §4.2: committed-local implies committed',
   },
   () => committedChecker,
@@ -104,10 +105,11 @@ const committedChecker: Checker = {
     const needed = correctQuorum(world);
     if (holders.length >= needed) return null;
     const name = nodeIdOf(world, node);
-    const who = holders.map(({ id }) => id).join(', ') || 'nobody';
+    const who = holders.map(({ id }) => id).join(', ') || 'none';
     const what = `${name} has committed ${sequence} in view ${prePrepare.view}`;
     return {
-      message: `${what}, which only ${who} has prepared: it takes ${needed} correct replicas`,
+      message:
+        `${what}, but ${needed} correct replicas ` + `must prepare it first (prepared by: ${who})`,
       facts: [
         { text: what, node: name, event: world.eventIndex },
         ...holders.map(({ id }) => ({ text: `${id} has prepared it`, node: id })),
@@ -117,7 +119,7 @@ const committedChecker: Checker = {
   fork: () => committedChecker,
 };
 
-/** In this view or a later one, or it is so long ago that a checkpoint covers it. */
+/** Whether the replica prepared it in this view or later, or has a checkpoint that covers it. */
 function hasPrepared(replica: NodeView, { sequence, view, digest }: OrderHeader): boolean {
   const { slots, stable } = knowledgeOf(replica);
   if ((stable?.sequence ?? 0) >= sequence) return true;
@@ -165,7 +167,8 @@ function lost({ world, node, state }: Change, sequence: number): Finding | null 
 export const onePrePrepare = pbftInvariant(
   {
     id: 'pbft/one-pre-prepare',
-    title: 'a correct replica accepts one pre-prepare for a view and number, from its primary',
+    title:
+      'a correct replica accepts one pre-prepare per view and sequence number, from its primary',
     source: 'Castro and Liskov 1999, §4.2',
   },
   () => orderChecker,
@@ -180,7 +183,7 @@ const orderChecker: Checker = {
     const before = old?.prePrepare ?? null;
     const isSecond = before !== null && before.view === view && before.digest !== digest;
     if (replica === primary && !isSecond) return null;
-    const what = isSecond ? 'a second pre-prepare' : `the pre-prepare of ${replica}`;
+    const what = isSecond ? 'a second pre-prepare' : `a pre-prepare from ${replica}`;
     const message = `${name} accepts ${what} for ${sequence} in view ${view}`;
     return { message, facts: [{ text: message, node: name, event: world.eventIndex }] };
   },

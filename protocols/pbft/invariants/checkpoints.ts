@@ -5,7 +5,7 @@ import { nodeIdOf, Positions } from '../../../invariants/index.ts';
 import { correctQuorum, hashOf, knowledgeOf } from './replicas.ts';
 import { pbftInvariant, type Change, type Checker } from './watch.ts';
 
-/** So many numbers below the highest are remembered for replicas that lag behind. */
+/** How many sequence numbers below the highest are remembered for lagging replicas. */
 const REMEMBERED = 4096;
 
 interface Taken {
@@ -19,7 +19,8 @@ interface Taken {
 export const checkpointAgreement = pbftInvariant(
   {
     id: 'pbft/checkpoint-agreement',
-    title: 'correct replicas have one state at one checkpoint, and it is what they prove',
+    title:
+      'correct replicas have the same state at a checkpoint, and it matches the certified digest',
     source: 'Castro and Liskov 1999, §4.3',
   },
   () => new CheckpointAgreement(new Positions()),
@@ -30,7 +31,7 @@ function isOnDisk({ durable }: NodeView, sequence: number): boolean {
   return (stable?.sequence ?? 0) >= sequence || checkpoints.some((one) => one.sequence >= sequence);
 }
 
-/** A crash has taken the checkpoint, and with it the message that waited for the disk. */
+/** Whether a crash lost the checkpoint, along with the message that waited for the disk. */
 function isUndone(replica: NodeView, sequence: number, { unsyncedIn }: Taken): boolean {
   const hasCrashed = replica.state === null || replica.incarnation !== unsyncedIn;
   return unsyncedIn !== null && hasCrashed && !isOnDisk(replica, sequence);
@@ -90,7 +91,9 @@ class CheckpointAgreement implements Checker {
 export const stableCheckpoint = pbftInvariant(
   {
     id: 'pbft/stable-checkpoint',
-    title: 'a quorum without its liars has taken what a correct replica takes for stable',
+    title:
+      'if a correct replica marks a checkpoint stable, all correct members of a quorum have ' +
+      'taken it',
     source: 'Castro and Liskov 1999, §4.3: so that others can fetch it',
   },
   () => stableChecker,
@@ -102,17 +105,17 @@ const stableChecker: Checker = {
     const needed = correctQuorum(world);
     if (holders.length >= needed) return null;
     const name = nodeIdOf(world, node);
-    const who = holders.map(({ id }) => id).join(', ') || 'nobody';
-    const what = `${name} takes checkpoint ${sequence} for stable`;
+    const who = holders.map(({ id }) => id).join(', ') || 'none';
+    const what = `${name} marks checkpoint ${sequence} as stable`;
     return {
-      message: `${what}, which only ${who} has: it takes ${needed} correct replicas`,
+      message: `${what}, but ${needed} correct replicas must take it first (taken by: ${who})`,
       facts: [{ text: what, node: name, event: world.eventIndex }],
     };
   },
   fork: () => stableChecker,
 };
 
-/** Or it has gone on from there. */
+/** A later checkpoint also counts. */
 function hasTaken(replica: NodeView, sequence: number, digest: string): boolean {
   const { checkpoints = [], stable } = knowledgeOf(replica);
   return (

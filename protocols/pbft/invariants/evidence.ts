@@ -1,6 +1,6 @@
 /**
  * What makes a signed message or a certificate valid: Castro and Liskov, §4.2 to §4.4. This is
- * written apart from the replica's own checks, so that a bug in those does not hide here.
+ * written independently of the replica's own checks, so that a bug in those does not hide here.
  * Each function returns what is wrong, or null.
  */
 import type { NodeId, Plain, Signature, WorldView } from '../../../sim/engine/index.ts';
@@ -31,7 +31,9 @@ function unsigned(world: WorldView, what: string, message: Signed, content: obje
 
 function tooFew(what: string, messages: readonly Signed[], needed: number): Problem {
   const { size } = new Set(messages.map(({ replica }) => replica));
-  return size >= needed ? null : `${what} of ${size} different replicas, where it takes ${needed}`;
+  return size >= needed
+    ? null
+    : `${what} from ${size} distinct replicas, where ${needed} are required`;
 }
 
 export function orderProblem(world: WorldView, order: OrderHeader): Problem {
@@ -39,7 +41,7 @@ export function orderProblem(world: WorldView, order: OrderHeader): Problem {
   if (replica === primaryIn(world, view)) {
     return unsigned(world, 'pre-prepare', order, { view, sequence, digest });
   }
-  return `a pre-prepare of ${replica}, which is not the primary of view ${view}`;
+  return `a pre-prepare from ${replica}, which is not the primary of view ${view}`;
 }
 
 export function voteProblem(world: WorldView, vote: Vote, type: Vote['type']): Problem {
@@ -52,7 +54,7 @@ function isFor(vote: Vote, { view, sequence, digest }: OrderHeader): boolean {
   return vote.view === view && vote.sequence === sequence && vote.digest === digest;
 }
 
-/** Without the signatures, which the caller checks. */
+/** Does not check signatures; the caller does. */
 export function preparedProblem(world: WorldView, certificate: PreparedCertificate): Problem {
   const { prePrepare, prepares } = certificate;
   const counted = prepares.filter(
@@ -84,7 +86,7 @@ export function proofProblem(
   if (sequence === 0) return null;
   const same = proof.filter((one) => one.sequence === sequence && one.digest === proof[0]?.digest);
   return (
-    tooFew(`equal checkpoint messages for ${sequence}`, same, quorumOf(world)) ??
+    tooFew(`matching checkpoint messages for ${sequence}`, same, quorumOf(world)) ??
     firstProblem(same, (vote) => checkpointProblem(world, vote))
   );
 }
@@ -104,14 +106,15 @@ export function viewChangeProblem(world: WorldView, message: ViewChange): Proble
     );
   };
   const inside = proofProblem(world, stable, proof) ?? firstProblem(prepared, certificateProblem);
-  if (inside !== null) return `a VIEW-CHANGE of ${message.replica} with ${inside}`;
+  if (inside !== null) return `a VIEW-CHANGE from ${message.replica} with ${inside}`;
   return unsigned(world, 'VIEW-CHANGE', message, { type, view, stable, proof, prepared });
 }
 
-/** That O follows from V is `pbft/new-view-justified`. */
+/** `pbft/new-view-justified` separately checks that O follows from V. */
 export function newViewProblem(world: WorldView, message: NewView): Problem {
   const { type, view, replica, viewChanges, prePrepares } = message;
-  if (replica !== primaryIn(world, view)) return `a NEW-VIEW of ${replica}, which is no primary`;
+  if (replica !== primaryIn(world, view))
+    return `a NEW-VIEW from ${replica}, which is not the primary`;
   const plannedProblem = (order: OrderHeader): Problem =>
     order.view === view ? orderProblem(world, order) : `a pre-prepare of view ${order.view}`;
   return (

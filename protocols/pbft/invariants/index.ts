@@ -1,4 +1,4 @@
-/** The invariants of PBFT: what every run of the protocol is checked against. */
+/** The invariants that every PBFT run is checked against. */
 import type { Invariant } from '../../../sim/engine/index.ts';
 import { acceptanceRules } from './acceptance.ts';
 import { agreement, executedOnce, executedPrefix, validity } from './agreement.ts';
@@ -14,10 +14,10 @@ import { liveness } from './liveness.ts';
 import { believedIsPrepared, tentativeJustified } from './tentative.ts';
 import { newViewJustified, viewChangeComplete } from './views.ts';
 
-/** What the protocol promises of all correct replicas together. */
+/** The protocol's guarantees about all correct replicas. */
 const promised: readonly Invariant[] = [agreement, validity, executedOnce, checkpointAgreement];
 
-/** What must hold inside; many errors show here first. */
+/** Internal invariants. Many bugs show up here first. */
 const internal: readonly Invariant[] = [
   executedPrefix,
   preparedUnique,
@@ -32,7 +32,7 @@ const internal: readonly Invariant[] = [
   believedIsPrepared,
 ];
 
-/** In the order in which they are asked: the first to find something ends the run. */
+/** In checking order. The first violation ends the run. */
 export const pbftInvariants: readonly Invariant[] = [
   ...promised,
   ...internal,

@@ -1,6 +1,6 @@
 /**
- * Bounded liveness: once faults are over, what waits is executed before long, whatever up to f
- * Byzantine replicas go on doing.
+ * Bounded liveness: pending requests are executed soon after the last fault ends, even if up to f
+ * Byzantine replicas keep misbehaving.
  */
 import { mix, mixNumber } from '../../../sim/engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
@@ -10,15 +10,15 @@ import type { PbftState } from '../state.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
 import { faultsOf, pbftState, quorumOf } from './replicas.ts';
 
-/** f + 1 faulty primaries in a row, each with twice the time of the one before, take less. */
+/** Enough for f + 1 faulty primaries in a row, with the timeout doubling each time. */
 const defaultTimeouts = 40;
-/** A shorter timeout counts as this one: lost messages are repeated no sooner for it. */
+/** Shorter timeouts are rounded up to this, because they do not speed up retransmission. */
 const LEAST_TIMEOUT_MS = 25;
 
 /**
- * The property with another bound, in (initial) view-change timeouts; to these come four times the
- * longest timeout that earlier view changes have left behind. It presupposes events in the order
- * of virtual time, and a quorum of correct replicas that are up.
+ * Liveness with a custom bound, counted in initial view-change timeouts. The bound is extended by
+ * four times the longest timeout left by earlier view changes. It assumes that events run in
+ * virtual-time order and that a quorum of correct replicas is up.
  */
 function livenessWithin(timeouts: number): Invariant {
   return {
@@ -33,25 +33,25 @@ function livenessWithin(timeouts: number): Invariant {
 export const liveness = livenessWithin(defaultTimeouts);
 
 class LivenessMonitor implements Monitor {
-  /** Whether this run, since its last fault, has put the property to the test. */
+  /** Whether the run has tested the property since its last fault. */
   judged = false;
   private readonly timeouts: number;
-  /** Microseconds: since when something waits, and nothing is executed; -1: not so. */
+  /** Since when requests have waited without any execution, in microseconds, or -1. */
   private since = -1;
   private deadline = 0;
   private lastFaultAt = -1;
   private executed = 0;
-  /** By replica: whether something waited there when it was last seen. */
+  /** By replica: whether it had pending requests when last observed. */
   private waiting: boolean[] = [];
   private waitingCount = 0;
-  /** By replica: when it was last seen to take part in a view, in microseconds. */
+  /** By replica: when it was last observed active in a view, in microseconds. */
   private activeAt: number[] = [];
 
   constructor(timeouts: number) {
     this.timeouts = timeouts;
   }
 
-  /** O(1), but once in a while: what one replica shows is enough to go on. */
+  /** Usually O(1): only the replica of this event is examined, except at deadlines. */
   afterEvent(world: WorldView, node: number): Finding | null {
     const isFaulty = world.faultsPending > 0;
     const isNew = world.lastFaultAt !== this.lastFaultAt && !wasToleratedLie(world);
@@ -103,8 +103,8 @@ class LivenessMonitor implements Monitor {
   }
 
   /**
-   * With reads outside the order a client needs the replies of a quorum, so a replica that lags
-   * must be helped, if it stays in the view for a timeout after the last fault.
+   * With read-only requests a client needs a quorum of replies. A lagging replica must therefore
+   * catch up, provided that it stays in the view for one timeout after the last fault.
    */
   private wasLeftBehind(world: WorldView, { self, lastExecuted, options }: PbftState): boolean {
     const stayedUs = (this.activeAt[world.nodeIds.indexOf(self)] ?? 0) - world.lastFaultAt;
@@ -126,7 +126,7 @@ class LivenessMonitor implements Monitor {
     if (this.since < 0 || world.now <= this.deadline) return null;
     const withinMs = (this.deadline - this.since) / 1000;
     this.since = -1;
-    // A replica that has crashed since waits for nothing; without a quorum nothing is promised.
+    // Ignore replicas that have crashed since. Without a quorum, progress is not guaranteed.
     const states = statesOf(world);
     if (states.length < quorumOf(world)) return null;
     const staying = states.filter((state) => !hasLeftAlone(state, states, faultsOf(world)));
@@ -137,13 +137,13 @@ class LivenessMonitor implements Monitor {
         : this.wasLeftBehind(world, state);
     if (!states.some((state) => state.waiting.length > 0 && isOwed(state))) return null;
     return {
-      message: `requests wait, and nothing was executed within ${withinMs} ms`,
+      message: `requests are waiting, but none was executed within ${withinMs} ms`,
       facts: world.correctNodes.map(({ index }) => describe(world, index)),
     };
   }
 }
 
-/** The engine performs each lie as a fault, but the paper promises progress in spite of them. */
+/** The engine treats each Byzantine action as a fault, but PBFT must make progress despite them. */
 function wasToleratedLie(world: WorldView): boolean {
   const kind = (world as World).lastFault?.kind;
   const isLie = kind === 'lie' || kind === 'amnesia' || kind === 'twin';
@@ -151,8 +151,8 @@ function wasToleratedLie(world: WorldView): boolean {
 }
 
 /**
- * §4.5.2: up to f replicas cannot force a change of view. They stand aside until the others have
- * reason for one, and what only they wait for is not promised.
+ * §4.5.2: f replicas or fewer cannot force a view change. They stay inactive until others join
+ * them, and requests that only they hold are not guaranteed to execute.
  */
 function hasLeftAlone(state: PbftState, states: readonly PbftState[], faults: number): boolean {
   return !state.isActive && states.filter(({ view }) => view >= state.view).length <= faults;
@@ -171,6 +171,8 @@ function describe(world: WorldView, node: number): Fact {
   if (state === null) return { text: `${name} is down`, node: name };
   const { view, isActive, lastExecuted, waiting } = state;
   const where = isActive ? `is in view ${view}` : `waits for view ${view}`;
-  const text = `${name} ${where}, has executed ${lastExecuted}, ${waiting.length} requests wait`;
+  const text =
+    `${name} ${where}, has executed ${lastExecuted}, ` +
+    `and has ${waiting.length} requests waiting`;
   return { text, node: name, event: world.eventIndex };
 }

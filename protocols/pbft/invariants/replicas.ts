@@ -1,9 +1,9 @@
-/** What the PBFT monitors ask of a world: who is correct, and what a replica holds. */
+/** Helpers that PBFT's invariants use to read replica states and compute quorums. */
 import { finish, hashPlain, type NodeView, type WorldView } from '../../../sim/engine/index.ts';
 import type { Batch } from '../messages.ts';
 import type { PbftState } from '../state.ts';
 
-/** No incarnation: what a monitor notes for a replica that it has not seen yet. */
+/** The incarnation of a replica that has not been observed yet. */
 export const NONE = -1;
 
 /** A replica's state; null while it is down. */
@@ -11,7 +11,7 @@ export function pbftState(world: WorldView, node: number): PbftState | null {
   return (world.nodes[node] as NodeView).state as PbftState | null;
 }
 
-/** What the replica knows, or would know after a restart. */
+/** The replica's state, or its persisted state while it is down. */
 export function knowledgeOf({ state, durable }: NodeView): Partial<PbftState> {
   return state ?? durable ?? {};
 }
@@ -25,12 +25,12 @@ export function primaryIn({ nodeIds }: WorldView, view: number): string | undefi
   return nodeIds[view % nodeIds.length];
 }
 
-/** How many replicas any two decisions share a correct one of: 2f + 1 of 3f + 1 (§4.2). */
+/** The quorum size: 2f + 1 of 3f + 1. Any two quorums share a correct replica (§4.2). */
 export function quorumOf(world: WorldView): number {
   return Math.floor((world.nodes.length + faultsOf(world)) / 2) + 1;
 }
 
-/** A quorum without the replicas that lie: so many correct ones are behind every decision. */
+/** The minimum number of correct replicas in any quorum. */
 export function correctQuorum(world: WorldView): number {
   return quorumOf(world) - (world.nodes.length - world.correctNodes.length);
 }
@@ -41,14 +41,14 @@ export function lowestStable(world: WorldView): number {
   return stables.reduce((least, stable) => Math.min(least, stable), Infinity);
 }
 
-/** Batches travel by reference, so the slow comparison is for those of liars. */
+/** Usually the same object. Only batches from Byzantine replicas need the slow comparison. */
 export function isSameBatch(one: Batch, other: Batch): boolean {
   return one === other || contentOf(one) === contentOf(other);
 }
 
 const keys = new WeakMap<Batch, string>();
 
-/** Equal exactly for batches that ask for the same in the same order, whatever their digests. */
+/** A key that is equal exactly if two batches have the same requests in the same order. */
 export function contentOf(batch: Batch): string {
   let key = keys.get(batch);
   if (key === undefined) {
@@ -66,7 +66,7 @@ export function describe(batch: Batch): string {
   return batch.map(({ client, sequence }) => `${client}/${sequence}`).join(' ');
 }
 
-/** A hash of a memory that does not depend on the order in which it was filled. */
+/** An order-independent hash of a checker's entries. */
 export function hashOf(entries: Iterable<readonly [string | number, string]>): number {
   let sum = 0;
   for (const entry of entries) sum = (sum + finish(hashPlain(11, entry))) | 0;

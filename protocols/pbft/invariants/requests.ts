@@ -1,8 +1,8 @@
-/** What a client signs (§4.1), said once more so that no error of the protocol hides here. */
+/** Checks client signatures (§4.1) independently, so that a protocol bug cannot hide here. */
 import { merged, type Signature, type WorldView } from '../../../sim/engine/index.ts';
 import type { SignedRequest } from '../messages.ts';
 
-/** By a signature, or by the code for at least one replica (§5.2). */
+/** Whether the client authenticated the request, by signature or by at least one MAC (§5.2). */
 export function isClients(world: WorldView, request: SignedRequest): boolean {
   const { client, sequence, command, signature } = request;
   const content = { client, sequence, command };

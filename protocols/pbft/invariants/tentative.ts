@@ -13,13 +13,15 @@ export const tentativeJustified = pbftInvariant(
   {
     id: 'pbft/tentative-justified',
     title:
-      'a correct replica has executed tentatively only what it prepared, where its view has it',
+      'a correct replica tentatively executes only what it prepared at that position in its view',
     source: 'Castro and Liskov 1999, §5.1',
   },
   () => tentativeChecker,
 );
 
-/** It stands on the slot behind all that has committed, so it is asked when that changes. */
+/**
+ * The tentative batch depends on the slot after the committed prefix, so check when that changes.
+ */
 const tentativeChecker: Checker = {
   onSlot({ world, node, state }, { sequence, prePrepare, certificate }) {
     const { tentative, isActive, view } = state;
@@ -27,7 +29,7 @@ const tentativeChecker: Checker = {
     const { digest } = tentative;
     const problem =
       prePrepare?.digest !== digest
-        ? `view ${view} has something else there`
+        ? `view ${view} has a different batch there`
         : certificate?.prePrepare.digest !== digest
           ? 'it has not prepared it'
           : null;
@@ -49,16 +51,17 @@ export const believedIsPrepared = pbftInvariant(
   {
     id: 'pbft/believed-is-prepared',
     title:
-      'a client believes tentative replies only to what a quorum without its liars has prepared',
+      'a client accepts tentative replies only if all correct members of a quorum prepared the ' +
+      'request',
     source: 'Castro and Liskov 1999, §5.1',
   },
   () => new BelievedIsPrepared(new Map()),
 );
 
-/** In place of a replica: any correct one, which has executed the request for good. */
+/** A pseudo replica index: some correct replica has executed the request after commit. */
 const EXECUTED = -1;
 
-/** With fewer, a view change may pass all of them by, and the request is lost. */
+/** With fewer prepared replicas, a view change may miss all of them and lose the request. */
 class BelievedIsPrepared implements Checker {
   /** By client and replica: the number of the latest request that it has prepared. */
   private readonly latest: Map<string, number>;
@@ -80,15 +83,17 @@ class BelievedIsPrepared implements Checker {
   onConfirmed(world: WorldView, { client, sequence, command }: Confirmed): Finding | null {
     const { tentative, readOnly } = world.options as PbftOptions;
     const needed = correctQuorum(world);
-    // A replica that needs no other may prepare, execute and forget a request within one event.
+    // A replica that needs no other votes may prepare, execute and discard a request in one event.
     if (tentative !== true || needed < 2) return null;
     if (readOnly === true && command.type === 'get') return null;
     const has = (node: number) => (this.latest.get(`${client}/${node}`) ?? -1) >= sequence;
     const holders = world.correctNodes.filter(({ index }) => has(index));
     if (has(EXECUTED) || holders.length >= needed) return null;
-    const what = `${client} believes the replies to its request ${sequence}`;
+    const what = `${client} accepts the replies to its request ${sequence}`;
     return {
-      message: `${what}, prepared by ${holders.length} of the ${needed} correct replicas it takes`,
+      message:
+        `${what}, prepared by only ${holders.length} ` +
+        `of the required ${needed} correct replicas`,
       facts: [
         { text: what, event: world.eventIndex },
         ...holders.map(({ id }) => ({ text: `${id} has prepared it`, node: id })),

@@ -1,4 +1,4 @@
-/** View changes: Castro and Liskov, §4.4. The monitor makes O itself. */
+/** View changes: Castro and Liskov, §4.4. The monitor computes O independently. */
 import type { Finding } from '../../../sim/engine/index.ts';
 import type { NewView, PreparedCertificate, ViewChange } from '../messages.ts';
 import type { PbftState } from '../state.ts';
@@ -9,7 +9,9 @@ import { pbftInvariant, type Change, type Checker } from './watch.ts';
 export const newViewJustified = pbftInvariant(
   {
     id: 'pbft/new-view-justified',
-    title: 'a correct replica begins a view with what 2f + 1 view changes justify, and no other',
+    title:
+      'a correct replica starts a view with exactly the pre-prepares that 2f + 1 view changes ' +
+      'justify',
     source: 'Castro and Liskov 1999, §4.4: O follows from V',
   },
   () => newViewChecker,
@@ -34,7 +36,7 @@ function unjustified({ world, node, state }: Change, problem: string): Finding {
 function problemOf({ view, viewChanges, prePrepares }: NewView, quorum: number): string | null {
   const replicas = new Set(viewChanges.map(({ replica }) => replica));
   if (replicas.size < quorum || viewChanges.some((one) => one.view !== view)) {
-    return `view changes of only ${replicas.size} replicas`;
+    return `view changes from only ${replicas.size} replicas`;
   }
   const low = Math.max(...viewChanges.map(({ stable }) => stable));
   const best = latestCertificates(viewChanges);
@@ -45,7 +47,7 @@ function problemOf({ view, viewChanges, prePrepares }: NewView, quorum: number):
   }
   const found = prePrepares.map(({ sequence, digest }) => `${sequence}=${digest}`);
   if (expected.join() === found.join()) return null;
-  return `${list(found)}, where V asks for ${list(expected)}`;
+  return `${list(found)}, where V requires ${list(expected)}`;
 }
 
 function latestCertificates(viewChanges: readonly ViewChange[]): Map<number, PreparedCertificate> {

@@ -1,6 +1,6 @@
 /**
- * One look at a replica after each event: what changed there? Only the invariants that care about
- * such a change are asked, and only about correct replicas.
+ * After each event on a correct replica, finds what changed and calls only the hooks for those
+ * changes.
  */
 import type {
   Finding,
@@ -28,16 +28,16 @@ export interface Change {
 
 type Answer = Finding | null;
 
-/** An invariant's part: a memory, and what it says to changes. */
+/** One invariant's state and its hooks for each kind of change. */
 export interface Checker {
-  /** The first event of one of the replica's lives: what follows may repeat what was before. */
+  /** The first event of an incarnation. Later hooks may report things seen before the restart. */
   onStart?(change: Change): void;
   /** A slot is new or has changed; `old` is null for a new one. */
   onSlot?(change: Change, slot: Slot, old: Slot | null): Answer;
   /** A slot is gone from the log. */
   onDiscard?(change: Change, old: Slot): Answer;
   onExecuted?(change: Change, sequence: number, entry: Executed): Answer;
-  /** What was executed came in a snapshot that ends there. */
+  /** The replica has installed a snapshot that ends at `sequence`. */
   onInstalled?(change: Change, sequence: number): void;
   /** The replica has taken a checkpoint or fetched one. */
   onCheckpoint?(change: Change, checkpoint: OwnCheckpoint): Answer;
@@ -49,10 +49,10 @@ export interface Checker {
   onViewChange?(change: Change, message: ViewChange): Answer;
   /** The view has changed, or the replica has become active or inactive in it. */
   onView?(change: Change): Answer;
-  /** A client has believed the replies to its request. */
+  /** A client has accepted the replies to its request. */
   onConfirmed?(world: WorldView, request: Confirmed): Answer;
   fork(): Checker;
-  /** What the states do not show; absent when the memory mirrors them. */
+  /** Hashes the checker's state. Omit it if that state can be derived from the replicas' states. */
   hash?(): number;
 }
 
@@ -60,7 +60,7 @@ export interface PbftInvariant extends Invariant {
   check(): Checker;
 }
 
-/** An invariant from its description and its part of the watch. */
+/** Builds an invariant from its description and its checker. */
 export function pbftInvariant(
   description: Pick<Invariant, 'id' | 'title' | 'source' | 'isEarlyWarning'>,
   check: () => Checker,
@@ -80,7 +80,7 @@ function watchTogether(world: WorldView, invariants: readonly Invariant[]): Moni
   return new Watch(hooksOf(invariants, checkers, hookNames), checkers, world.nodes.map(unseen));
 }
 
-/** A replica as it was last seen; as a cursor it says how far its log was read. */
+/** A replica's last observed state. It also serves as a cursor into the replica's log. */
 interface Seen extends LogCursor {
   incarnation: number;
   view: number;
@@ -149,7 +149,7 @@ class Watch implements Monitor {
       this.seen[node] = seen;
       for (const checker of this.checkers) checker.onStart?.(change);
     }
-    // What was executed comes first: a checkpoint lets go of what it covers.
+    // Read the executed log first, because a checkpoint discards the slots that it covers.
     return (
       this.readLog(change, seen) ??
       this.readCheckpoints(change, seen) ??

@@ -1,8 +1,8 @@
-/** Mutants of the client, and of reads outside the order: Castro and Liskov, §2, §4.1, §5.1. */
+/** Mutants of the client, and of read-only requests: Castro and Liskov, §2, §4.1, §5.1. */
 import { authenticate } from '../signatures.ts';
 import { committed, LINEARIZABLE, LIVE, prepared, type PbftMutant } from './mutant.ts';
 
-/** A read-only request of c2's reaches three replicas; `old` says that nothing was written. */
+/** c2's read-only request reaches three replicas. `old` claims that nothing was written. */
 function readBy(old: string, a: string, b: string): (string | object)[] {
   return [
     'c2 invoke',
@@ -33,7 +33,7 @@ function executedByFive(): string[] {
 export const clientMutants: readonly PbftMutant[] = [
   {
     id: 'pbft-client-one-reply',
-    description: 'A client believes the first reply.',
+    description: 'A client accepts the first reply.',
     violates: [LINEARIZABLE],
     needs: ['liar', 'clients'],
     minNodes: 4,
@@ -55,14 +55,15 @@ export const clientMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-client-f-replies',
-    description: 'A client believes f equal replies: all of them may be lies.',
+    description:
+      'A client accepts f matching replies, although all of them may be from Byzantine replicas.',
     violates: [LINEARIZABLE],
     needs: ['liar', 'clients'],
     minNodes: 4,
     sources: ['Castro and Liskov §2, §4.1'],
     rules: { repliesNeeded: (faults) => faults },
     script: {
-      // f = 2: each of the two liars alone is not believed.
+      // f = 2, so the client needs both Byzantine replicas' replies.
       nodes: 7,
       // The client's first operation is a get.
       seed: 3,
@@ -81,7 +82,9 @@ export const clientMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-readonly-f1',
-    description: 'A read outside the order takes f + 1 equal replies: a liar and one that lags.',
+    description:
+      'A read-only request needs only f + 1 matching replies, which may come from Byzantine ' +
+      'and lagging replicas.',
     violates: [LINEARIZABLE],
     needs: ['liar', 'clients'],
     minNodes: 4,
@@ -90,7 +93,7 @@ export const clientMutants: readonly PbftMutant[] = [
     options: { readOnly: true },
     script: {
       nodes: 4,
-      // A put of c1's, then a get of c2's.
+      // c1 does a put, then c2 does a get.
       seed: 5,
       clients: 2,
       liars: ['n1'],
@@ -111,7 +114,7 @@ export const clientMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-readonly-write-f1',
-    description: 'Reads go outside the order, and f + 1 replies still end a write.',
+    description: 'Read-only requests are enabled, but a write still completes after f + 1 replies.',
     violates: [LINEARIZABLE],
     needs: ['liar', 'clients'],
     minNodes: 4,
@@ -139,8 +142,8 @@ export const clientMutants: readonly PbftMutant[] = [
   {
     id: 'pbft-mac-split',
     description:
-      'A client never signs, and its codes are good for one replica only: nobody else can check ' +
-      'what that one orders.',
+      'A client never signs, and its MACs are valid for only one replica. The other replicas ' +
+      'cannot verify the requests that this one orders.',
     violates: [LIVE],
     needs: ['clients'],
     minNodes: 4,
@@ -157,8 +160,8 @@ export const clientMutants: readonly PbftMutant[] = [
   {
     id: 'pbft-readonly-liveness',
     description:
-      'Clients wait for a quorum of replies, and nobody helps a replica that lags: when f others ' +
-      'are silent, the client waits for ever.',
+      'Clients wait for a quorum of replies, but a lagging replica gets no retransmissions. If ' +
+      'f others are silent, the client waits forever.',
     violates: [LIVE],
     needs: ['crash', 'clients'],
     minNodes: 4,

@@ -1,4 +1,4 @@
-/** The PBFT mutants, and the protocol with some of them switched on. */
+/** The PBFT mutants, and the protocol with some of them applied. */
 import { withErrors } from '../../common/index.ts';
 import { pbft, type Pbft } from '../index.ts';
 import { paperRules, type PbftRules } from '../rules.ts';
@@ -12,20 +12,24 @@ import { viewChangeMutants } from './view-changes.ts';
 
 export type { PbftMutant } from './mutant.ts';
 
-/** In the end these errors break agreement or stop the cluster; what sees them before, and why. */
+/** These invariants fire before agreement or liveness is violated. Each remark explains why. */
 const beforeTheEnd: Readonly<Record<string, string>> = {
   [COMMITTED]:
-    'Agreement suffers only when a later view puts another request where this one had no quorum.',
+    'Agreement is violated only when a later view assigns this sequence number to a different ' +
+    'request.',
   [NEW_VIEW]:
-    'The wrong beginning of a view is seen at once; replicas differ, or wait in vain, only later.',
-  [KEPT]: 'Nothing is lost before a view change needs the certificate that is gone.',
-  [CHECKPOINTS]: 'Each number still has one request everywhere; it is the states that differ.',
+    'The invariant catches the invalid new view immediately. Replicas would diverge or stall ' +
+    'only later.',
+  [KEPT]: 'Nothing is lost until a view change needs the discarded certificate.',
+  [CHECKPOINTS]:
+    'All replicas still execute the same request at each sequence number, but their states differ.',
   'pbft/prepared-unique':
-    'Agreement suffers only when a later view begins with the certificate that should not exist.',
+    'Agreement is violated only when a later view starts from the certificate that should not ' +
+    'exist.',
   'pbft/within-watermarks':
-    'The cluster stops only when the numbers below the one that was accepted stay empty.',
+    'The cluster stalls only if the sequence numbers below the accepted one stay empty.',
   'pbft/stable-checkpoint':
-    'The cluster stops only when those who have this state fail before others have fetched it.',
+    'The cluster stalls only if the replicas that have this state fail before others fetch it.',
 };
 
 export const pbftMutants: readonly PbftMutant[] = [
@@ -42,12 +46,12 @@ function withRemark(mutant: PbftMutant): PbftMutant {
   return remark === undefined ? mutant : { ...mutant, remark };
 }
 
-/** PBFT with the errors of these mutants; the clean protocol for none. Ids must exist. */
+/** PBFT with the given mutants applied. Every id must exist. */
 export function mutatedPbft(ids: readonly string[]): Pbft {
   return pbft(mutatedRules(ids));
 }
 
-/** The rules with the errors of these mutants. */
+/** The rules with the given mutants applied. */
 export function mutatedRules(ids: readonly string[]): PbftRules {
   return withErrors(paperRules, pbftMutants, ids);
 }

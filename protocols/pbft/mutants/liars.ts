@@ -1,4 +1,4 @@
-/** Mutants that take a liar to show: Castro and Liskov, §3 and §4.2. */
+/** Mutants that only a Byzantine replica can expose: Castro and Liskov, §3 and §4.2. */
 import type { Vote } from '../messages.ts';
 import {
   AGREEMENT,
@@ -10,10 +10,10 @@ import {
   type PbftMutant,
 } from './mutant.ts';
 
-/** n1 lives twice: one instance gives number 1 to a request of n2's, the other to another. */
+/** n1 runs as twins, which assign sequence number 1 to different requests. */
 const twoStories = [{ twin: ['n1'] }, 'request n1 put x 1', { twin: ['n1'] }, 'request n1 put x 2'];
 
-/** n2 hears the first story, n3 and n4 the second. */
+/** n2 receives the first pre-prepare; n3 and n4 receive the second. */
 const bothHeard = [
   ...twoStories,
   'deliver n2<-n1 PrePrepare',
@@ -34,12 +34,12 @@ const equivocation = [
   'deliver n3<-n4 Commit',
 ];
 
-/** The votes of a replica that changes its mind: the last counts. */
+/** Adds a vote, replacing the same replica's earlier one. */
 function replaceVote<V extends Vote>(votes: readonly V[], vote: V): readonly V[] {
   return [...votes.filter(({ replica }) => replica !== vote.replica), vote];
 }
 
-/** n4, a backup, puts a null request at number 1 and signs that. */
+/** n4, a backup, signs a pre-prepare that assigns a null request to sequence number 1. */
 const backupsOrder = {
   type: 'PrePrepare',
   view: 0,
@@ -53,7 +53,8 @@ const backupsOrder = {
 export const liarMutants: readonly PbftMutant[] = [
   {
     id: 'pbft-primary-prepare-counted',
-    description: "A prepare of the primary's counts beside its pre-prepare: one vote, twice.",
+    description:
+      "The primary's prepare is counted in addition to its pre-prepare, so it votes twice.",
     violates: ['pbft/prepared-unique'],
     needs: ['liar'],
     minNodes: 4,
@@ -76,7 +77,7 @@ export const liarMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-cert-ignores-digest',
-    description: 'Votes count for a view and number, whatever digest they are for.',
+    description: 'Votes are counted by view and sequence number, ignoring their digest.',
     violates: [AGREEMENT],
     needs: ['liar'],
     minNodes: 4,
@@ -86,7 +87,7 @@ export const liarMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-null-digest',
-    description: 'All batches have one digest.',
+    description: 'All batches have the same digest.',
     violates: [AGREEMENT],
     needs: ['liar'],
     minNodes: 4,
@@ -96,7 +97,7 @@ export const liarMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-preprepare-twice',
-    description: 'A second pre-prepare for one view and number takes the place of the first.',
+    description: 'A second pre-prepare for the same view and sequence number replaces the first.',
     violates: [AGREEMENT],
     needs: ['liar'],
     minNodes: 4,
@@ -133,7 +134,7 @@ export const liarMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-preprepare-any-sender',
-    description: 'Any replica may give a request its number, not only the primary.',
+    description: 'Any replica may assign sequence numbers, not only the primary.',
     violates: [ONE_ORDER],
     needs: ['liar', 'backup'],
     minNodes: 4,
@@ -152,7 +153,7 @@ export const liarMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-unauthenticated-request',
-    description: 'Nobody asks whether a client has signed its request.',
+    description: "Replicas do not verify the client's signature on a request.",
     violates: [VALIDITY],
     needs: ['liar'],
     minNodes: 4,
@@ -172,7 +173,7 @@ export const liarMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-signer-vs-relay',
-    description: 'A vote is taken for that of whoever it names, without its signature.',
+    description: 'Replicas trust the sender named in a vote without verifying its signature.',
     violates: [COMMITTED],
     needs: ['liar'],
     minNodes: 4,

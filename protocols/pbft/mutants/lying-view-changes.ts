@@ -1,4 +1,4 @@
-/** Mutants that believe what a liar says of views and states: Castro and Liskov, §4.4 and §5.3. */
+/** Mutants that trust Byzantine view changes and state transfers: Castro and Liskov, §4.4, §5.3. */
 import {
   AGREEMENT,
   CHECKPOINTS,
@@ -25,7 +25,7 @@ const madeUp = [
   },
 ];
 
-/** n2 begins view 1 for n3 alone, with a lie in its NEW-VIEW. */
+/** n2 starts view 1 for n3 only, with a falsified NEW-VIEW. */
 function lyingNewView(lie: { readonly field: string; readonly value: unknown }) {
   const message = 'n3<-n2 NewView';
   return view1WithoutN1
@@ -38,7 +38,7 @@ function lyingNewView(lie: { readonly field: string; readonly value: unknown }) 
 export const lyingViewChangeMutants: readonly PbftMutant[] = [
   {
     id: 'pbft-vc-not-verified',
-    description: 'What a VIEW-CHANGE claims is believed without its certificates.',
+    description: 'A replica trusts a VIEW-CHANGE without verifying its certificates.',
     violates: [AGREEMENT],
     needs: ['liar'],
     minNodes: 4,
@@ -73,7 +73,7 @@ export const lyingViewChangeMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-nv-not-verified',
-    description: 'A backup believes a NEW-VIEW without making O itself.',
+    description: 'A backup trusts a NEW-VIEW without recomputing O.',
     violates: [NEW_VIEW],
     needs: ['liar'],
     minNodes: 4,
@@ -91,7 +91,7 @@ export const lyingViewChangeMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-gc-before-nv-verified',
-    description: 'A NEW-VIEW makes a replica discard its log before it is checked.',
+    description: 'A replica discards its log before it verifies a NEW-VIEW.',
     violates: [KEPT],
     needs: ['liar', 'backup'],
     minNodes: 4,
@@ -109,7 +109,7 @@ export const lyingViewChangeMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-state-transfer-weak',
-    description: 'A state is taken from one replica, though its digest is not the certified one.',
+    description: 'A replica installs a transferred state whose digest is not the certified one.',
     violates: [CHECKPOINTS],
     needs: ['liar'],
     minNodes: 4,

@@ -1,4 +1,4 @@
-/** What a PBFT mutant is: its rules and its options; and the beginnings that scripts share. */
+/** The type of a PBFT mutant, and common steps for scripts. */
 import type { Mutant } from '../../../sim/engine/index.ts';
 import type { PbftOptions } from '../options.ts';
 import type { PbftRules } from '../rules.ts';
@@ -38,12 +38,12 @@ export function prepared(view: number, primary: string, a: string, b: string, se
   ];
 }
 
-/** Two others' commits make `at` execute. */
+/** Commits from `a` and `b` make `at` execute. */
 export function committed(view: number, at: string, a: string, b: string, seq = 1): string[] {
   return delivered(`Commit view=${view} seq=${seq}`, [`${at}<-${a}`, `${at}<-${b}`]);
 }
 
-/** n3 and n4 give up n1 and then n2; n1 joins them; n3 begins view 2 without n2. */
+/** n3 and n4 time out on n1 and then n2. n1 joins them, and n3 starts view 2 without n2. */
 export const view2WithoutN2: readonly string[] = [
   'request n3 put y 2',
   'request n4 put y 3',
@@ -62,7 +62,7 @@ export const view2Commits: readonly string[] = [
   ...committed(2, 'n4', 'n1', 'n3'),
 ];
 
-/** n2, n3 and n4 give up n1, and n2 begins view 1. */
+/** n2, n3 and n4 time out on n1, and n2 starts view 1. */
 export const view1WithoutN1: readonly string[] = [
   'request n2 put y 2',
   'request n3 put y 3',

@@ -13,7 +13,8 @@ import {
 export const normalCaseMutants: readonly PbftMutant[] = [
   {
     id: 'pbft-quorum-2f',
-    description: 'A quorum is 2f instead of 2f + 1: two of them need not share a correct replica.',
+    description:
+      'A quorum is 2f instead of 2f + 1, so two quorums may not share a correct replica.',
     violates: [AGREEMENT, COMMITTED],
     needs: ['partition'],
     minNodes: 4,
@@ -47,7 +48,9 @@ export const normalCaseMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-quorum-fixed-2f+1-n',
-    description: 'A quorum is 2f + 1 whatever n is: with n = 5 two of them may share a liar only.',
+    description:
+      'A quorum is 2f + 1 regardless of n. With n = 5, two quorums may share only a Byzantine ' +
+      'replica.',
     violates: [COMMITTED],
     needs: ['liar'],
     minNodes: 5,
@@ -67,7 +70,7 @@ export const normalCaseMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-execute-on-prepared',
-    description: 'A replica executes what is prepared, without a commit phase.',
+    description: 'A replica executes prepared requests without a commit phase.',
     violates: [AGREEMENT],
     needs: ['partition'],
     minNodes: 4,
@@ -89,7 +92,7 @@ export const normalCaseMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-dup-sender-counted',
-    description: 'Votes are counted, not voters: one whose vote is repeated counts twice.',
+    description: 'A replica counts votes instead of voters, so a duplicated vote counts twice.',
     violates: [COMMITTED],
     needs: ['duplicate'],
     minNodes: 4,
@@ -146,7 +149,7 @@ export const normalCaseMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-no-watermarks',
-    description: 'There is no high watermark: a primary may run ahead as far as it likes.',
+    description: 'There is no high watermark, so a primary can run arbitrarily far ahead.',
     violates: ['pbft/within-watermarks'],
     needs: ['clients'],
     minNodes: 4,
@@ -160,7 +163,7 @@ export const normalCaseMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-replay-client-request',
-    description: 'A request that comes once more is executed once more.',
+    description: 'A duplicated request is executed twice.',
     violates: [ONCE],
     needs: ['duplicate'],
     minNodes: 4,
@@ -182,7 +185,7 @@ export const normalCaseMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-messages-during-vc',
-    description: 'A replica that has asked for a new view goes on preparing in the old one.',
+    description: 'A replica keeps preparing in the old view after it has requested a new one.',
     violates: [AGREEMENT],
     needs: ['partition'],
     minNodes: 4,
@@ -218,7 +221,7 @@ export const normalCaseMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-duplicate-after-vc',
-    description: 'A new primary orders what O holds already once more, and it is executed twice.',
+    description: 'A new primary orders a request that is already in O, so it is executed twice.',
     violates: [ONCE],
     needs: ['partition'],
     minNodes: 4,
@@ -248,7 +251,7 @@ export const normalCaseMutants: readonly PbftMutant[] = [
   },
 ];
 
-/** What was committed at n2 in view 0, and n4 learns another thing in view 2. */
+/** n2 commits a request in view 0. In view 2, n4 commits a different one in its place. */
 export const forgotten: readonly string[] = [
   'request n1 put x 1',
   ...prepared(0, 'n1', 'n2', 'n3'),

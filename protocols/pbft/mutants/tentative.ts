@@ -1,21 +1,20 @@
 /** Mutants of tentative execution: Castro and Liskov, §5.1. */
 import { LINEARIZABLE, prepared, view2WithoutN2, type PbftMutant } from './mutant.ts';
 
-/** Where n1 hides what it has prepared. */
+/** The message in which n1 hides what it has prepared. */
 const claim = 'n3<-n1 ViewChange view=2';
 
 export const tentativeMutants: readonly PbftMutant[] = [
   {
     id: 'pbft-tentative-no-rollback',
-    description:
-      'What a replica has executed tentatively stays when a new view puts something else there.',
+    description: 'A replica does not roll back a tentative execution when a new view replaces it.',
     violates: ['pbft/tentative-justified', 'pbft/checkpoint-agreement'],
     needs: ['partition'],
     minNodes: 4,
     sources: ['Castro and Liskov §5.1'],
     remark:
-      'The replica enters the new view with a state that it should have given up; the states of ' +
-      'two replicas are compared only at the next checkpoint.',
+      "The replica enters the new view with a state that it should have rolled back. Replicas' " +
+      'states are compared only at the next checkpoint.',
     rules: { undoesTentative: false },
     options: { tentative: true },
     script: {
@@ -33,7 +32,7 @@ export const tentativeMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-tentative-f1',
-    description: 'A client believes f + 1 tentative replies, as if they were about what committed.',
+    description: 'A client accepts f + 1 tentative replies as if they were committed.',
     violates: [LINEARIZABLE, 'pbft/believed-is-prepared'],
     needs: ['liar', 'clients'],
     minNodes: 4,
@@ -42,7 +41,7 @@ export const tentativeMutants: readonly PbftMutant[] = [
     options: { tentative: true },
     script: {
       nodes: 4,
-      // A put of c1's, then a get of c2's.
+      // c1 does a put, then c2 does a get.
       seed: 3,
       clients: 2,
       liars: ['n1'],
@@ -71,7 +70,8 @@ export const tentativeMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-readonly-tentative',
-    description: 'A read shows what has committed, though a tentative write may have ended.',
+    description:
+      'A read returns the committed state, although a tentative write may already have completed.',
     violates: [LINEARIZABLE],
     needs: ['clients'],
     minNodes: 4,

@@ -16,7 +16,7 @@ import { forgotten } from './normal-case.ts';
 export const viewChangeMutants: readonly PbftMutant[] = [
   {
     id: 'pbft-vc-omits-prepared',
-    description: 'A VIEW-CHANGE reports nothing that was prepared.',
+    description: 'A VIEW-CHANGE omits all prepared certificates.',
     violates: [AGREEMENT],
     needs: ['partition'],
     minNodes: 4,
@@ -27,7 +27,8 @@ export const viewChangeMutants: readonly PbftMutant[] = [
   {
     id: 'pbft-nv-last-cert-wins',
     description:
-      'Of several certificates for a number the last counts, not that of the latest view.',
+      'If a sequence number has several certificates, the last in the list wins instead of the ' +
+      'one from the latest view.',
     violates: [AGREEMENT, NEW_VIEW],
     needs: ['partition'],
     minNodes: 4,
@@ -99,7 +100,7 @@ export const viewChangeMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-null-request-pruned',
-    description: 'A new view has no null requests, so a gap stays a gap.',
+    description: 'A new view does not fill gaps with null requests.',
     violates: [NEW_VIEW],
     needs: ['partition'],
     minNodes: 4,
@@ -142,7 +143,9 @@ export const viewChangeMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-checkpoint-weak',
-    description: 'f + 1 CHECKPOINT messages make a checkpoint stable: only f of them may be true.',
+    description:
+      'f + 1 CHECKPOINT messages make a checkpoint stable, although f of them may be from ' +
+      'Byzantine replicas.',
     violates: ['pbft/stable-checkpoint'],
     needs: ['partition'],
     minNodes: 4,
@@ -163,7 +166,7 @@ export const viewChangeMutants: readonly PbftMutant[] = [
   {
     id: 'pbft-nv-before-state-transfer',
     description:
-      'A replica that lags goes on from where a new view begins, without the state there.',
+      'A lagging replica skips to the start of a new view without fetching the state there.',
     violates: [CHECKPOINTS],
     needs: ['partition'],
     minNodes: 4,
@@ -198,7 +201,7 @@ export const viewChangeMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-vc-timer-not-doubled',
-    description: 'Every view change waits equally long, so no view lasts in a slow network.',
+    description: 'The view-change timeout never grows, so no view lasts on a slow network.',
     violates: [LIVE],
     needs: ['delay'],
     minNodes: 4,
@@ -207,7 +210,7 @@ export const viewChangeMutants: readonly PbftMutant[] = [
   },
   {
     id: 'pbft-backup-timer-not-started',
-    description: 'A backup does not watch the primary when it has passed on a request.',
+    description: 'A backup does not start its view-change timer after relaying a request.',
     violates: [LIVE],
     needs: ['crash', 'clients'],
     minNodes: 4,

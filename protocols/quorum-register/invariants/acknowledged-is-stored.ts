@@ -1,4 +1,4 @@
-/** What a client was told to be written is on the disks of a write quorum: ABD 1995, §3. */
+/** An acknowledged write is on the disks of a write quorum: ABD 1995, §3. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { RegisterOptions } from '../options.ts';
 import type { Write } from '../state.ts';
@@ -59,7 +59,7 @@ function missing(
   const what = `${client}'s write ${write.sequence} of ${write.key} (${timestamp})`;
   const on = holders.length === 0 ? 'no disk' : `the disks of ${holders.join(', ')} only`;
   return {
-    message: `${name} acknowledges ${what}, which is on ${on}: a write quorum is ${quorum}`,
+    message: `${name} acknowledges ${what}, which is on ${on}, but a write quorum is ${quorum}`,
     facts: [{ text: `${name} acknowledges ${what}`, node: name, event: world.eventIndex }],
   };
 }

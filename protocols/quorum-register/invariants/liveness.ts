@@ -1,4 +1,4 @@
-/** Anti-entropy: what one replica has, all have before long, read or not (Dynamo 2007, §4.7). */
+/** With anti-entropy, every write reaches all replicas even without reads (Dynamo 2007, §4.7). */
 import type { Finding, Invariant, WorldView } from '../../../sim/engine/index.ts';
 import type { Version } from '../messages.ts';
 import type { RegisterOptions } from '../options.ts';
@@ -8,7 +8,8 @@ import { compareTimestamps, describeVersion, stateOf } from './replicas.ts';
 
 export const liveness: Invariant = {
   id: 'quorum-register/liveness',
-  title: 'settle_ms after the last fault and write every replica has the newest of every key',
+  title:
+    'every replica has the newest version of every key settle_ms after the last fault and write',
   source: 'Demers et al., PODC 1987, §1.3; Dynamo, SOSP 2007, §4.7',
   create: () =>
     new Settled({
@@ -37,7 +38,7 @@ function whoeverIsBehind(world: WorldView): Finding | null {
       const [name, other] = [nodeIdOf(world, node), nodeIdOf(world, holder)];
       const held = own === nothing ? `nothing under ${key}` : `${key}=${describeVersion(own)}`;
       return {
-        message: `${name} still has ${held}, though nothing has been written for long`,
+        message: `${name} still has ${held}, long after the last write`,
         facts: [
           { text: `${other} has ${key}=${describeVersion(version)}`, node: other },
           { text: `${name} has ${held}`, node: name },

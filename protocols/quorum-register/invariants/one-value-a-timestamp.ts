@@ -1,4 +1,4 @@
-/** Timestamps name writes: Lynch and Shvartsman 1997, where every write chooses one of its own. */
+/** A timestamp identifies one write: Lynch and Shvartsman 1997. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { Version } from '../messages.ts';
 import { compareTimestamps, stateOf } from './replicas.ts';
@@ -13,7 +13,7 @@ export const oneValueATimestamp: Invariant = {
 
 /** O(keys × nodes) after an event that changed a register, else O(1). */
 class OneValueATimestamp implements Monitor {
-  /** By node: the version of its registers when it was last looked at. */
+  /** By node: the last observed version of its register table. */
   private readonly looked: Map<number, number>;
 
   constructor(looked: Map<number, number>) {

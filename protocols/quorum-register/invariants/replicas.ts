@@ -1,4 +1,4 @@
-/** What the register's invariants read of a node, and how timestamps compare. */
+/** Helpers that the register's invariants use to read node states and compare timestamps. */
 import type { WorldView } from '../../../sim/engine/index.ts';
 import type { Timestamp, Version } from '../messages.ts';
 import type { RegisterState } from '../state.ts';
@@ -9,13 +9,13 @@ export function stateOf(world: WorldView, node: number): RegisterState | null {
   return (world.nodes[node]?.state ?? null) as RegisterState | null;
 }
 
-/** What the node would still hold after a crash now; null: nothing. */
+/** The registers on the node's disk, or null if there are none. */
 export function durableRegisters(world: WorldView, node: number): Table<Version> | null {
   const durable: Partial<RegisterState> | null | undefined = world.nodes[node]?.durable;
   return durable?.registers ?? null;
 }
 
-/** Below 0 when `a` is older than `b`, 0 when they are equal. */
+/** Negative if `a` is older than `b`, 0 if they are equal, and otherwise positive. */
 export function compareTimestamps(a: Timestamp, b: Timestamp): number {
   if (a.counter !== b.counter) return a.counter - b.counter;
   return a.node < b.node ? -1 : a.node > b.node ? 1 : 0;

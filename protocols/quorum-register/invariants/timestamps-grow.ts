@@ -1,4 +1,4 @@
-/** A replica never goes back: Lynch and Shvartsman 1997, propagation phase. */
+/** A replica's timestamps never decrease: Lynch and Shvartsman 1997, propagation phase. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { Version } from '../messages.ts';
 import type { Table } from '../../common/index.ts';
@@ -7,12 +7,12 @@ import { nodeIdOf } from '../../../invariants/index.ts';
 
 export const timestampsGrow: Invariant = {
   id: 'quorum-register/timestamps-grow',
-  title: 'while it runs, a replica never replaces a version by an older one',
+  title: 'a running replica never replaces a version with an older one',
   source: 'Lynch and Shvartsman 1997, §4',
   create: () => new TimestampsGrow(new Map()),
 };
 
-/** A replica as it was last seen. */
+/** A replica's last observed state. */
 interface Before {
   readonly incarnation: number;
   readonly registers: Table<Version>;
@@ -36,7 +36,7 @@ class TimestampsGrow implements Monitor {
       return null;
     }
     this.before.set(node, { incarnation, registers: registers.fork() });
-    // A crash may lose what was not on disk, and that is no going back.
+    // A crash may lose unsynced versions. That is not a violation.
     if (before?.incarnation !== incarnation) return null;
     for (const [key, old] of before.registers.entries()) {
       const now = registers.get(key);

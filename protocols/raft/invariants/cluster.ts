@@ -1,4 +1,4 @@
-/** What the Raft monitors ask of a world: a server's state, and how far back anyone may look. */
+/** Helpers that Raft's invariants use to read the servers' states. */
 import type { NodeView, WorldView } from '../../../sim/engine/index.ts';
 import type { Entry } from '../messages.ts';
 import type { RaftState } from '../state.ts';
@@ -14,12 +14,12 @@ export function ledTerm(state: RaftState | null): number {
   return state !== null && state.role === 'leader' ? state.currentTerm : NONE;
 }
 
-/** One note per server. */
+/** An array with one element per server. */
 export function perNode<T>(world: WorldView, value: T): T[] {
   return world.nodes.map(() => value);
 }
 
-/** The shipped Raft, as the five properties of Figure 3 see it. */
+/** Adapts the built-in Raft to the five properties of Figure 3. */
 export const shipped: Implementation = {
   lowestTerm,
   bases: ({ nodes }) =>
@@ -27,7 +27,7 @@ export const shipped: Implementation = {
   describe: describeEntry,
 };
 
-/** Nobody can act in a term below this one any more: it is behind every server, down or up. */
+/** The lowest term of any server, up or down. No server can act in an earlier term. */
 function lowestTerm(world: WorldView): number {
   let lowest = Infinity;
   for (const { state, durable } of world.nodes) {

@@ -1,4 +1,4 @@
-/** The invariants of Raft: what every run of the protocol is checked against. */
+/** The invariants that every Raft run is checked against. */
 import type { Invariant } from '../../../sim/engine/index.ts';
 import { raftProperties } from '../../../invariants/index.ts';
 import { shipped } from './cluster.ts';
@@ -23,7 +23,7 @@ export const figure3: readonly Invariant[] = raftProperties.map((property) =>
   raftInvariant(property, (world) => property.check(shipped, world)),
 );
 
-/** What must hold inside a server; many errors show here first. */
+/** Invariants of a single server's state. Many bugs show up here first. */
 export const internal: readonly Invariant[] = [
   monotonicTerm,
   monotonicCommitIndex,
@@ -43,5 +43,5 @@ export const internal: readonly Invariant[] = [
   stableTerm,
 ];
 
-/** In the order in which they are asked: the first to find something ends the run. */
+/** In checking order. The first violation ends the run. */
 export const raftInvariants: readonly Invariant[] = [...figure3, ...internal, liveness];

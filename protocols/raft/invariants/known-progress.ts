@@ -1,19 +1,19 @@
-/** What was last seen of a leader's progress table, server by server. */
+/** The last observed contents of a leader's progress table. */
 import { NONE } from '../../../invariants/index.ts';
 import type { WorldView } from '../../../sim/engine/index.ts';
 import { perNode } from './cluster.ts';
 
 /**
- * How many servers of the table are looked at after each event of the leader: all of them in a
- * cluster of usual size, else so many in turn.
+ * How many rows of the table are checked after each of the leader's events. Larger clusters are
+ * checked in rotating batches of this size.
  */
 const AT_ONCE = 16;
 
-/** NONE for a server that the table does not have. */
+/** Indexed by server. NONE if the table has no row for the server. */
 export interface Known {
   readonly matches: number[];
   readonly nexts: number[];
-  /** After which event the matchIndex was set. */
+  /** The event that set the matchIndex. */
   readonly since: number[];
 }
 
@@ -29,13 +29,13 @@ export function forkKnown({ matches, nexts, since }: Known): Known {
   return { matches: matches.slice(), nexts: nexts.slice(), since: since.slice() };
 }
 
-/** The first server to look at after this event. */
+/** The first server of this event's batch. */
 export function firstInTurn({ nodeIds, eventIndex }: WorldView): number {
   if (nodeIds.length <= AT_ONCE) return 0;
   return (Math.max(0, eventIndex) % Math.ceil(nodeIds.length / AT_ONCE)) * AT_ONCE;
 }
 
-/** The server behind the last one to look at. */
+/** The end of this event's batch (exclusive). */
 export function lastInTurn(world: WorldView): number {
   return Math.min(world.nodeIds.length, firstInTurn(world) + AT_ONCE);
 }

@@ -1,4 +1,4 @@
-/** Bounded liveness: once faults are over, the cluster works again before long. */
+/** Bounded liveness: the cluster makes progress soon after the last fault ends. */
 import type { Fact, Invariant, WorldView } from '../../../sim/engine/index.ts';
 import type { ConfigurationAt } from '../membership/configuration.ts';
 import type { RaftOptions } from '../options.ts';
@@ -12,18 +12,22 @@ import {
 } from '../../../invariants/index.ts';
 import { ledTerm, raftState } from './cluster.ts';
 
-/** A majority that hears itself elects in one or two; ten leave room for split votes and loss. */
+/**
+ * A connected majority elects a leader in one or two timeouts. Ten allow for split votes and loss.
+ */
 const defaultElectionTimeouts = 10;
 
 /**
- * The property with another bound, in maximum election timeouts. It presupposes events in the order
- * of virtual time, and a majority of servers that are up when the time is over.
+ * Liveness with a custom bound, counted in maximum election timeouts. It assumes that events run in
+ * virtual-time order and that a majority is up at the deadline.
  */
 export function livenessWithin(electionTimeouts: number): Invariant {
   const progress = progressWithin(electionTimeouts);
   return {
     id: 'raft/liveness',
-    title: `within ${electionTimeouts} election timeouts of the last fault a leader commits again`,
+    title:
+      `a leader commits a new entry within ${electionTimeouts} ` +
+      'election timeouts of the last fault',
     source: 'Raft (extended), §5.6; Ongaro, dissertation, §9.3',
     create: () => new ProgressMonitor(progress),
   };
@@ -51,7 +55,7 @@ function progressWithin(electionTimeouts: number): Progress {
   };
 }
 
-/** Whether a leader has committed an entry that it took into its log since then. */
+/** Whether this node leads and has committed an entry that it appended after the mark. */
 function isNew(world: WorldView, node: number, { leads, last }: Mark): boolean {
   const state = raftState(world, node);
   if (state === null || state.role !== 'leader') return false;
@@ -59,7 +63,7 @@ function isNew(world: WorldView, node: number, { leads, last }: Mark): boolean {
   return leads === currentTerm ? commitIndex > last : log.termAt(commitIndex) === currentTerm;
 }
 
-/** A leader of all the time, followed by a majority, that has committed all that was there. */
+/** A leader that has led since the marks, has a majority, and has committed its log as of then. */
 function settledLeader(world: WorldView, marks: readonly Mark[]): RaftState | null {
   for (const [i, { leads, last }] of marks.entries()) {
     const state = raftState(world, i);
@@ -72,7 +76,7 @@ function settledLeader(world: WorldView, marks: readonly Mark[]): RaftState | nu
   return null;
 }
 
-/** Every configuration that a running server has in force has a majority that is up. */
+/** Whether every running server's current configuration has a majority that is up. */
 function isServed(world: WorldView): boolean {
   const isUp = (node: number) => world.nodes[node]?.status === 'up';
   return world.nodes.every((_, node) => {
@@ -81,7 +85,7 @@ function isServed(world: WorldView): boolean {
   });
 }
 
-/** Whether so many servers are a majority of each group that has to agree. */
+/** Whether the counted servers form a majority of each voting group. */
 function hasMajorities(
   { nodeIds }: WorldView,
   { configurations }: RaftState,

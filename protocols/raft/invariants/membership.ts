@@ -1,4 +1,4 @@
-/** Who may lead, and how configurations follow one another: §6; dissertation, §4. */
+/** Invariants of leadership and configuration changes: §6; dissertation, §4. */
 import type { Finding, NodeId } from '../../../sim/engine/index.ts';
 import type { Configuration, ConfigurationAt } from '../membership/configuration.ts';
 import type { RaftState } from '../state.ts';
@@ -9,7 +9,7 @@ import { raftInvariant, type Change } from './watch.ts';
 export const leaderInConfiguration = raftInvariant(
   {
     id: 'raft/leader-in-configuration',
-    title: 'a leader votes in its configuration, until its removal is committed',
+    title: 'a leader is a voter in its configuration, unless its removal is not yet committed',
     source: 'Raft (extended), §6; dissertation, §4.2.2',
   },
   () => ({
@@ -30,7 +30,7 @@ function compare({ world, node, state }: Change): Finding | null {
   if (isVoter(configuration, name) || isBeingRemoved(state, name)) return null;
   const event = world.eventIndex;
   return {
-    message: `${name} leads term ${currentTerm} of a configuration in which it has no vote`,
+    message: `${name} leads term ${currentTerm} but is not a voter in its configuration`,
     facts: [
       { text: `${name} is leader of term ${currentTerm}`, node: name, event },
       { text: `${name} uses ${inWords(configuration)}`, node: name, event },
@@ -38,7 +38,7 @@ function compare({ world, node, state }: Change): Finding | null {
   };
 }
 
-/** It had a vote before, and does not know yet that it has none any more. */
+/** Whether the server was a voter and does not yet know its removal to be committed. */
 function isBeingRemoved({ configurations, commitIndex }: RaftState, name: NodeId): boolean {
   const [before, latest] = configurations.slice(-2);
   if (before === undefined || latest === undefined || latest.index <= commitIndex) return false;
@@ -48,7 +48,7 @@ function isBeingRemoved({ configurations, commitIndex }: RaftState, name: NodeId
 export const configurationChange = raftInvariant(
   {
     id: 'raft/configuration-change',
-    title: 'configurations change one at a time, each to one whose majorities meet the old ones',
+    title: 'configurations change one at a time, and the old and new majorities always overlap',
     source: 'Raft (extended), §6; dissertation, §4.1, §4.3',
   },
   () => ({
@@ -68,10 +68,12 @@ function apart(change: Change, before: ConfigurationAt, latest: ConfigurationAt)
   const meets = groupsOf(before.configuration).some((old) =>
     groupsOf(latest.configuration).some((next) => alwaysMeet(old, next)),
   );
-  return meets ? null : found(change, before, latest, 'has majorities that do not meet those');
+  return meets
+    ? null
+    : found(change, before, latest, 'has majorities that may not overlap with those');
 }
 
-/** A leader that goes on leading: whoever begins to lead may inherit changes that are open. */
+/** Applies only to a leader's own changes. A new leader may inherit uncommitted ones. */
 function tooEarly(
   change: Change,
   before: ConfigurationAt,
@@ -80,13 +82,13 @@ function tooEarly(
   const { role, currentTerm, commitIndex, log } = change.state;
   const isOwn = role === 'leader' && log.termAt(latest.index) === currentTerm;
   if (!isOwn || before.index <= commitIndex) return null;
-  return found(change, before, latest, 'began before the commitment');
+  return found(change, before, latest, 'was appended before the commit');
 }
 
 export const promotion = raftInvariant(
   {
     id: 'raft/promotion',
-    title: 'a learner gets its vote only when it has everything that is committed',
+    title: 'a learner is promoted only after it has all committed entries',
     source: 'Raft, dissertation, §4.2.1',
   },
   () => ({
@@ -103,7 +105,7 @@ export const promotion = raftInvariant(
       const [leader, event] = [nodeIdOf(world, node), world.eventIndex];
       const { matchIndex = 0 } = progress[early] ?? {};
       return {
-        message: `${leader} gives ${early} a vote before it has everything that is committed`,
+        message: `${leader} promotes ${early} before it has all committed entries`,
         facts: [
           { text: `${leader} uses ${inWords(latest.configuration)}`, node: leader, event },
           {
@@ -124,7 +126,8 @@ export const promotion = raftInvariant(
 export const jointIsLeft = raftInvariant(
   {
     id: 'raft/joint-is-left',
-    title: 'a leader that has committed a joint configuration leaves it, unless it is to wait',
+    title:
+      'a leader leaves a committed joint configuration, unless the request was joint: explicit',
     source: 'Raft (extended), §6; etcd/raft, AutoLeave',
   },
   () => ({
@@ -133,13 +136,17 @@ export const jointIsLeft = raftInvariant(
       const { index, configuration } = configurations[configurations.length - 1] as ConfigurationAt;
       const isDue = configuration.outgoing.length > 0 && configuration.autoLeave;
       if (role !== 'leader' || !isDue || index > commitIndex || transfer?.isTold) return null;
-      // Until it has committed an entry of its own it only knows what it was told.
+      // Until it commits an entry in its own term, its commit index comes from earlier leaders.
       if (log.termAt(commitIndex) !== currentTerm) return null;
       const [name, event] = [nodeIdOf(world, node), world.eventIndex];
       return {
-        message: `${name} stays in a joint configuration that is committed`,
+        message: `${name} stays in a committed joint configuration`,
         facts: [
-          { text: `${name} uses ${inWords(configuration)}, of index ${index}`, node: name, event },
+          {
+            text: `${name} uses ${inWords(configuration)}, from index ${index}`,
+            node: name,
+            event,
+          },
           {
             text: `${name}, leader of term ${currentTerm}, has committed ${commitIndex}`,
             node: name,
@@ -169,7 +176,9 @@ export const latestConfiguration = raftInvariant(
   }),
 );
 
-/** The entry that is in force is there, and nothing new behind it is a configuration. */
+/**
+ * Checks that the current configuration is in the log and that no later entry is a configuration.
+ */
 function look(change: Change): Finding | null {
   const { state, before } = change;
   const { log, snapshot, configurations } = state;
@@ -188,7 +197,7 @@ function look(change: Change): Finding | null {
   return isOfSnapshot ? null : differs(change, inForce, last);
 }
 
-/** They travel by reference; after an error, or out of a file, the contents have to do. */
+/** Usually the same object. After a bug or a load from a file, compare the contents. */
 function isSame(a: Configuration | undefined, b: Configuration): boolean {
   return a === b || (a !== undefined && plainKey(a) === plainKey(b));
 }
@@ -203,18 +212,18 @@ function differs(
   const used = inWords(inForce.configuration);
   const there =
     latest === null
-      ? `${name} has another entry at index ${inForce.index}`
+      ? `${name} has a different entry at index ${inForce.index}`
       : `${name} has the configuration ${inWords(latest.configuration)} at index ${latest.index}`;
   return {
     message: `${name} uses a configuration that is not the latest in its log`,
     facts: [
-      { text: `${name} uses ${used}, of index ${inForce.index}`, node: name, event },
+      { text: `${name} uses ${used}, from index ${inForce.index}`, node: name, event },
       { text: there, node: name, event },
     ],
   };
 }
 
-/** Whether each majority of one group has a server in common with each of the other. */
+/** Whether every majority of `a` overlaps with every majority of `b`. */
 function alwaysMeet(a: readonly NodeId[], b: readonly NodeId[]): boolean {
   const common = a.filter((server) => b.includes(server)).length;
   const fromCommon = (group: readonly NodeId[]) =>
@@ -236,12 +245,12 @@ function found(
     event,
   }));
   return {
-    message: `${name}: the configuration of index ${latest.index} ${what} of index ${before.index}`,
+    message: `${name}: the configuration at index ${latest.index} ${what} of index ${before.index}`,
     facts,
   };
 }
 
-/** The groups of which each decides by its own majority: C_new, and C_old while there is one. */
+/** The groups that each need their own majority: C_new, and C_old if the configuration is joint. */
 function groupsOf({ voters, outgoing }: Configuration): readonly (readonly NodeId[])[] {
   return outgoing.length === 0 ? [voters] : [voters, outgoing];
 }

@@ -1,4 +1,4 @@
-/** What never goes back while a server runs: its term, its commit index, what it has applied. */
+/** Values that never decrease while a server runs: term, commitIndex and lastApplied. */
 import type { Finding } from '../../../sim/engine/index.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
 import { raftInvariant, type Change, type Checker } from './watch.ts';
@@ -28,7 +28,7 @@ export const monotonicLastApplied = neverDecreases(
 
 function neverDecreases(id: string, field: string, onFall: (change: Change) => Finding | null) {
   const checker: Checker = { onFall, fork: () => checker };
-  const title = `the ${field} of a server never decreases until it crashes`;
+  const title = `a server's ${field} never decreases, except in a crash`;
   return raftInvariant({ id, title, source: 'Raft (extended), Figure 2, State' }, () => checker);
 }
 

@@ -1,4 +1,4 @@
-/** What a leader knows of its followers: Figure 2, volatile state on leaders. */
+/** Invariants of a leader's nextIndex and matchIndex: Figure 2, volatile state on leaders. */
 import type { RaftState } from '../state.ts';
 import { raftState } from './cluster.ts';
 import { NONE, nodeIdOf } from '../../../invariants/index.ts';
@@ -9,7 +9,7 @@ const source = 'Raft (extended), Figure 2, volatile state on leaders';
 export const monotonicMatchIndex = raftInvariant(
   {
     id: 'raft/monotonic-match-index',
-    title: 'the matchIndex that a leader keeps for a server never decreases while it leads',
+    title: "a leader's matchIndex for a server never decreases during its term",
     source,
   },
   () => ({
@@ -39,7 +39,7 @@ export const monotonicMatchIndex = raftInvariant(
 export const matchBelowNext = raftInvariant(
   {
     id: 'raft/match-below-next',
-    title: 'the nextIndex that a leader keeps for a server is above its matchIndex',
+    title: "a leader's nextIndex for a server is greater than its matchIndex",
     source,
   },
   () => ({
@@ -65,7 +65,7 @@ export const matchBelowNext = raftInvariant(
 export const matchOnDisk = raftInvariant(
   {
     id: 'raft/match-on-disk',
-    title: 'a copy that a leader counts is on the disk of its server, not in its memory only',
+    title: "a leader counts an entry as replicated on a server only if it is on that server's disk",
     source: 'Raft (extended), Figure 2, persistent state; dissertation §10.2.1',
   },
   () => ({
@@ -73,19 +73,21 @@ export const matchOnDisk = raftInvariant(
       if (index <= matchIndexBefore) return null;
       const { log, currentTerm } = raftState(world, node) as RaftState;
       const term = log.termAt(index);
-      // What was compacted was committed.
+      // Compacted entries are already committed.
       if (index === 0 || term === NONE) return null;
       const memory = raftState(world, of);
       const disk = world.nodes[of]?.durable as Partial<RaftState> | null;
-      // It may have had the entry when it answered: a later leader has replaced it since, or a
-      // fault has wiped the disk.
+      // The server may have had the entry when it replied. A later leader may have replaced it
+      // since, or a fault may have wiped the disk.
       if (isLater(memory, currentTerm) || isLater(disk, currentTerm)) return null;
       if (memory === null && disk === null) return null;
       if (isStored(disk, index, term)) return null;
       const [leader, server] = [nodeIdOf(world, node), nodeIdOf(world, of)];
       const event = world.eventIndex;
       return {
-        message: `${leader} counts index ${index} on ${server}, whose disk does not have it`,
+        message:
+          `${leader} counts index ${index} as replicated on ${server}, ` +
+          'whose disk does not have it',
         facts: [
           { text: `${leader} has matchIndex ${index} for ${server}`, node: leader, event },
           { text: `the disk of ${server} does not have this entry`, node: server, event },
@@ -98,13 +100,15 @@ export const matchOnDisk = raftInvariant(
   }),
 );
 
-/** Whether a server has heard of a later term, or has entries of one: a torn write has either. */
+/** Whether a server has a later term or entries from one. A torn write may leave only either. */
 function isLater(state: Partial<RaftState> | null, term: number): boolean {
   const { currentTerm = 0, log } = state ?? {};
   return currentTerm > term || (log?.lastTerm ?? 0) > term;
 }
 
-/** What was compacted is in the snapshot; a server that never stores logs has another error. */
+/**
+ * Compacted entries are in the snapshot. A server that never persists its log has a different bug.
+ */
 function isStored(durable: Partial<RaftState> | null, index: number, term: number): boolean {
   if (durable === null) return false;
   const { log } = durable;

@@ -1,23 +1,23 @@
-/** What a look at a server takes down, for the next look to compare with. */
+/** The last observed state of a server, which the next observation is compared with. */
 import { NONE, type Before } from '../../../invariants/index.ts';
 import type { NodeView } from '../../../sim/engine/index.ts';
 import type { ConfigurationAt } from '../membership/configuration.ts';
 import type { RaftState, Transfer } from '../state.ts';
 
-/** What was seen of a server; as a cursor it says how far its log was read. */
+/** A server's last observed state. It also serves as a cursor into the server's log. */
 export interface Seen extends Before {
   term: number;
-  /** What its disk held. */
+  /** The contents of its disk. */
   durable: object | null;
   configurations: readonly ConfigurationAt[] | null;
   transfer: Transfer | null;
-  /** After which events term, commitIndex and lastApplied were set. */
+  /** The events that set term, commitIndex and lastApplied. */
   termSince: number;
   commitIndexSince: number;
   lastAppliedSince: number;
 }
 
-/** Nothing yet, in this life. */
+/** The initial value for each incarnation. */
 export const unseen = (): Seen => ({
   incarnation: NONE,
   term: NONE,
@@ -36,7 +36,7 @@ export const unseen = (): Seen => ({
   lastAppliedSince: NONE,
 });
 
-/** Takes down a server as it is. */
+/** Records a server's current state in `seen`. */
 export function note(
   seen: Seen,
   { incarnation, durable }: NodeView,

@@ -7,16 +7,16 @@ import { raftInvariant, type Change, type Checker } from './watch.ts';
 export const stableTerm = raftInvariant(
   {
     id: 'raft/stable-term',
-    title: 'a term begins only with a candidate: no server is in a term that nobody stood for',
-    source: 'Raft (extended), §5.1; dissertation, §9.6: asking for pre-votes leaves the term alone',
+    title: 'only a candidate starts a term: no server is in a term that had no candidate',
+    source: 'Raft (extended), §5.1; dissertation, §9.6: pre-votes do not change the term',
   },
   (world) => new StableTerm(highestTerm(world), NONE, NONE),
 );
 
 class StableTerm implements Checker {
-  /** The highest term that somebody stood for, or that was there at the beginning. */
+  /** The highest term that had a candidate, or the highest initial term. */
   private begun: number;
-  /** Who stood for it, after which event. */
+  /** The candidate of that term, and the event in which it started the election. */
   private node: number;
   private event: number;
 
@@ -49,14 +49,16 @@ class StableTerm implements Checker {
     const { begun, event } = this;
     const last =
       this.node === NONE
-        ? { text: `no server has stood for a term above ${begun}` }
+        ? { text: `no server has been a candidate in a term above ${begun}` }
         : {
-            text: `${nodeIdOf(world, this.node)} stood for term ${begun}, the highest so far`,
+            text:
+              `${nodeIdOf(world, this.node)} was a candidate in term ${begun}, the highest so ` +
+              'far',
             node: nodeIdOf(world, this.node),
             event,
           };
     return {
-      message: `${name} is in term ${currentTerm}, for which no server has stood`,
+      message: `${name} is in term ${currentTerm}, in which no server has been a candidate`,
       facts: [
         last,
         { text: `${name} is ${role} in term ${currentTerm}`, node: name, event: world.eventIndex },

@@ -1,4 +1,4 @@
-/** Leadership on its way to another server: dissertation, §3.10. */
+/** Invariants of leadership transfer: dissertation, §3.10. */
 import type { Finding } from '../../../sim/engine/index.ts';
 import type { ConfigurationAt } from '../membership/configuration.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
@@ -8,7 +8,8 @@ import { raftInvariant, type Change } from './watch.ts';
 export const transferTarget = raftInvariant(
   {
     id: 'raft/transfer-target',
-    title: 'a leader hands over only to a server that has a vote, and gives up one that loses it',
+    title:
+      'a leader transfers leadership only to a voter, and aborts if the target stops being one',
     source: 'Raft, dissertation, §3.10, §4.2',
   },
   () => ({
@@ -28,10 +29,12 @@ function aim({ world, node, state }: Change): Finding | null {
   const name = nodeIdOf(world, node);
   const event = world.eventIndex;
   return {
-    message: `${name} waits for ${transfer.to} to lead, which has no vote`,
+    message: `${name} is transferring leadership to ${transfer.to}, which is not a voter`,
     facts: [
       {
-        text: `${name}, leader of term ${currentTerm}, hands over to ${transfer.to}`,
+        text:
+          `${name}, leader of term ${currentTerm}, is transferring ` +
+          `leadership to ${transfer.to}`,
         node: name,
         event,
       },
@@ -43,7 +46,8 @@ function aim({ world, node, state }: Change): Finding | null {
 export const transferOfWholeLog = raftInvariant(
   {
     id: 'raft/transfer-of-whole-log',
-    title: 'a server that is told to take over has all of the log of its leader',
+    title:
+      "the target of a leadership transfer has the leader's whole log when it is told to take over",
     source: 'Raft, dissertation, §3.10',
   },
   () => ({
@@ -63,7 +67,8 @@ function compare({ world, node, state }: Change): Finding | null {
   const name = nodeIdOf(world, node);
   const event = world.eventIndex;
   return {
-    message: `${name} has told ${transfer.to} to take over, which lacks the end of its log`,
+    message:
+      `${name} has told ${transfer.to} to take over, ` + 'but the target lacks the end of the log',
     facts: [
       {
         text: `${name}, leader of term ${currentTerm}, has 1..${log.lastIndex}`,

@@ -1,6 +1,6 @@
 /**
- * One look at a server after each event: what changed there? Only the invariants that care about
- * such a change are asked, so an event that changed nothing costs a few comparisons.
+ * After each event, finds what changed on the server and calls only the hooks for those changes. An
+ * event that changes nothing costs a few comparisons.
  */
 import {
   mix,
@@ -28,47 +28,47 @@ export interface Change {
   readonly world: WorldView;
   readonly node: number;
   readonly state: RaftState;
-  /** The server as it was; all NONE in the first event of one of its lives. */
+  /** The server's previous state. All fields are NONE in the first event of an incarnation. */
   readonly before: Readonly<Seen>;
 }
 
-/** A leader's knowledge of a server has changed. Valid only during the call it is passed to. */
+/** A change to a row of a leader's progress table. Valid only during the call it is passed to. */
 interface ProgressChange {
   readonly world: WorldView;
-  /** The leader, and the server that it knows something of. */
+  /** The leader, and the server that the row describes. */
   readonly node: number;
   readonly of: number;
   readonly progress: Progress;
-  /** The matchIndex as it was, and after which event it was set; NONE when it was not known. */
+  /** The previous matchIndex and the event that set it; NONE if there was none. */
   readonly matchIndexBefore: number;
   readonly since: number;
 }
 
 type Answer = Finding | null;
 
-/** An invariant's part: a memory, and what it says to changes. */
+/** One invariant's state and its hooks for each kind of change. */
 export interface Checker {
   /** The server leads a term that it did not lead before. */
   onElected?(change: Change): Answer;
   onLog?(change: Change): Answer;
-  /** The log of a server that led before and leads the same term now. */
+  /** The log changed on a server that is still the leader of the same term. */
   onLeaderLog?(change: Change): Answer;
   /** Entries at the front of a log were compacted or replaced by a snapshot. */
   onCompaction?(change: Change): Answer;
   onCommitIndex?(change: Change): Answer;
   onLastApplied?(change: Change): Answer;
   onTerm?(change: Change): Answer;
-  /** Its disk holds something else. */
+  /** The server's disk changed. */
   onDisk?(change: Change): Answer;
-  /** The term, commitIndex or lastApplied is lower than it was in this life of the server. */
+  /** The term, commitIndex or lastApplied decreased within one incarnation. */
   onFall?(change: Change): Answer;
-  /** The server has other configurations in its log. */
+  /** The configurations in the server's log changed. */
   onConfiguration?(change: Change): Answer;
-  /** The server hands leadership over to somebody, or does so no longer. */
+  /** A leadership transfer started, advanced or ended. */
   onTransfer?(change: Change): Answer;
   onProgress?(change: ProgressChange): Answer;
   fork(): Checker;
-  /** What the states do not show; absent when the memory mirrors them. */
+  /** Hashes the checker's state. Omit it if that state can be derived from the servers' states. */
   hash?(place?: (node: number) => number): number;
 }
 
@@ -76,7 +76,7 @@ export interface RaftInvariant extends Invariant {
   check(world: WorldView): Checker;
 }
 
-/** An invariant from its description and its part of the watch. */
+/** Builds an invariant from its description and its checker. */
 export function raftInvariant(
   { id, title, source }: Pick<Invariant, 'id' | 'title' | 'source'>,
   check: (world: WorldView) => Checker,
@@ -117,9 +117,9 @@ type RaftHooks = Hooks<Checker, (typeof hookNames)[number]>;
 class Watch implements Monitor {
   private readonly hooks: RaftHooks;
   private readonly checkers: readonly Checker[];
-  /** By server. */
+  /** Indexed by server. */
   private readonly seen: Seen[];
-  /** By server, for those that lead. */
+  /** Indexed by server; null for servers that are not leaders. */
   private readonly known: (Known | null)[];
 
   constructor(

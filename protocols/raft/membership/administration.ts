@@ -1,25 +1,25 @@
 /**
- * What an administrator asks of a leader: changes of membership (dissertation §4) and of leadership
- * (§3.10). Commands like a client's, told by their type; they never reach the state machine.
+ * Administrative requests: membership changes (dissertation §4) and leadership transfer (§3.10).
+ * They arrive like client commands, are recognized by type, and never reach the state machine.
  */
 import type { Command, NodeId } from '../../../sim/engine/index.ts';
 import type { Change } from './configuration.ts';
 
-/** Names of servers, with spaces or commas between them. */
+/** `add`, `learn` and `remove` hold server names separated by spaces or commas. */
 export type ChangeCommand =
   | {
       readonly type: 'change-membership';
       readonly add?: string;
       readonly learn?: string;
       readonly remove?: string;
-      /** `auto`: a joint configuration that the leader leaves by itself; `explicit`: it waits. */
+      /** Forces a joint configuration. `auto` leaves it automatically; `explicit` waits. */
       readonly joint?: 'auto' | 'explicit';
     }
   | { readonly type: 'leave-joint'; readonly joint?: never };
 
 export type TransferCommand = { readonly type: 'transfer-leadership'; readonly to: NodeId };
 
-/** What a leader of Raft can be asked beside what its state machine knows, and with which words. */
+/** The administrative request types and their fields. */
 export const administration: Readonly<Record<string, readonly string[]>> = {
   'change-membership': ['add', 'learn', 'remove', 'joint'],
   'leave-joint': [],
@@ -28,7 +28,7 @@ export const administration: Readonly<Record<string, readonly string[]>> = {
 
 const changeTypes: readonly Change['type'][] = ['add', 'learn', 'remove'];
 
-/** The changes that a command asks for: voters, learners, and who goes, in this order. */
+/** The changes in a command, in this order: new voters, new learners, removals. */
 export function changesOf(command: ChangeCommand): Change[] {
   const fields = command as Command;
   return changeTypes.flatMap((type) =>
@@ -36,22 +36,22 @@ export function changesOf(command: ChangeCommand): Change[] {
   );
 }
 
-/** What is wrong with a command of an administrator, in a cluster of these nodes; null: nothing. */
+/** Validates an administrative request. Returns an error message, or null if it is valid. */
 export function administrationProblem(command: Command, nodes: readonly NodeId[]): string | null {
   const fields = administration[command.type];
   if (fields === undefined) return null;
   const unknown = Object.keys(command).find((name) => name !== 'type' && !fields.includes(name));
   if (unknown !== undefined) {
-    const known = fields.length === 0 ? 'nothing more to say' : fields.join(', ');
-    return `${command.type} has no "${unknown}": there is ${known}`;
+    const known = fields.length === 0 ? 'none' : fields.join(', ');
+    return `${command.type} has no field "${unknown}" (fields: ${known})`;
   }
   const servers = [...changeTypes, 'to'].flatMap((field) => namesIn(command[field]));
   const stranger = servers.find((server) => !nodes.includes(server));
   if (stranger !== undefined) return `there is no node ${stranger}`;
   if (servers.length === 0 && command.type !== 'leave-joint') {
     return command.type === 'transfer-leadership'
-      ? 'expected to whom, as in to: n3'
-      : 'expected whom to add, learn or remove, as in add: n4';
+      ? 'expected a target node, as in to: n3'
+      : 'expected add, learn or remove with a node, as in add: n4';
   }
   const { joint } = command;
   if (joint === undefined || joint === 'auto' || joint === 'explicit') return null;

@@ -1,7 +1,6 @@
 /**
- * Membership changes: dissertation §4.1 with the correction of 2015 (no change before an entry of
- * the own term is committed), §4.2.2 (removing the leader); extended Raft paper §6 for joint
- * consensus.
+ * Membership changes: dissertation §4.1 with the 2015 correction (a leader must first commit an
+ * entry in its term), §4.2.2 (removing the leader), and extended Raft paper §6 (joint consensus).
  */
 import type { Request } from '../../../sim/engine/index.ts';
 import { changesOf, type ChangeCommand } from './administration.ts';
@@ -13,7 +12,7 @@ import type { RaftRules } from '../rules.ts';
 import { configurationOf, latestConfiguration, type RaftState } from '../state.ts';
 import { becomeFollower } from '../terms.ts';
 
-/** A leader logs the new configuration, and uses it at once; it answers when it is committed. */
+/** The leader logs the new configuration, uses it immediately, and responds once it commits. */
 export function onChangeMembership(
   rules: RaftRules,
   state: RaftState,
@@ -21,7 +20,7 @@ export function onChangeMembership(
   effects: RaftEffects,
 ): void {
   const command = request.command as ChangeCommand;
-  // Not now, but perhaps later: a change is under way, or the leader is too new.
+  // Retryable: another change is in progress, or the leader has not committed in its term yet.
   if (rules.isChangeUnderWay(state) || !rules.hasCommittedInTerm(state)) {
     effects.respond(request, { type: 'error', code: 'INVALID_TERM' });
     return;
@@ -50,7 +49,7 @@ function nextConfiguration(
   return rules.nextConfiguration(configuration, changes, command.joint);
 }
 
-/** Dissertation §4.2.1: who lags behind would hold up commitment as soon as it has a vote. */
+/** Dissertation §4.2.1: promoting a lagging learner would delay commits. */
 function isPromotionTooEarly(rules: RaftRules, state: RaftState, change: Change): boolean {
   const { type, server } = change;
   if (type !== 'add' || !configurationOf(state).learners.includes(server)) return false;
@@ -70,8 +69,8 @@ function logConfiguration(
 }
 
 /**
- * What a leader does when its configuration is committed. A joint one that says so is left (§6), at
- * the next commit if a leader before has not done it; a leader that is no longer a voter steps down
+ * Acts on a committed configuration. The leader leaves an auto-leave joint configuration (§6),
+ * including one inherited from an earlier leader. A leader that is no longer a voter steps down
  * (dissertation §4.2.2).
  */
 export function settleConfiguration(
@@ -81,7 +80,7 @@ export function settleConfiguration(
 ): void {
   const { index } = latestConfiguration(state);
   if (index === 0 || state.role !== 'leader') return;
-  // Who has been told to take over has all of this log, so nothing is added to it.
+  // After TimeoutNow, append nothing, so that the transfer target keeps the whole log.
   const joint = state.transfer?.isTold ? null : rules.jointToLeave(state);
   if (joint !== null) {
     logConfiguration(rules, state, leaveJoint(joint) as Configuration, null, effects);

@@ -1,38 +1,38 @@
 /**
- * Configurations and how they may follow one another: extended Raft paper §6 (joint consensus);
- * dissertation §4.1 (one server at a time), §4.2.1 (servers that only learn).
+ * Configurations and their valid transitions: extended Raft paper §6 (joint consensus);
+ * dissertation §4.1 (single-server changes) and §4.2.1 (learners).
  */
 import type { NodeId } from '../../../sim/engine/index.ts';
 
-/** Who takes part. Frozen: logs, snapshots and states share it. */
+/** The cluster's members. Frozen, because logs, snapshots and states share it. */
 export interface Configuration {
   readonly voters: readonly NodeId[];
-  /** The voters of C_old while the configuration is joint (C_old,new); else nobody. */
+  /** The voters of C_old while the configuration is joint (C_old,new); otherwise empty. */
   readonly outgoing: readonly NodeId[];
-  /** They get the log, and neither vote nor count. */
+  /** Learners receive the log, but do not vote or count towards a quorum. */
   readonly learners: readonly NodeId[];
   /** Voters of C_old that will be learners when the joint configuration is left. */
   readonly learnersNext: readonly NodeId[];
-  /** Whether the leader leaves a joint configuration by itself as soon as it is committed. */
+  /** Whether the leader leaves a joint configuration automatically once it is committed. */
   readonly autoLeave: boolean;
 }
 
-/** A configuration, and the index of its log entry; 0: the cluster began with it. */
+/** A configuration and the index of its log entry. The initial configuration has index 0. */
 export interface ConfigurationAt {
   readonly index: number;
   readonly configuration: Configuration;
 }
 
-/** Makes a server a voter (promotes a learner), or a learner (demotes a voter), or neither. */
+/** `add` makes a server a voter, `learn` makes it a learner, and `remove` removes it. */
 export interface Change {
   readonly type: 'add' | 'learn' | 'remove';
   readonly server: NodeId;
 }
 
-/** Why a change is no change that may be made. */
+/** The reasons for rejecting a change. */
 export const refusals = {
   nobodyLeft: 'no voter would be left',
-  tooMany: 'more than one voter would change: that takes a joint configuration',
+  tooMany: 'more than one voter would change: that needs a joint configuration',
   joint: 'the configuration is joint: it has to be left first',
   notJoint: 'the configuration is not joint',
   empty: 'there is no voter yet: a first one is added alone',
@@ -41,7 +41,7 @@ export type Refusal = (typeof refusals)[keyof typeof refusals];
 
 const nobody: readonly NodeId[] = Object.freeze([]);
 
-/** A configuration of voters alone. The list is kept as it is, and must not change any more. */
+/** A configuration without learners. Freezes `voters` instead of copying it. */
 export function votersOnly(voters: readonly NodeId[]): Configuration {
   return Object.freeze({
     voters: Object.freeze(voters),
@@ -56,7 +56,7 @@ export function isJoint({ outgoing }: Configuration): boolean {
   return outgoing.length > 0;
 }
 
-/** §6: the groups of which each decides by its own majority: C_new, and C_old if there is one. */
+/** §6: the groups that each need their own majority: C_new, and C_old if there is one. */
 export function groupsOf({ voters, outgoing }: Configuration): readonly (readonly NodeId[])[] {
   return outgoing.length === 0 ? [voters] : [voters, outgoing];
 }
@@ -66,12 +66,12 @@ export function isVoter({ voters, outgoing }: Configuration, server: NodeId): bo
   return voters.includes(server) || outgoing.includes(server);
 }
 
-/** Everyone who has a vote, in C_old or in C_new. */
+/** All voters of C_old and C_new. */
 export function electorateOf({ voters, outgoing }: Configuration): readonly NodeId[] {
   return outgoing.length === 0 ? voters : withAll(voters, outgoing);
 }
 
-/** Everyone who gets the log. */
+/** All servers that receive the log. */
 export function membersOf(configuration: Configuration): readonly NodeId[] {
   const { learners } = configuration;
   const electorate = electorateOf(configuration);
@@ -79,8 +79,8 @@ export function membersOf(configuration: Configuration): readonly NodeId[] {
 }
 
 /**
- * Dissertation §4.1: changes at once, safe because a majority of the old voters meets each majority
- * of the new ones, which takes that they differ by one at most.
+ * Dissertation §4.1: a direct change. The old and new voters may differ by at most one server, so
+ * that every old majority overlaps with every new one.
  */
 export function changeSimply(
   configuration: Configuration,
@@ -108,8 +108,8 @@ export function enterJoint(
 }
 
 /**
- * Dissertation §4.3: one voter may come or go at once, more take a joint configuration. `joint`
- * says whether to take one anyway, and whether it is left by itself.
+ * Dissertation §4.3: changes one voter directly, and more than one through a joint configuration.
+ * `joint` forces a joint configuration and says whether it is left automatically.
  */
 export function orderlyChange(
   configuration: Configuration,
@@ -136,7 +136,7 @@ export function leaveJoint(configuration: Configuration): Configuration | Refusa
   });
 }
 
-/** `voters=n1 n2 n4 && n1 n2 n3 learners=n5`: in words. */
+/** Formats a configuration as `voters=n1 n2 n4 && n1 n2 n3 learners=n5`. */
 export function describeConfiguration(configuration: Configuration): string {
   const { voters, outgoing, learners, learnersNext, autoLeave } = configuration;
   const named = (name: string, servers: readonly NodeId[]) =>
@@ -162,7 +162,7 @@ function add(configuration: Configuration, server: NodeId): Configuration {
   return { ...others, voters: voters.includes(server) ? voters : [...voters, server] };
 }
 
-/** Who votes in C_old cannot learn yet: it waits for the end of the joint configuration. */
+/** A voter of C_old becomes a learner only when the joint configuration ends. */
 function learn(configuration: Configuration, server: NodeId): Configuration {
   if (configuration.learners.includes(server)) return configuration;
   const others = remove(configuration, server);

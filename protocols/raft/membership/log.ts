@@ -9,7 +9,7 @@ import type { RaftOptions } from '../options.ts';
 import type { RaftRules } from '../rules.ts';
 import { configurationOf, type Progress, type RaftState } from '../state.ts';
 
-/** The configuration of a snapshot; without one, what the cluster begins with. */
+/** The snapshot's configuration, or the initial one if there is no snapshot. */
 export function baseConfiguration(
   rules: RaftRules,
   lastConfig: ConfigurationAt | null,
@@ -21,7 +21,7 @@ export function baseConfiguration(
   return Object.freeze({ index: 0, configuration: votersOnly(voters) });
 }
 
-/** A server that starts has the configuration of its snapshot, then those in its log. */
+/** The configurations of a starting server: its snapshot's, then those in its log. */
 export function configurationsFrom(
   base: ConfigurationAt,
   log: RaftState['log'],
@@ -29,7 +29,7 @@ export function configurationsFrom(
   return Object.freeze([base, ...configurationsIn(log, base.index + 1)]);
 }
 
-/** The log has changed from `first` on: entries were appended there, others perhaps removed. */
+/** Updates the configurations after the log was appended to or truncated from `first` on. */
 export function followLog(rules: RaftRules, state: RaftState, first: number): void {
   const kept = rules.configurationsKept(state.configurations, first - 1);
   const added = configurationsIn(state.log, first);
@@ -37,14 +37,14 @@ export function followLog(rules: RaftRules, state: RaftState, first: number): vo
   use(state, [...kept, ...added]);
 }
 
-/** A snapshot takes the place of the log up to its last index (dissertation §5.1, lastConfig). */
+/** Updates the configurations after a snapshot replaced a log prefix (dissertation §5.1). */
 export function followSnapshot(state: RaftState, base: ConfigurationAt): void {
   const later = configurationsIn(state.log, state.log.firstIndex);
   if (later.length === 0 && state.configurations.length === 1 && base.index === 0) return;
   use(state, [base, ...later]);
 }
 
-/** The configuration that was in force at this index, which is not behind the log's base. */
+/** The configuration in effect at `index`, which must not be below the log's base. */
 export function configurationAt(state: RaftState, index: number): ConfigurationAt {
   const { configurations } = state;
   let at = configurations.length - 1;
@@ -52,7 +52,7 @@ export function configurationAt(state: RaftState, index: number): ConfigurationA
   return configurations[at] as ConfigurationAt;
 }
 
-/** Forgets configurations that no truncation can bring back: the log has been compacted. */
+/** After compaction, discards configurations that no truncation can restore. */
 export function forgetCompacted(state: RaftState): void {
   const { configurations, log } = state;
   const [, second] = configurations;
@@ -61,7 +61,7 @@ export function forgetCompacted(state: RaftState): void {
   state.configurations = Object.freeze(configurations.slice(configurations.indexOf(base)));
 }
 
-/** A leader's table follows the configuration: rows stay, new ones begin at `nextIndex`. */
+/** Adapts a leader's progress table to `members`. Existing rows stay; new ones get `nextIndex`. */
 export function followMembers(
   progress: Readonly<Record<NodeId, Progress>>,
   members: readonly NodeId[],
@@ -82,7 +82,7 @@ function use(state: RaftState, configurations: readonly ConfigurationAt[]): void
   state.progress = followMembers(state.progress, membersOf(configuration), state.log.lastIndex);
 }
 
-/** Looked at after every append, so it makes nothing where there is nothing. */
+/** Called after every append, so it allocates nothing if there are no configurations. */
 function configurationsIn(log: RaftState['log'], first: number): readonly ConfigurationAt[] {
   let found: ConfigurationAt[] | null = null;
   for (let index = Math.max(first, log.firstIndex); index <= log.lastIndex; index++) {

@@ -1,6 +1,6 @@
 /**
- * The rules of membership (extended Raft paper §6; D: Ongaro's dissertation, §4) and of leadership
- * transfer (D §3.10), one function each; `rules.ts` has them all together.
+ * The rules for membership (extended Raft paper §6; D §4) and leadership transfer (D §3.10). D is
+ * Ongaro's dissertation. `../rules.ts` merges these with the other rules.
  */
 import type { NodeId } from '../../../sim/engine/index.ts';
 import {
@@ -17,23 +17,23 @@ import { configurationOf, latestConfiguration, type RaftState } from '../state.t
 import { optionsOf } from '../options.ts';
 
 export const membershipRules = {
-  /** D §4.4, bootstrapping: all begin with the same members; who is not named waits outside. */
+  /** D §4.4, bootstrapping: all servers start with the same members. Other nodes stay idle. */
   firstMembers: (
     members: readonly NodeId[] | null,
     nodes: readonly NodeId[],
     _self: NodeId,
   ): readonly NodeId[] => members ?? nodes,
 
-  /** §6: the groups of which each has to agree by its own majority, to an election or an entry. */
+  /** §6: the groups that each need their own majority for an election or a commit. */
   majorities: (
     state: RaftState,
     _agreement: 'election' | 'commit',
   ): readonly (readonly NodeId[])[] => groupsOf(configurationOf(state)),
 
-  /** §6, D §4.2.1: only votes of the group count, whoever else has voted. */
+  /** §6, D §4.2.1: only votes from members of the group count. */
   votesIn: countIn,
 
-  /** D §4.2.2: up to where the servers of the group have the log; nobody else's copies count. */
+  /** D §4.2.2: the matchIndex of each group member. Copies on other servers do not count. */
   matchesIn: (state: RaftState, group: readonly NodeId[]): number[] => {
     const matches = new Array<number>(group.length);
     for (let i = 0; i < group.length; i++) {
@@ -43,8 +43,8 @@ export const membershipRules = {
   },
 
   /**
-   * D §4.2.1: learners and strangers do not campaign. D §4.2.2: a server that is being removed may
-   * still be needed, until its removal is committed.
+   * D §4.2.1: learners and non-members do not campaign. D §4.2.2: a server that is being removed
+   * may still be needed, until its removal is committed.
    */
   mayCampaign: (state: RaftState, self: NodeId): boolean => {
     if (isVoter(configurationOf(state), self)) return true;
@@ -54,7 +54,7 @@ export const membershipRules = {
     return isVoter(before.configuration, self);
   },
 
-  /** D §4.1: a configuration goes with its log entry. Those at or below `last` are kept. */
+  /** D §4.1: truncating an entry discards its configuration. Those at or below `last` are kept. */
   configurationsKept: (
     configurations: readonly ConfigurationAt[],
     last: number,
@@ -64,7 +64,7 @@ export const membershipRules = {
     return configurations.filter(({ index }, i) => i === 0 || index <= last);
   },
 
-  /** D §4.1: a change waits until the one before is committed. */
+  /** D §4.1: a change waits until the previous one is committed. */
   isChangeUnderWay: (state: RaftState): boolean =>
     latestConfiguration(state).index > state.commitIndex,
 
@@ -72,10 +72,12 @@ export const membershipRules = {
   hasCommittedInTerm: (state: RaftState): boolean =>
     state.log.termAt(state.commitIndex) === state.currentTerm,
 
-  /** D §4.3: one voter may come or go at once; more take a joint configuration (§6). */
+  /** D §4.3: one voter changes directly; more than one needs a joint configuration (§6). */
   nextConfiguration: orderlyChange,
 
-  /** §6: C_old,new is left once it is committed, unless it waits for a word. */
+  /**
+   * §6: the leader leaves C_old,new once it is committed, unless it must wait for `leave-joint`.
+   */
   jointToLeave: (state: RaftState): Configuration | null => {
     const { index, configuration } = latestConfiguration(state);
     const isDue = isJoint(configuration) && configuration.autoLeave;
@@ -85,21 +87,21 @@ export const membershipRules = {
   /** D §4.2.2: a leader that is not in the committed configuration steps down. */
   stepsDown: (state: RaftState, self: NodeId): boolean => !isVoter(configurationOf(state), self),
 
-  /** D §4.2.1: a learner that has all that is committed may become a voter. */
+  /** D §4.2.1: a learner that has all committed entries may become a voter. */
   isCaughtUp: (state: RaftState, server: NodeId): boolean =>
     (state.progress[server]?.matchIndex ?? 0) >= state.commitIndex,
 
-  /** D §3.10: only to somebody who can be elected. */
+  /** D §3.10: the target must be a voter. */
   mayTransferTo: (state: RaftState, to: NodeId): boolean => isVoter(configurationOf(state), to),
 
   /** D §3.10: the target wins only if it has all of the leader's log. */
   isReadyForTransfer: (state: RaftState, to: NodeId): boolean =>
     state.progress[to]?.matchIndex === state.log.lastIndex,
 
-  /** D §3.10: while leadership is on its way, nothing new is taken up. */
+  /** D §3.10: a leader accepts no new requests during a transfer. */
   acceptsRequests: (state: RaftState): boolean => state.transfer === null,
 
-  /** Between equal logs, a server of higher priority does not vote for one of lower. */
+  /** If logs are equal, a server does not vote for a candidate of lower priority. */
   isPreferred: (
     state: RaftState,
     candidate: Pick<RequestVote, 'candidateId' | 'lastLogIndex' | 'lastLogTerm'>,

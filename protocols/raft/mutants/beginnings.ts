@@ -1,4 +1,4 @@
-/** How many scripts begin: who leads, with whose votes, and what the others know of it. */
+/** Common opening steps for the mutants' scripts. */
 
 /** n1 wins term 1 with the vote of n2; its no-op is at index 1. */
 export const n1Leads: readonly string[] = [
@@ -26,7 +26,7 @@ export const n1WritesAmongFive: readonly string[] = [
   'deliver n2<-n1 AppendEntries prev=1/1',
 ];
 
-/** n1 wins term 1 with the vote of n2, and each write is on the disk before it is told. */
+/** n1 wins term 1 with the vote of n2, with explicit disk writes. */
 export const n1LeadsOnDisk: readonly string[] = [
   'fire n1 election',
   'deliver n1 disk',
@@ -61,7 +61,7 @@ export const n3FollowsAmongFive: readonly string[] = [
   'deliver n3<-n5 RequestVoteReply term=2',
 ];
 
-/** n2 wakes up with what its disk has, and n3 wins term 2 with its vote. */
+/** n2 restarts from its disk, and n3 wins term 2 with its vote. */
 export const n3FollowsOnDisk: readonly string[] = [
   'crash n2',
   'restart n2',
@@ -74,7 +74,7 @@ export const n3FollowsOnDisk: readonly string[] = [
   'deliver n3<-n2 RequestVoteReply term=2',
 ];
 
-/** n1 has a request alone; then n3 wins term 2 and knows nothing of it. */
+/** n1 logs a request but does not replicate it. Then n3 wins term 2 without it. */
 export const n3Overtakes: readonly string[] = [...n1Leads, 'request n1 put x 1', ...n3Follows];
 
 export const n3CatchesUp: readonly string[] = [

@@ -1,4 +1,4 @@
-/** Mutants of the dealings with clients: extended Raft paper §8; dissertation §6.3, §6.4. */
+/** Mutants of client interaction: extended Raft paper §8; dissertation §6.3, §6.4. */
 import { n1LeadsThree, n2Follows, n3CatchesUp } from './beginnings.ts';
 import type { RequestId } from '../../../sim/engine/index.ts';
 import type { RaftState } from '../state.ts';
@@ -9,7 +9,9 @@ const LIN = 'history/linearizable';
 export const clientMutants: readonly RaftMutant[] = [
   {
     id: 'callback-by-index',
-    description: 'A server answers whoever waits at an index, whatever has been applied there.',
+    description:
+      'A server answers the client that waits on a log index, even if a different entry was ' +
+      'applied there.',
     violates: [LIN],
     needs: ['clients', 'partition'],
     minNodes: 3,
@@ -46,7 +48,7 @@ export const clientMutants: readonly RaftMutant[] = [
         'deliver n1<-c1 put',
         ...n2Follows,
         ...n3CatchesUp,
-        // The no-op of n2 takes the place of what c1 has asked for.
+        // n2's no-op overwrites c1's request.
         'deliver n1<-n2 AppendEntries prev=1/1 +1',
         'deliver n2<-n1 AppendEntriesReply match=2',
         'fire n2 heartbeat',
@@ -62,7 +64,7 @@ export const clientMutants: readonly RaftMutant[] = [
   },
   {
     id: 'fail-reply-then-commit',
-    description: 'A leader that steps down says of what it has logged that it will never happen.',
+    description: 'A leader that steps down reports its uncommitted requests as definitely failed.',
     violates: [LIN],
     needs: ['clients', 'partition'],
     minNodes: 3,
@@ -105,7 +107,7 @@ export const clientMutants: readonly RaftMutant[] = [
   },
   {
     id: 'proxy-crosswire',
-    description: 'A follower takes what the leader says for an answer to its oldest question.',
+    description: 'A follower matches every ReadIndex reply to its oldest pending read.',
     violates: [LIN],
     needs: ['clients', 'loss'],
     minNodes: 3,
@@ -130,7 +132,7 @@ export const clientMutants: readonly RaftMutant[] = [
         ...n1LeadsThree,
         'fire n1 heartbeat',
         'deliver n2<-n1 AppendEntries prev=1/1',
-        // The answer to the question of c1 comes so late that n2 has given it up.
+        // The reply for c1's read arrives after n2 has timed it out.
         'c1 invoke',
         'deliver n2<-c1 get',
         'deliver n1<-n2 ReadIndex',
@@ -152,11 +154,11 @@ export const clientMutants: readonly RaftMutant[] = [
   },
   {
     id: 'replayed-log-not-applied',
-    description: 'What a server finds in its log when it starts is never applied.',
+    description: 'A restarted server never applies the entries that are already in its log.',
     violates: [LIN, 'raft/state-machine-safety'],
     remark:
-      'What is in the log but not committed counts as applied too, which is seen as soon as ' +
-      'another leader overwrites it; clients have to read to notice.',
+      'Uncommitted entries also count as applied, which is detected as soon as another leader ' +
+      'overwrites them. Clients notice only when they read.',
     needs: ['clients', 'crash'],
     minNodes: 1,
     sources: ['RedisLabs/redisraft#14 (@634d9a5)'],
@@ -188,7 +190,7 @@ export const clientMutants: readonly RaftMutant[] = [
   },
 ];
 
-/** A leader that keeps a list of who waits, and where. */
+/** A leader's state, extended with the client that waits on each index. */
 interface Waited extends RaftState {
   waited?: readonly (RequestId & { readonly index: number })[];
 }

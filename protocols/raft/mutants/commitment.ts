@@ -37,7 +37,8 @@ export const commitmentMutants: readonly RaftMutant[] = [
   },
   {
     id: 'commit-mode-not-median',
-    description: 'The index that most servers have is committed, not the one a majority has.',
+    description:
+      'A leader commits the most common matchIndex instead of the one that a majority has reached.',
     violates: [LC],
     needs: [],
     minNodes: 3,
@@ -50,12 +51,14 @@ export const commitmentMutants: readonly RaftMutant[] = [
   },
   {
     id: 'commit-even-off-by-one',
-    description: 'In a cluster of even size half of the servers suffice to commit.',
+    description: 'In a cluster of even size, half of the servers are enough to commit.',
     violates: [],
     needs: [],
     minNodes: 4,
     sources: ['hashicorp/raft@163a55f'],
-    control: 'Elections still need n/2 + 1, and every such quorum meets every half of the servers.',
+    control:
+      'Elections still need n/2 + 1 votes, and every such quorum overlaps with every half of ' +
+      'the servers.',
     rules: {
       majorityMatch: (matches, quorum) => {
         const descending = [...matches].sort((a, b) => b - a);
@@ -65,7 +68,8 @@ export const commitmentMutants: readonly RaftMutant[] = [
   },
   {
     id: 'commit-beyond-last-new',
-    description: 'A follower commits up to its own last entry, not up to the last one proved.',
+    description:
+      'A follower commits up to its own last entry, not the last entry known to match the leader.',
     violates: [SMS],
     needs: ['partition'],
     minNodes: 3,
@@ -88,10 +92,10 @@ export const commitmentMutants: readonly RaftMutant[] = [
   },
   {
     id: 'nack-advances-commit',
-    description: 'A leader takes the end of the log that a refusal names for what it shares.',
+    description: 'A leader treats the log end reported in a rejection as a successful match.',
     violates: [LC],
     remark:
-      'Entries that a follower is thought to have are not sent to it: all stands still ' +
+      'The leader does not send entries that it believes the follower has, so progress stops ' +
       'before anything is lost.',
     needs: ['partition'],
     minNodes: 3,
@@ -123,7 +127,7 @@ export const commitmentMutants: readonly RaftMutant[] = [
   },
   {
     id: 'commit-index-regress',
-    description: 'A late AppendEntries sets the commit index of a follower back.',
+    description: "A delayed AppendEntries lowers a follower's commit index.",
     violates: ['raft/monotonic-commit-index'],
     needs: ['reorder'],
     minNodes: 2,

@@ -1,4 +1,4 @@
-/** Mutants of which configuration counts, and when: D §4.1, §4.2.1; extended Raft paper §6. */
+/** Mutants of which configuration is in effect: D §4.1, §4.2.1; extended Raft paper §6. */
 import { n1LeadsThree, n2Follows } from './beginnings.ts';
 import { groupsOf } from '../membership/configuration.ts';
 import { configurationAt } from '../membership/log.ts';
@@ -16,7 +16,7 @@ const bothChanges = [
   { type, add: 'n3' },
 ];
 
-/** A cluster of n1 grows to three. Then n1 comes back as if alone, while n2 counts all three. */
+/** The cluster grows from n1 to three. n1 restarts believing it is alone; n2 counts all three. */
 const grownFromOne = {
   nodes: 3,
   options: { members: ['n1'] },
@@ -42,11 +42,11 @@ const grownFromOne = {
 export const configurationViewMutants: readonly RaftMutant[] = [
   {
     id: 'config-view-deadlock',
-    description: 'Elections go by the configuration that is committed, commitment by the latest.',
+    description: 'Elections use the committed configuration, but commits use the latest one.',
     violates: [ES],
     remark:
-      'It threatens progress: voters disagree after a crash, and nobody wins. Two changes ' +
-      'apart, their majorities do not even meet.',
+      'The documented effect is a stall: voters disagree after a crash and no candidate wins. ' +
+      'If they are two changes apart, their majorities do not even overlap.',
     needs: ['membership', 'crash'],
     minNodes: 3,
     sources: ['hashicorp/raft#522', 'hashicorp/raft#614', 'hashicorp/raft#472'],
@@ -62,11 +62,12 @@ export const configurationViewMutants: readonly RaftMutant[] = [
   },
   {
     id: 'conf-apply-gap-campaign',
-    description: 'A configuration counts when its entry is applied, and nobody waits for that.',
+    description:
+      'A configuration takes effect only when it is applied, and servers campaign without ' +
+      'waiting for that.',
     violates: [ES],
     remark:
-      'Majorities that do not meet may also commit over each other before two of their ' +
-      'leaders share a term.',
+      'Disjoint majorities may also commit conflicting entries before two leaders share a term.',
     needs: ['membership', 'crash'],
     minNodes: 3,
     sources: ['etcd-io/raft@e6ce296 (etcd-io/etcd#12134)', 'etcd-io/etcd#7280'],
@@ -77,11 +78,11 @@ export const configurationViewMutants: readonly RaftMutant[] = [
   },
   {
     id: 'promote-before-applied',
-    description: 'A learner gets its vote before it has what is committed.',
+    description: 'A learner is promoted before it has all committed entries.',
     violates: ['raft/promotion'],
     remark:
-      'It threatens progress: the cluster waits for a voter that has nothing yet. The leader ' +
-      'is caught when it gives the vote.',
+      'The documented effect is a stall: the cluster waits for a voter with an empty log. The ' +
+      'invariant catches the promotion itself.',
     needs: ['membership'],
     minNodes: 4,
     sources: ['RedisLabs/raft#12', 'RedisLabs/redisraft#48'],
@@ -108,8 +109,9 @@ export const configurationViewMutants: readonly RaftMutant[] = [
     description: 'Only the leader that began a joint configuration ever leaves it.',
     violates: ['raft/joint-is-left'],
     remark:
-      'It threatens progress, which suffers only when servers of the old configuration are ' +
-      'switched off. The leader is caught when it has committed and stays.',
+      'The documented effect is a stall, which occurs only when servers of the old ' +
+      'configuration shut down. The invariant catches a leader that commits and stays in the ' +
+      'joint configuration.',
     needs: ['membership', 'crash'],
     minNodes: 4,
     sources: ['etcd-io/raft@477ebd8 (etcd-io/etcd#12136)', 'baidu/braft#407'],

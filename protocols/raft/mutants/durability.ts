@@ -1,4 +1,4 @@
-/** Mutants of the disk: "persist before you promise" (Figure 2, persistent state). */
+/** Mutants of persistence: state must be on disk before a reply is sent (Figure 2). */
 import { n1LeadsOnDisk, n1LeadsThree, n3Follows, n3FollowsOnDisk } from './beginnings.ts';
 import type { Raft } from '../index.ts';
 import { aroundAll, withoutBarrier, type RaftMutant } from './mutant.ts';
@@ -7,7 +7,7 @@ import { missingCopy } from './remarks.ts';
 const ES = 'raft/election-safety';
 const LC = 'raft/leader-completeness';
 
-/** n2 votes for n1, crashes, comes back and is asked by n3 in the same term. */
+/** n2 votes for n1, crashes, restarts, and gets a vote request from n3 in the same term. */
 const votesTwice = [
   'fire n1 election',
   'fire n3 election',
@@ -19,7 +19,7 @@ const votesTwice = [
   'deliver n3<-n2 RequestVoteReply',
 ];
 
-/** What a leader has just appended counts as if the disk had it. */
+/** The leader treats a newly appended entry as already durable. */
 const countsItselfAtOnce = (clean: Raft) =>
   aroundAll(clean, (state, effects, handle) => {
     handle(effects);
@@ -30,7 +30,7 @@ const countsItselfAtOnce = (clean: Raft) =>
 export const durabilityMutants: readonly RaftMutant[] = [
   {
     id: 'vote-not-persisted',
-    description: 'A restart forgets for whom the server voted.',
+    description: 'A server forgets its vote when it restarts.',
     violates: [ES],
     needs: ['crash', 'reorder'],
     minNodes: 3,
@@ -40,9 +40,10 @@ export const durabilityMutants: readonly RaftMutant[] = [
   },
   {
     id: 'term-not-persisted',
-    description: 'A restart forgets the current term.',
+    description: 'A server forgets the current term when it restarts.',
     violates: [ES],
-    remark: 'A vote in a term that is long over may also elect who lacks what was committed since.',
+    remark:
+      'A vote in an old term may also elect a leader that lacks entries committed since then.',
     needs: ['crash', 'reorder'],
     minNodes: 3,
     sources: ['wenweihu86/raft-java#57', 'sofastack/sofa-jraft'],
@@ -51,7 +52,7 @@ export const durabilityMutants: readonly RaftMutant[] = [
   },
   {
     id: 'vote-reply-before-fsync',
-    description: 'A vote leaves the server before it is on disk.',
+    description: 'A server sends its vote before the vote is on disk.',
     violates: [ES],
     needs: ['crash', 'disk', 'reorder'],
     minNodes: 3,
@@ -85,8 +86,8 @@ export const durabilityMutants: readonly RaftMutant[] = [
     description: 'A candidate asks for votes before its vote for itself is on disk.',
     violates: [ES],
     remark:
-      'Who forgets its vote for itself may win the same term again: still one leader, but ' +
-      'another log.',
+      'A server that forgets its own vote may win the same term again. The term then has one ' +
+      'leader but two different logs.',
     needs: ['crash', 'disk', 'reorder'],
     minNodes: 3,
     sources: ['etcd-io/raft@e9e525d'],
@@ -177,7 +178,7 @@ export const durabilityMutants: readonly RaftMutant[] = [
   },
   {
     id: 'single-voter-emits-unstable',
-    description: 'A server that is alone applies and answers what its disk does not have yet.',
+    description: 'A single-voter leader applies and answers requests before they are on disk.',
     violates: [LC],
     remark: missingCopy,
     needs: ['crash', 'disk'],
@@ -200,9 +201,9 @@ export const durabilityMutants: readonly RaftMutant[] = [
   },
   {
     id: 'same-id-empty-disk',
-    description: 'A server whose disk is lost comes back under its old name, with its vote.',
+    description: 'A server that lost its disk rejoins as a voter under its old name.',
     violates: [LC, ES],
-    remark: 'The search mostly sees the other half first: it votes twice in a term.',
+    remark: 'The search usually finds the other effect first: the server votes twice in one term.',
     needs: ['crash', 'reorder'],
     minNodes: 3,
     sources: ['rethinkdb/rethinkdb#5289', 'Vanlightly/raft-tlaplus'],

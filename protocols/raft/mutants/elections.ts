@@ -10,7 +10,8 @@ const LIVE = 'raft/liveness';
 export const electionMutants: readonly RaftMutant[] = [
   {
     id: 'dup-vote-count',
-    description: 'A candidate counts replies, so one voter whose reply is repeated counts twice.',
+    description:
+      'A candidate counts replies instead of voters, so a duplicated reply counts twice.',
     violates: [ES],
     remark: electedByTooFew,
     needs: ['duplicate'],
@@ -35,7 +36,7 @@ export const electionMutants: readonly RaftMutant[] = [
   },
   {
     id: 'stale-vote-reply',
-    description: 'A vote that was given for an older term is counted in the current one.',
+    description: 'A candidate counts a vote from an older term.',
     violates: [ES],
     needs: ['reorder'],
     minNodes: 3,
@@ -54,7 +55,8 @@ export const electionMutants: readonly RaftMutant[] = [
   },
   {
     id: 'vote-cleared-same-term',
-    description: 'Becoming a follower forgets the vote although the term did not change.',
+    description:
+      'A server clears its vote when it becomes a follower, even if the term did not change.',
     violates: [ES],
     remark: forgottenVote,
     needs: ['reorder'],
@@ -75,13 +77,14 @@ export const electionMutants: readonly RaftMutant[] = [
   },
   {
     id: 'vote-cleared-checkquorum',
-    description: 'A leader that steps down for want of a quorum forgets its vote for itself.',
+    description: 'A leader that steps down for lack of a quorum clears its own vote.',
     violates: [],
     needs: ['check_quorum', 'partition', 'reorder'],
     minNodes: 3,
     sources: ['microsoft/CCF PR#8094'],
     control:
-      'A leader begins with a no-op of its own term, so its log refuses every rival in that term.',
+      'A leader first appends a no-op in its term, so the log check rejects every rival in ' +
+      'that term.',
     handlers: ({ onTimer }) => ({
       onTimer: {
         ...onTimer,
@@ -95,7 +98,7 @@ export const electionMutants: readonly RaftMutant[] = [
   },
   {
     id: 'vote-skip-log-check',
-    description: 'A voter does not ask whether the log of the candidate is up to date.',
+    description: "A voter does not check that the candidate's log is up to date.",
     violates: [LC],
     needs: ['partition'],
     minNodes: 3,
@@ -108,7 +111,7 @@ export const electionMutants: readonly RaftMutant[] = [
   },
   {
     id: 'vote-longest-log-wins',
-    description: 'The longer log wins an election, whatever the terms of the last entries.',
+    description: 'The longer log wins an election, regardless of the terms of the last entries.',
     violates: [LC],
     needs: ['partition'],
     minNodes: 3,
@@ -129,7 +132,9 @@ export const electionMutants: readonly RaftMutant[] = [
   },
   {
     id: 'vote-componentwise',
-    description: 'A voter wants term and index both at least its own, so two logs may block.',
+    description:
+      'A voter requires both last term and last index to be at least its own, so two servers ' +
+      'can block each other.',
     violates: [LIVE],
     needs: ['partition', 'crash'],
     minNodes: 3,
@@ -141,7 +146,7 @@ export const electionMutants: readonly RaftMutant[] = [
   },
   {
     id: 'quorum-third',
-    description: 'A third of the servers and one more count as a majority.',
+    description: 'A third of the servers plus one count as a majority.',
     violates: [ES],
     remark: electedByTooFew,
     needs: [],
@@ -172,7 +177,7 @@ export const electionMutants: readonly RaftMutant[] = [
   },
   {
     id: 'prevote-bumps-term',
-    description: 'Asking for pre-votes already begins the new term.',
+    description: 'A server increments its term when it asks for pre-votes.',
     violates: ['raft/stable-term', LIVE],
     needs: ['pre_vote', 'partition'],
     minNodes: 3,
@@ -190,7 +195,7 @@ export const electionMutants: readonly RaftMutant[] = [
   },
   {
     id: 'prevote-clears-vote',
-    description: 'Asking for pre-votes forgets the vote of the present term.',
+    description: 'A server clears its vote for the current term when it asks for pre-votes.',
     violates: [ES],
     remark: forgottenVote,
     needs: ['pre_vote', 'reorder'],
@@ -235,12 +240,12 @@ export const electionMutants: readonly RaftMutant[] = [
       followsLeaderOf: (state, term) =>
         term > state.currentTerm || (term === state.currentTerm && state.role === 'follower'),
     },
-    // Without it the candidate's next election ends the matter; a leader refuses to be asked.
+    // Without pre-vote, the candidate's next election would end the stall.
     options: { preVote: true },
   },
   {
     id: 'timer-reset-on-refused-vote',
-    description: 'A vote that is refused restarts the election timer, too.',
+    description: 'Rejecting a vote request also restarts the election timer.',
     violates: [LIVE],
     needs: ['clock'],
     minNodes: 3,
@@ -274,7 +279,7 @@ export const electionMutants: readonly RaftMutant[] = [
         },
       },
     }),
-    // Without it the other one's next election ends the matter; a leader refuses to be asked.
+    // Without pre-vote, the other server's next election would end the stall.
     options: { preVote: true },
   },
 ];

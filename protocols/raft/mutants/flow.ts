@@ -1,4 +1,4 @@
-/** Mutants of flow control (etcd/raft; dissertation §10.2.2), and of what a log no longer has. */
+/** Mutants of flow control (etcd/raft; dissertation §10.2.2) and of sending compacted entries. */
 import { n1Leads } from './beginnings.ts';
 import { aroundAll, otherwise, type RaftMutant } from './mutant.ts';
 
@@ -7,7 +7,9 @@ const LIVE = 'raft/liveness';
 export const flowMutants: readonly RaftMutant[] = [
   {
     id: 'inflight-leak',
-    description: 'A full window forgets its oldest message, so that another one may leave.',
+    description:
+      'A leader drops the oldest message from a full window, so it sends more than the window ' +
+      'allows.',
     violates: ['raft/inflight-window'],
     needs: ['loss'],
     minNodes: 3,
@@ -42,7 +44,8 @@ export const flowMutants: readonly RaftMutant[] = [
   },
   {
     id: 'probe-stuck',
-    description: 'A lost probe is never sent again: the answer to a heartbeat does not resume it.',
+    description:
+      'A lost probe is never resent, because heartbeat replies do not resume replication.',
     violates: [LIVE],
     needs: ['loss'],
     minNodes: 2,
@@ -61,7 +64,9 @@ export const flowMutants: readonly RaftMutant[] = [
   },
   {
     id: 'replicate-purged',
-    description: 'A leader goes on sending entries where its log no longer has them.',
+    description:
+      'A leader keeps sending AppendEntries for entries that it has compacted, instead of a ' +
+      'snapshot.',
     violates: ['raft/log-matching', LIVE],
     needs: ['snapshot', 'loss'],
     minNodes: 3,

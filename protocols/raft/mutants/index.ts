@@ -45,7 +45,7 @@ export const raftMutants: readonly RaftMutant[] = [
   ...stuckMutants,
 ];
 
-/** Raft with the errors of these mutants; the clean protocol for none. Ids must exist. */
+/** Raft with the given mutants applied, or correct Raft if there are none. Every id must exist. */
 export function mutatedRaft(ids: readonly string[]): Raft {
   const mutants = chosen(raftMutants, ids);
   let protocol = raft(Object.assign({}, paperRules, ...mutants.map(({ rules }) => rules)));

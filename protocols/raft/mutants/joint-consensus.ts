@@ -40,7 +40,7 @@ export const jointConsensusMutants: readonly RaftMutant[] = [
   },
   {
     id: 'joint-union-quorum',
-    description: 'In a joint configuration a majority of all its servers together suffices.',
+    description: 'In a joint configuration, a majority of the union of both groups is enough.',
     violates: [ES, LC],
     needs: ['membership'],
     minNodes: 5,
@@ -90,7 +90,8 @@ export const jointConsensusMutants: readonly RaftMutant[] = [
   {
     id: 'joint-leave-twice',
     description:
-      'A leader forgets behind other entries that it is leaving the joint configuration.',
+      'A leader leaves a joint configuration a second time if other entries follow the first ' +
+      'attempt.',
     violates: [CHANGE],
     needs: ['membership'],
     minNodes: 4,
@@ -108,7 +109,7 @@ export const jointConsensusMutants: readonly RaftMutant[] = [
   },
   {
     id: 'learner-counted',
-    description: 'The acknowledgement of a learner counts towards the majority.',
+    description: "A learner's acknowledgement counts towards the majority.",
     violates: [LC],
     needs: ['membership'],
     minNodes: 4,
@@ -135,7 +136,7 @@ export const jointConsensusMutants: readonly RaftMutant[] = [
   },
 ];
 
-/** What a joint configuration would lead to in the end, at once. */
+/** Goes directly to the configuration that would follow the joint one. */
 function inOneStep(
   configuration: Configuration,
   changes: readonly Change[],

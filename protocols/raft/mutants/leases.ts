@@ -3,7 +3,7 @@ import { aroundAll, type RaftMutant } from './mutant.ts';
 
 const LIN = 'history/linearizable';
 
-/** Clients that take part, and messages that are fast beside a lease. */
+/** Script settings: two clients, and a latency that is small compared with a lease. */
 const onClocks = { nodes: 3, clients: 2, latencyMs: 1 };
 
 const n3Leads = [
@@ -38,13 +38,13 @@ const writes = [
 
 const reads = ['c1 invoke', 'deliver n3<-c1 get', 'deliver c1<-n3 ok'];
 
-/** The new leader n1 has taken a write; the old one, n3, knows nothing of it. */
+/** The new leader n1 commits a write. Then the old leader n3 serves a read without it. */
 const writesAndReads = [...writes, ...reads];
 
 export const leaseMutants: readonly RaftMutant[] = [
   {
     id: 'lease-clock-skew',
-    description: 'A lease is as long as an election timeout, as if all clocks ran alike.',
+    description: 'A lease lasts a full election timeout, with no allowance for clock drift.',
     violates: [LIN],
     needs: ['clients', 'clocks', 'partition'],
     minNodes: 3,
@@ -68,7 +68,7 @@ export const leaseMutants: readonly RaftMutant[] = [
   },
   {
     id: 'lease-without-checkquorum',
-    description: 'A lease never runs out, and nothing makes a leader that is cut off step down.',
+    description: 'A lease never expires, and a partitioned leader never steps down.',
     violates: [LIN],
     needs: ['clients', 'clocks', 'partition'],
     minNodes: 3,
@@ -83,7 +83,7 @@ export const leaseMutants: readonly RaftMutant[] = [
   },
   {
     id: 'lease-no-vote-guard',
-    description: 'Servers vote although they have heard from a leader within its lease.',
+    description: "Servers vote even while a leader's lease is still valid.",
     violates: [LIN],
     needs: ['clients', 'clocks', 'partition'],
     minNodes: 3,
@@ -98,7 +98,7 @@ export const leaseMutants: readonly RaftMutant[] = [
   },
   {
     id: 'lease-survives-transfer',
-    description: 'A leader keeps its lease after it has told another server to be elected.',
+    description: 'A leader keeps its lease after it has told another server to take over.',
     violates: [LIN],
     needs: ['clients', 'clocks', 'transfer'],
     minNodes: 3,
@@ -129,7 +129,7 @@ export const leaseMutants: readonly RaftMutant[] = [
   },
   {
     id: 'lease-phantom-contact',
-    description: 'Any answer renews the lease, even one that says there is a newer term.',
+    description: 'Any reply renews the lease, even one that carries a newer term.',
     violates: [LIN],
     needs: ['clients', 'clocks', 'partition'],
     minNodes: 3,
@@ -161,7 +161,7 @@ export const leaseMutants: readonly RaftMutant[] = [
   },
   {
     id: 'lease-not-reset-on-restart',
-    description: 'A server that restarts has forgotten that it may not vote yet.',
+    description: "A restarted server forgets its promise not to vote during the leader's lease.",
     violates: [LIN],
     needs: ['clients', 'clocks', 'crash', 'partition'],
     minNodes: 3,

@@ -63,11 +63,12 @@ export const membershipMutants: readonly RaftMutant[] = [
   },
   {
     id: 'reconfig-two-pending',
-    description: 'A leader begins a change before the one before it is committed.',
+    description: 'A leader starts a membership change before the previous one is committed.',
     violates: ['raft/configuration-change', LC],
     remark:
-      'It threatens State Machine Safety and Leader Completeness. Two changes that are pending ' +
-      'at once are seen in the log of the leader before any majority can act on them.',
+      'The documented effect is a violation of State Machine Safety and Leader Completeness. ' +
+      "The invariant sees two pending changes in the leader's log before any majority can act " +
+      'on them.',
     needs: ['membership'],
     minNodes: 5,
     sources: ['RedisLabs/redisraft#17 (RedisLabs/raft@da936a9)'],
@@ -100,7 +101,8 @@ export const membershipMutants: readonly RaftMutant[] = [
   },
   {
     id: 'conf-resurrected-on-replay',
-    description: 'A restart forgets the configuration in its snapshot, so the removed come back.',
+    description:
+      'A restarted server ignores the configuration in its snapshot, so removed servers reappear.',
     violates: [LATEST],
     needs: ['membership', 'snapshot', 'crash'],
     minNodes: 3,
@@ -157,7 +159,7 @@ export const membershipMutants: readonly RaftMutant[] = [
   },
   {
     id: 'no-step-down-on-removal',
-    description: 'A leader goes on leading after its removal is committed.',
+    description: 'A leader does not step down after its removal is committed.',
     violates: [MEMBER],
     needs: ['membership'],
     minNodes: 3,
@@ -178,7 +180,7 @@ export const membershipMutants: readonly RaftMutant[] = [
   },
   {
     id: 'leader-without-config',
-    description: 'A server that waits to be added campaigns, and is elected.',
+    description: 'A server that has not been added yet campaigns and is elected.',
     violates: [MEMBER],
     needs: ['membership'],
     minNodes: 4,
@@ -199,7 +201,7 @@ export const membershipMutants: readonly RaftMutant[] = [
   },
   {
     id: 'progress-reset-on-conf',
-    description: 'A change of the configuration makes the leader forget what followers have.',
+    description: "A configuration change resets the leader's matchIndex for every follower.",
     violates: ['raft/monotonic-match-index'],
     needs: ['membership'],
     minNodes: 4,
@@ -223,7 +225,7 @@ export const membershipMutants: readonly RaftMutant[] = [
   },
   {
     id: 'startup-split-brain',
-    description: 'Two halves of the servers are bootstrapped, each as a cluster of its own.',
+    description: 'The two halves of the cluster are bootstrapped as separate clusters.',
     violates: [ES],
     needs: ['membership'],
     minNodes: 4,

@@ -1,4 +1,4 @@
-/** What a Raft mutant is: its rules and its options. */
+/** The type of a Raft mutant, and helpers for writing one. */
 import type { Mutant, NodeId } from '../../../sim/engine/index.ts';
 import type { Raft } from '../index.ts';
 import type { RaftEffects } from '../messages.ts';
@@ -8,28 +8,28 @@ import type { RaftState } from '../state.ts';
 
 export interface RaftMutant extends Mutant {
   readonly rules?: Partial<RaftRules>;
-  /** Handlers that do otherwise, where the error is no rule of the paper turned around. */
+  /** Replacement handlers, for bugs that cannot be expressed by replacing a rule. */
   readonly handlers?: (clean: Raft) => Partial<Raft>;
   /** Replaces the list of durable fields. */
   readonly durable?: readonly (keyof RaftState)[];
   readonly options?: Partial<RaftOptions>;
-  /** What a search asks leaders for beside operations: the administrator's part in the error. */
+  /** The administrative requests that a search must send to trigger the bug. */
   readonly requests?: readonly { readonly type: string; readonly [field: string]: string }[];
 }
 
-/** The same effects but for some, which a mutant has of its own. */
+/** Returns `effects` with some methods overridden. */
 export function otherwise(effects: RaftEffects, own: Partial<RaftEffects>): RaftEffects {
   return Object.assign(Object.create(effects) as RaftEffects, own);
 }
 
-/** What a mutant does around a handler: it calls `handle`, with effects of its own if it likes. */
+/** A wrapper around a handler. It calls `handle`, optionally with modified effects. */
 type Around = (
   state: RaftState,
   effects: RaftEffects,
   handle: (effects: RaftEffects) => void,
 ) => void;
 
-/** All handlers of messages, timers, requests and ended writes, with the same done around each. */
+/** Wraps every message, timer, request and write-completion handler in `act`. */
 export function aroundAll(clean: Raft, act: Around): Partial<Raft> {
   const messages = Object.entries(clean.onMessage).map(([type, handle]) => {
     const around = (state: RaftState, from: NodeId, message: never, effects: RaftEffects) =>
@@ -51,7 +51,7 @@ export function aroundAll(clean: Raft, act: Around): Partial<Raft> {
   };
 }
 
-/** Effects with which nothing that is sent waits for the disk. */
+/** Effects whose messages do not wait for disk writes. */
 export function withoutBarrier(effects: RaftEffects): RaftEffects {
   return otherwise(effects, { persist: () => effects.persist({ barrier: false }) });
 }

@@ -1,4 +1,4 @@
-/** Mutants of what a leader believes of its followers' logs: nextIndex and matchIndex, §5.3. */
+/** Mutants of a leader's nextIndex and matchIndex: §5.3. */
 import { n1Leads, n1WritesAmongFive, n3FollowsAmongFive, n3Overtakes } from './beginnings.ts';
 import { type RaftMutant } from './mutant.ts';
 import { missingCopy } from './remarks.ts';
@@ -9,7 +9,8 @@ const SMS = 'raft/state-machine-safety';
 export const progressMutants: readonly RaftMutant[] = [
   {
     id: 'match-from-last-index',
-    description: 'A follower acknowledges its whole log, not only what the message proved.',
+    description:
+      'A follower acknowledges its whole log, not only the prefix that the message verified.',
     violates: [LC],
     remark: missingCopy,
     needs: ['partition'],
@@ -32,7 +33,7 @@ export const progressMutants: readonly RaftMutant[] = [
   },
   {
     id: 'match-regress',
-    description: 'An old acknowledgement lowers what is known to be replicated.',
+    description: 'A delayed acknowledgement lowers matchIndex.',
     violates: ['raft/monotonic-match-index'],
     needs: ['reorder'],
     minNodes: 2,
@@ -52,7 +53,7 @@ export const progressMutants: readonly RaftMutant[] = [
   },
   {
     id: 'next-le-match',
-    description: 'A late refusal sets the next index back behind what is known to match.',
+    description: 'A delayed rejection moves nextIndex to or below matchIndex.',
     violates: ['raft/match-below-next'],
     needs: ['reorder'],
     minNodes: 2,
@@ -80,7 +81,7 @@ export const progressMutants: readonly RaftMutant[] = [
   },
   {
     id: 'stale-append-reply',
-    description: 'An acknowledgement from an earlier leadership counts for the present one.',
+    description: 'A leader counts an acknowledgement from one of its earlier terms.',
     violates: [LC],
     remark: missingCopy,
     needs: ['reorder', 'partition'],
@@ -91,13 +92,13 @@ export const progressMutants: readonly RaftMutant[] = [
       nodes: 5,
       steps: [
         ...n1WritesAmongFive,
-        // n3 wins term 2 with n4 and n5; what it writes takes the place of both entries.
+        // n3 wins term 2 with n4 and n5, and its entry overwrites both entries.
         ...n3FollowsAmongFive,
         'deliver n1<-n3 AppendEntries',
         'deliver n2<-n3 AppendEntries',
         'deliver n4<-n3 AppendEntries',
         'deliver n5<-n3 AppendEntries',
-        // n1 leads term 3, has another entry at 2, and takes n2's old answer for an answer to it.
+        // n1 leads term 3 with a new entry at index 2, and counts n2's old reply for it.
         'fire n1 election',
         'deliver n2<-n1 RequestVote term=3',
         'deliver n4<-n1 RequestVote term=3',
@@ -117,8 +118,7 @@ export const progressMutants: readonly RaftMutant[] = [
   },
   {
     id: 'leader-init-race',
-    description:
-      'A new leader counts with what it knew when it last led: it begins afresh too late.',
+    description: 'A re-elected leader uses the matchIndex values from its previous term.',
     violates: [LC, SMS],
     remark: missingCopy,
     needs: ['partition'],
@@ -130,11 +130,11 @@ export const progressMutants: readonly RaftMutant[] = [
       steps: [
         ...n1WritesAmongFive,
         'deliver n1<-n2 AppendEntriesReply match=2',
-        // n3 wins term 2 with n4 and n5; n1 and n5 have its entry in place of both.
+        // n3 wins term 2 with n4 and n5. Its entry overwrites both entries on n1 and n5.
         ...n3FollowsAmongFive,
         'deliver n1<-n3 AppendEntries',
         'deliver n5<-n3 AppendEntries',
-        // n1 leads term 3, has another entry at 2, and still believes that n2 has what is there.
+        // n1 leads term 3 with a new entry at index 2, and still believes that n2 has index 2.
         'fire n1 election',
         'deliver n2<-n1 RequestVote term=3',
         'deliver n4<-n1 RequestVote term=3',

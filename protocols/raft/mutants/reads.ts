@@ -8,7 +8,7 @@ const LIN = 'history/linearizable';
 export const readMutants: readonly RaftMutant[] = [
   {
     id: 'read-local-leader',
-    description: 'A leader answers reads without making sure that it still leads.',
+    description: 'A leader answers reads without confirming that it is still the leader.',
     violates: [LIN],
     needs: ['clients', 'partition'],
     minNodes: 3,
@@ -32,7 +32,7 @@ export const readMutants: readonly RaftMutant[] = [
   },
   {
     id: 'read-index-dup-context',
-    description: 'Rounds of heartbeats share a number, so a late answer confirms a newer read.',
+    description: 'Heartbeat rounds share one number, so a delayed reply confirms a newer read.',
     violates: [LIN],
     needs: ['clients', 'reorder', 'partition'],
     minNodes: 3,
@@ -42,7 +42,7 @@ export const readMutants: readonly RaftMutant[] = [
   },
   {
     id: 'read-quorum-minus-one',
-    description: 'A read takes one confirmation less than a majority.',
+    description: 'A read needs one confirmation fewer than a majority.',
     violates: [LIN],
     needs: ['clients', 'partition'],
     minNodes: 3,
@@ -52,7 +52,7 @@ export const readMutants: readonly RaftMutant[] = [
   },
   {
     id: 'read-before-apply',
-    description: 'A read is answered before the state machine has come as far as its index.',
+    description: 'A read is answered before the state machine has applied its read index.',
     violates: [LIN],
     needs: ['clients'],
     minNodes: 3,
@@ -79,7 +79,7 @@ export const readMutants: readonly RaftMutant[] = [
   },
   {
     id: 'read-before-restart-replay',
-    description: 'A server that has just come back answers reads before it has applied its log.',
+    description: 'A restarted server answers reads before it has applied its log.',
     violates: [LIN],
     needs: ['clients', 'crash'],
     minNodes: 1,

@@ -1,16 +1,16 @@
-/** Why a stricter invariant is first to see an error, where the reason is the same for several. */
+/** Remarks shared by several mutants. Each explains why a stricter invariant fires first. */
 
-/** `raft/match-on-disk`; in the end something that was committed is lost. */
+/** For bugs that `raft/match-on-disk` catches before a committed entry is lost. */
 export const missingCopy =
-  'A copy that is not on its disk is seen when a leader counts it; what is lost with it ' +
-  'comes later.';
+  'The invariant fires as soon as a leader counts a copy that is not on disk. Data loss would ' +
+  'come later.';
 
-/** `raft/lasting-vote`; in the end a term has two leaders. */
+/** For bugs that `raft/lasting-vote` catches before a term has two leaders. */
 export const forgottenVote =
-  'A vote that is gone from its disk is seen at once; that it is given again comes later, ' +
+  'The invariant fires as soon as a vote disappears from disk. A second vote would come later, ' +
   'if at all.';
 
-/** `raft/leader-completeness`; in the end a term has two leaders. */
+/** For bugs that `raft/leader-completeness` catches before a term has two leaders. */
 export const electedByTooFew =
-  'Whom too few have elected lacks what is committed; that shows before somebody else ' +
-  'wins its term.';
+  'A leader elected by too few voters lacks committed entries. That is detected before a ' +
+  'second leader wins the same term.';

@@ -10,7 +10,7 @@ const LM = 'raft/log-matching';
 export const replicationMutants: readonly RaftMutant[] = [
   {
     id: 'truncate-on-stale-ae',
-    description: 'A follower cuts its log behind every AppendEntries, conflict or not.',
+    description: 'A follower truncates its log on every AppendEntries, even without a conflict.',
     violates: [LC],
     remark: missingCopy,
     needs: ['reorder', 'duplicate'],
@@ -34,11 +34,12 @@ export const replicationMutants: readonly RaftMutant[] = [
   },
   {
     id: 'append-without-conflict-check',
-    description: 'New entries go behind the old ones, conflicting or not.',
+    description:
+      'A follower appends new entries after its old ones without checking for conflicts.',
     violates: [LM],
     remark:
-      'A follower may hear with the new entries that they are committed, and apply the old ' +
-      'ones in their place.',
+      'The same message may mark the new entries as committed, and the follower then applies ' +
+      'the old ones instead.',
     needs: ['partition'],
     minNodes: 3,
     sources: ['willemt/raft (SandTable WRaft#1)'],
@@ -75,8 +76,8 @@ export const replicationMutants: readonly RaftMutant[] = [
     description: 'A follower does not check the entry before the new ones.',
     violates: [LM],
     remark:
-      'What a follower has taken up wrongly counts for a majority, so a later leader may ' +
-      'lack what was committed.',
+      'Wrongly accepted entries count towards a majority, so a later leader may lack a ' +
+      'committed entry.',
     needs: ['loss'],
     minNodes: 3,
     sources: ['Raft §5.3'],
@@ -88,7 +89,7 @@ export const replicationMutants: readonly RaftMutant[] = [
   },
   {
     id: 'prev-index-only',
-    description: 'A follower checks that there is an entry before the new ones, but not its term.',
+    description: 'A follower checks that the previous entry exists, but not its term.',
     violates: [LM],
     needs: ['partition'],
     minNodes: 3,
@@ -101,7 +102,7 @@ export const replicationMutants: readonly RaftMutant[] = [
   },
   {
     id: 'zero-indexed-log',
-    description: 'The first entry has number 0, which also means that there is no entry before.',
+    description: 'The first entry has index 0, which is also the value for no previous entry.',
     violates: [LM],
     needs: ['loss'],
     minNodes: 3,
@@ -136,7 +137,9 @@ export const replicationMutants: readonly RaftMutant[] = [
   },
   {
     id: 'leader-appends-at-commit',
-    description: 'A leader puts new entries behind the commit index, over its own older ones.',
+    description:
+      'A leader writes new entries right after the commit index, overwriting its own ' +
+      'uncommitted ones.',
     violates: [LAO],
     needs: [],
     minNodes: 1,

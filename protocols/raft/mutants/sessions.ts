@@ -9,11 +9,10 @@ const LIN = 'history/linearizable';
 export const sessionMutants: readonly RaftMutant[] = [
   {
     id: 'dedup-table-not-in-snapshot',
-    description: 'Snapshots leave the client sessions out, so a retry is applied once more.',
+    description: 'Snapshots omit the client sessions, so a retried request is applied twice.',
     violates: ['history/exactly-once'],
     remark:
-      'Whoever reads a value that is there twice gets an answer that no order explains, and ' +
-      'that is asked first.',
+      'A read of the duplicated value is not linearizable, and linearizability is checked first.',
     needs: ['snapshot', 'clients', 'loss', 'crash', 'alone'],
     minNodes: 1,
     sources: ['dissertation §6.3', 'MIT 6.5840 lab 4'],
@@ -58,11 +57,10 @@ export const sessionMutants: readonly RaftMutant[] = [
   },
   {
     id: 'retry-no-dedup',
-    description: 'A request that is retried is applied once more.',
+    description: 'A retried request is applied twice.',
     violates: ['history/exactly-once'],
     remark:
-      'Whoever reads a value that is there twice gets an answer that no order explains, and ' +
-      'that is asked first.',
+      'A read of the duplicated value is not linearizable, and linearizability is checked first.',
     needs: ['loss', 'clients'],
     minNodes: 1,
     sources: ['dissertation §6.3', 'MIT 6.5840 lab 4'],
@@ -70,7 +68,7 @@ export const sessionMutants: readonly RaftMutant[] = [
   },
   {
     id: 'dedup-at-propose',
-    description: 'Duplicates are looked for when a request comes in, not when it is applied.',
+    description: 'A leader checks for duplicates when a request arrives, not when it is applied.',
     violates: ['history/exactly-once', LIN],
     needs: ['clients', 'loss'],
     minNodes: 3,

@@ -10,14 +10,14 @@ const LM = 'raft/log-matching';
 /** n1 commits its no-op with n2 and compacts it; n3 has nothing. */
 const n1Compacts = [...n1LeadsThree];
 
-/** n3, which was out of reach, is behind the compacted log: its answer makes n1 send a snapshot. */
+/** n3 was unreachable and is behind the compacted log, so its reply makes n1 send a snapshot. */
 const snapshotToN3 = [
   'request n1 put x 1',
   'deliver n3<-n1 AppendEntries prev=1/1',
   'deliver n1<-n3 AppendEntriesReply',
 ];
 
-/** An installed snapshot changes more than it should, before all of it is written. */
+/** Applies `change` to the state after a snapshot is installed, but before it is persisted. */
 function afterInstalling(
   change: (state: RaftState, snapshot: Snapshot) => void,
 ): NonNullable<RaftMutant['handlers']> {
@@ -39,13 +39,13 @@ function afterInstalling(
   });
 }
 
-/** A snapshot reaches n3 after the entries that it stands for, and more, were acknowledged. */
+/** A snapshot reaches n3 after n3 has acknowledged the entries it covers, and later ones. */
 const lateSnapshot = [
   ...n1Leads,
   'request n1 put x 1',
   'deliver n2<-n1 AppendEntries prev=0/0',
   'deliver n1<-n2 AppendEntriesReply',
-  // n3 answers before the entries reach it, so a snapshot of 1 is on its way as well.
+  // n3 replies before the entries reach it, so n1 also sends a snapshot up to index 1.
   'fire n1 heartbeat',
   'deliver n3<-n1 AppendEntries prev=0/0 +0',
   'deliver n1<-n3 AppendEntriesReply',
@@ -61,7 +61,9 @@ const lateSnapshot = [
 export const snapshotMutants: readonly RaftMutant[] = [
   {
     id: 'snapshot-keeps-suffix',
-    description: 'Entries behind an installed snapshot stay although they conflict with it.',
+    description:
+      'A follower keeps the entries after an installed snapshot even if its log conflicts with ' +
+      'the snapshot.',
     violates: [LM],
     needs: ['snapshot', 'partition'],
     minNodes: 3,
@@ -70,7 +72,7 @@ export const snapshotMutants: readonly RaftMutant[] = [
   },
   {
     id: 'snapshot-truncates-good-suffix',
-    description: 'An installed snapshot throws away the acknowledged entries behind it.',
+    description: 'Installing a snapshot discards the acknowledged entries after it.',
     violates: [LC],
     remark: missingCopy,
     needs: ['snapshot', 'reorder'],
@@ -85,7 +87,7 @@ export const snapshotMutants: readonly RaftMutant[] = [
   },
   {
     id: 'stale-snapshot-rewinds',
-    description: 'A snapshot older than what is committed here is installed.',
+    description: 'A follower installs a snapshot that is older than its commit index.',
     violates: ['raft/monotonic-commit-index'],
     needs: ['snapshot', 'reorder'],
     minNodes: 3,
@@ -124,20 +126,20 @@ export const snapshotMutants: readonly RaftMutant[] = [
   },
   {
     id: 'snapshot-reply-no-term-check',
-    description: 'The answer to a snapshot of an earlier leadership counts for the present one.',
+    description: 'A leader counts a snapshot reply from one of its earlier terms.',
     violates: [],
     needs: ['snapshot', 'reorder'],
     minNodes: 3,
     sources: ['braft (Specula)', 'sofastack/sofa-jraft (Specula)'],
     rules: { countsSnapshotReply: () => true },
     control:
-      'What it says stays true: the snapshot is of committed entries, which the follower has on ' +
-      'disk and every later leader has, too. Harm needs a reply that also moves the match beyond ' +
-      'the snapshot, as in braft.',
+      'The reply is still true: the snapshot covers committed entries, which the follower has ' +
+      'on disk and every later leader also has. The bug is harmful only if the reply also ' +
+      'moves matchIndex past the snapshot, as in braft.',
   },
   {
     id: 'snapshot-chunk-dup',
-    description: 'A repeated piece of a snapshot is appended once more.',
+    description: 'A duplicated snapshot chunk is appended twice.',
     violates: ['protocol/handlers-do-not-throw'],
     needs: ['snapshot', 'pieces', 'duplicate'],
     minNodes: 3,
@@ -164,8 +166,8 @@ export const snapshotMutants: readonly RaftMutant[] = [
     description: 'The term of a compacted entry reads as zero, and zero matches everything.',
     violates: [LM, LC],
     remark:
-      'Nor is a snapshot sent, so where a majority needs whoever lacks it nothing is ' +
-      'committed any more.',
+      'The leader also sends no snapshot, so commits stop if the majority needs the lagging ' +
+      'follower.',
     needs: ['snapshot', 'loss'],
     minNodes: 3,
     sources: ['willemt/raft PR#118 item 1', 'atomix/atomix#1036', 'etcd-io/raft PR#31'],
@@ -202,7 +204,7 @@ export const snapshotMutants: readonly RaftMutant[] = [
   },
   {
     id: 'last-term-lost',
-    description: 'A server with all of its log compacted takes its last term for zero.',
+    description: 'A server whose log is fully compacted treats its last term as zero.',
     violates: [LC],
     needs: ['snapshot', 'partition'],
     minNodes: 3,
@@ -218,7 +220,7 @@ export const snapshotMutants: readonly RaftMutant[] = [
   },
   {
     id: 'snapshot-clears-vote',
-    description: 'Installing a snapshot forgets the vote of the term.',
+    description: 'Installing a snapshot clears the vote for the current term.',
     violates: ['raft/election-safety'],
     remark: forgottenVote,
     needs: ['snapshot', 'reorder'],
@@ -231,11 +233,11 @@ export const snapshotMutants: readonly RaftMutant[] = [
   {
     id: 'snapshot-needed-off-by-one',
     description:
-      'A leader sends entries where its log begins, though it lacks the one before them.',
+      'A leader sends entries instead of a snapshot when the preceding entry is already compacted.',
     violates: ['raft/liveness'],
     remark:
-      'It threatens State Machine Safety where the term of what is compacted reads as ' +
-      'zero and matches (`prev-zero-always-matches`). Here the follower refuses for ever.',
+      'This violates State Machine Safety if a compacted term reads as zero and matches ' +
+      '(`prev-zero-always-matches`). Here the follower rejects the entries forever.',
     needs: ['snapshot', 'partition'],
     minNodes: 3,
     sources: ['willemt/raft PR#118 item 2 (SandTable WRaft#2)', 'RedisLabs/raft#47'],
@@ -243,11 +245,13 @@ export const snapshotMutants: readonly RaftMutant[] = [
   },
   {
     id: 'vote-during-snapshot-install',
-    description: 'A server empties its log when a snapshot begins to arrive, and votes meanwhile.',
+    description:
+      'A server empties its log when a snapshot starts to arrive, and can vote before it is ' +
+      'complete.',
     violates: [LC],
     remark:
-      'Where the transfer breaks off, the server has no log, wants no snapshot of what it ' +
-      'had committed, and holds all up.',
+      'If the transfer is interrupted, the server has no log and rejects snapshots of what it ' +
+      'had committed, which blocks progress.',
     needs: ['snapshot', 'pieces', 'partition'],
     minNodes: 3,
     sources: ['canonical/raft@2a38d3d'],

@@ -1,9 +1,11 @@
-/** Mutants of asynchronous storage writes (etcd/raft, doc.go): append and apply are steps. */
+/**
+ * Mutants of asynchronous storage (etcd/raft, doc.go), where append and apply are separate events.
+ */
 import { n1LeadsThree, n2Follows, n3CatchesUp } from './beginnings.ts';
 import { withoutBarrier, type RaftMutant } from './mutant.ts';
 import { missingCopy } from './remarks.ts';
 
-/** n2 leads term 1, and its entry is on its way to its disk when n3 has won term 2 with n1. */
+/** n2 leads term 1. Its entry is still being written when n3 wins term 2 with n1. */
 const twoLeadOneAfterTheOther = [
   'fire n2 election',
   'deliver n2 disk',
@@ -23,7 +25,9 @@ const twoLeadOneAfterTheOther = [
 export const storageMutants: readonly RaftMutant[] = [
   {
     id: 'async-append-aba',
-    description: 'The end of a write counts for whatever has taken the place of what was written.',
+    description:
+      'A completed write marks an index as durable even if its entry has been replaced since ' +
+      '(an ABA problem).',
     violates: ['raft/leader-completeness'],
     remark: missingCopy,
     needs: ['crash', 'disk', 'partition'],
@@ -53,7 +57,7 @@ export const storageMutants: readonly RaftMutant[] = [
   },
   {
     id: 'snapshot-answer-before-fsync',
-    description: 'A follower says that it has what a snapshot brings before its disk has it.',
+    description: 'A follower acknowledges a snapshot before it is on disk.',
     violates: ['raft/match-on-disk'],
     needs: ['disk', 'snapshot'],
     minNodes: 3,
@@ -69,7 +73,7 @@ export const storageMutants: readonly RaftMutant[] = [
   },
   {
     id: 'snapshot-apply-race',
-    description: 'A batch that ends after a snapshot was installed sets lastApplied back.',
+    description: 'An apply batch that finishes after a snapshot was installed lowers lastApplied.',
     violates: ['raft/monotonic-last-applied'],
     needs: ['snapshot', 'reorder'],
     minNodes: 3,
@@ -110,7 +114,7 @@ export const storageMutants: readonly RaftMutant[] = [
   },
   {
     id: 'apply-skip-on-page',
-    description: 'What was committed while a batch was being applied is passed over.',
+    description: 'Entries that are committed while a batch is being applied are skipped.',
     violates: ['history/linearizable'],
     needs: ['clients'],
     minNodes: 1,
@@ -136,7 +140,7 @@ export const storageMutants: readonly RaftMutant[] = [
         'fire n1 apply',
         'c1 invoke',
         'deliver n1<-c1 put',
-        // n2 hears that 1 is committed, and while it applies that, that 2 is.
+        // n2 learns that index 1 is committed. While applying it, n2 learns that index 2 is too.
         'deliver n2<-n1 AppendEntries prev=1/1 +1',
         'deliver n1<-n2 AppendEntriesReply match=2',
         'fire n1 apply',

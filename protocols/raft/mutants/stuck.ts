@@ -1,4 +1,4 @@
-/** Mutants of replication that break no promise but this one: that the cluster gets on. */
+/** Mutants that violate only liveness. */
 import { isVoter } from '../membership/configuration.ts';
 import { configurationOf } from '../state.ts';
 import { otherwise, type RaftMutant } from './mutant.ts';
@@ -8,7 +8,7 @@ const LIVE = 'raft/liveness';
 export const stuckMutants: readonly RaftMutant[] = [
   {
     id: 'prevote-reply-own-term',
-    description: 'Who refuses a pre-vote does not say that there is a newer term.',
+    description: 'A server that rejects a pre-vote does not report its newer term.',
     violates: [LIVE],
     needs: ['pre_vote', 'partition', 'crash'],
     minNodes: 3,
@@ -53,7 +53,8 @@ export const stuckMutants: readonly RaftMutant[] = [
   },
   {
     id: 'commit-stops-at-old-term',
-    description: 'A leader looks no further when the first open entry is of an earlier term.',
+    description:
+      'A leader stops committing if the first uncommitted entry is from an earlier term.',
     violates: [LIVE],
     needs: [],
     minNodes: 3,
@@ -64,7 +65,7 @@ export const stuckMutants: readonly RaftMutant[] = [
   },
   {
     id: 'wrong-nack-hint',
-    description: 'A refusal names the end of the log, not where it begins to differ.',
+    description: "A rejection reports the end of the follower's log instead of the first conflict.",
     violates: [LIVE],
     needs: ['partition'],
     minNodes: 3,
@@ -91,7 +92,7 @@ export const stuckMutants: readonly RaftMutant[] = [
   },
   {
     id: 'empty-retry-forever',
-    description: 'What a leader sends again after an answer has no entries.',
+    description: "A leader's retry after a reply contains no entries.",
     violates: [LIVE],
     needs: ['loss'],
     minNodes: 3,
@@ -113,7 +114,7 @@ export const stuckMutants: readonly RaftMutant[] = [
   },
   {
     id: 'snapshot-status-lost',
-    description: 'A piece of a snapshot that got lost is never sent again.',
+    description: 'A lost snapshot chunk is never resent.',
     violates: [LIVE],
     needs: ['snapshot', 'pieces', 'loss'],
     minNodes: 3,
@@ -135,7 +136,9 @@ export const stuckMutants: readonly RaftMutant[] = [
   },
   {
     id: 'quota-leak',
-    description: 'Entries that are committed still count as uncommitted, until there is no room.',
+    description:
+      'Committed entries still count towards the limit on uncommitted entries, until the ' +
+      'leader rejects all requests.',
     violates: ['liveness/core-makes-progress'],
     needs: [],
     minNodes: 1,

@@ -11,7 +11,7 @@ const toAny = ['n1', 'n2', 'n3'].map((to) => ({ type: 'transfer-leadership', to 
 export const transferMutants: readonly RaftMutant[] = [
   {
     id: 'transfer-to-learner',
-    description: 'Leadership is handed to a learner, which never takes it.',
+    description: 'Leadership is transferred to a learner, which never takes over.',
     violates: ['raft/transfer-target'],
     needs: ['membership', 'transfer'],
     minNodes: 4,
@@ -34,11 +34,11 @@ export const transferMutants: readonly RaftMutant[] = [
   },
   {
     id: 'transfer-accepts-proposals',
-    description: 'A leader takes up requests although it has told another server to take over.',
+    description: 'A leader accepts requests after it has told another server to take over.',
     violates: [WHOLE],
     remark:
-      'It threatens progress: the target loses the election to whoever has the new entry. The ' +
-      'leader is caught when it appends it.',
+      'The documented effect is a stall: the target loses the election to a server that has ' +
+      'the new entry. The invariant catches the leader when it appends the entry.',
     needs: ['transfer'],
     minNodes: 2,
     sources: ['hashicorp/raft#581 (@62eaa1c)'],
@@ -51,11 +51,11 @@ export const transferMutants: readonly RaftMutant[] = [
   },
   {
     id: 'transfer-to-lagging',
-    description: 'A server is told to take over before it has all of the log.',
+    description: 'A server is told to take over before it has the whole log.',
     violates: [WHOLE],
     remark:
-      'It threatens progress: the target loses its election, and nobody leads meanwhile. The ' +
-      'leader is caught when it sends TimeoutNow.',
+      'The documented effect is a stall: the target loses its election, and there is no leader ' +
+      'meanwhile. The invariant catches the leader when it sends TimeoutNow.',
     needs: ['transfer'],
     minNodes: 2,
     sources: ['Ongaro, dissertation §3.10', 'etcd-io/raft TestLeaderTransferToSlowFollower'],
@@ -65,11 +65,11 @@ export const transferMutants: readonly RaftMutant[] = [
   },
   {
     id: 'timeout-now-during-persist',
-    description: 'Who is told to take over campaigns at once, whatever is still to be written.',
+    description: 'A transfer target campaigns immediately, without waiting for its pending writes.',
     violates: ['raft/election-safety'],
     remark:
-      'It threatens Leader Completeness. Here the target has acknowledged all of its log, so ' +
-      'what a crash takes is its vote for itself.',
+      'The documented effect is a violation of Leader Completeness. Here the target has ' +
+      'acknowledged its whole log, so a crash loses only its own vote.',
     needs: ['transfer', 'disk', 'crash', 'reorder'],
     minNodes: 3,
     sources: ['canonical/raft@f65b6e7'],

@@ -1,4 +1,4 @@
-/** Mutants that write in two steps what belongs together: a crash may come between them. */
+/** Mutants that split one atomic write in two, so that a crash can fall between them. */
 import { n1Leads, n1LeadsOnDisk, n3FollowsOnDisk } from './beginnings.ts';
 import { Machine } from '../../common/index.ts';
 import { otherwise, type RaftMutant } from './mutant.ts';
@@ -9,12 +9,12 @@ const LC = 'raft/leader-completeness';
 export const twoWritesMutants: readonly RaftMutant[] = [
   {
     id: 'vote-term-torn-write',
-    description: 'A new term and the vote in it are written one after the other.',
+    description: 'A new term and the vote in it are persisted in two separate writes.',
     violates: [],
     needs: ['crash', 'disk', 'reorder'],
     minNodes: 3,
     sources: ['RedisLabs/raft@854a06d', 'hashicorp/raft persistVote'],
-    control: 'The vote leaves after both writes, and a term without a vote is a legal state.',
+    control: 'The vote is sent after both writes, and a term without a vote is a legal state.',
     handlers: ({ onMessage }) => ({
       onMessage: {
         ...onMessage,
@@ -36,7 +36,7 @@ export const twoWritesMutants: readonly RaftMutant[] = [
   },
   {
     id: 'hardstate-lost-on-log-rewrite',
-    description: 'Compaction writes the file anew, without the vote of the present term.',
+    description: 'Compaction rewrites the log file without the vote for the current term.',
     violates: ['raft/election-safety'],
     remark: forgottenVote,
     needs: ['snapshot', 'crash', 'reorder'],
@@ -82,7 +82,8 @@ export const twoWritesMutants: readonly RaftMutant[] = [
   },
   {
     id: 'truncate-then-append-crash',
-    description: 'A follower first cuts its log on disk, then writes what it had and what is new.',
+    description:
+      'A follower first truncates its log on disk, then rewrites the old and new entries.',
     violates: [LC],
     remark: missingCopy,
     needs: ['crash', 'disk', 'duplicate'],
@@ -95,7 +96,7 @@ export const twoWritesMutants: readonly RaftMutant[] = [
           const { log, currentTerm } = state;
           const { term, prevLogIndex, prevLogTerm, entries } = message;
           const fits = term >= currentTerm && log.termAt(prevLogIndex) === prevLogTerm;
-          // In memory nothing is lost: the message has all that is cut.
+          // Nothing is lost in memory, because the message contains every truncated entry.
           if (fits && prevLogIndex + entries.length >= log.lastIndex) {
             log.truncate(prevLogIndex);
             effects.persist({ barrier: false });
@@ -122,7 +123,7 @@ export const twoWritesMutants: readonly RaftMutant[] = [
   },
   {
     id: 'applied-index-torn',
-    description: 'A snapshot says up to where it goes before it has the state machine of then.',
+    description: "A snapshot's index is persisted before the matching state machine contents.",
     violates: ['history/linearizable'],
     needs: ['snapshot', 'clients', 'crash', 'disk', 'alone'],
     minNodes: 1,
@@ -186,7 +187,7 @@ export const twoWritesMutants: readonly RaftMutant[] = [
   },
   {
     id: 'log-snapshot-mismatch-on-restart',
-    description: 'An installed snapshot is written first, and the log that fits it afterwards.',
+    description: 'An installed snapshot and the matching log are persisted in two separate writes.',
     violates: ['raft/log-matching', 'raft/state-machine-safety', LC],
     remark: missingCopy,
     needs: ['snapshot', 'crash', 'disk', 'partition'],
@@ -218,7 +219,7 @@ export const twoWritesMutants: readonly RaftMutant[] = [
       syncMs: 1,
       options: { snapshot_threshold: 1 },
       steps: [
-        // n3 leads term 1 and has two entries, of which nobody hears.
+        // n3 leads term 1 and has two entries that no other server receives.
         'fire n3 election',
         'deliver n3 disk',
         'deliver n1<-n3 RequestVote',
@@ -227,7 +228,7 @@ export const twoWritesMutants: readonly RaftMutant[] = [
         'deliver n3 disk',
         'request n3 put x 1',
         'deliver n3 disk',
-        // n1 leads term 2, commits with n2 and compacts; n3 lacks what is gone.
+        // n1 leads term 2, commits with n2 and compacts; n3 lacks the compacted entries.
         'fire n1 election',
         'deliver n1 disk',
         'deliver n2<-n1 RequestVote term=2',

@@ -16,7 +16,7 @@ export function countIn(group: readonly NodeId[], voters: readonly NodeId[]): nu
   return count;
 }
 
-/** What a group of so many servers has decided by these votes; an empty group agrees to all. */
+/** The result of a vote in a group of `servers` servers. An empty group always agrees. */
 export function voteResult(
   servers: number,
   quorum: number,
@@ -29,7 +29,7 @@ export function voteResult(
 
 /**
  * The highest index that a quorum of the group holds. `matches` has one number per server and may
- * be reordered. Infinity for an empty group, which holds nobody up.
+ * be reordered. Returns Infinity for an empty group, so that it never blocks a commit.
  */
 export function committedIndex(matches: number[], quorum: number): number {
   return matches.length === 0 ? Infinity : nthLargest(matches, quorum);

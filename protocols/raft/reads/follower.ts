@@ -1,6 +1,6 @@
 /**
- * Reads at followers: Ongaro's dissertation, §6.4, last paragraphs. The leader says up to where the
- * follower must have applied; the follower answers from its own state.
+ * Follower reads: Ongaro's dissertation, §6.4, last paragraphs. The leader supplies a read index.
+ * The follower answers from its own state once it has applied that index.
  */
 import type { RequestId } from '../../../sim/engine/index.ts';
 import { answerRead, redirect } from '../client.ts';
@@ -10,7 +10,7 @@ import type { AskedRead, RaftState } from '../state.ts';
 import { adoptNewerTerm } from '../terms.ts';
 import { optionsOf } from '../options.ts';
 
-/** The follower asks on behalf of its client, and waits no longer than for an election. */
+/** Requests a read index for a client's read, and waits at most one election timeout. */
 export function askLeader(
   state: RaftState,
   { client, sequence }: RequestId,
@@ -29,7 +29,7 @@ export function askLeader(
   }
 }
 
-/** A read is named for ever by its client, so an answer fits whenever it comes. */
+/** Client and sequence identify a read uniquely, so even a delayed reply matches the right one. */
 export function onReadIndexReply(
   rules: RaftRules,
   state: RaftState,
@@ -42,7 +42,7 @@ export function onReadIndexReply(
   state.asked = state.asked.map((read) => (keyOf(read) === key ? { ...read, readIndex } : read));
 }
 
-/** Answers what this server has applied far enough for. */
+/** Answers the reads whose read index this server has applied. */
 export function settleAsked(rules: RaftRules, state: RaftState, effects: RaftEffects): void {
   for (const read of state.asked) {
     if (read.readIndex === 0 || !rules.isApplied(state, read.readIndex)) continue;
@@ -52,7 +52,7 @@ export function settleAsked(rules: RaftRules, state: RaftState, effects: RaftEff
   }
 }
 
-/** No answer from the leader, or this server lags too far behind: the client may ask elsewhere. */
+/** The leader did not reply or this server lags too far, so redirect the client. */
 export function onReadTimer(state: RaftState, key: string, effects: RaftEffects): void {
   const read = state.asked.find((asked) => keyOf(asked) === key);
   if (read === undefined) return;

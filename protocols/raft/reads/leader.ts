@@ -14,7 +14,7 @@ import type { RaftState, Read } from '../state.ts';
 import { adoptNewerTerm } from '../terms.ts';
 import { optionsOf } from '../options.ts';
 
-/** A client wants to read. False: the read goes through the log like any other request. */
+/** Handles a client's read. Returns false if the request must go through the log. */
 export function onRead(
   rules: RaftRules,
   state: RaftState,
@@ -37,20 +37,20 @@ export function onRead(
 }
 
 /**
- * §6.4.1: a majority was reached so short a time ago that none of it can have voted for another
- * leader since, as long as clocks keep to `clockBoundMs`.
+ * §6.4.1: whether a majority responded so recently that none of it can have voted for another
+ * leader since. Assumes that clock drift stays within `clockBoundMs`.
  */
 function holdsLease(rules: RaftRules, state: RaftState, effects: RaftEffects): boolean {
   const { reading } = state;
   const options = optionsOf(state);
   if (options.reads !== 'lease' || reading === null || reading.confirmedAtMs === null) return false;
-  // Whoever was told to begin an election at once waits for nobody's promise.
+  // A transfer target's election bypasses the followers' promises not to vote.
   if (reading.isHandedOver) return false;
   if (!rules.mayTakeReadIndex(state) || !rules.isApplied(state, state.commitIndex)) return false;
   return rules.leaseRuns(effects.now(), reading.confirmedAtMs, rules.leaseMs(options));
 }
 
-/** A follower asks on behalf of its client: it is told the index where a client is told a value. */
+/** Handles a follower's request like a client's read, but replies with the index, not the value. */
 export function onReadIndex(
   rules: RaftRules,
   state: RaftState,
@@ -64,7 +64,7 @@ export function onReadIndex(
   takeUp(rules, state, read, effects);
 }
 
-/** A read waits at the leader; one that comes again takes the place of the one before. */
+/** Queues a read at the leader. A retried read replaces its earlier copy. */
 function takeUp(rules: RaftRules, state: RaftState, read: Read, effects: RaftEffects): void {
   const reading = readingOf(state);
   reading.waiting = [...reading.waiting.filter((other) => !isSame(other, read)), read];
@@ -81,8 +81,8 @@ function begin(state: RaftState, read: Read): void {
 }
 
 /**
- * Answers what may be answered. Called whenever a round may have been acknowledged or an entry
- * applied; reads that came before the leader had committed anything begin now.
+ * Answers the reads that are ready. Called whenever a round may have been acknowledged or an entry
+ * applied. Also starts the reads that arrived before the leader's first commit.
  */
 export function settleReads(rules: RaftRules, state: RaftState, effects: RaftEffects): void {
   if (state.asked.length > 0) settleAsked(rules, state, effects);
@@ -104,7 +104,7 @@ export function settleReads(rules: RaftRules, state: RaftState, effects: RaftEff
   }
 }
 
-/** §6.4, 4: a follower that has asked waits for its own state machine, not for the leader's. */
+/** §6.4, 4: a follower read waits for the follower's state machine, not the leader's. */
 function isReady(rules: RaftRules, state: RaftState, { asker, readIndex }: Read): boolean {
   return asker !== null || rules.isApplied(state, readIndex);
 }

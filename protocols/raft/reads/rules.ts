@@ -1,37 +1,39 @@
 /**
- * The rules of reads without a log entry (Ongaro's dissertation, §6.4) and of leases (§6.4.1), one
- * function each; `rules.ts` has them all together.
+ * The rules for reads without a log entry (Ongaro's dissertation, §6.4) and for leases (§6.4.1).
+ * `../rules.ts` merges these with the other rules.
  */
 import { optionsOf, type RaftOptions } from '../options.ts';
 import { majorityOf } from '../quorum/majority.ts';
 import type { RaftState } from '../state.ts';
 
 export const readRules = {
-  /** §6.4, 1: not before an entry of the own term is committed: until then the index may lag. */
+  /** §6.4, 1: the leader must commit an entry in its term first, or its commit index may lag. */
   mayTakeReadIndex: (state: RaftState): boolean =>
     state.log.termAt(state.commitIndex) === state.currentTerm,
 
-  /** §6.4, 3: each read waits for a round of heartbeats that began after it had come in. */
+  /** §6.4, 3: each read waits for a heartbeat round that started after the read arrived. */
   nextRound: (round: number): number => round + 1,
 
-  /** §6.4, 3: the servers of a group that have to acknowledge a round. */
+  /** §6.4, 3: how many servers of a group must acknowledge a round. */
   readQuorum: majorityOf,
 
-  /** §6.4, 3: the round in which the read waits is acknowledged. */
+  /** §6.4, 3: whether the read's round has been acknowledged. */
   isConfirmed: (round: number, acknowledgedRound: number): boolean => acknowledgedRound >= round,
 
-  /** §6.4, 4: the state machine has come as far as the read must see. */
+  /** §6.4, 4: whether the state machine has applied the read index. */
   isApplied: (state: RaftState, readIndex: number): boolean => state.lastApplied >= readIndex,
 
-  /** §6.4.1: no follower votes before so much time has passed, however its clock runs. */
+  /** §6.4.1: the lease duration. No follower votes earlier if clock drift is within the bound. */
   leaseMs: ({ electionTimeoutMinMs, clockBoundMs }: RaftOptions): number =>
     electionTimeoutMinMs - clockBoundMs,
 
-  /** §6.4.1: a lease begins when the heartbeats leave that are acknowledged later, and it ends. */
+  /** §6.4.1: whether a lease is valid. It starts when the acknowledged heartbeats were sent. */
   leaseRuns: (nowMs: number, confirmedAtMs: number, leaseMs: number): boolean =>
     nowMs >= confirmedAtMs && nowMs - confirmedAtMs < leaseMs,
 
-  /** §6.4.1, §4.2.3: whom a leader has reached votes for nobody for an election timeout. */
+  /**
+   * §6.4.1, §4.2.3: after hearing from a leader, a server does not vote for an election timeout.
+   */
   keepsPromise: (state: RaftState, nowMs: number): boolean =>
     state.leaderContactAt >= 0 &&
     nowMs - state.leaderContactAt < optionsOf(state).electionTimeoutMinMs,

@@ -1,4 +1,4 @@
-/** What the monitors of primary–backup replication read of a world. */
+/** Helpers that the primary-backup invariants use to read node states. */
 import type { WorldView } from '../../../sim/engine/index.ts';
 import type { Entry } from '../messages.ts';
 import type { ReplicationState } from '../state.ts';
@@ -9,7 +9,7 @@ export function stateOf(world: WorldView, node: number): ReplicationState | null
   return (world.nodes[node]?.state ?? null) as ReplicationState | null;
 }
 
-/** What the node would still hold after a crash now; null: nothing. */
+/** The log on the node's disk, or null if there is none. */
 export function durableLog(world: WorldView, node: number): Log<Entry> | null {
   const durable: Partial<ReplicationState> | null | undefined = world.nodes[node]?.durable;
   return durable?.log ?? null;

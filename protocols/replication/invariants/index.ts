@@ -1,4 +1,4 @@
-/** The invariants of primary–backup replication; what clients see is in `invariants/history`. */
+/** The primary-backup invariants. Client-visible checks are in `invariants/history`. */
 import type { Invariant } from '../../../sim/engine/index.ts';
 import { acknowledgedSurvives } from '../../../invariants/index.ts';
 import { stateOf } from './cluster.ts';
@@ -10,7 +10,7 @@ const survives = acknowledgedSurvives(
   {
     id: 'replication/acknowledged-survives',
     title: 'every write that a primary acknowledged is in the logs of all later primaries',
-    source: 'the specification, "Replication Strategies" (RPO = 0); Budhiraja et al. 1993, Pb4',
+    source: 'Budhiraja et al. 1993, Pb4 (a recovery point objective of 0)',
   },
   {
     role: 'primary',
@@ -23,7 +23,7 @@ const survives = acknowledgedSurvives(
   },
 );
 
-/** In the order in which they are asked: the first to find something ends the run. */
+/** In checking order. The first violation ends the run. */
 export const replicationInvariants: readonly Invariant[] = [
   onePrimary,
   visibleIsStored,

@@ -1,4 +1,4 @@
-/** The fencing token is worth something only while one node bears it. */
+/** A fencing token works only if a single node holds it. */
 import { finish, mix } from '../../../sim/engine/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
@@ -6,7 +6,7 @@ import { stateOf } from './cluster.ts';
 
 export const onePrimary: Invariant = {
   id: 'replication/one-primary-an-epoch',
-  title: 'no two nodes are the primary of one epoch',
+  title: 'an epoch has at most one primary',
   source: 'Budhiraja et al. 1993, Pb1; Liskov and Cowling 2012, §4.2',
   create: () => new OnePrimary(new Map()),
 };

@@ -1,4 +1,4 @@
-/** Log shipping in order: one entry has one past. */
+/** Log matching: an entry determines all entries before it. */
 import { finish, mix } from '../../../sim/engine/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { LogCursor } from '../../common/index.ts';
@@ -8,7 +8,7 @@ import { durableLog } from './cluster.ts';
 
 export const sameLog: Invariant = {
   id: 'replication/same-log',
-  title: 'two logs with an entry of one epoch at one position are equal up to it',
+  title: 'if two logs have an entry with the same epoch and position, they are equal up to it',
   source: 'Liskov and Cowling 2012, §4.1: backups process Prepare messages in order',
   create: () => new SameLog(new Map(), new Map()),
 };
@@ -21,9 +21,9 @@ interface Link {
 }
 
 /**
- * Reads what is on disks. An entry that only its primary's memory had is gone after a crash, and
- * nobody has heard of it: another one may take its place, in the same epoch.
- * O(changed entries) after an event.
+ * Reads disks, not memory. A crash loses an entry that was only in the primary's memory. No other
+ * node has seen it, so another entry may take its place in the same epoch. O(changed entries) after
+ * an event.
  */
 class SameLog implements Monitor {
   /** By position and epoch: `4/2`. */

@@ -1,4 +1,4 @@
-/** Each mode's promise at the moment in which it is given: so many disks have the write. */
+/** A write that becomes visible is on as many disks as the acknowledgement mode promises. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { ReplicationOptions } from '../options.ts';
 import { describeAt, isSameEntry, nodeIdOf } from '../../../invariants/index.ts';
@@ -6,12 +6,12 @@ import { durableLog, stateOf } from './cluster.ts';
 
 export const visibleIsStored: Invariant = {
   id: 'replication/visible-is-stored',
-  title: 'what a primary answers or lets others read is on as many disks as its mode promises',
-  source: 'MySQL 8.0 manual, 19.4.10 (AFTER_SYNC); the specification, "Replication Strategies"',
+  title: 'a write that a primary acknowledges or exposes is on as many disks as its mode promises',
+  source: 'MySQL 8.0 manual, 19.4.10 (AFTER_SYNC)',
   create: () => new VisibleIsStored(new Map()),
 };
 
-/** A primary as it was last seen. */
+/** A primary's last observed state. */
 interface Seen {
   readonly epoch: number;
   readonly upTo: number;
@@ -32,7 +32,7 @@ class VisibleIsStored implements Monitor {
     const upTo = Math.max(state.committed, state.applied);
     const before = this.seen.get(node);
     this.seen.set(node, { epoch, upTo });
-    // What it had applied as a backup was acknowledged by another primary.
+    // Entries that it applied as a backup were acknowledged by another primary.
     if (before?.epoch !== epoch) return null;
     for (let index = before.upTo + 1; index <= upTo; index++) {
       const entry = log.at(index);
@@ -45,8 +45,12 @@ class VisibleIsStored implements Monitor {
       const on = holders.length === 0 ? 'no disk' : `the disks of ${holders.join(', ')} only`;
       const what = describeAt(index, entry);
       return {
-        message: `${name} counts ${what} as done, which is on ${on}: its mode promises ${wanted}`,
-        facts: [{ text: `${name} counts ${what} as done`, node: name, event: world.eventIndex }],
+        message:
+          `${name} treats ${what} as committed, ` +
+          `which is on ${on}, but its mode promises ${wanted}`,
+        facts: [
+          { text: `${name} treats ${what} as committed`, node: name, event: world.eventIndex },
+        ],
       };
     }
     return null;
@@ -57,7 +61,7 @@ class VisibleIsStored implements Monitor {
   }
 }
 
-/** Said once more, and not asked of the protocol: it is what is checked. */
+/** Computed independently of the protocol, because that is the code under test. */
 function disksPromised(world: WorldView): number {
   const { acknowledgement, waitFor } = world.options as ReplicationOptions;
   const { length } = world.nodes;

@@ -1,3 +1,3 @@
-/** Two-phase commit, with the rules to override. */
+/** Two-phase commit and its overridable rules. */
 export { twoPhaseCommit } from './index.ts';
 export { twoPhaseRules as paperRules, type CommitRules } from './rules.ts';

@@ -27,7 +27,7 @@ export function onRefused(
   abort(state, transaction, reason, effects);
 }
 
-/** Phase 1 begins: who has something to write, and asks all for their votes. */
+/** Starts phase 1: finds the shards that have writes, and asks all shards for their votes. */
 export function prepare(
   rules: CommitRules,
   state: CommitState,
@@ -38,7 +38,7 @@ export function prepare(
   const writers = new Set(steps.filter(writes).map(([, key]) => homeOf(state, key)));
   transaction.phase = 'preparing';
   if (rules.preCommits && writers.size > 0) {
-    // A coordinator that comes back must know of what it has begun: it is a participant, too.
+    // The coordinator is also a participant, so that it knows the transaction after a restart.
     writers.add(effects.self);
     if (!shards.includes(effects.self)) shards.push(effects.self);
   }
@@ -48,7 +48,7 @@ export function prepare(
   askVotes(transaction, effects);
 }
 
-/** The coordinator's own vote in three-phase commit is on its disk before it asks for others'. */
+/** In three-phase commit, the coordinator persists its own vote before it asks for others. */
 function volunteer(
   rules: CommitRules,
   state: CommitState,
@@ -61,7 +61,7 @@ function volunteer(
   vote(rules, state, workspace, participants, effects);
 }
 
-/** Asks whoever has not voted. */
+/** Sends Prepare to the shards that have not voted. */
 export function askVotes(transaction: Transaction, effects: CommitEffects): void {
   const { id, participants, shards, answered } = transaction;
   for (const shard of shards) {
@@ -83,7 +83,7 @@ export function onPrepared(
   transaction.silence = 0;
   if (!transaction.shards.every((shard) => transaction.answered.includes(shard))) return;
   if (transaction.participants.length === 0) {
-    // Nothing to decide: everybody has only read.
+    // All shards were read-only, so there is nothing to decide.
     finish(state, transaction, effects);
   } else if (rules.preCommits) {
     transaction.phase = 'pre-committing';
@@ -92,7 +92,7 @@ export function onPrepared(
   } else decide(rules, state, transaction, effects);
 }
 
-/** Skeen 1981: everybody learns that all have voted yes before anybody commits. */
+/** Skeen 1981: every participant learns that all voted yes before any of them commits. */
 export function askPreCommits(transaction: Transaction, effects: CommitEffects): void {
   const { id, participants, answered } = transaction;
   for (const node of participants) {
@@ -116,7 +116,7 @@ export function onPreCommitted(
   }
 }
 
-/** GL §3.1: the commit record is what makes the transaction committed. */
+/** GL §3.1: writing the commit record is the commit point. */
 export function decide(
   rules: CommitRules,
   state: CommitState,
@@ -187,7 +187,7 @@ function answerOf({ request, command, steps, values }: Transaction): Answer {
   return { client, sequence, response: { type: 'ok', value } };
 }
 
-/** Presumed abort: nothing is written, nobody acknowledges; whoever misses it will ask. */
+/** Presumed abort: nothing is logged or acknowledged. A participant that misses it will ask. */
 export function abort(
   state: CommitState,
   transaction: Transaction,

@@ -1,12 +1,12 @@
-/** The detector: one shard gathers who waits for whom, and ends every cycle that it sees. */
+/** The deadlock detector: one shard collects the waits-for graph and breaks every cycle in it. */
 import type { NodeId } from '../../../sim/engine/index.ts';
 import { findCycle, victimOf } from '../locking/deadlocks.ts';
 import type { CommitEffects, WaitsFor } from './messages.ts';
 import type { CommitState } from './state.ts';
 
 /**
- * Reports are of different moments, so a cycle may be gone by now, or never have been: that costs
- * its victim an attempt, and nothing else.
+ * Reports come from different moments, so a cycle may be a phantom. That only costs the victim one
+ * attempt.
  */
 export function onWaitsFor(
   state: CommitState,

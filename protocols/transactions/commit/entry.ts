@@ -1,4 +1,4 @@
-/** Two- and three-phase commit in scenarios: their options, their invariants, their mutants. */
+/** Registers two- and three-phase commit for scenarios: their options, invariants and mutants. */
 import { z } from 'zod';
 import {
   threePhaseInvariants,
@@ -22,31 +22,42 @@ const optionsSchema = z
     coordinator: z
       .string()
       .optional()
-      .describe('The node that coordinates all transactions: n1. Left out: whoever is asked.'),
+      .describe(
+        'The node that coordinates all transactions, such as n1. Default: the node that the ' +
+          'client contacts.',
+      ),
     ...homeOptions,
     deadlocks: z
       .enum(deadlockPolicies, { error: `expected ${deadlockPolicies.join(', ')}` })
       .optional()
       .describe(
-        'What is done about deadlocks. wait-die, wound-wait: prevention by age. ordering: locks ' +
-          'are taken in the order of keys. detection: by a waits-for graph. timeout: who waits ' +
-          'too long gives up. none: nothing. Default: wait-die.',
+        'The deadlock policy. wait-die (default), wound-wait: prevention by transaction age. ' +
+          'ordering: locks are taken in key order. detection: a waits-for graph. timeout: a ' +
+          'transaction aborts if it waits too long. none: deadlocks are not handled.',
       ),
     termination: z
       .enum(['coordinator', 'cooperative'], { error: 'expected coordinator or cooperative' })
       .optional()
-      .describe('Whom a participant in doubt asks; cooperative: its fellows, too.'),
+      .describe(
+        'Which nodes an in-doubt participant asks: the coordinator, or (cooperative) also the ' +
+          'other participants.',
+      ),
     resend_ms: milliseconds.describe(
-      'What is not answered is said again after so long; left out: by the latency.',
+      'How long a node waits before it resends an unanswered message. Default: scaled to the ' +
+        'latency.',
     ),
     patience: z
       .int()
       .min(1)
       .max(1_000_000)
       .optional()
-      .describe('After so many times without an answer a node counts as failed. Default 4.'),
-    lock_timeout_ms: milliseconds.describe('With timeout: how long a step waits for its lock.'),
-    detect_ms: milliseconds.describe('With detection: how often shards report who waits.'),
+      .describe('A node counts as failed after this many unanswered resends. Default: 4.'),
+    lock_timeout_ms: milliseconds.describe(
+      'With deadlocks: timeout, how long a step waits for its lock.',
+    ),
+    detect_ms: milliseconds.describe(
+      'With deadlocks: detection, how often shards report waiting transactions.',
+    ),
     ...attemptOptions,
   })
   .describe('Options of the commit protocols.');
@@ -70,7 +81,8 @@ export const twoPhaseCommitEntry: ProtocolEntry = {
 
 export const threePhaseCommitEntry: ProtocolEntry = {
   name: 'three-phase-commit',
-  description: 'Two-phase commit with one phase more: nobody blocks, unless links are cut.',
+  description:
+    'Two-phase commit with an extra phase: non-blocking under crashes, unsafe in a partition.',
   create: () => erase(threePhaseCommit()),
   optionsSchema,
   options,
@@ -105,7 +117,7 @@ function options(
   });
 }
 
-/** A coordinator of its own, two shards: the smallest world in which parts can disagree. */
+/** A dedicated coordinator and two shards: the smallest cluster in which shards can disagree. */
 function searchOptions(needs: readonly string[]): Readonly<Record<string, unknown>> {
   return {
     patience: 1,

@@ -1,4 +1,4 @@
-/** A shard executes steps under strict two-phase locking: BHG §3; deadlock policies of locking/. */
+/** A shard executes steps under strict two-phase locking: BHG §3. See locking/ for deadlocks. */
 import type { NodeId } from '../../../sim/engine/index.ts';
 import { waitDie, woundWait, type Verdict, type Wait } from '../locking/deadlocks.ts';
 import { acquire, blockersOf, type Claim, type Grant } from '../locking/locks.ts';
@@ -33,7 +33,7 @@ export function onExecute(
   const workspace = known ?? openWorkspace(state, id, from, age, effects.choose(EPOCHS));
   if (workspace.phase !== 'active' || position < workspace.position) return;
   if (epoch !== null && epoch !== workspace.epoch) {
-    // A late first step has begun the transaction anew after it was lost.
+    // The workspace was lost, and a delayed first step has since opened a new one.
     giveUp(rules, state, workspace, 'lost', effects);
     return;
   }
@@ -56,7 +56,7 @@ export function onExecute(
   settleWait(rules, state, workspace, effects);
 }
 
-/** The coordinator asks again: the answer is on its way, or got lost, or is still to come. */
+/** Answers a resent step: either its result, or that it still waits for its lock. */
 function repeat(
   { id, position, waits, found, coordinator, epoch }: Workspace,
   effects: CommitEffects,
@@ -65,7 +65,7 @@ function repeat(
   else effects.send(coordinator, { type: 'Executed', id, position, value: found, epoch });
 }
 
-/** Has the lock; does the step in the transaction's own workspace. */
+/** Performs a step in the transaction's workspace, once it has the lock. */
 function perform(
   rules: CommitRules,
   state: CommitState,
@@ -90,7 +90,7 @@ function perform(
   effects.send(coordinator, { type: 'Executed', id, position, value: held, epoch });
 }
 
-/** What the policy says of a step that has to wait, and of all who wait for the same lock. */
+/** Applies the deadlock policy to a waiting step and to all others that wait for the same lock. */
 function settleWait(
   rules: CommitRules,
   state: CommitState,
@@ -102,7 +102,7 @@ function settleWait(
   if (deadlocks === 'detection') keepDetecting(state, effects);
   const lock = state.locks.find(({ key }) => key === step?.[1]);
   for (const claim of lock?.queue.slice() ?? []) {
-    // Whoever was wounded before has left the queue, and others may have moved up.
+    // Wounded transactions have left the queue, and others may have moved up.
     if (lock?.queue.includes(claim) !== true) continue;
     const { dies, wounds } = verdictOn(rules, state, claim, blockersOf(lock, claim));
     if (dies) end(rules, state, claim.transaction, 'died', effects);
@@ -121,7 +121,7 @@ function verdictOn(
   return rules.waits(claim, blockers);
 }
 
-/** Ends a transaction unless it has voted: then it is the coordinator's to end it. */
+/** Aborts a transaction unless it has voted. After that, only the coordinator may decide. */
 function end(
   rules: CommitRules,
   state: CommitState,
@@ -133,7 +133,7 @@ function end(
   if (workspace?.phase === 'active') giveUp(rules, state, workspace, reason, effects);
 }
 
-/** Before its vote a shard may always give up (GL §3); all that it holds is free at once. */
+/** A shard may abort at any time before it votes (GL §3). This releases all its locks. */
 export function giveUp(
   rules: CommitRules,
   state: CommitState,
@@ -149,7 +149,7 @@ export function giveUp(
   serve(rules, state, forgetWorkspace(state, id), effects);
 }
 
-/** Those who got their lock go on. */
+/** Resumes the steps that were granted their locks. */
 export function serve(
   rules: CommitRules,
   state: CommitState,
@@ -180,7 +180,7 @@ export function onEndDeadlock(
   if (workspaceOf(state, id)?.waits === true) end(rules, state, id, 'deadlock', effects);
 }
 
-/** Reports who waits here, and once more when nobody does any longer. */
+/** Reports this shard's waiting transactions, and sends a last, empty report when none remain. */
 export function onDetectTimer(state: CommitState, effects: CommitEffects): void {
   state.detects = false;
   const waits = waitsHere(state, effects.self);
@@ -208,5 +208,5 @@ function waitsHere({ locks }: CommitState, shard: NodeId): readonly Wait[] {
 }
 
 function detectorOf({ options, nodes }: CommitState): NodeId {
-  return (options.shards ?? nodes)[0] as NodeId; // There is a shard.
+  return (options.shards ?? nodes)[0] as NodeId; // There is at least one shard.
 }

@@ -1,4 +1,4 @@
-/** Two-phase and three-phase commit: which handler serves which message. */
+/** Two-phase and three-phase commit: maps messages to handlers. */
 import type { Protocol } from '../../../sim/engine/index.ts';
 import { leaderless, withLoopback } from '../../common/index.ts';
 import * as coordinator from './coordinator.ts';
@@ -15,7 +15,7 @@ import { start, type CommitState } from './state.ts';
 
 export type CommitProtocol = Protocol<CommitState, CommitMessage, CommitTimer, CommitOptions>;
 
-/** Made from its rules; the papers' own when none are given. */
+/** Builds the protocol from a set of rules, by default the papers'. */
 export function twoPhaseCommit(rules: CommitRules = twoPhaseRules): CommitProtocol {
   const paper =
     'Gray and Lamport, Consensus on Transaction Commit, 2006, §3; presumed abort: Mohan, ' +

@@ -1,4 +1,4 @@
-/** Who hears nothing asks, and who is in doubt for long terminates: MLO §3, BHG §7.4 and §7.5. */
+/** Timeouts, inquiries and the termination protocol: MLO §3, BHG §7.4 and §7.5. */
 import type { NodeId } from '../../../sim/engine/index.ts';
 import { abort, askPreCommits, askVotes, decide } from './coordinator.ts';
 import { giveUp } from './execution.ts';
@@ -18,14 +18,14 @@ import {
   type Workspace,
 } from './state.ts';
 
-/** Says again what got lost, and notices who has been silent for too long. */
+/** Resends unanswered messages, and detects nodes that have been silent for too long. */
 export function onTickTimer(rules: CommitRules, state: CommitState, effects: CommitEffects): void {
   state.ticks = false;
   for (const transaction of state.transactions.slice()) {
     pursue(rules, state, transaction, effects);
   }
   for (const { id, participants, acknowledged } of state.decisions) {
-    // An undelivered decision of a transaction that is still being written is not to be told.
+    // Do not announce a decision that is still being written to disk.
     if (transactionOf(state, id) !== undefined) continue;
     for (const node of participants) {
       if (!acknowledged.includes(node)) effects.send(node, { type: 'Commit', id });
@@ -49,13 +49,13 @@ function pursue(
   else if (phase === 'executing') proceed(rules, state, transaction, effects);
   else if (phase === 'preparing') askVotes(transaction, effects);
   else if (phase === 'pre-committing') {
-    // BHG §7.5: all have voted yes, and whoever does not answer now has failed.
+    // BHG §7.5: all have voted yes, so treat participants that stay silent as failed.
     if (isLate) decide(rules, state, transaction, effects);
     else askPreCommits(transaction, effects);
   }
 }
 
-/** A participant asks what has become of a transaction. */
+/** A participant asks for a transaction's outcome. */
 function ask(
   rules: CommitRules,
   state: CommitState,
@@ -74,14 +74,14 @@ function ask(
     if (workspaceOf(state, id) === undefined) return;
   }
   if (standings.length > 0) workspace.standings = [];
-  // In two-phase commit a coordinator that is back asks itself, and presumes.
+  // In two-phase commit, a restarted coordinator asks itself, and then presumes abort.
   const isAsked = coordinator !== effects.self || !rules.preCommits;
   const peers = peersOf(rules, state, workspace, effects.self);
   const asked = new Set(isAsked ? [coordinator, ...peers] : peers);
   for (const node of asked) effects.send(node, { type: 'Inquire', id });
 }
 
-/** The other participants, where they are asked, too. */
+/** The other participants, if the termination protocol asks them too. */
 function peersOf(
   rules: CommitRules,
   { options }: CommitState,
@@ -93,7 +93,7 @@ function peersOf(
   return workspace.participants.filter((node) => node !== self);
 }
 
-/** The coordinator is silent: what those who are in doubt know together may be enough. */
+/** The coordinator is silent, so try to decide from what the in-doubt participants know. */
 function terminate(
   rules: CommitRules,
   state: CommitState,
@@ -118,8 +118,8 @@ function terminate(
 }
 
 /**
- * BHG §7.5: of those who have been up since their votes the first decides. Who was down may have
- * missed a decision, until all are back and were down, too: then there is none.
+ * BHG §7.5: the first participant that has been up since its vote decides. One that was down may
+ * have missed a decision. It may decide only if all participants are back and all were down.
  */
 function isFirst({ participants, standings, wasDown }: Workspace, self: NodeId): boolean {
   const equals = standings.filter((one) => one.wasDown === wasDown);
@@ -147,7 +147,7 @@ export function onInquire(
     const { phase: standing, wasDown } = workspace;
     effects.send(from, { type: 'Stands', id, standing, wasDown });
   } else {
-    // BHG §7.4: who has not voted may abort, and must not vote yes any more.
+    // BHG §7.4: a participant that has not voted may abort, and must then never vote yes.
     if (workspace !== undefined) giveUp(rules, state, workspace, 'lost', effects);
     state.outcomes.set(id, 'aborted');
     effects.persist();
@@ -155,7 +155,7 @@ export function onInquire(
   }
 }
 
-/** MLO §3.2: of what is unknown, or was never logged, it is presumed that it was aborted. */
+/** MLO §3.2: a transaction that is unknown or was never logged is presumed aborted. */
 function answerAsCoordinator(
   rules: CommitRules,
   state: CommitState,
@@ -164,7 +164,7 @@ function answerAsCoordinator(
   effects: CommitEffects,
 ): void {
   const isUnderWay = transactionOf(state, id) !== undefined;
-  // A shard that has only read has nothing to commit, and the decision is not kept for its sake.
+  // A read-only shard has nothing to commit, and the decision is not kept for it.
   const isParticipant = decisionOf(state, id)?.participants.includes(from) === true;
   if (rules.presumesAbort(isUnderWay) && !isParticipant) {
     effects.send(from, { type: 'Abort', id });

@@ -4,28 +4,29 @@ import type { Wait } from '../locking/deadlocks.ts';
 import type { Age, Mode } from '../locking/locks.ts';
 import type { Step } from '../operations.ts';
 
-/** A transaction's name: `n1.2.7` is the seventh that n1 has begun in its second life. */
+/** A transaction id. `n1.2.7` is transaction 7 of incarnation 2 of n1. */
 export type TransactionId = string;
 
 /**
- * Tells a workspace from others that a shard has had for the transaction: a late first step opens
- * one anew, whose locks have a gap. It is drawn, for a count would have to wait for the disk.
+ * Distinguishes a shard's workspaces for one transaction. A delayed first step can open a second
+ * workspace, after the first one's locks were released. The value is random, because a counter
+ * would need a disk write.
  */
 export type Epoch = number;
 
-/** What a client is told when the transaction commits. */
+/** The client's response if the transaction commits. */
 export type Answer = RequestId & { readonly response: Response };
 
-/** Coordinator to shard: do this step, once its lock is yours. */
+/** Coordinator to shard: acquire the lock and perform this step. */
 export interface Execute {
   readonly type: 'Execute';
   readonly id: TransactionId;
   readonly age: Age;
-  /** Which step of the transaction it is, in the order in which they are done. */
+  /** The step's position in execution order. */
   readonly position: number;
   readonly step: Step;
   readonly mode: Mode;
-  /** Of the workspace that has done the earlier steps at this shard; null: there are none. */
+  /** The workspace that performed earlier steps at this shard, or null if there were none. */
   readonly epoch: Epoch | null;
 }
 
@@ -45,33 +46,33 @@ export interface Waiting {
   readonly position: number;
 }
 
-/** Why a shard gives a transaction up; after `misfit` no retry will help. */
+/** Why a shard aborts a transaction. Retrying cannot fix `misfit` (a step of the wrong type). */
 export type Reason = 'died' | 'wounded' | 'deadlock' | 'timeout' | 'lost' | 'misfit';
 
-/** The shard has given the transaction up: it votes no, asked or unasked. */
+/** The shard has aborted the transaction. This is a no vote, and may be sent unprompted. */
 export interface Refused {
   readonly type: 'Refused';
   readonly id: TransactionId;
   readonly reason: Reason;
 }
 
-/** Phase 1: can you commit? `participants` are those who have something to write. */
+/** Phase 1: requests a vote. `participants` are the shards that have writes. */
 export interface Prepare {
   readonly type: 'Prepare';
   readonly id: TransactionId;
-  /** Of the workspace that has done the steps at this shard; null: there were none. */
+  /** The workspace that performed the steps at this shard, or null if there were none. */
   readonly epoch: Epoch | null;
   readonly participants: readonly NodeId[];
 }
 
-/** The vote yes; who has only read is done. */
+/** A yes vote. A read-only shard is finished after sending it. */
 export interface Prepared {
   readonly type: 'Prepared';
   readonly id: TransactionId;
   readonly readOnly: boolean;
 }
 
-/** Three-phase commit only (Skeen 1981): everybody has voted yes. */
+/** Three-phase commit only (Skeen 1981): all participants have voted yes. */
 export interface PreCommit {
   readonly type: 'PreCommit';
   readonly id: TransactionId;
@@ -99,36 +100,36 @@ export interface Acknowledge {
   readonly id: TransactionId;
 }
 
-/** What has become of it? Asked by whoever has heard nothing for a while. */
+/** Asks for a transaction's outcome. Sent after a period of silence. */
 export interface Inquire {
   readonly type: 'Inquire';
   readonly id: TransactionId;
 }
 
-/** The coordinator is still at it. */
+/** The coordinator is still working on the transaction. */
 export interface Active {
   readonly type: 'Active';
   readonly id: TransactionId;
 }
 
-/** How far a participant is that is in doubt, too. */
+/** The state of an in-doubt participant. */
 export type Standing = 'prepared' | 'pre-committed';
 
 export interface Stands {
   readonly type: 'Stands';
   readonly id: TransactionId;
   readonly standing: Standing;
-  /** The sender has crashed since its vote, and knows less than others may. */
+  /** The sender has crashed since its vote, so it may have missed a decision. */
   readonly wasDown: boolean;
 }
 
-/** Shard to detector: all who wait here, and for whom. */
+/** Shard to detector: this shard's edges of the waits-for graph. */
 export interface WaitsFor {
   readonly type: 'WaitsFor';
   readonly waits: readonly Wait[];
 }
 
-/** Detector to shard: end this one, which waits at your place. */
+/** Detector to shard: abort this waiting transaction. */
 export interface EndDeadlock {
   readonly type: 'EndDeadlock';
   readonly id: TransactionId;
@@ -152,12 +153,12 @@ export type CommitMessage =
   | WaitsFor
   | EndDeadlock;
 
-/** `tick` asks again what got lost; `backoff` and `lock` belong to a transaction, their key. */
+/** `tick` resends lost messages. `backoff` and `lock` have a transaction id as their key. */
 export type CommitTimer = 'tick' | 'backoff' | 'lock' | 'detect';
 
 export type CommitEffects = Effects<CommitMessage, CommitTimer>;
 
-/** A message in a few words: `n1.1.3 append y`, `n1.1.3 read-only`. */
+/** A one-line summary of a message: `n1.1.3 append y`, `n1.1.3 read-only`. */
 export function describeMessage(message: CommitMessage): string {
   switch (message.type) {
     case 'Execute': {

@@ -1,4 +1,4 @@
-/** The mutants of two-phase commit: one deliberate, documented error each. */
+/** The mutants of two-phase commit: one deliberate, documented bug each. */
 import { withErrors, type RuleMutant } from '../../common/index.ts';
 import { twoPhaseCommit, type CommitProtocol } from './index.ts';
 import { twoPhaseRules, type CommitRules } from './rules.ts';
@@ -11,7 +11,7 @@ const LINEARIZABLE = 'history/linearizable';
 export const commitMutants: readonly RuleMutant<CommitRules>[] = [
   {
     id: '2pc-decision-not-logged',
-    description: 'The coordinator says Commit before the decision is on its disk.',
+    description: 'The coordinator sends Commit before the decision is on its disk.',
     violates: [DURABLE, ATOMICITY],
     needs: ['clients', 'crash', 'disk'],
     minNodes: 2,
@@ -29,7 +29,7 @@ export const commitMutants: readonly RuleMutant<CommitRules>[] = [
   },
   {
     id: '2pc-timeout-commit',
-    description: 'A participant in doubt that hears nothing commits by itself.',
+    description: 'An in-doubt participant commits on its own after a timeout.',
     violates: [ATOMICITY, DURABLE],
     needs: ['clients', 'crash'],
     minNodes: 2,
@@ -38,7 +38,8 @@ export const commitMutants: readonly RuleMutant<CommitRules>[] = [
   },
   {
     id: '2pc-nonblocking-wrong',
-    description: 'Participants in doubt abort when none of those they reach knows a decision.',
+    description:
+      'In-doubt participants abort if none of the nodes that they can reach knows the decision.',
     violates: [ATOMICITY],
     needs: ['clients', 'crash', 'cooperative'],
     minNodes: 2,
@@ -47,7 +48,8 @@ export const commitMutants: readonly RuleMutant<CommitRules>[] = [
   },
   {
     id: '2pc-indoubt-as-abort',
-    description: 'A coordinator whose disk is slow takes the decision for failed, and aborts.',
+    description:
+      'A coordinator with a slow disk assumes that writing the decision failed, and aborts.',
     violates: [ATOMICITY],
     needs: ['clients', 'disk'],
     minNodes: 2,
@@ -66,7 +68,8 @@ export const commitMutants: readonly RuleMutant<CommitRules>[] = [
   {
     id: '2pc-lazy-recovery-vs-group-commit',
     description:
-      'A transaction whose commit is still being written counts as aborted when asked for.',
+      'The coordinator answers an inquiry with Abort while the commit record is still being ' +
+      'written.',
     violates: [ATOMICITY],
     needs: ['clients', 'disk'],
     minNodes: 2,
@@ -76,7 +79,7 @@ export const commitMutants: readonly RuleMutant<CommitRules>[] = [
   {
     id: '2pl-early-release',
     description:
-      'A shard gives back its write locks when it votes, not when it learns the outcome.',
+      'A shard releases its write locks when it votes, instead of when it learns the outcome.',
     violates: ['transactions/locks-exclude', LINEARIZABLE],
     needs: ['clients'],
     minNodes: 2,
@@ -85,7 +88,7 @@ export const commitMutants: readonly RuleMutant<CommitRules>[] = [
   },
 ];
 
-/** The protocol with the errors of these mutants; the clean one for none. Ids must exist. */
+/** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedCommit(ids: readonly string[]): CommitProtocol {
   return twoPhaseCommit(withErrors(twoPhaseRules, commitMutants, ids));
 }

@@ -1,31 +1,31 @@
-/** What can be chosen about a commit protocol, in milliseconds and counts. */
+/** The options of the commit protocols. Durations are in milliseconds. */
 import type { NodeId } from '../../../sim/engine/index.ts';
 import type { DeadlockPolicy } from '../locking/deadlocks.ts';
 import type { Homes } from '../operations.ts';
 
-/** An alias, so that it counts as plain data. */
+/** A type alias, not an interface, so that it type-checks as plain data. */
 export type CommitOptions = Homes & {
-  /** The node that coordinates everything; null: whoever is asked. */
+  /** The node that coordinates all transactions, or null for the one that the client contacts. */
   readonly coordinator: NodeId | null;
   readonly deadlocks: DeadlockPolicy;
   /**
-   * Whom a participant in doubt asks. `cooperative`: the other participants, too (Bernstein,
-   * Hadzilacos and Goodman 1987, §7.4). Three-phase commit always asks everybody.
+   * Which nodes an in-doubt participant asks. `cooperative` includes the other participants
+   * (Bernstein, Hadzilacos and Goodman 1987, §7.4). Three-phase commit always asks all of them.
    */
   readonly termination: 'coordinator' | 'cooperative';
-  /** What is not answered is said again after so long: a tick. */
+  /** The length of a tick. Unanswered messages are resent on every tick. */
   readonly resendMs: number;
   /** Ticks of silence after which a coordinator or participant counts as failed. */
   readonly patience: number;
   /** Under `timeout`: how long a step waits for its lock. */
   readonly lockTimeoutMs: number;
-  /** Under `detection`: how often shards report who waits. */
+  /** Under `detection`: how often shards report waiting transactions. */
   readonly detectMs: number;
-  /** How often a transaction is tried before its client hears that it is aborted. */
+  /** The number of attempts before the client is told that the transaction aborted. */
   readonly attempts: number;
-  /** Before the first retry; doubled with each, up to 32 times it, and spread by half. */
+  /** The delay before the first retry. It doubles per attempt, up to 32 times, with 50% jitter. */
   readonly backoffMs: number;
-  /** A repeated request is answered and not done again. */
+  /** Whether a duplicate request is answered without being executed again. */
   readonly deduplicate: boolean;
 };
 

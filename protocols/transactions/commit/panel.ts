@@ -1,4 +1,4 @@
-/** Commitment for the eye: how each node stands to each transaction; who is in doubt is seen. */
+/** The viewer panel: each node's state in each transaction, including which are in doubt. */
 import type { Panel, PanelCell } from '../../../sim/engine/index.ts';
 import type { CommitState, Fate, Transaction, Workspace } from './state.ts';
 
@@ -9,8 +9,8 @@ type Traced = Omit<CommitState, 'outcomes'> & {
 export const commitPanel: Panel = {
   columns: 'transaction',
   legend:
-    'Dotted: at work, and free to give up. Dashed: prepared, bound to what the coordinator ' +
-    'decides. Solid: committed or aborted.',
+    "Dotted: active, and free to abort. Dashed: prepared, and bound by the coordinator's " +
+    'decision. Solid: committed or aborted.',
   leadFields: [],
   lead: () => ({ role: '', epoch: -1, leads: false }),
   epochText: () => '',

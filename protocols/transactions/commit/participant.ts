@@ -24,7 +24,7 @@ export function onPrepare(
 ): void {
   const workspace = workspaceOf(state, id);
   if (workspace === undefined) {
-    // Crashed since, or given up: whatever the coordinator counts on is gone.
+    // The shard has crashed or aborted, so the transaction's work here is gone.
     effects.send(from, { type: 'Refused', id, reason: 'lost' });
     return;
   }
@@ -32,10 +32,10 @@ export function onPrepare(
     workspace.wasDown = false;
     effects.send(from, { type: 'Prepared', id, readOnly: false });
   } else if (epoch !== workspace.epoch) {
-    // A late first step has begun the transaction anew: what it had read or written is gone.
+    // A delayed first step opened a new workspace. The earlier reads and writes are gone.
     giveUp(rules, state, workspace, 'lost', effects);
   } else if (workspace.writes.length === 0) {
-    // MLO §4: who has only read is done; its vote is its farewell.
+    // MLO §4: a read-only participant is finished once it has voted.
     effects.send(from, { type: 'Prepared', id, readOnly: true });
     serve(rules, state, forgetWorkspace(state, id), effects);
   } else {
@@ -44,7 +44,7 @@ export function onPrepare(
   }
 }
 
-/** Votes yes: from now on the workspace is not its own to give up. */
+/** Votes yes. From now on this shard may not abort on its own. */
 export function vote(
   rules: CommitRules,
   state: CommitState,
@@ -83,7 +83,7 @@ export function preCommit(state: CommitState, workspace: Workspace, effects: Com
   effects.persist();
 }
 
-/** A commit is acknowledged when it is on the disk; one that is known already, once more. */
+/** Acknowledges a commit once it is on disk, and acknowledges a duplicate again. */
 export function onCommit(
   rules: CommitRules,
   state: CommitState,
@@ -122,7 +122,7 @@ export function onAbort(
   if (workspace !== undefined) abortHere(rules, state, workspace, effects);
 }
 
-/** Only who has voted has something on its disk to take back. */
+/** Aborts locally. Only a participant that has voted needs a disk write for that. */
 export function abortHere(
   rules: CommitRules,
   state: CommitState,

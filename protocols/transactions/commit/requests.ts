@@ -1,4 +1,4 @@
-/** What clients ask: whoever is asked coordinates the transaction. */
+/** Client requests. The node that receives one coordinates the transaction. */
 import type { Request } from '../../../sim/engine/index.ts';
 import { clientOf } from '../../common/index.ts';
 import { knownAnswer } from '../answers.ts';
@@ -9,8 +9,8 @@ import { begin } from './steps.ts';
 import type { CommitState } from './state.ts';
 
 /**
- * A transaction is repeated only where it was first asked for: that node knows what has become of
- * it; another one would do it for a second time.
+ * A transaction is retried only at the node that first received it, which knows its outcome.
+ * Another node would execute it again.
  */
 export const transactionClient = clientOf({ begins: 'anywhere', mayMove: () => false });
 
@@ -36,7 +36,7 @@ export function onRequest(
   else effects.respond(request, known);
 }
 
-/** The answer to an earlier copy is still to come, or, after a crash, still to be found out. */
+/** Whether an earlier copy of the request is in progress, or still in doubt after a crash. */
 function isUnderWay(
   { transactions, workspaces }: CommitState,
   { client, sequence }: Request,

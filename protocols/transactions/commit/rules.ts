@@ -1,5 +1,5 @@
 /**
- * The rules of the papers, one function each. Both protocols are made from them, and a mutant is
+ * The rules of the papers, one function each. Both protocols are built from them, and a mutant is
  * the same protocol with one rule replaced. GL: Gray and Lamport, Consensus on Transaction Commit,
  * 2006; MLO: Mohan, Lindsay and Obermarck, Transaction Management in R*, 1986; BHG: Bernstein,
  * Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems, 1987.
@@ -10,23 +10,23 @@ import type { Claim } from '../locking/locks.ts';
 import type { Standing } from './messages.ts';
 import type { Decision, Transaction } from './state.ts';
 
-/** What a participant in doubt does that has heard nothing of its coordinator for a while. */
+/** What an in-doubt participant does when its coordinator stays silent. */
 export type Termination = 'wait' | 'commit' | 'abort' | 'pre-commit';
 
 export const twoPhaseRules = {
-  /** Skeen 1981: a phase between the votes and the decision, so that nobody need be in doubt. */
+  /** Skeen 1981: a phase between the votes and the decision, which avoids blocking. */
   preCommits: false as boolean,
 
-  /** What a step does that has to wait, where no age prevents deadlocks: it waits. */
+  /** Without age-based deadlock prevention, a blocked step simply waits. */
   waits: (_claim: Claim, _blockers: readonly Claim[]): Verdict => ({ dies: false, wounds: [] }),
 
   /** BHG §3.3: write locks are kept until the transaction has ended. */
   locksLastUntilTheEnd: true,
 
-  /** GL §3: a participant's vote is on its disk before it says Prepared. */
+  /** GL §3: a participant's vote is on its disk before it sends Prepared. */
   voteWaitsForDisk: true,
 
-  /** GL §3.1: the decision is on the coordinator's disk before anybody hears of it. */
+  /** GL §3.1: the coordinator persists the decision before it announces it. */
   decisionWaitsForDisk: true,
 
   /** GL §3: the coordinator may abort as long as it has not decided. */
@@ -37,7 +37,7 @@ export const twoPhaseRules = {
   forgets: ({ participants, acknowledged }: Decision): boolean =>
     participants.every((node) => acknowledged.includes(node)),
 
-  /** MLO §3.2: what is unknown was aborted; of what is under way nothing is presumed. */
+  /** MLO §3.2: an unknown transaction is presumed aborted, but one in progress is not. */
   presumesAbort: (isUnderWay: boolean): boolean => !isUnderWay,
 
   /** BHG §7.4: a participant that has voted yes must not decide alone. */
@@ -52,8 +52,8 @@ export const threePhaseRules: CommitRules = {
   preCommits: true,
 
   /**
-   * BHG §7.5, termination rules: the first of those who answer decides. If somebody is
-   * pre-committed, all will be, and then commit; if nobody is, nobody can have committed.
+   * BHG §7.5, termination rules: the first responding participant decides. If any is pre-committed,
+   * all pre-commit and then commit. If none is, none can have committed.
    */
   terminate(own, others, isFirst) {
     if (!isFirst) return 'wait';

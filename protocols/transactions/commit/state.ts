@@ -1,4 +1,4 @@
-/** What a node remembers: as coordinator of its clients' transactions, and as a shard. */
+/** A node's state, as a coordinator and as a shard. */
 import type { NodeId, Plain, RequestId, WriteToken } from '../../../sim/engine/index.ts';
 import { Table } from '../../common/index.ts';
 import type { Answers } from '../answers.ts';
@@ -12,7 +12,7 @@ export type Fate = 'committed' | 'aborted';
 
 type Write = readonly [key: string, value: Plain];
 
-/** A vote on the disk: what the participant needs to keep its word. */
+/** A persisted yes vote, with everything that the participant needs to commit later. */
 export type PreparedRecord = {
   readonly id: TransactionId;
   readonly coordinator: NodeId;
@@ -36,25 +36,25 @@ export interface Transaction {
   /** The command's type decides the form of the answer. */
   readonly command: string;
   readonly steps: readonly Step[];
-  /** Indices of steps in the order in which they are done. */
+  /** The step indices in execution order. */
   readonly order: readonly number[];
   readonly age: Age;
   readonly attempt: number;
   phase: 'executing' | 'preparing' | 'pre-committing' | 'deciding' | 'backing off';
   /** How many steps are done. */
   position: number;
-  /** What each step found. */
+  /** The value that each step read. */
   values: Plain[];
-  /** Who has been asked to do something. */
+  /** The shards that have been sent a step. */
   shards: NodeId[];
-  /** For each of them that has answered, the workspace that it answered from. */
+  /** For each shard that has answered, the workspace that answered. */
   epochs: Epoch[];
   participants: readonly NodeId[];
-  /** Who has answered in the present phase. */
+  /** The nodes that have answered in the current phase. */
   answered: NodeId[];
-  /** Ticks without a sign of life. */
+  /** The number of ticks without any reply. */
   silence: number;
-  /** The write of the decision. */
+  /** The disk write of the decision. */
   token: WriteToken;
 }
 
@@ -65,20 +65,20 @@ export interface Workspace {
   readonly age: Age;
   readonly epoch: Epoch;
   writes: Write[];
-  /** The last step that was asked for, and whether it waits for its lock. */
+  /** The last requested step, and whether it waits for its lock. */
   position: number;
   step: Step | null;
   mode: Mode;
   waits: boolean;
-  /** What the last step found: said again when its answer gets lost. */
+  /** The last step's result, kept in case the reply is lost. */
   found: Plain;
   phase: 'active' | Standing;
   participants: readonly NodeId[];
   answer: Answer | null;
   silence: number;
-  /** Down since its vote, and not heard its coordinator since: others may have decided. */
+  /** Whether it has crashed since its vote and not heard from the coordinator since. */
   wasDown: boolean;
-  /** What others in doubt have said since the last tick. */
+  /** What other in-doubt participants have reported since the last tick. */
   standings: { node: NodeId; standing: Standing; wasDown: boolean }[];
 }
 
@@ -91,7 +91,7 @@ export interface CommitState {
   /** What this node has decided as a coordinator. */
   decisions: readonly Decision[];
   sessions: Answers;
-  /** Grows with every start, so that no name of a transaction comes twice. */
+  /** The incarnation number. It grows with every start, so transaction ids are never reused. */
   life: number;
 
   // Volatile.
@@ -120,17 +120,17 @@ export function decisionOf(state: CommitState, id: TransactionId): Decision | un
   return state.decisions.find((one) => one.id === id);
 }
 
-/** The coordinator is part of the name. */
+/** A transaction id starts with its coordinator's name. */
 export function coordinatorOf(id: TransactionId): NodeId {
   return id.slice(0, id.indexOf('.'));
 }
 
-/** Null: the shard has done no step of the transaction. */
+/** The shard's workspace epoch, or null if it has performed no step of the transaction. */
 export function epochAt({ shards, epochs }: Transaction, shard: NodeId): Epoch | null {
   return epochs[shards.indexOf(shard)] ?? null;
 }
 
-/** A transaction that is new here. */
+/** Opens a workspace for a transaction that is new to this shard. */
 export function openWorkspace(
   state: CommitState,
   id: TransactionId,
@@ -164,13 +164,13 @@ export function isInDoubt({ phase }: Workspace): boolean {
   return phase !== 'active';
 }
 
-/** What the step finds: the transaction's own write, else what is committed. */
+/** The value that a step sees: the transaction's own write, or else the committed value. */
 export function heldBy(state: CommitState, { writes }: Workspace, key: string): Plain {
   const own = writes.find(([written]) => written === key);
   return own === undefined ? (state.values.get(key) ?? null) : own[1];
 }
 
-/** The workspace, in a form that fits the disk. */
+/** The workspace's persistent form. */
 export function recordOf(workspace: Workspace, standing: Standing): PreparedRecord {
   const { id, coordinator, participants, writes, answer } = workspace;
   return Object.freeze({ id, coordinator, participants, writes: writes.slice(), standing, answer });
@@ -180,14 +180,14 @@ export function putPrepared(state: CommitState, record: PreparedRecord): void {
   state.prepared = [...state.prepared.filter(({ id }) => id !== record.id), record];
 }
 
-/** Forgets a workspace and its vote; who gets its locks. */
+/** Removes a workspace and its vote. Returns the claims that get its locks. */
 export function forgetWorkspace(state: CommitState, id: TransactionId) {
   state.workspaces = state.workspaces.filter((one) => one.id !== id);
   state.prepared = state.prepared.filter((one) => one.id !== id);
   return release(state.locks, id);
 }
 
-/** The tick runs while there is anything that might have to be said again. */
+/** Keeps the timer running while any message may have to be resent. */
 export function keepTicking(state: CommitState, effects: CommitEffects): void {
   const { transactions, workspaces, decisions, options } = state;
   if (state.ticks || transactions.length + workspaces.length + decisions.length === 0) return;
@@ -195,7 +195,7 @@ export function keepTicking(state: CommitState, effects: CommitEffects): void {
   effects.setTimer('tick', options.resendMs, options.resendMs);
 }
 
-/** A new life: votes and decisions are as the disk has them; what was only under way is gone. */
+/** Starts a node. Votes and decisions are restored from disk; everything else is lost. */
 export function start(
   durable: Partial<CommitState> | null,
   options: CommitOptions,
@@ -223,7 +223,7 @@ export function start(
   return state;
 }
 
-/** A vote keeps its write locks over a crash. */
+/** Restores a prepared transaction and its write locks after a crash. */
 function reopen(state: CommitState, record: PreparedRecord): void {
   const { id, coordinator, participants, writes, standing, answer } = record;
   const age: Age = { at: 0, name: id };

@@ -1,4 +1,4 @@
-/** The coordinator before the commit: does the steps of a transaction one after the other. */
+/** The coordinator's execution phase: performs a transaction's steps one after another. */
 import type { NodeId, Request } from '../../../sim/engine/index.ts';
 import { nextName } from '../answers.ts';
 import type { Age } from '../locking/locks.ts';
@@ -9,10 +9,10 @@ import type { CommitRules } from './rules.ts';
 import { epochAt, keepTicking, transactionOf } from './state.ts';
 import type { CommitState, Transaction } from './state.ts';
 
-/** What of a transaction stays the same from attempt to attempt. */
+/** The parts of a transaction that stay the same across attempts. */
 type Wish = Pick<Transaction, 'request' | 'command' | 'steps'>;
 
-/** Begins a transaction of a client; a retry keeps the age of its first attempt. */
+/** Starts a client's transaction. A retry keeps the age of its first attempt. */
 export function begin(
   rules: CommitRules,
   state: CommitState,
@@ -65,7 +65,7 @@ function orderOf(steps: readonly Step[], byKey: boolean): readonly number[] {
   return order.sort((a, b) => (key(a) < key(b) ? -1 : key(a) > key(b) ? 1 : a - b));
 }
 
-/** The next step, or the first phase of the commit. */
+/** Sends the next step, or starts phase 1 after the last one. */
 export function proceed(
   rules: CommitRules,
   state: CommitState,
@@ -82,7 +82,7 @@ export function proceed(
   const shard = homeOf(state, step[1]);
   const epoch = epochAt(transaction, shard);
   if (!shards.includes(shard)) shards.push(shard);
-  // Who takes locks in an order must not come back for a stronger one.
+  // With lock ordering, take the strongest lock up front. An upgrade could deadlock.
   const ahead = state.options.deadlocks === 'ordering' ? steps : [step];
   const isWritten = ahead.some((other) => other[1] === step[1] && writes(other));
   const mode = isWritten ? 'exclusive' : 'shared';
@@ -105,13 +105,13 @@ export function onExecuted(
   proceed(rules, state, transaction, effects);
 }
 
-/** A sign of life: waiting for a lock is no reason to abort. */
+/** The shard is alive. Waiting for a lock is no reason to abort. */
 export function onWaiting(state: CommitState, { id }: Waiting): void {
   const transaction = transactionOf(state, id);
   if (transaction !== undefined) transaction.silence = 0;
 }
 
-/** The next attempt: another name, the same age, so that it is the oldest some day. */
+/** Retries with a new id but the same age, so that the transaction eventually is the oldest. */
 export function onBackoffTimer(
   rules: CommitRules,
   state: CommitState,

@@ -12,7 +12,7 @@ export const atomicity: Invariant = {
   create: () => new Atomicity(new Map(), new Map(), new Map()),
 };
 
-/** What was first found on a disk of a transaction. */
+/** A transaction's first outcome found on any disk. */
 interface Known {
   readonly outcome: Fate;
   readonly node: string;
@@ -20,9 +20,9 @@ interface Known {
 }
 
 /**
- * Reads disks: what is on none of them has not been decided, for its node may still forget it.
- * Remembers what it has seen, so that a decision that is taken back is noticed, too.
- * O(changes) after an event that changed the outcomes on a disk, else O(1).
+ * Reads disks, because an outcome that is only in memory can still be lost. Remembers past
+ * outcomes, so that it also detects a reversed decision. O(changes) after an event that changed the
+ * outcomes on a disk, else O(1).
  */
 class Atomicity implements Monitor {
   private readonly known: Map<string, Known>;

@@ -1,4 +1,4 @@
-/** Nobody commits before the commit record is on the coordinator's disk: the commit point. */
+/** No participant commits before the commit record is on the coordinator's disk. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { Table } from '../../common/index.ts';
 import type { Fate } from '../commit/state.ts';
@@ -8,7 +8,7 @@ import { nodeIdOf } from '../../../invariants/index.ts';
 /** Two-phase commit only: in three-phase commit others may decide in the coordinator's place. */
 export const decisionIsDurable: Invariant = {
   id: 'transactions/decision-is-durable',
-  title: "a participant commits only what its coordinator's disk has decided, and still remembers",
+  title: "a participant commits only while the commit record is on its coordinator's disk",
   source: 'Gray and Lamport 2006, §3.1; Mohan, Lindsay and Obermarck 1986, §3.2',
   create: () => new DecisionIsDurable(new Map()),
 };
@@ -31,7 +31,7 @@ class DecisionIsDurable implements Monitor {
       const name = nodeIdOf(world, node);
       const coordinator = id.slice(0, id.indexOf('.'));
       return {
-        message: `${name} commits ${id}, and the disk of ${coordinator} knows of no decision`,
+        message: `${name} commits ${id}, but the disk of ${coordinator} has no commit record`,
         facts: [{ text: `${name} commits ${id}`, node: name, event: world.eventIndex }],
         witness: 'no decision',
       };
@@ -44,7 +44,7 @@ class DecisionIsDurable implements Monitor {
   }
 }
 
-/** A coordinator that takes part has its own outcome on the same disk: that is record enough. */
+/** If the coordinator is a participant, its own outcome on disk also counts as the record. */
 function isDecided(world: WorldView, node: number, id: string): boolean {
   const coordinator = world.nodeIds.indexOf(id.slice(0, id.indexOf('.')));
   if (coordinator === node) return true;

@@ -1,4 +1,4 @@
-/** What the invariants of commitment over groups read: rows and records that have changed. */
+/** Finds the changed rows and records, for the invariants of commit over replicated groups. */
 import type { WorldView } from '../../../sim/engine/index.ts';
 import type { Machine } from '../../common/index.ts';
 import type { Row, TransactionRecord } from '../replicated/record.ts';
@@ -12,7 +12,7 @@ export interface Changed {
   readonly records: readonly (readonly [key: string, record: TransactionRecord])[];
 }
 
-/** A replica of a group, as far as it matters here. */
+/** The fields of a group's replica that the invariants read. */
 interface Replica {
   readonly machine: Machine;
   readonly lastApplied: number;
@@ -20,14 +20,14 @@ interface Replica {
 
 /** O(groups) after an event, and O(keys) after one that changed what a replica has applied. */
 export class Changes {
-  /** By group and node: the version of the content that was looked at last. */
+  /** By group and node: the last observed version of the contents. */
   private readonly seen: Map<string, readonly number[]>;
 
   constructor(seen: Map<string, readonly number[]> = new Map()) {
     this.seen = seen;
   }
 
-  /** The replicas of this node that have changed since it was last asked for. */
+  /** This node's replicas that have changed since the last call. */
   of(world: WorldView, node: number): Changed[] {
     const changed: Changed[] = [];
     const replicas = replicasOf(world, node);

@@ -1,4 +1,4 @@
-/** The invariants of atomic commitment; isolation is told by what clients see (history/…). */
+/** The invariants of atomic commit. Isolation is checked on client histories (history/…). */
 import type { Invariant } from '../../../sim/engine/index.ts';
 import { atomicity } from './atomicity.ts';
 import { decisionIsDurable } from './decision-is-durable.ts';
@@ -6,7 +6,7 @@ import { locksExclude } from './locks.ts';
 import { validity } from './validity.ts';
 import { doubtEnds, noDeadlock, nonBlocking } from './waiting.ts';
 
-/** In the order in which they are asked: the first to find something ends the run. */
+/** In checking order. The first violation ends the run. */
 export const twoPhaseInvariants: readonly Invariant[] = [
   atomicity,
   validity,
@@ -14,7 +14,7 @@ export const twoPhaseInvariants: readonly Invariant[] = [
   locksExclude,
 ];
 
-/** Three-phase commit promises more: nobody blocks. (It breaks atomicity where links are cut.) */
+/** Three-phase commit is also non-blocking, but loses atomicity in a partition. */
 export const threePhaseInvariants: readonly Invariant[] = [
   atomicity,
   validity,
@@ -23,8 +23,8 @@ export const threePhaseInvariants: readonly Invariant[] = [
 ];
 
 /**
- * What may be asked of these protocols beyond that. Two-phase commit blocks; deadlocks end only
- * with a policy; and that doubt ends presupposes links that nobody has cut by hand.
+ * Optional invariants that these protocols do not guarantee. Two-phase commit blocks, deadlocks end
+ * only with a policy, and doubt ends only if no partition remains.
  */
 export const twoPhaseWeaknesses: readonly Invariant[] = [nonBlocking, doubtEnds, noDeadlock];
 export const threePhaseWeaknesses: readonly Invariant[] = [doubtEnds, noDeadlock];

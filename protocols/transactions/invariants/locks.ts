@@ -1,16 +1,16 @@
-/** Locks keep transactions apart: no two that conflict hold one lock at the same time. */
+/** Mutual exclusion: two conflicting transactions never hold a lock at the same time. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
 import { stateOf } from './nodes.ts';
 
 export const locksExclude: Invariant = {
   id: 'transactions/locks-exclude',
-  title: 'who writes a key, or has voted to write it, has it for itself until the transaction ends',
+  title: 'a transaction that writes a key, or has voted to, holds it exclusively until it ends',
   source: 'Bernstein, Hadzilacos and Goodman 1987, §3.3, strict two-phase locking',
   create: () => locksMonitor,
 };
 
-/** O(locks held here + votes) after every event of a shard; it has nothing to remember. */
+/** O(locks held here + votes) after every event of a shard. Stateless. */
 const locksMonitor: Monitor = {
   afterEvent(world: WorldView, node: number): Finding | null {
     const state = stateOf(world, node);
@@ -24,7 +24,7 @@ const locksMonitor: Monitor = {
         return finding(
           world,
           name,
-          `${writer.transaction} writes ${key}, and ${other.transaction} has it, too`,
+          `${writer.transaction} writes ${key}, but ${other.transaction} also holds its lock`,
         );
       }
     }
@@ -33,7 +33,7 @@ const locksMonitor: Monitor = {
         const lock = state.locks.find((one) => one.key === key);
         const holds = lock?.holders.some(({ transaction }) => transaction === id) ?? false;
         if (!holds)
-          return finding(world, name, `${id} has voted to write ${key} and does not hold it`);
+          return finding(world, name, `${id} has voted to write ${key} but does not hold its lock`);
       }
     }
     return null;

@@ -1,4 +1,4 @@
-/** What the invariants of atomic commitment read of a node: its state, and what its disk holds. */
+/** Helpers that the atomic commit invariants use to read node states and disks. */
 import type { WorldView } from '../../../sim/engine/index.ts';
 import type { CommitState } from '../commit/state.ts';
 
@@ -7,7 +7,7 @@ export function stateOf(world: WorldView, node: number): CommitState | null {
   return (world.nodes[node]?.state ?? null) as CommitState | null;
 }
 
-/** What the node would still know after a crash now; null: nothing. */
+/** The node's persisted state, or null if there is none. */
 export function durableOf(world: WorldView, node: number): Partial<CommitState> | null {
   return world.nodes[node]?.durable ?? null;
 }

@@ -1,4 +1,4 @@
-/** A request is committed once and for ever, in one attempt that nobody has ended. */
+/** A request commits permanently, in exactly one attempt, which is never aborted. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { TransactionRecord } from '../replicated/record.ts';
 import { Changes } from './groups.ts';
@@ -6,7 +6,7 @@ import { nodeIdOf } from '../../../invariants/index.ts';
 
 export const oneFate: Invariant = {
   id: 'transactions/one-fate',
-  title: 'every replica knows the same attempt of a request as committed, and it stays so',
+  title: 'all replicas agree on which attempt of a request committed, and that never changes',
   source: 'Gray and Lamport 2006, §3 and §4: stability and consistency',
   create: () => new OneFate(new Map(), new Changes()),
 };
@@ -45,6 +45,8 @@ class OneFate implements Monitor {
     const request = `${key}/${sequence}`;
     const known = this.committed.get(request) ?? committed.id;
     this.committed.set(request, known);
-    return known === committed.id ? null : `${request} was ${known}'s, and is ${committed.id}'s`;
+    return known === committed.id
+      ? null
+      : `${request} was committed by ${known}, and now by ${committed.id}`;
   }
 }

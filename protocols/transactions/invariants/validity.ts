@@ -1,4 +1,4 @@
-/** A transaction commits only when all who have something to write have voted yes, on disk. */
+/** A transaction commits only after every shard with writes has persisted a yes vote. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { Decision } from '../commit/state.ts';
 import { durableOf } from './nodes.ts';
@@ -45,7 +45,7 @@ function unprepared(world: WorldView, node: number, decision: Decision): Finding
     if (isPrepared || durable?.outcomes?.get(id) === 'committed') continue;
     const coordinator = nodeIdOf(world, node);
     return {
-      message: `${coordinator} commits ${id}, of which the disk of ${name} has no vote`,
+      message: `${coordinator} commits ${id}, but the disk of ${name} has no vote for it`,
       facts: [{ text: `${coordinator} commits ${id}`, node: coordinator, event: world.eventIndex }],
       witness: 'no vote',
     };

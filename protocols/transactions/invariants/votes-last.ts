@@ -1,4 +1,4 @@
-/** Two-phase commit over groups: a vote stays until its outcome is known, and that is done. */
+/** Two-phase commit over groups: a vote stays until the outcome is known and applied. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { Row, RowLock } from '../replicated/record.ts';
 import { Changes, type Changed } from './groups.ts';
@@ -6,22 +6,22 @@ import { nodeIdOf } from '../../../invariants/index.ts';
 
 export const votesLast: Invariant = {
   id: 'transactions/votes-last',
-  title: 'all rows that a committed transaction has locked keep its lock until they take its value',
+  title: 'every row locked by a committed transaction keeps the lock until it takes the new value',
   source: 'Gray and Lamport 2006, §3: committed only when all are prepared; §4',
   create: () => new VotesLast(new Map(), new Set(), new Map(), new Changes()),
 };
 
-/** The vote in a row, as a replica had it after one of its entries. */
+/** A row's vote on one replica, and the replica's applied index at that time. */
 interface Held {
   readonly lock: RowLock;
   readonly applied: number;
 }
 
 class VotesLast implements Monitor {
-  /** By row, replica and its life. */
+  /** By row, replica and incarnation. */
   private readonly held: Map<string, Held>;
   private readonly committed: Set<string>;
-  /** By attempt: a row that has given its vote up before the attempt was committed. */
+  /** By attempt: a row that released its vote before the attempt committed. */
   private readonly givenUp: Map<string, string>;
   private readonly changes: Changes;
 
@@ -64,7 +64,7 @@ class VotesLast implements Monitor {
       this.committed.add(committed.id);
       const gone = this.givenUp.get(committed.id);
       if (gone === undefined) continue;
-      return `${committed.id} is committed, and its lock on ${gone} has been taken away`;
+      return `${committed.id} is committed, but its lock on ${gone} was removed`;
     }
     return null;
   }
@@ -82,6 +82,6 @@ class VotesLast implements Monitor {
     // After several entries at once the row may have had other values in between.
     const isNext = lock === null && applied === before.applied + 1;
     if (!isNext || JSON.stringify(value) === JSON.stringify(voted)) return null;
-    return `${id} is committed, and ${key} does not take what it has voted for`;
+    return `${id} is committed, but ${key} did not take the value that it voted for`;
   }
 }

@@ -1,4 +1,4 @@
-/** How long transactions may wait: in doubt for their coordinator, in a circle for each other. */
+/** Bounds on how long transactions stay in doubt or deadlocked. */
 import { finish, mixNumber, mixString } from '../../../sim/engine/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { CommitOptions } from '../commit/options.ts';
@@ -6,35 +6,36 @@ import type { CommitState } from '../commit/state.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
 import { stateOf } from './nodes.ts';
 
-/** Two-phase commit does not have this property: that it has not is its known weakness. */
+/** Two-phase commit does not have this property. That is its known weakness. */
 export const nonBlocking: Invariant = {
   id: 'transactions/non-blocking',
-  title: 'a participant that is up does not stay in doubt for longer than it takes to ask around',
+  title: 'a running participant stays in doubt no longer than the termination protocol takes',
   source: 'Skeen 1981; Bernstein, Hadzilacos and Goodman 1987, §7.3, AC5',
   create: () => new Waiting(inDoubt, 4, 'is in doubt about', new Map()),
 };
 
-/** What two-phase commit does promise: doubt ends with the faults. */
+/** What two-phase commit does guarantee: participants leave doubt once faults have ended. */
 export const doubtEnds: Invariant = {
   id: 'transactions/doubt-ends',
-  title: 'while all nodes are up and no fault is due nobody stays in doubt for long',
+  title: 'once all nodes are up and faults have ended, no participant stays in doubt for long',
   source: 'Bernstein, Hadzilacos and Goodman 1987, §7.3, AC5',
   create: () => new Waiting(inDoubtWithAll, 4, 'is, with all nodes up, in doubt about', new Map()),
 };
 
 export const noDeadlock: Invariant = {
   id: 'transactions/no-deadlock',
-  title: 'transactions that wait for each other in a circle do not do so for long',
+  title: 'a deadlock does not last long',
   source: 'Bernstein, Hadzilacos and Goodman 1987, §3.5; Rosenkrantz, Stearns and Lewis 1978',
-  create: () => new Waiting(inCircle, 10, 'waits in a circle with', new Map()),
+  create: () => new Waiting(inCircle, 10, 'has a deadlock involving', new Map()),
 };
 
-/** Which transactions of a node wait in the way that is meant. */
+/** Selects the node's waiting transactions that an invariant is about. */
 type Waiters = (world: WorldView, state: CommitState) => readonly string[];
 
 /**
- * Notes when each began to wait; more than so many times the patience is too long. The time runs
- * only when no more faults are due: in a search, where any message may be late, it means nothing.
+ * Records when each transaction started waiting, and reports a wait longer than `patiences` failure
+ * timeouts. Time counts only once no more faults are due. It has no meaning in a search, where any
+ * message may be delayed.
  */
 class Waiting implements Monitor {
   private readonly waiters: Waiters;
@@ -95,8 +96,8 @@ function boundUs({ options }: WorldView, patiences: number): number {
 }
 
 /**
- * Who was down since its vote may have to wait for others that are: when all participants have
- * failed, the last one knows most (Bernstein, Hadzilacos and Goodman 1987, §7.5, total failures).
+ * A participant that crashed after voting may have to wait for others that are down. After a total
+ * failure, the last one to fail knows most (Bernstein, Hadzilacos and Goodman 1987, §7.5).
  */
 function inDoubt(world: WorldView, { prepared, workspaces }: CommitState): readonly string[] {
   const isUp = (name: string) =>
@@ -114,7 +115,7 @@ function inDoubtWithAll(world: WorldView, state: CommitState): readonly string[]
   return world.nodes.every(({ status }) => status === 'up') ? inDoubt(world, state) : [];
 }
 
-/** Those of this node's waiting transactions that the waits of all nodes lead back to. */
+/** This node's waiting transactions that are on a cycle of the global waits-for graph. */
 function inCircle(world: WorldView, own: CommitState): readonly string[] {
   if (own.locks.every(({ queue }) => queue.length === 0)) return [];
   const edges = new Map<string, string[]>();

@@ -1,11 +1,13 @@
-/** What is done about deadlocks: prevention by age or order, time, or detection by a graph. */
+/** Deadlock policies: prevention by age or lock order, timeouts, and detection. */
 import type { NodeId } from '../../../sim/engine/index.ts';
 import { isOlder, type Age, type Claim } from './locks.ts';
 
 /**
- * `none`: nothing. `timeout`: who waits too long gives up. `detection`: one node gathers who waits
- * for whom and ends a cycle. `wait-die` and `wound-wait`: Rosenkrantz, Stearns and Lewis 1978.
- * `ordering`: all take their locks in the order of the keys.
+ * - `none`: deadlocks are not handled.
+ * - `timeout`: a transaction aborts if it waits too long.
+ * - `detection`: one node collects the waits-for graph and breaks its cycles.
+ * - `wait-die` and `wound-wait`: Rosenkrantz, Stearns and Lewis 1978.
+ * - `ordering`: all transactions take their locks in key order.
  */
 export const deadlockPolicies = [
   'none',
@@ -17,7 +19,7 @@ export const deadlockPolicies = [
 ] as const;
 export type DeadlockPolicy = (typeof deadlockPolicies)[number];
 
-/** What becomes of a claim that has to wait: it dies, or it wounds some of those it waits for. */
+/** The result for a blocked claim: whether it dies, and which of its blockers it wounds. */
 export interface Verdict {
   readonly dies: boolean;
   readonly wounds: readonly Claim[];
@@ -33,7 +35,7 @@ export function woundWait(claim: Claim, blockers: readonly Claim[]): Verdict {
   return { dies: false, wounds: blockers.filter(({ age }) => isOlder(claim.age, age)) };
 }
 
-/** An edge of the waits-for graph: at which shard, and how old the waiter is. */
+/** An edge of the waits-for graph, with its shard and the waiter's age. */
 export type Wait = {
   readonly waiter: string;
   readonly holder: string;
@@ -71,7 +73,7 @@ export function findCycle(waits: readonly Wait[]): readonly string[] {
   return [];
 }
 
-/** Of a cycle the youngest is ended: it has done the least. Null: its members are unknown. */
+/** The youngest transaction of a cycle, which has done the least work. Null if none is known. */
 export function victimOf(cycle: readonly string[], waits: readonly Wait[]): Wait | null {
   let victim: Wait | null = null;
   for (const wait of waits) {

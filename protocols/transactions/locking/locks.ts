@@ -1,6 +1,6 @@
 /**
- * A lock table: shared and exclusive locks, first come, first served, except that whoever turns a
- * shared lock into an exclusive one stands at the front (Gray and Reuter 1993, §7.8).
+ * A lock table with shared and exclusive locks. Queues are FIFO, except that an upgrade from shared
+ * to exclusive goes to the front (Gray and Reuter 1993, §7.8).
  */
 
 export type Mode = 'shared' | 'exclusive';
@@ -13,7 +13,7 @@ export type Claim = { readonly transaction: string; readonly age: Age; readonly 
 
 export type Lock = { readonly key: string; holders: Claim[]; queue: Claim[] };
 
-/** A claim that has got what it waited for. */
+/** A waiting claim that has been granted. */
 export type Grant = { readonly key: string; readonly claim: Claim };
 
 export function isOlder(a: Age, b: Age): boolean {
@@ -24,7 +24,7 @@ export function conflicts(a: Claim, b: Claim): boolean {
   return a.transaction !== b.transaction && (a.mode === 'exclusive' || b.mode === 'exclusive');
 }
 
-/** Claims a lock; true when it is held now, false when the claim waits. */
+/** Requests a lock. Returns true if it is granted, and false if the claim must wait. */
 export function acquire(locks: Lock[], key: string, claim: Claim): boolean {
   const lock = lockOf(locks, key);
   const own = lock.holders.find(({ transaction }) => transaction === claim.transaction);
@@ -34,7 +34,7 @@ export function acquire(locks: Lock[], key: string, claim: Claim): boolean {
   return grant(lock).some(({ claim: granted }) => granted === claim);
 }
 
-/** Gives back all that a transaction holds or waits for; who gets what by that. */
+/** Releases a transaction's locks and claims. Returns the claims granted as a result. */
 export function release(locks: Lock[], transaction: string): readonly Grant[] {
   const granted: Grant[] = [];
   for (const lock of locks) {
@@ -47,7 +47,7 @@ export function release(locks: Lock[], transaction: string): readonly Grant[] {
   return granted;
 }
 
-/** Gives back shared locks only: what a transaction may do once it asks for no more. */
+/** Releases only shared locks, which is safe once a transaction requests no more. */
 export function releaseShared(locks: Lock[], transaction: string): readonly Grant[] {
   const granted: Grant[] = [];
   for (const lock of locks) {
@@ -61,7 +61,7 @@ export function releaseShared(locks: Lock[], transaction: string): readonly Gran
   return granted;
 }
 
-/** Whom a waiting claim waits for: holders and earlier waiters that it conflicts with. */
+/** The holders and earlier waiters that conflict with a waiting claim. */
 export function blockersOf({ holders, queue }: Lock, claim: Claim): readonly Claim[] {
   const earlier = queue.slice(0, queue.indexOf(claim));
   return [...holders, ...earlier].filter((other) => conflicts(claim, other));
@@ -75,7 +75,7 @@ function lockOf(locks: Lock[], key: string): Lock {
   return lock;
 }
 
-/** From the front of the queue, as many as are compatible with all who hold. */
+/** Grants claims from the front of the queue while they are compatible with all holders. */
 function grant(lock: Lock): Grant[] {
   const granted: Grant[] = [];
   for (;;) {

@@ -1,3 +1,3 @@
-/** Percolator, with the rules to override. */
+/** Percolator and its overridable rules. */
 export { percolator } from './index.ts';
 export { paperRules, type PercolatorRules } from './rules.ts';

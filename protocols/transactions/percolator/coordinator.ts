@@ -40,7 +40,7 @@ export function onRequest(
   else attempt(state, { request: { client, sequence }, command: command.type, steps }, 1, effects);
 }
 
-/** After a crash: has the primary of the earlier attempt been committed? The client asks again. */
+/** After a crash, asks whether the earlier attempt's primary committed. The client will retry. */
 function askFate(state: PercolatorState, client: string, effects: PercolatorEffects): void {
   const intent = state.intents.get(client);
   if (intent === undefined) return;
@@ -93,7 +93,7 @@ export function onGivenTimestamp(
   }
 }
 
-/** Says, or says again, what the present phase is about. */
+/** Sends or resends the messages of the current phase. */
 function pursue(
   state: PercolatorState,
   transaction: Transaction,
@@ -110,7 +110,7 @@ function pursue(
     }
   } else if (phase === 'prewriting' && primary !== null) {
     for (const [key, value, keeps] of transaction.writes) {
-      // The primary is locked first: who meets a lock of this transaction must find it there.
+      // Lock the primary first, because transactions that find the other locks check it.
       if (answered.includes(key) || (key !== primary.key && answered.length === 0)) continue;
       effects.send(homeOf(state, key), { type: 'Prewrite', id, key, value, keeps, start, primary });
     }
@@ -133,7 +133,7 @@ export function onGetReply(
   }
 }
 
-/** All has been read: the steps are done on the snapshot, and what they wrote is locked. */
+/** After all reads, performs the steps on the snapshot and locks the written keys. */
 function execute(
   state: PercolatorState,
   transaction: Transaction,
@@ -185,7 +185,7 @@ export function onPrewriteReply(
   pursue(state, transaction, effects);
 }
 
-/** The primary's commit is the commit point; the others learn of it, now or when they ask. */
+/** Committing the primary is the commit point. The other keys are told now, or ask later. */
 export function onCommitReply(
   state: PercolatorState,
   { id, key, committed }: CommitReply,
@@ -205,7 +205,7 @@ export function onCommitReply(
   }
 }
 
-/** The answer is kept on the disk, so that a repeated request is not done again. */
+/** Persists the response, so that a retried request is not executed again. */
 function finish(
   state: PercolatorState,
   transaction: Transaction,
@@ -218,7 +218,7 @@ function finish(
   effects.respond(request, { type: 'ok', value });
 }
 
-/** The locks are given back, those of the primary first in force; then another try. */
+/** Rolls back the attempt's locks, then retries. */
 function abort(state: PercolatorState, transaction: Transaction, effects: PercolatorEffects): void {
   const { id, start, attempt: number, request } = transaction;
   for (const [key] of transaction.writes) {
@@ -258,7 +258,7 @@ function close(state: PercolatorState, transaction: Transaction): void {
   state.transactions = state.transactions.filter((other) => other !== transaction);
 }
 
-/** Of a lock that was in the way; or of what this coordinator had begun before its crash. */
+/** Handles the outcome of a blocking transaction, or of this node's own from before a crash. */
 export function onFate(
   rules: PercolatorRules,
   state: PercolatorState,
@@ -276,7 +276,7 @@ export function onFate(
     const { sequence, answer: value } = intent;
     remember(state.sessions, { client: own.client, sequence }, { type: 'ok', value });
   }
-  // Its number 0 is no client's: the next copy of the request begins afresh.
+  // No request has sequence 0, so the client's next retry starts a new attempt.
   else state.intents.set(own.client, { ...intent, sequence: 0 });
   effects.persist();
 }

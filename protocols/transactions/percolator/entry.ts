@@ -1,4 +1,4 @@
-/** Percolator in scenarios: its options, its invariants, its mutants. */
+/** Registers Percolator for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
 import { percolatorInvariants } from './invariants.ts';
 import { mutatedPercolator, percolatorMutants } from './mutants.ts';
@@ -12,7 +12,7 @@ const milliseconds = z.number().positive().max(3_600_000).optional();
 
 const optionsSchema = z
   .strictObject({
-    oracle: z.string().optional().describe('The node that gives all timestamps. Default: n1.'),
+    oracle: z.string().optional().describe('The node that issues all timestamps. Default: n1.'),
     ...homeOptions,
     isolation: z
       .enum(['snapshot', 'serializable'], { error: 'expected snapshot or serializable' })
@@ -21,19 +21,23 @@ const optionsSchema = z
         'snapshot: two transactions conflict when both write a key. serializable: reads are ' +
           'locked, too, so that there is no write skew. Default: snapshot.',
       ),
-    resend_ms: milliseconds.describe('What is not answered is said again after so long.'),
+    resend_ms: milliseconds.describe(
+      'How long a node waits before it resends an unanswered message.',
+    ),
     lock_ttl_ms: milliseconds.describe(
-      'A lock that is older counts as left behind by a crash; left out: by the latency.',
+      'A lock older than this counts as abandoned by a crashed coordinator. Default: scaled to ' +
+        'the latency.',
     ),
     ...attemptOptions,
   })
-  .describe('Options of Percolator.');
+  .describe('Percolator options.');
 
 type Written = z.output<typeof optionsSchema>;
 
 export const percolatorEntry: ProtocolEntry = {
   name: 'percolator',
-  description: 'Snapshot isolation over shards: a timestamp oracle, locks in the rows.',
+  description:
+    'Snapshot isolation over shards, with a timestamp oracle and locks stored in the rows.',
   create: (mutants) => erase(mutatedPercolator(mutants)),
   optionsSchema,
   options,

@@ -1,4 +1,4 @@
-/** Percolator: which handler serves which message. */
+/** Percolator: maps messages to handlers. */
 import type { Protocol } from '../../../sim/engine/index.ts';
 import { clientOf, leaderless, withLoopback } from '../../common/index.ts';
 import * as coordinator from './coordinator.ts';
@@ -15,7 +15,7 @@ export type Percolator = Protocol<
   PercolatorOptions
 >;
 
-/** Made from its rules; the paper's own when none are given. */
+/** Builds the protocol from a set of rules, by default the paper's. */
 export function percolator(rules: PercolatorRules = paperRules): Percolator {
   return withLoopback<PercolatorState, PercolatorMessage, PercolatorTimer, PercolatorOptions>({
     name: 'percolator',

@@ -1,4 +1,4 @@
-/** Rows of Percolator: one fate a transaction, timestamps in order, no update lost. */
+/** Percolator's invariants: one outcome per transaction, ordered timestamps, no lost updates. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { Table } from '../../common/index.ts';
 import type { PercolatorState, Row } from './state.ts';
@@ -7,19 +7,21 @@ import { nodeIdOf } from '../../../invariants/index.ts';
 export const percolatorInvariants: readonly Invariant[] = [
   {
     id: 'percolator/atomicity',
-    title: 'what is committed at one key is rolled back at none, and committed at one time only',
+    title:
+      'a transaction committed at one key is never rolled back at another, and has one commit time',
     source: 'Peng and Dabek 2010, §2.2, Commit',
     create: () => new RowMonitor(fates, new Map(), new Map()),
   },
   {
     id: 'percolator/timestamps-grow',
-    title: 'a transaction commits after it began, and later than what its key already holds',
+    title:
+      "a commit timestamp is later than the start timestamp and than the key's existing versions",
     source: 'Peng and Dabek 2010, §2.3',
     create: () => new RowMonitor(times, new Map(), new Map()),
   },
   {
     id: 'percolator/no-lost-update',
-    title: 'who writes a key began after the version that it replaces was committed',
+    title: 'a transaction that overwrites a version started after that version was committed',
     source: 'Berenson et al. 1995, first committer wins; Peng and Dabek 2010, §2.2, Prewrite',
     create: () => new RowMonitor(updates, new Map(), new Map()),
   },
@@ -27,7 +29,7 @@ export const percolatorInvariants: readonly Invariant[] = [
 
 type Part = Pick<Row, 'versions' | 'rolledBack'>;
 
-/** What is wrong with a row; `known` has what was seen of each transaction, by its start. */
+/** Returns a row's violation, if any. `known` has each transaction's outcome by start timestamp. */
 type Check = (row: Part, known: Map<number, string>) => string | null;
 
 /** Reads disks. O(versions of the rows that changed) after an event that changed rows. */
@@ -63,7 +65,7 @@ class RowMonitor implements Monitor {
   }
 }
 
-/** A row keeps all its versions. Of those that were checked before only the last still matters. */
+/** A row keeps all its versions. Of those already checked, only the last still matters. */
 function newPartOf({ versions, rolledBack }: Row, old: Row | undefined): Part {
   return {
     versions: endOf(versions, old?.versions),
@@ -71,7 +73,7 @@ function newPartOf({ versions, rolledBack }: Row, old: Row | undefined): Part {
   };
 }
 
-/** The list from the last item on up to which it is the old one. */
+/** The list from the last item that it shares with `old` onwards. */
 function endOf<T>(list: readonly T[], old: readonly T[] = []): readonly T[] {
   if (list === old) return [];
   const first = list.findIndex((item, i) => item !== old[i]);
@@ -86,16 +88,17 @@ function fates({ versions, rolledBack }: Part, known: Map<number, string>): stri
   for (const [start, fate] of all) {
     const before = known.get(start) ?? fate;
     known.set(start, before);
-    if (before !== fate) return `the transaction of ${start} is ${fate}, and elsewhere ${before}`;
+    if (before !== fate)
+      return `the transaction started at ${start} is ${fate} here, but ${before} elsewhere`;
   }
   return null;
 }
 
 function times({ versions }: Part): string | null {
   for (const [i, { start, commit }] of versions.entries()) {
-    if (commit <= start) return `the transaction of ${start} commits at ${commit}`;
+    if (commit <= start) return `the transaction started at ${start} commits at ${commit}`;
     const before = versions[i - 1]?.commit ?? 0;
-    if (commit <= before) return `the version of ${commit} comes after that of ${before}`;
+    if (commit <= before) return `the version at ${commit} follows the version at ${before}`;
   }
   return null;
 }
@@ -104,7 +107,10 @@ function updates({ versions }: Part): string | null {
   for (const [i, { start, commit }] of versions.entries()) {
     const before = versions[i - 1]?.commit ?? 0;
     if (start < before) {
-      return `the transaction of ${start} to ${commit} replaces a version of ${before} unseen`;
+      return (
+        `the transaction from ${start} to ${commit} overwrites the version at ${before} ` +
+        'without having seen it'
+      );
     }
   }
   return null;

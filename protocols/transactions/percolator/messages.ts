@@ -1,13 +1,13 @@
 /** The messages of Percolator: Peng and Dabek 2010, §2.2 and §2.3. */
 import type { Effects, NodeId, Plain } from '../../../sim/engine/index.ts';
 
-/** Of the oracle: no two are equal, and a later one is greater. */
+/** Issued by the oracle: unique and increasing. */
 export type Timestamp = number;
 
-/** Where a transaction's fate is decided. */
+/** The key whose lock decides a transaction's outcome. */
 export type Primary = { readonly node: NodeId; readonly key: string };
 
-/** To the oracle. `phase` tells a late answer from the one that is waited for. */
+/** A request to the oracle. `phase` distinguishes the expected reply from a delayed one. */
 export interface GetTimestamp {
   readonly type: 'GetTimestamp';
   readonly id: string;
@@ -21,7 +21,7 @@ export interface GivenTimestamp {
   readonly timestamp: Timestamp;
 }
 
-/** What did the key hold at this time? Answered when no earlier transaction has it locked. */
+/** Reads a key at a timestamp. Answered once no earlier transaction holds its lock. */
 export interface Get {
   readonly type: 'Get';
   readonly id: string;
@@ -36,7 +36,7 @@ export interface GetReply {
   readonly value: Plain;
 }
 
-/** Lock the key and keep the value; `keeps` locks it without a new value. */
+/** Locks a key and stores its new value. With `keeps`, the key keeps its old value. */
 export interface Prewrite {
   readonly type: 'Prewrite';
   readonly id: string;
@@ -54,7 +54,7 @@ export interface PrewriteReply {
   readonly locked: boolean;
 }
 
-/** Of the primary: the commit itself. Of the others: what has been decided there. */
+/** For the primary, the commit itself. For other keys, notice of the primary's commit. */
 export interface CommitKey {
   readonly type: 'CommitKey';
   readonly id: string;
@@ -67,23 +67,25 @@ export interface CommitReply {
   readonly type: 'CommitReply';
   readonly id: string;
   readonly key: string;
-  /** False when somebody has rolled the transaction back. */
+  /** False if another node has rolled the transaction back. */
   readonly committed: boolean;
 }
 
-/** The lock is void. */
+/** Releases a lock without committing. */
 export interface Rollback {
   readonly type: 'Rollback';
   readonly key: string;
   readonly start: Timestamp;
 }
 
-/** To the primary, from who has met a lock of this transaction, or asks for its own. */
+/** Asks the primary for a transaction's outcome, on behalf of a blocked node or its coordinator. */
 export interface Check {
   readonly type: 'Check';
   readonly key: string;
   readonly start: Timestamp;
-  /** Its coordinator asks, after a crash: whatever is not committed by now never shall be. */
+  /**
+   * The coordinator is asking after a crash. If the transaction has not committed, roll it back.
+   */
   readonly isOwn: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** The mutants of Percolator: one deliberate, documented error each. */
+/** The mutants of Percolator: one deliberate, documented bug each. */
 import { withErrors, type RuleMutant } from '../../common/index.ts';
 import { percolator, type Percolator } from './index.ts';
 import { paperRules, type PercolatorRules } from './rules.ts';
@@ -8,7 +8,9 @@ const SNAPSHOT = 'history/strong-snapshot-isolation';
 export const percolatorMutants: readonly RuleMutant<PercolatorRules>[] = [
   {
     id: 'lost-update-rmw',
-    description: 'Two transactions read a key and both write it: the second does not notice.',
+    description:
+      'Two transactions read and then write the same key, and the second does not detect the ' +
+      'conflict.',
     violates: ['percolator/no-lost-update', SNAPSHOT],
     needs: ['clients'],
     minNodes: 1,
@@ -17,7 +19,9 @@ export const percolatorMutants: readonly RuleMutant<PercolatorRules>[] = [
   },
   {
     id: 'percolator-reads-past-locks',
-    description: 'A read does not wait for a lock that may become a commit before its snapshot.',
+    description:
+      "A read does not wait for a lock whose transaction may still commit before the read's " +
+      'snapshot.',
     violates: [SNAPSHOT, 'percolator/no-lost-update'],
     needs: ['clients'],
     minNodes: 1,
@@ -26,7 +30,7 @@ export const percolatorMutants: readonly RuleMutant<PercolatorRules>[] = [
   },
   {
     id: 'percolator-commit-without-lock',
-    description: 'A transaction commits although somebody has rolled its primary back.',
+    description: 'A transaction commits although its primary lock was rolled back.',
     violates: ['percolator/atomicity', SNAPSHOT],
     needs: ['clients', 'delay'],
     minNodes: 1,
@@ -35,7 +39,7 @@ export const percolatorMutants: readonly RuleMutant<PercolatorRules>[] = [
   },
   {
     id: 'tso-goes-back',
-    description: 'The timestamp oracle begins anew after a crash.',
+    description: 'The timestamp oracle restarts from zero after a crash.',
     violates: ['percolator/timestamps-grow', 'percolator/no-lost-update', SNAPSHOT],
     needs: ['clients', 'crash'],
     minNodes: 1,
@@ -44,7 +48,7 @@ export const percolatorMutants: readonly RuleMutant<PercolatorRules>[] = [
   },
 ];
 
-/** The protocol with the errors of these mutants; the clean one for none. Ids must exist. */
+/** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedPercolator(ids: readonly string[]): Percolator {
   return percolator(withErrors(paperRules, percolatorMutants, ids));
 }

@@ -1,10 +1,10 @@
-/** The timestamp oracle: PD §2.3. One node gives all; when it is down, nothing begins. */
+/** The timestamp oracle: PD §2.3. One node issues all timestamps, so nothing starts without it. */
 import type { NodeId } from '../../../sim/engine/index.ts';
 import type { GetTimestamp, PercolatorEffects } from './messages.ts';
 import type { PercolatorRules } from './rules.ts';
 import type { PercolatorState } from './state.ts';
 
-/** So many are reserved on the disk at a time: a crash wastes them, and repeats none. */
+/** How many timestamps are reserved per disk write. A crash skips the rest but repeats none. */
 const BATCH = 100;
 
 export function onGetTimestamp(

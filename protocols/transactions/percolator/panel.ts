@@ -1,4 +1,4 @@
-/** Percolator for the eye: the newest version of each key, and who has it locked. */
+/** Percolator's viewer panel: each key's newest version and lock. */
 import type { Panel, PanelCell } from '../../../sim/engine/index.ts';
 import type { Row } from './state.ts';
 
@@ -9,8 +9,8 @@ interface Traced {
 export const percolatorPanel: Panel = {
   columns: 'key',
   legend:
-    'The newest version, with the time of its commit. Dashed: a transaction, named by its start, ' +
-    'has the key locked; its primary key decides its fate.',
+    'The newest version, with its commit timestamp. Dashed: locked by the transaction with the ' +
+    'start timestamp shown. Its primary key decides its outcome.',
   leadFields: [],
   lead: () => ({ role: '', epoch: -1, leads: false }),
   epochText: (epoch) => `@${epoch}`,
@@ -22,7 +22,7 @@ export const percolatorPanel: Panel = {
 function cellOf(at: string, { versions, lock }: Row): PanelCell {
   const newest = versions.at(-1);
   const value = newest?.value;
-  // Of a list that grows the end says most.
+  // For a growing list, the last elements are the most informative.
   const shown = Array.isArray(value) && value.length > 3 ? ['…', ...value.slice(-2)] : value;
   return {
     at,

@@ -1,4 +1,4 @@
-/** The rows: snapshots are read, keys are locked, committed and rolled back. PD §2.2. */
+/** Row operations: snapshot reads, prewrites, commits and rollbacks. PD §2.2. */
 import { merged, type NodeId } from '../../../sim/engine/index.ts';
 import type {
   Check,
@@ -77,7 +77,7 @@ export function onRollback(
   if (!isDone) settle(rules, state, key, start, 0, effects);
 }
 
-/** Ends a lock: a new version, or for 0 none ever. Then those who have waited read. */
+/** Releases a lock, committing a version or rolling back (commit 0). Then serves waiting reads. */
 function settle(
   rules: PercolatorRules,
   state: PercolatorState,
@@ -108,7 +108,7 @@ function settle(
   }
 }
 
-/** Somebody is in the way: what has become of it? Its primary knows. */
+/** Asks a blocking lock's primary for its transaction's outcome. */
 export function check(state: PercolatorState, key: string, effects: PercolatorEffects): void {
   const { lock } = rowOf(state, key);
   if (lock === null) return;
@@ -116,7 +116,7 @@ export function check(state: PercolatorState, key: string, effects: PercolatorEf
   effects.send(primary.node, { type: 'Check', key: primary.key, start, isOwn: false });
 }
 
-/** PD §2.2: a primary that is locked for too long is rolled back; then all may roll back. */
+/** PD §2.2: a primary lock that is too old is rolled back, which lets the others roll back. */
 export function onCheck(
   rules: PercolatorRules,
   state: PercolatorState,
@@ -134,14 +134,14 @@ export function onCheck(
   effects.send(from, { type: 'Fate', start, commit: version?.commit ?? 0 });
 }
 
-/** Every lock that the transaction has here ends in the same way as its primary. */
+/** Resolves all of a transaction's locks on this node the same way as its primary. */
 export function applyFate(
   rules: PercolatorRules,
   state: PercolatorState,
   { start, commit }: Fate,
   effects: PercolatorEffects,
 ): void {
-  // Settling changes the rows: first look, then settle.
+  // Copy the rows first, because settling changes them.
   const rows = Array.from(state.rows.entries());
   for (const [key, { lock }] of rows) {
     if (lock?.start === start) settle(rules, state, key, start, commit, effects);

@@ -4,17 +4,17 @@ import type { Timestamp } from './messages.ts';
 import type { Row, RowLock } from './state.ts';
 
 export const paperRules = {
-  /** PD §2.2, Prewrite: nobody may have written the key since the transaction began. */
+  /** PD §2.2, Prewrite: whether the key has been written since the transaction started. */
   isOutdated: ({ versions }: Row, start: Timestamp): boolean =>
     (versions[versions.length - 1]?.commit ?? 0) > start,
 
   /** PD §2.2, Get: a lock from before the snapshot may still become a commit before it. */
   hidesSnapshot: (lock: RowLock, at: Timestamp): boolean => lock.start <= at,
 
-  /** PD §2.2, Commit: it counts only as long as the primary is still locked. */
+  /** PD §2.2, Commit: a commit succeeds only while the primary is still locked. */
   commitNeedsLock: true,
 
-  /** PD §2.3: a timestamp that may have been given is on the oracle's disk first. */
+  /** PD §2.3: the oracle persists its reserved range before it issues a timestamp from it. */
   oracleRemembers: true,
 } satisfies Record<string, unknown>;
 

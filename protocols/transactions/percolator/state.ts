@@ -1,21 +1,22 @@
-/** What a node remembers: rows with versions and locks, transactions, the count of the oracle. */
+/** A node's state: rows with versions and locks, transactions, and the oracle's counter. */
 import type { ClientId, NodeId, Plain, RequestId } from '../../../sim/engine/index.ts';
 import { Table } from '../../common/index.ts';
 import { supersede, type Answers } from '../answers.ts';
 import type { Homes, Step } from '../operations.ts';
 import type { PercolatorEffects, Primary, Timestamp } from './messages.ts';
 
-/** An alias, so that it counts as plain data. */
+/** A type alias, not an interface, so that it type-checks as plain data. */
 export type PercolatorOptions = Homes & {
-  /** The node that gives timestamps. */
+  /** The node that issues timestamps. */
   readonly oracle: NodeId;
   /**
-   * `snapshot`: two transactions conflict when both write a key. `serializable`: reads are locked,
-   * too, as SELECT … FOR UPDATE does it: they conflict when one writes what the other has read.
+   * - `snapshot`: two transactions conflict if both write a key.
+   * - `serializable`: reads are locked too, like SELECT … FOR UPDATE, so a write also conflicts
+   * with a read.
    */
   readonly isolation: 'snapshot' | 'serializable';
   readonly resendMs: number;
-  /** A lock that is older may be taken for one that a crash has left behind. */
+  /** A lock older than this may be treated as abandoned by a crashed coordinator. */
   readonly lockTtlMs: number;
   readonly attempts: number;
   readonly backoffMs: number;
@@ -49,7 +50,7 @@ export type RowLock = {
   readonly sinceMs: number;
 };
 
-/** A key: its versions from old to new, whoever has it locked, and who must not lock it again. */
+/** A key's versions (oldest first), its lock, and the rolled-back transactions. */
 export type Row = {
   readonly versions: readonly Version[];
   readonly lock: RowLock | null;
@@ -58,7 +59,7 @@ export type Row = {
 
 const emptyRow: Row = Object.freeze({ versions: [], lock: null, rolledBack: [] });
 
-/** What a coordinator has to know after a crash to tell whether it has committed. */
+/** What a coordinator needs after a crash to find out whether it committed. */
 type Intent = {
   readonly sequence: number;
   readonly start: Timestamp;
@@ -88,18 +89,18 @@ export interface PercolatorState {
   rows: Table<Row>;
   intents: Table<Intent>;
   sessions: Answers;
-  /** The oracle's: everything up to here may have been given. */
+  /** Oracle state: timestamps up to here may have been issued. */
   reserved: Timestamp;
-  /** Grows with every start, so that no name of a transaction comes twice. */
+  /** The incarnation number. It grows with every start, so transaction ids are never reused. */
   life: number;
 
   // Volatile.
   given: Timestamp;
   begun: number;
   transactions: Transaction[];
-  /** Reads that wait for a lock to go. */
+  /** Reads that wait for a lock to be released. */
   waiting: { from: NodeId; id: string; key: string; at: Timestamp }[];
-  /** Coordinators that are back and ask for the fate of what they had begun. */
+  /** This node's transactions from before a crash whose outcome it is asking for. */
   asked: { client: ClientId; start: Timestamp }[];
   ticks: boolean;
 
@@ -139,7 +140,7 @@ export function transactionOf(state: PercolatorState, id: string): Transaction |
   return state.transactions.find((one) => one.id === id);
 }
 
-/** Ticks as long as there is something to say again, or somebody waits for a lock. */
+/** Keeps the timer running while a message may need resending or a read waits for a lock. */
 export function keepTicking(state: PercolatorState, effects: PercolatorEffects): void {
   const { transactions, waiting, asked, options } = state;
   if (state.ticks || transactions.length + waiting.length + asked.length === 0) return;
@@ -147,7 +148,7 @@ export function keepTicking(state: PercolatorState, effects: PercolatorEffects):
   effects.setTimer('tick', options.resendMs, options.resendMs);
 }
 
-/** Only a client's latest intent is kept: the fate of an earlier request cannot be asked for. */
+/** Keeps only a client's latest intent. An earlier request's outcome is no longer available. */
 export function intend(state: PercolatorState, client: string, intent: Intent): void {
   const known = state.intents.get(client)?.sequence ?? 0;
   if (known > 0 && known !== intent.sequence) {

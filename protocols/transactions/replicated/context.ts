@@ -1,10 +1,10 @@
-/** Everything a step of a coordinator needs, and how it asks the groups. */
+/** The context of a coordinator's handlers, and how they send commands to the groups. */
 import type { Command } from '../../../sim/engine/index.ts';
 import type { Host } from '../../common/index.ts';
 import type { ReplicatedRules } from './rules.ts';
 import { groupOf, type ReplicatedEffects, type ReplicatedState } from './state.ts';
 
-/** Why a group was asked; `id` is the transaction's, `key` the row's. */
+/** The purpose of a command: `id` is the transaction and `key` the row. */
 export type Tag = { readonly id: string; readonly why: string; readonly key: string };
 
 export interface Context {
@@ -14,7 +14,7 @@ export interface Context {
   readonly effects: ReplicatedEffects;
 }
 
-/** Asks the group in which `place` lives: a row, or a record. */
+/** Sends a command to the group that stores `place`, which is a row or a record. */
 export function ask(
   { host, state, effects }: Context,
   place: string,

@@ -1,7 +1,7 @@
 /**
- * Two-phase commit whose votes and decisions are in replicated groups: whoever coordinates keeps
- * nothing that would be missed. Phase 1 swaps a lock into each row (the vote); the decision is one
- * swap of the record. Gray and Lamport 2006, §4 and §5; the rows as in Peng and Dabek 2010.
+ * Two-phase commit with votes and decisions in replicated groups, so the coordinator needs no
+ * durable state. Phase 1 swaps a lock into each row, which is the vote. The decision is one swap of
+ * the record. Gray and Lamport 2006, §4 and §5; the rows follow Peng and Dabek 2010.
  */
 import type { Plain, Request, Response } from '../../../sim/engine/index.ts';
 import { backOff } from '../answers.ts';
@@ -107,7 +107,7 @@ function onRead(
   else meet(context, transaction, blocked[0], blocked[1]?.lock ?? null);
 }
 
-/** Phase 1: the steps are done on what was read, and every row that was touched is locked. */
+/** Phase 1: performs the steps on the values read, and locks every row that they touched. */
 function execute(context: Context, transaction: Transaction): void {
   const { steps, rows, command, id, client, sequence } = transaction;
   const performed = perform(
@@ -143,7 +143,7 @@ function onLock(context: Context, transaction: Transaction, key: string, value: 
   else decide(context, transaction);
 }
 
-/** Phase 2: one swap decides, unless somebody has ended this attempt before. */
+/** Phase 2: one swap commits, unless another transaction has already aborted this attempt. */
 function decide(context: Context, transaction: Transaction): void {
   const { record, answer } = transaction;
   transaction.phase = 'deciding';
@@ -182,7 +182,7 @@ function onForgotten(context: Context, transaction: Transaction, value: Plain): 
   else forget(context, transaction);
 }
 
-/** From the record as this node knows it. */
+/** Swaps the record, expecting the version that this node last saw. */
 function swapRecord(
   context: Context,
   { id, client, record: from }: Transaction,
@@ -193,14 +193,14 @@ function swapRecord(
   ask(context, key, { type: 'cas', key, from, to }, { id, why, key });
 }
 
-/** Whether the record was swapped. If not, it was another one, which is known now. */
+/** Returns whether the swap succeeded. If not, stores the record's actual value. */
 function noteSwap(transaction: Transaction, value: Plain): boolean {
   const { swapped, saw } = value as { readonly swapped: boolean; readonly saw?: Plain };
   if (!swapped) transaction.record = (saw ?? null) as TransactionRecord | null;
   return swapped;
 }
 
-/** This attempt is given up; the next one has another name. */
+/** Abandons this attempt. The next one gets a new id. */
 function abandon(context: Context, transaction: Transaction): void {
   const { state, effects } = context;
   effects.log({ event: 'conflict_resolved', context: { transaction: transaction.id } });
@@ -225,7 +225,7 @@ export function onBackoffTimer(context: Context, id: string): void {
   attempt(context, transaction, transaction.attempt + 1);
 }
 
-/** Whoever meets a row that stays locked does the same. */
+/** Releases the attempt's locks. If that fails, the next transaction to find one releases it. */
 function unlock(context: Context, transaction: Transaction, isCommitted: boolean): void {
   const { id, client, sequence, rows, values } = transaction;
   for (const [key, row] of rows) {

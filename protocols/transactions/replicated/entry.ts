@@ -1,4 +1,4 @@
-/** Two-phase commit over Raft groups in scenarios. */
+/** Registers two-phase commit over Raft groups for scenarios. */
 import { z } from 'zod';
 import { oneFate } from '../invariants/one-fate.ts';
 import { votesLast } from '../invariants/votes-last.ts';
@@ -22,26 +22,31 @@ const optionsSchema = z
     placement: z
       .record(z.string(), z.string())
       .optional()
-      .describe('The group a key lives in: { x: g1 }; the others live where their hash says.'),
-    raft: raftEntry.optionsSchema.optional().describe('Options of the groups, as those of raft.'),
+      .describe('Explicit key placement, such as { x: g1 }. Other keys are placed by hash.'),
+    raft: raftEntry.optionsSchema.optional().describe('The Raft options of the groups.'),
     patience: z
       .int()
       .min(0)
       .max(1000)
       .optional()
-      .describe('How often a transaction meets a lock before it ends its owner. Default 5.'),
+      .describe(
+        'How often a transaction runs into a lock before it aborts the holder. Default: 5.',
+      ),
     attempts: z
       .int()
       .min(1)
       .max(1_000_000)
       .optional()
-      .describe('How often a transaction is tried before its client hears TIMEOUT. Default 20.'),
+      .describe('The number of attempts before the client gets TIMEOUT. Default: 20.'),
     backoff_ms: z
       .number()
       .positive()
       .max(3_600_000)
       .optional()
-      .describe('Before the first retry; doubled with each. Left out: by the latency.'),
+      .describe(
+        'The delay before the first retry. Doubles with each attempt. Default: scaled to the ' +
+          'latency.',
+      ),
   })
   .describe('Options of two-phase commit over Raft groups.');
 
@@ -49,7 +54,7 @@ type Written = z.output<typeof optionsSchema>;
 
 export const replicatedCommitEntry: ProtocolEntry = {
   name: 'commit-over-raft',
-  description: 'Two-phase commit whose votes and decisions are in Raft groups: nobody blocks.',
+  description: 'Non-blocking two-phase commit, with votes and decisions stored in Raft groups.',
   create: (mutants) => erase(mutatedReplicated(erase(raft()), mutants)),
   optionsSchema,
   options,
@@ -57,7 +62,7 @@ export const replicatedCommitEntry: ProtocolEntry = {
   consistency: 'linearizable',
   invariants: [oneFate, votesLast],
   operations: 'list-append',
-  // Whoever meets a lock begins its recovery at once.
+  // A transaction that runs into a lock starts recovery immediately.
   searchOptions: () => ({ patience: 0 }),
   mutants: replicatedMutants.map((mutant) => mutantEntry('commit-over-raft', mutant)),
 };

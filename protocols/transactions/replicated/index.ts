@@ -1,4 +1,4 @@
-/** Two-phase commit over replicated groups: the groups do the work, this wires them together. */
+/** Two-phase commit over replicated groups: connects the coordinator to the groups. */
 import { merged, type AnyProtocol, type Protocol } from '../../../sim/engine/index.ts';
 import { clientOf, Host, leaderless, withLoopback, type HostMessage } from '../../common/index.ts';
 import * as coordinator from './coordinator.ts';
@@ -8,10 +8,10 @@ import type { ReplicatedTimer } from './state.ts';
 
 export type Replicated = Protocol<ReplicatedState, HostMessage, ReplicatedTimer, ReplicatedOptions>;
 
-/** A question to a silent member of a group is put to the next one after so long. */
+/** How long to wait for a group member before trying the next one. */
 const ASK_AGAIN_MS = 200;
 
-/** `inner` keeps the shards: a protocol that replicates the key-value store. */
+/** `inner` is the protocol that replicates each shard's key-value store. */
 export function commitOverGroups(
   inner: AnyProtocol,
   rules: ReplicatedRules = replicatedRules,
@@ -52,7 +52,7 @@ export function commitOverGroups(
       coordinator.onRequest({ host, rules, state, effects }, request),
     onPersisted: (state, token, effects) =>
       host.onPersisted(state, token, groupsOf(state.options), effects),
-    // Nothing is only the coordinator's: whoever is asked next finds out, or does it.
+    // The coordinator has no private state, so a retry can go to any node.
     client: clientOf({ begins: 'anywhere', mayMove: () => true }),
     observe: leaderless('node'),
     describe: (message) => host.describe(message),

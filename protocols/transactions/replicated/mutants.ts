@@ -1,4 +1,4 @@
-/** The mutants of commitment over groups: one deliberate, documented error each. */
+/** The mutants of commitment over groups: one deliberate, documented bug each. */
 import type { AnyProtocol } from '../../../sim/engine/index.ts';
 import { withErrors, type RuleMutant } from '../../common/index.ts';
 import { commitOverGroups, type Replicated } from './index.ts';
@@ -26,7 +26,8 @@ const n3Meets = [
 export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
   {
     id: 'txn-recovery-stale-state',
-    description: 'Recovery takes a transaction without a record for aborted, and does not say so.',
+    description:
+      'Recovery treats a transaction without a record as aborted, but does not record the abort.',
     violates: ['transactions/votes-last', 'history/linearizable'],
     needs: ['clients', 'delay'],
     minNodes: 3,
@@ -38,7 +39,7 @@ export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
       steps: [
         'fire n1 inner/g1/election/',
         ...n2Votes,
-        // n3 meets it, finds no record, and takes the vote away.
+        // n3 runs into the vote, finds no record, and removes the vote.
         ...n3Meets,
         // n2 hears that it has its lock, and commits.
         'deliver n2<-n1 Answer',
@@ -48,7 +49,8 @@ export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
   },
   {
     id: 'txn-record-forgotten',
-    description: 'A commit is forgotten with the answer, while votes for it are still in rows.',
+    description:
+      'A commit is forgotten once the client is answered, while rows still hold its votes.',
     violates: ['transactions/votes-last', 'history/linearizable'],
     needs: ['clients', 'delay'],
     minNodes: 3,
@@ -66,14 +68,14 @@ export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
         // It commits.
         'deliver n2<-n1 Answer',
         'deliver n1<-n2 Ask',
-        // n3 meets its vote, which the record knows nothing of, and takes it away.
+        // n3 runs into the vote, finds no commit in the record, and removes the vote.
         ...n3Meets,
       ],
     },
   },
 ];
 
-/** The protocol with the errors of these mutants; the clean one for none. Ids must exist. */
+/** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedReplicated(inner: AnyProtocol, ids: readonly string[]): Replicated {
   return commitOverGroups(inner, withErrors(replicatedRules, replicatedMutants, ids));
 }

@@ -1,27 +1,27 @@
-/** What the groups keep: rows with their votes, and for each client a record of what is decided. */
+/** What the groups store: rows with their votes, and one decision record per client. */
 import type { ClientId, Plain } from '../../../sim/engine/index.ts';
 
-/** One try at a request; an alias, so that it counts as plain data. */
+/** One attempt at a request. A type alias, so that it type-checks as plain data. */
 export type Attempt = {
   readonly id: string;
   readonly client: ClientId;
   readonly sequence: number;
 };
 
-/** A vote, in the row that it is about: `value` is what the row is to hold. */
+/** A vote, stored in its row. `value` is the row's value if the attempt commits. */
 export type RowLock = Attempt & { readonly value: Plain };
 
 export type Row = { readonly value: Plain; readonly lock: RowLock | null };
 
 /**
- * What has become of a client's latest request. A client has one at a time, so the next one takes
- * the place: whoever sends it has the answer to the one before, or has given that up.
+ * The outcome of a client's latest request. A client has one request at a time, so the next one
+ * replaces it: by then the client has received the previous response or given up on it.
  */
 export type TransactionRecord = {
   readonly sequence: number;
   /** The attempt that was committed, with the answer. */
   readonly committed: { readonly id: string; readonly answer: Plain } | null;
-  /** Attempts that never shall be. */
+  /** The aborted attempts. */
   readonly aborted: readonly string[];
   /** Committed attempts, of earlier requests as well, whose votes may still be in rows. */
   readonly unlocking: readonly string[];
@@ -31,7 +31,7 @@ export function recordKey(client: ClientId): string {
   return `transaction/${client}`;
 }
 
-/** What an attempt has come to; null: nobody has decided yet. */
+/** An attempt's outcome, or null if it is undecided. */
 export function fateOf(
   record: TransactionRecord | null,
   { id, sequence }: Attempt,
@@ -42,7 +42,7 @@ export function fateOf(
   return isOver || record.aborted.includes(id) ? 'aborted' : null;
 }
 
-/** Of an attempt without a fate. */
+/** The record with an undecided attempt committed. */
 export function withCommit(
   record: TransactionRecord | null,
   { id, sequence }: Attempt,
@@ -52,7 +52,7 @@ export function withCommit(
   return { ...current, committed: { id, answer }, unlocking: [...current.unlocking, id] };
 }
 
-/** Of an attempt without a fate. */
+/** The record with an undecided attempt aborted. */
 export function withAbort(
   record: TransactionRecord | null,
   { id, sequence }: Attempt,
@@ -61,7 +61,7 @@ export function withAbort(
   return { ...current, aborted: [...current.aborted, id] };
 }
 
-/** No row has a vote of this attempt any more, so nobody will ask for it. */
+/** Drops an attempt whose votes are all gone, since no transaction will ask about it. */
 export function withoutVotes(record: TransactionRecord, id: string): TransactionRecord {
   return { ...record, unlocking: record.unlocking.filter((other) => other !== id) };
 }

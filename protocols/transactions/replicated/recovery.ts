@@ -1,11 +1,11 @@
-/** Whoever meets the vote of another transaction finds out what has become of that, or ends it. */
+/** Recovery: a transaction that runs into another's vote looks up its outcome, or aborts it. */
 import type { Plain } from '../../../sim/engine/index.ts';
 import { ask, type Context, type Tag } from './context.ts';
 import { fateOf, recordKey, withAbort } from './record.ts';
 import type { Row, RowLock, TransactionRecord } from './record.ts';
 import type { Transaction } from './state.ts';
 
-/** Somebody's vote is in the way: what has become of that transaction? Its record knows. */
+/** Handles a blocking vote by reading its transaction's record. */
 export function meet(
   context: Context,
   transaction: Transaction,
@@ -45,7 +45,7 @@ export function onOtherRecord(
   }
 }
 
-/** After this answer, whatever it is, everything is read again. */
+/** A tag that makes the transaction reread everything, whatever the response is. */
 function tagOf({ id }: Transaction, key: string): Tag {
   return { id, why: 'again', key };
 }

@@ -4,14 +4,14 @@ import { withCommit } from './record.ts';
 
 export const replicatedRules = {
   /**
-   * Whoever ends another transaction writes so into its record first: the coordinator may be about
-   * to commit it. (Gray and Lamport 2006, §4: the outcome is what the acceptors have chosen.)
+   * To abort another transaction, first write the abort into its record, because its coordinator
+   * may be about to commit (Gray and Lamport 2006, §4: the outcome is what the acceptors choose).
    */
   recoveryDecides: true,
 
   /**
-   * What is committed is remembered until nobody can ask for it any more: until all votes are gone
-   * from their rows. (Mohan, Lindsay and Obermarck 1986, §3: until all have acknowledged.)
+   * A commit is remembered until all its votes are gone from their rows, since others may ask until
+   * then (Mohan, Lindsay and Obermarck 1986, §3: until all have acknowledged).
    */
   commits: withCommit,
 } satisfies Record<string, unknown>;

@@ -1,18 +1,18 @@
-/** What a coordinator remembers, and which group keeps what. */
+/** A coordinator's state, and the placement of keys on groups. */
 import type { Command, Effects, NodeId, Plain, RequestId } from '../../../sim/engine/index.ts';
 import type { Group, HostEffects, HostMessage, HostState, HostTimer } from '../../common/index.ts';
 import type { Row, TransactionRecord } from './record.ts';
 import { shardOf, type Placement, type Step } from '../operations.ts';
 
-/** An alias, so that it counts as plain data. */
+/** A type alias, not an interface, so that it type-checks as plain data. */
 export type ReplicatedOptions = {
   /** The shards: each a group of the inner protocol, by name. */
   readonly groups: readonly { readonly name: string; readonly members: readonly NodeId[] }[];
-  /** Keys that do not live where their hash says: the name of a group. */
+  /** Explicit placement of keys, by group name. Other keys are placed by hash. */
   readonly placement: Placement;
   /** The inner protocol's options, by group. */
   readonly inner: { readonly [group: string]: Plain };
-  /** How often a transaction meets a lock before it ends the one that has it. */
+  /** How often a transaction runs into a lock before it aborts the holder. */
   readonly patience: number;
   readonly attempts: number;
   readonly backoffMs: number;
@@ -30,9 +30,9 @@ export interface Transaction extends RequestId {
   record: TransactionRecord | null;
   hasRecord: boolean;
   rows: (readonly [key: string, row: Row | null])[];
-  /** How often it has met somebody's lock. */
+  /** How often it has run into another transaction's lock. */
   meets: number;
-  /** What each key is to hold. */
+  /** Each key's new value. */
   values: (readonly [key: string, value: Plain])[];
   answer: Plain;
   /** The rows that have its lock. */
@@ -54,11 +54,11 @@ export function groupsOf({ groups, inner }: ReplicatedOptions): readonly Group[]
   return groups.map(({ name, members }) => ({ name, members, options: inner[name] }));
 }
 
-/** The group that a key lives in; the record of a client lives in one, too. */
+/** The group that stores a key. Client records are placed the same way. */
 export function groupOf({ options }: ReplicatedState, key: string): Group {
   const names = options.groups.map(({ name }) => name);
   const name = shardOf(key, names, options.placement);
   const group = groupsOf(options).find((one) => one.name === name);
-  if (group === undefined) throw new Error(`there is a group ${name}`);
+  if (group === undefined) throw new Error(`group ${name} does not exist`);
   return group;
 }

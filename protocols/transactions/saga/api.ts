@@ -1,3 +1,3 @@
-/** Sagas, with the rules to override. */
+/** Sagas and their overridable rules. */
 export { saga } from './index.ts';
 export { paperRules, type SagaRules } from './rules.ts';

@@ -1,4 +1,4 @@
-/** Sagas in scenarios: their options, their invariants, their mutants. */
+/** Registers sagas for scenarios: their options, invariants and mutants. */
 import { z } from 'zod';
 import { sagaInvariants } from './invariants.ts';
 import { mutatedSaga, sagaMutants } from './mutants.ts';
@@ -15,19 +15,19 @@ const optionsSchema = z
       .int()
       .min(1)
       .optional()
-      .describe('So many elements fit into a list; the next append fails. Default 1000.'),
+      .describe('The maximum length of a list. An append beyond it fails. Default: 1000.'),
     resend_ms: z
       .number()
       .positive()
       .max(3_600_000)
       .optional()
-      .describe('A step that is not answered is asked for again after so long.'),
+      .describe('How long the orchestrator waits before it resends an unanswered step.'),
   })
-  .describe('Options of sagas.');
+  .describe('Saga options.');
 
 export const sagaEntry: ProtocolEntry = {
   name: 'saga',
-  description: 'Steps that commit one by one, and are taken back when a later one fails.',
+  description: 'Steps that commit one by one, and are compensated if a later one fails.',
   create: (mutants) => erase(mutatedSaga(mutants)),
   optionsSchema,
   options,

@@ -1,4 +1,4 @@
-/** Sagas: which handler serves which message. */
+/** Sagas: maps messages to handlers. */
 import type { Protocol } from '../../../sim/engine/index.ts';
 import { clientOf, leaderless, withLoopback } from '../../common/index.ts';
 import { describeMessage, type SagaMessage, type SagaTimer } from './messages.ts';
@@ -9,7 +9,7 @@ import { start, type SagaOptions, type SagaState } from './state.ts';
 
 export type Saga = Protocol<SagaState, SagaMessage, SagaTimer, SagaOptions>;
 
-/** Made from its rules; the paper's own when none are given. */
+/** Builds the protocol from a set of rules, by default the paper's. */
 export function saga(rules: SagaRules = paperRules): Saga {
   return withLoopback<SagaState, SagaMessage, SagaTimer, SagaOptions>({
     name: 'saga',

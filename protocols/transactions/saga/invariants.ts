@@ -1,4 +1,4 @@
-/** Sagas: all steps or, in the end, none; each once; taken back in reverse. */
+/** Saga invariants: eventually all steps or none, each once, and compensation in reverse order. */
 import type { Finding, Invariant, Monitor, Plain, WorldView } from '../../../sim/engine/index.ts';
 import type { Table } from '../../common/index.ts';
 import type { LedgerEntry, SagaState } from './state.ts';
@@ -7,25 +7,25 @@ import { nodeIdOf } from '../../../invariants/index.ts';
 export const sagaInvariants: readonly Invariant[] = [
   {
     id: 'saga/nothing-left-behind',
-    title: "a step that is done is known to its saga's log, and a compensated saga has none left",
+    title: "every executed step is in its saga's log, and a compensated saga has none left",
     source: 'Garcia-Molina and Salem 1987, §2 and §4',
     create: () => new LedgerMonitor(leftBehind, new Map()),
   },
   {
     id: 'saga/taken-back-in-reverse',
-    title: 'no step is taken back before those that came after it',
+    title: 'steps are compensated in reverse order',
     source: 'Garcia-Molina and Salem 1987, §2',
     create: () => new LedgerMonitor(outOfOrder, new Map()),
   },
   {
     id: 'saga/steps-once',
-    title: 'no element of a transaction is twice in a list',
+    title: "no transaction's element appears twice in a list",
     source: 'Garcia-Molina and Salem 1987, §3',
     create: () => new RepeatMonitor(new Map()),
   },
 ];
 
-/** What is wrong with a step (`n1.1.1/0`) that has just changed on a disk. */
+/** Returns the violation, if any, of a step (`n1.1.1/0`) that has just changed on a disk. */
 type Check = (world: WorldView, saga: string, index: number, entry: LedgerEntry) => string | null;
 
 function durableOf(world: WorldView, node: number): Partial<SagaState> | null {
@@ -76,8 +76,8 @@ function leftBehind(
 ): string | null {
   if (entry.state !== 'done') return null;
   const record = recordOf(world, saga);
-  if (record === undefined) return 'it is done, and no log knows of its saga';
-  return record.phase === 'compensated' ? 'it is done, and its saga has been taken back' : null;
+  if (record === undefined) return 'it is done, but its saga is in no log';
+  return record.phase === 'compensated' ? 'it is done, but its saga was compensated' : null;
 }
 
 function outOfOrder(
@@ -91,7 +91,7 @@ function outOfOrder(
     for (const [name, { state }] of durableOf(world, node)?.ledger?.entries() ?? []) {
       if (state !== 'done' || !name.startsWith(`${saga}/`)) continue;
       const other = Number(name.slice(saga.length + 1));
-      if (other > index) return `it is taken back, and step ${other} is not`;
+      if (other > index) return `it is compensated before step ${other}`;
     }
   }
   return null;
@@ -114,7 +114,7 @@ class RepeatMonitor implements Monitor {
       if (!Array.isArray(list)) continue;
       if (new Set(list as readonly Plain[]).size === list.length) continue;
       const who = nodeIdOf(world, node);
-      const message = `${who} holds ${key}=${JSON.stringify(list)}: an element is there twice`;
+      const message = `${who} holds ${key}=${JSON.stringify(list)}: an element appears twice`;
       return { message, facts: [{ text: message, node: who, event: world.eventIndex }] };
     }
     return null;

@@ -2,15 +2,15 @@
 import type { Effects, Plain } from '../../../sim/engine/index.ts';
 import type { Step } from '../operations.ts';
 
-/** Names one step of one saga for ever: doing it twice is doing it once. */
+/** A step's unique id, which makes it idempotent. */
 type StepName = { readonly id: string; readonly index: number };
 
-/** T_i: a transaction of its own, committed at once. */
+/** T_i: a separate transaction, which commits immediately. */
 export type Do = StepName & { readonly type: 'Do'; readonly step: Step };
 export type Done = StepName & { readonly type: 'Done'; readonly value: Plain };
 /** The step cannot be done, now or later (a list is full). */
 export type Failed = StepName & { readonly type: 'Failed' };
-/** C_i: takes back what T_i has done, whatever has happened to the key since. */
+/** C_i: compensates T_i, regardless of what has happened to the key since. */
 export type Undo = StepName & { readonly type: 'Undo'; readonly step: Step };
 export type Undone = StepName & { readonly type: 'Undone' };
 

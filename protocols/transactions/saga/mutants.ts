@@ -1,4 +1,4 @@
-/** The saga's mutants: one deliberate, documented error each. */
+/** The saga's mutants: one deliberate, documented bug each. */
 import { withErrors, type RuleMutant } from '../../common/index.ts';
 import { saga, type Saga } from './index.ts';
 import { paperRules, type SagaRules } from './rules.ts';
@@ -6,7 +6,7 @@ import { paperRules, type SagaRules } from './rules.ts';
 export const sagaMutants: readonly RuleMutant<SagaRules>[] = [
   {
     id: 'saga-step-twice',
-    description: 'A step that is asked for again, for its answer got lost, is done again.',
+    description: 'A step that is resent because its reply was lost is executed twice.',
     violates: ['saga/steps-once', 'history/exactly-once'],
     needs: ['clients', 'loss'],
     minNodes: 1,
@@ -15,7 +15,7 @@ export const sagaMutants: readonly RuleMutant<SagaRules>[] = [
   },
   {
     id: 'saga-undone-in-order',
-    description: 'A saga that fails takes its steps back from the first to the last.',
+    description: 'A failed saga compensates its steps from first to last instead of in reverse.',
     violates: ['saga/taken-back-in-reverse'],
     needs: ['clients', 'failures'],
     minNodes: 1,
@@ -25,7 +25,7 @@ export const sagaMutants: readonly RuleMutant<SagaRules>[] = [
   {
     id: 'saga-log-not-forced',
     description:
-      'A step begins before the saga log knows of the saga: a crash leaves it half done.',
+      'A step starts before the saga is in the saga log, so a crash leaves the saga half done.',
     violates: ['saga/nothing-left-behind'],
     needs: ['clients', 'crash', 'disk'],
     minNodes: 2,
@@ -34,7 +34,7 @@ export const sagaMutants: readonly RuleMutant<SagaRules>[] = [
   },
 ];
 
-/** The protocol with the errors of these mutants; the clean one for none. Ids must exist. */
+/** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedSaga(ids: readonly string[]): Saga {
   return saga(withErrors(paperRules, sagaMutants, ids));
 }

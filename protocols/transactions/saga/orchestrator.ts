@@ -1,4 +1,4 @@
-/** The orchestrator: forward step by step, and back when one of them fails. GS §2, §4. */
+/** The orchestrator runs the steps in order, and compensates them if one fails. GS §2, §4. */
 import { merged, type Request, type Response } from '../../../sim/engine/index.ts';
 import { knownAnswer, remember } from '../answers.ts';
 import { answerTo, homeOf, stepsOf } from '../operations.ts';
@@ -46,7 +46,7 @@ export function onRequest(
   keepTicking(state, effects);
 }
 
-/** Asks for the next step, or the next compensation; says so again when nothing has come of it. */
+/** Sends or resends the next step or compensation. */
 function proceed(rules: SagaRules, state: SagaState, id: string, effects: SagaEffects): void {
   const record = state.log.get(id);
   if (record === undefined) return;
@@ -71,7 +71,7 @@ export function onDone(
   proceed(rules, state, id, effects);
 }
 
-/** GS §2: from here on the saga goes back. */
+/** GS §2: a step has failed, so start compensating. */
 export function onFailed(
   rules: SagaRules,
   state: SagaState,

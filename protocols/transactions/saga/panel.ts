@@ -1,4 +1,6 @@
-/** Sagas for the eye: which way each goes, and which steps a shard has done or taken back. */
+/**
+ * The saga viewer panel: each saga's direction, and the steps that each shard has done or undone.
+ */
 import type { Panel, PanelCell } from '../../../sim/engine/index.ts';
 import { isRunning, type LedgerEntry, type SagaRecord } from './state.ts';
 
@@ -10,8 +12,8 @@ interface Traced {
 export const sagaPanel: Panel = {
   columns: 'saga',
   legend:
-    'Dotted: under way, forward or back. Solid: over. Below stand the steps, by number, that ' +
-    'this node has done or undone, or that have failed here.',
+    'Dotted: in progress, forward or compensating. Solid: finished. Below are the numbers of ' +
+    'the steps that this node has done or undone, or that failed here.',
   leadFields: [],
   lead: () => ({ role: '', epoch: -1, leads: false }),
   epochText: () => '',

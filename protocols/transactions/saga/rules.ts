@@ -3,10 +3,10 @@ import type { RulesOf } from '../../common/index.ts';
 import type { LedgerEntry } from './state.ts';
 
 export const paperRules = {
-  /** GS §3: a step that is asked for again has been done already. */
+  /** GS §3: a resent step is not executed again. */
   isRepeated: (entry: LedgerEntry | undefined): boolean => entry !== undefined,
 
-  /** GS §2: C_n-1, …, C_1: what was done last is taken back first. */
+  /** GS §2: C_n-1, …, C_1: the last step is compensated first. */
   nextToUndo: (done: readonly number[]): number => done[done.length - 1] ?? -1,
 
   /** GS §4: the saga log is on the disk before the next step begins. */

@@ -1,4 +1,4 @@
-/** A shard does steps and takes them back, each once, each committed at once: GS §2, §3. */
+/** A shard executes and compensates steps, each once and committed immediately: GS §2, §3. */
 import type { NodeId, Plain } from '../../../sim/engine/index.ts';
 import { after, type Step } from '../operations.ts';
 import type { Do, SagaEffects, Undo } from './messages.ts';
@@ -35,7 +35,7 @@ function perform(state: SagaState, name: string, step: Step, effects: SagaEffect
   effects.persist();
 }
 
-/** A compensation that comes before its step makes sure that the step never comes. */
+/** A compensation that arrives before its step prevents the step from ever executing. */
 export function onUndo(
   state: SagaState,
   from: NodeId,
@@ -52,7 +52,7 @@ export function onUndo(
   effects.send(from, { type: 'Undone', id, index });
 }
 
-/** An element is taken out of its list; a value only if nobody has written over it. */
+/** Removes an appended element, or restores a value unless it has been overwritten since. */
 function takeBack(state: SagaState, [kind, key, value]: Step, found: Plain): void {
   const held = state.values.get(key) ?? null;
   if (kind === 'append' && Array.isArray(held)) {

@@ -1,13 +1,13 @@
-/** What a node remembers: keys and steps as a shard, sagas as their orchestrator. */
+/** A node's state: keys and steps as a shard, and sagas as an orchestrator. */
 import type { NodeId, Plain } from '../../../sim/engine/index.ts';
 import { Table } from '../../common/index.ts';
 import type { Answers } from '../answers.ts';
 import type { Homes, Step } from '../operations.ts';
 import type { SagaEffects } from './messages.ts';
 
-/** An alias, so that it counts as plain data. */
+/** A type alias, not an interface, so that it type-checks as plain data. */
 export type SagaOptions = Homes & {
-  /** So many elements fit into a list: the next append fails, and its saga is taken back. */
+  /** The maximum length of a list. An append beyond it fails, and its saga is compensated. */
   readonly capacity: number;
   readonly resendMs: number;
   readonly deduplicate: boolean;
@@ -21,20 +21,20 @@ export const defaultOptions: SagaOptions = Object.freeze({
   deduplicate: true,
 });
 
-/** What has become of a step at its shard; `found` is what the key held before. */
+/** A step's outcome at its shard. `found` is the key's previous value. */
 export type LedgerEntry = {
   readonly state: 'done' | 'undone' | 'failed';
   readonly found: Plain;
 };
 
-/** The saga log: how far a saga is, and which way it goes. */
+/** A saga log record: the saga's progress and direction. */
 export type SagaRecord = {
   readonly client: string;
   readonly sequence: number;
   readonly command: string;
   readonly steps: readonly Step[];
   readonly values: readonly Plain[];
-  /** Steps that are done and not taken back. */
+  /** Steps that are done and not compensated. */
   readonly done: readonly number[];
   readonly phase: 'forward' | 'back' | 'complete' | 'compensated';
 };
@@ -46,13 +46,13 @@ export interface SagaState {
   ledger: Table<LedgerEntry>;
   log: Table<SagaRecord>;
   sessions: Answers;
-  /** Grows with every start, so that no name of a saga comes twice. */
+  /** The incarnation number. It grows with every start, so saga ids are never reused. */
   life: number;
 
   // Volatile.
   begun: number;
   ticks: boolean;
-  /** Sagas of this node that are under way. */
+  /** This node's sagas in progress. */
   running: string[];
 
   readonly nodes: readonly NodeId[];

@@ -1,5 +1,5 @@
-// A node around the unchanged Raft library of etcd: it hands events to a RawNode, and does what
-// each Ready asks for.
+// A node that wraps etcd's unmodified Raft library. It passes events to a RawNode, and processes
+// each Ready.
 package main
 
 import (
@@ -20,7 +20,7 @@ const tickMs = 50
 var (
 	self uint64
 	node *raft.RawNode
-	// The last write that the current Ready waits for, and that Ready; nil: there is none.
+	// The Ready that is waiting for the disk (nil if none), and the last write that it waits for.
 	awaited uint32
 	pending *raft.Ready
 )
@@ -52,8 +52,8 @@ func start(id, nodes uint32) {
 	proceed()
 }
 
-// A search picks single events. With ticks alone an election would take it up to eight of them, so
-// the node starts elections by a timer of its own, and ticks a follower only quietly.
+// A search picks single events. With ticks alone an election would need up to eight of them, so
+// the node starts elections with its own timer, and a follower's ticks never start one.
 const heartbeat, election = 0, 1
 
 func resetElectionTimer() { schism.SetTimer(election, 4*tickMs, 8*tickMs) }
@@ -79,7 +79,7 @@ func timeout(timer uint32) {
 func receive(from, kind uint32, bytes []byte) {
 	var message pb.Message
 	check(message.Unmarshal(bytes))
-	// An error says that the sender is no member any more.
+	// An error means that the sender is no longer a member.
 	_ = node.Step(message)
 	if node.BasicStatus().Lead == uint64(from) {
 		resetElectionTimer()
@@ -114,7 +114,7 @@ func propose(asked command) error {
 	panic("this node serves get, put, change-membership and transfer-leadership")
 }
 
-// Takes one Ready after the other, and stops at one that has to wait for the disk.
+// Processes each Ready in turn, and stops at one that must wait for the disk.
 func proceed() {
 	for pending == nil && node.HasReady() {
 		ready := node.Ready()

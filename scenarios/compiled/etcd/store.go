@@ -1,4 +1,4 @@
-// What a user of the library has to keep: the log, a snapshot, and the state machine.
+// The storage that the library requires from its user: the log, a snapshot, and the state machine.
 package main
 
 import (
@@ -33,23 +33,23 @@ var (
 	configuration pb.ConfState
 	machine       registers
 	applied       uint64
-	// The commit index as far as it is durable, or rests on what is.
+	// The highest commit index that is durable, or follows from durable state.
 	committed uint64
 )
 
-// A record on the disk is a Message, for its fields: hard state, entries and perhaps a snapshot.
+// A disk record reuses Message, whose fields hold hard state, entries and an optional snapshot.
 func write(entries []pb.Entry, snapshot pb.Snapshot, flags uint32) uint32 {
 	record := pb.Message{Entries: entries, Snapshot: snapshot}
 	record.Term, record.To, record.Commit = hardState.Term, hardState.Vote, hardState.Commit
 	bytes := must(record.Marshal())
-	// The size in front shows a record that a crash has cut short.
+	// The length prefix reveals a record that a crash has truncated.
 	return schism.Write(append([]byte(strconv.Itoa(len(bytes))+" "), bytes...), flags|schism.Background)
 }
 
 func load(id, members uint32) {
 	machine = registers{map[string]json.RawMessage{}, map[uint32]uint32{}}
 	records := schism.Records()
-	// The first members begin with a snapshot that names them; a later one is sent a snapshot.
+	// Initial members start with a snapshot that lists them. Later members receive a snapshot.
 	if id <= members {
 		var first pb.Snapshot
 		for member := range members {
@@ -83,7 +83,7 @@ func install(snapshot pb.Snapshot) {
 	configuration, applied = snapshot.Metadata.ConfState, snapshot.Metadata.Index
 }
 
-// Returns the write that must be durable before the messages leave; 0: none.
+// Returns the write that must be durable before the messages are sent, or 0 if none.
 func save(ready raft.Ready) uint32 {
 	if !raft.IsEmptyHardState(ready.HardState) {
 		hardState = ready.HardState
@@ -94,7 +94,7 @@ func save(ready raft.Ready) uint32 {
 		flags = schism.Replace
 	}
 	check(storage.Append(ready.Entries))
-	// A server counts voters by what it has applied, and must not go back on that after a crash.
+	// A server's voters follow from what it has applied, which must not regress after a crash.
 	changes := slices.ContainsFunc(ready.CommittedEntries, isChange)
 	if !ready.MustSync && flags == 0 && !changes {
 		return 0
@@ -111,7 +111,7 @@ func apply(entry pb.Entry) {
 	if isChange(entry) {
 		var change pb.ConfChange
 		check(change.Unmarshal(entry.Data))
-		// The library leaves it to its user to refuse the removal of the last voter.
+		// The library requires its user to reject the removal of the last voter.
 		if change.Type == pb.ConfChangeRemoveNode && len(configuration.Voters) == 1 {
 			change.NodeID = 0
 		}
@@ -135,7 +135,7 @@ func execute(data []byte) {
 	}
 }
 
-// A new member needs a snapshot that names it, so a change of members makes one too.
+// A new member needs a snapshot that names it, so a membership change also takes one.
 func compact() {
 	last := must(storage.Snapshot()).Metadata
 	isDue := float64(applied-last.Index) >= schism.Option("snapshot_threshold")

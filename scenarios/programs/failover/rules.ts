@@ -1,4 +1,4 @@
-/** What a counter promises. */
+/** The invariant of the invoice counter. */
 import type { Rules } from 'schism/programs';
 
 export const always: Rules = {

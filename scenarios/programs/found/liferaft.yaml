@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../../schema/scenario.schema.json
-name: three servers elect a leader by the published liferaft
+name: three servers elect a leader with the liferaft package
 description: >
-  Nothing goes wrong here. A search finds the restart after which two of them lead in one term.
+  This run has no faults and passes. A search finds a restart after which two servers lead the same
+  term.
 programs:
   raft: { run: ../liferaft/server.ts, count: 3, env: { SERVERS: 'raft-1,raft-2,raft-3' } }
 always: ../liferaft/rules.ts

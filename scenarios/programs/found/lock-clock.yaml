@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../../schema/scenario.schema.json
-name: the clocks of two of three Redis servers are corrected, and a lock ends early
+name: the clocks of two of three Redis servers jump, and a lock expires early
 programs:
   redis: { run: redis, count: 3, options: { append_only: always } }
   worker: { run: ../lock/worker.ts, count: 2, env: { REDIS: 'redis-1,redis-2,redis-3' } }

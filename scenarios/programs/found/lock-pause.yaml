@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../../schema/scenario.schema.json
-name: a worker stands still for longer than its lock lasts
+name: a worker is paused for longer than its lock lasts
 programs:
   redis: { run: redis, count: 3, options: { append_only: always } }
   worker: { run: ../lock/worker.ts, count: 2, env: { REDIS: 'redis-1,redis-2,redis-3' } }

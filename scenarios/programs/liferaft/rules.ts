@@ -1,4 +1,4 @@
-/** What Raft promises of its leaders. */
+/** Raft's Election Safety property. */
 import type { Rules } from 'schism/programs';
 
 export const always: Rules = {

@@ -1,4 +1,4 @@
-/** A server of the published liferaft, which leaves it to its users how packets travel. */
+/** A server built on the liferaft package, which leaves the transport to its users. */
 import { connect, createServer, type Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { createInterface } from 'node:readline';

@@ -1,4 +1,4 @@
-/** What somebody who gets a lock may count on. */
+/** The invariant that a newly acquired lock is still valid. */
 import type { Rules } from 'schism/programs';
 
 export const always: Rules = {

@@ -1,4 +1,4 @@
-/** The same lock as a test has it, with random faults: the example of the README. */
+/** The same lock as a test with random faults. This is the example in the README. */
 import { simulate } from 'schism';
 import { redis } from 'schism/stand-ins';
 

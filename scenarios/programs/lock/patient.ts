@@ -1,4 +1,4 @@
-/** A worker that waits for its lock, and shows for how long the lock is good when it gets it. */
+/** A worker that waits for its lock, and reports the lock's remaining validity when it gets it. */
 import { Redis } from 'ioredis';
 import Redlock from 'redlock';
 import { observe } from 'schism/observe';

@@ -1,4 +1,4 @@
-/** What a lock promises. */
+/** The lock's invariant: mutual exclusion. */
 import type { Rules } from 'schism/programs';
 
 export const always: Rules = {

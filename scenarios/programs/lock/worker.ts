@@ -1,4 +1,4 @@
-/** A worker that does its work under a lock, as the README of redlock shows it. */
+/** A worker that does its work under a lock, following redlock's README. */
 import { Redis } from 'ioredis';
 import Redlock from 'redlock';
 import { observe } from 'schism/observe';
@@ -12,7 +12,7 @@ for (;;) {
   observe({ holding: true });
   await sleep(100 + Math.random() * 500);
   observe({ holding: false });
-  // A lock that has expired or was forgotten cannot be given back.
+  // Releasing fails if the lock has expired or the servers have lost it.
   await lock.release().catch(() => {});
   await sleep(50);
 }

@@ -1,4 +1,4 @@
-/** What the shop promises its customers. */
+/** The shop's invariant. */
 import type { Rules } from 'schism/programs';
 
 export const always: Rules = {

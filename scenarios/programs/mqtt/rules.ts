@@ -1,4 +1,4 @@
-/** What acknowledged delivery promises while the client has not been closed. */
+/** The guarantee of acknowledged delivery, as long as the client is open. */
 import type { Rules } from 'schism/programs';
 
 export const always: Rules = {

@@ -1,4 +1,4 @@
-/** A sensor that sends what it measures with acknowledged delivery (QoS 1). */
+/** A sensor that publishes its measurements with acknowledged delivery (QoS 1). */
 import mqtt from 'mqtt';
 import { observe } from 'schism/observe';
 
