@@ -13,7 +13,7 @@ import {
   type Post,
 } from './messages.ts';
 import { paperRules, type BroadcastRules } from './rules.ts';
-import { spread, tell } from './spread.ts';
+import { spread, sendToEach } from './spread.ts';
 import type { BroadcastOptions, BroadcastState } from './state.ts';
 
 export type Broadcast = Protocol<BroadcastState, BroadcastMessage, never, BroadcastOptions>;
@@ -102,7 +102,7 @@ function deliver(rules: BroadcastRules, state: BroadcastState, effects: Broadcas
     const others = effects.nodes.filter((node) => node !== effects.self);
     const place = state.delivered.length;
     effects.persist();
-    tell(state, others, { type: 'Place', place, post: idOf(post) }, effects);
+    sendToEach(state, others, { type: 'Place', place, post: idOf(post) }, effects);
   }
 }
 

@@ -1,5 +1,5 @@
 /** Mutants that deliver posts in the wrong order. */
-import { withErrors, type RuleMutant } from '../common/index.ts';
+import { withMutants, type RuleMutant } from '../common/index.ts';
 import { broadcast, type Broadcast } from './index.ts';
 import { paperRules, type BroadcastRules } from './rules.ts';
 import type { Order } from './state.ts';
@@ -66,5 +66,5 @@ export const broadcastMutants: readonly BroadcastMutant[] = [
 ];
 
 export function mutatedBroadcast(ids: readonly string[]): Broadcast {
-  return broadcast(withErrors(paperRules, broadcastMutants, ids));
+  return broadcast(withMutants(paperRules, broadcastMutants, ids));
 }

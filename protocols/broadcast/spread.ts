@@ -17,10 +17,10 @@ export function spread(
   const others = nodes.filter((node) => node !== self && node !== from);
   switch (state.options.spread) {
     case 'direct':
-      if (from === null) tell(state, others, post, effects);
+      if (from === null) sendToEach(state, others, post, effects);
       return;
     case 'flood':
-      tell(state, others, post, effects);
+      sendToEach(state, others, post, effects);
       return;
     case 'tree': {
       const own = nodes.indexOf(self);
@@ -28,12 +28,12 @@ export function spread(
         const index = nodes.indexOf(node);
         return parentOf(index) === own || parentOf(own) === index;
       };
-      tell(state, others.filter(isNear), post, effects);
+      sendToEach(state, others.filter(isNear), post, effects);
     }
   }
 }
 
-export function tell(
+export function sendToEach(
   state: BroadcastState,
   nodes: readonly NodeId[],
   message: BroadcastMessage,

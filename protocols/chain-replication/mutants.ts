@@ -1,5 +1,5 @@
 /** The mutants of chain replication: one deliberate, documented bug each. */
-import { withErrors, type RuleMutant } from '../common/index.ts';
+import { withMutants, type RuleMutant } from '../common/index.ts';
 import { chainReplication, type ChainReplication } from './index.ts';
 import { paperRules, type ChainRules } from './rules.ts';
 
@@ -67,5 +67,5 @@ export const chainMutants: readonly RuleMutant<ChainRules>[] = [
 
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedChain(ids: readonly string[]): ChainReplication {
-  return chainReplication(withErrors(paperRules, chainMutants, ids));
+  return chainReplication(withMutants(paperRules, chainMutants, ids));
 }

@@ -116,7 +116,7 @@ export function clientOf(policy: ClientPolicy): ClientProtocol<ClientState> {
       const { request } = state;
       if (request === null) return;
       if (timer === 'retry') {
-        send(state, again(request), effects);
+        send(state, nextAttempt(request), effects);
         return;
       }
       state.waiting = false;
@@ -157,7 +157,7 @@ function afterError(
   }
   if (isRedirect && !state.redirected) {
     state.redirected = true;
-    send(state, again(request), effects);
+    send(state, nextAttempt(request), effects);
     return;
   }
   state.redirected = false;
@@ -165,7 +165,7 @@ function afterError(
   effects.setTimer('retry', delayMs, delayMs);
 }
 
-function again(request: Request): Request {
+function nextAttempt(request: Request): Request {
   return merged(request, { attempt: request.attempt + 1 });
 }
 

@@ -57,7 +57,7 @@ export class Host {
       state.leaders[name] = members[0] as NodeId; // A group is never empty.
       if (!members.includes(effects.self)) continue;
       const disk = durable?.disks?.[name] ?? null;
-      const scoped = new Scoped(this.inner, state, group, effects);
+      const scoped = new GroupEffects(this.inner, state, group, effects);
       state.groups[name] = this.inner.start(disk, options, scoped);
     }
     return state;
@@ -192,7 +192,7 @@ export class Host {
     const group = groups.find((one) => one.name === name);
     const inner = state.groups[name];
     if (group === undefined || inner === undefined) return null;
-    return { state: inner, scoped: new Scoped(this.inner, state, group, effects) };
+    return { state: inner, scoped: new GroupEffects(this.inner, state, group, effects) };
   }
 }
 
@@ -209,7 +209,7 @@ function freeSession({ pending, life }: HostState, self: NodeId): ClientId {
 }
 
 /** The inner protocol's effects, restricted to its own group. */
-class Scoped implements Effects<AnyMessage, string> {
+class GroupEffects implements Effects<AnyMessage, string> {
   private readonly inner: AnyProtocol;
   private readonly host: HostState;
   private readonly group: Group;

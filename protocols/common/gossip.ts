@@ -2,7 +2,7 @@
 import type { Effects, NodeId } from '../../sim/engine/index.ts';
 
 /** A random other node, or undefined if there is none. */
-export function drawPeer<Message, Timer extends string>(
+export function randomPeer<Message, Timer extends string>(
   nodes: readonly NodeId[],
   effects: Effects<Message, Timer>,
 ): NodeId | undefined {

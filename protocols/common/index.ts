@@ -2,13 +2,13 @@
 export { clientOf, defaultClient, type ClientOptions, type ClientState } from './client.ts';
 export { Host } from './embed.ts';
 export { fieldsPanel } from './fields-panel.ts';
-export { drawPeer, settleMsOf } from './gossip.ts';
+export { randomPeer, settleMsOf } from './gossip.ts';
 export type { Group, HostEffects, HostMessage, HostState, HostTimer } from './groups.ts';
 export { leaderless } from './leaderless.ts';
 export { logPanel, requestText } from './log-panel.ts';
 export { Log, type LogCursor, type LogEntry } from './log.ts';
 export { withLoopback } from './loopback.ts';
-export { chosen, withErrors, type RuleMutant, type RulesOf } from './mutant.ts';
+export { mutantsById, withMutants, type RuleMutant, type RulesOf } from './mutant.ts';
 export { nthLargest } from './quorum.ts';
 export { defaultRetry, idempotencyKey, retryDelayMs, type RetryConfig } from './retry.ts';
 export type { LoggedCommand } from './sessions.ts';

@@ -4,7 +4,7 @@ import { assert, type Effects, type Protocol, type WriteToken } from '../../sim/
 type Tagged = { readonly type: string };
 
 /** More loopback messages than this in one event mean that handlers are in an infinite loop. */
-const PATIENCE = 1000;
+const MAX_LOOPBACK_MESSAGES = 1000;
 
 /**
  * Wraps a protocol whose nodes have several roles (such as coordinator and shard), so that messages
@@ -19,10 +19,13 @@ export function withLoopback<State, Message extends Tagged, Timer extends string
   const handlers = protocol.onMessage as unknown as Readonly<Record<string, Handler>>;
 
   const within = (state: State, effects: E, act: (own: E) => void): void => {
-    const own = new Own(effects);
+    const own = new LoopbackEffects(effects);
     act(own);
     for (let i = 0; i < own.queue.length; i++) {
-      assert(i < PATIENCE, 'a node sends itself a bounded number of messages in one event');
+      assert(
+        i < MAX_LOOPBACK_MESSAGES,
+        'a node sends itself a bounded number of messages in one event',
+      );
       const message = own.queue[i] as Message;
       handlers[message.type]?.(state, own.self, message, own);
     }
@@ -54,7 +57,10 @@ export function withLoopback<State, Message extends Tagged, Timer extends string
 }
 
 /** The effects of one handler call, with a queue for the node's messages to itself. */
-class Own<Message extends Tagged, Timer extends string> implements Effects<Message, Timer> {
+class LoopbackEffects<Message extends Tagged, Timer extends string> implements Effects<
+  Message,
+  Timer
+> {
   readonly queue: Message[] = [];
   private readonly effects: Effects<Message, Timer>;
 

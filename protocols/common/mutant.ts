@@ -12,7 +12,10 @@ export interface RuleMutant<Rules> extends Mutant {
 }
 
 /** Looks up mutants by id. Every id must exist. */
-export function chosen<Kind extends Mutant>(all: readonly Kind[], ids: readonly string[]): Kind[] {
+export function mutantsById<Kind extends Mutant>(
+  all: readonly Kind[],
+  ids: readonly string[],
+): Kind[] {
   return ids.map((id) => {
     const mutant = all.find((candidate) => candidate.id === id);
     assert(mutant !== undefined, `mutant ${id} exists`);
@@ -21,10 +24,13 @@ export function chosen<Kind extends Mutant>(all: readonly Kind[], ids: readonly 
 }
 
 /** Returns the rules with the given mutants' replacements applied. Every id must exist. */
-export function withErrors<Rules>(
+export function withMutants<Rules>(
   paperRules: Rules,
   all: readonly (Mutant & { readonly rules?: Partial<Rules> })[],
   ids: readonly string[],
 ): Rules {
-  return chosen(all, ids).reduce((rules, mutant) => ({ ...rules, ...mutant.rules }), paperRules);
+  return mutantsById(all, ids).reduce(
+    (rules, mutant) => ({ ...rules, ...mutant.rules }),
+    paperRules,
+  );
 }

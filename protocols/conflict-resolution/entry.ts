@@ -7,7 +7,7 @@ import { mutantEntry } from '../common/entry.ts';
 import { settleMsOf } from '../common/index.ts';
 import { conflictMutants, mutatedConflictResolution } from './mutants.ts';
 import { defaultOptions, type ConflictOptions } from './options.ts';
-import { stayingClient } from './requests.ts';
+import { stickyClient } from './requests.ts';
 import { typeNames } from './types/index.ts';
 import { erase } from '../../sim/engine/index.ts';
 import type { ClusterFacts, ProtocolEntry } from '../../sim/scenario/index.ts';
@@ -74,7 +74,7 @@ export const conflictResolutionEntry: ProtocolEntry = {
   optionsSchema,
   options,
   client: (chosen) =>
-    (chosen as ConflictOptions).sessions === undefined ? undefined : stayingClient,
+    (chosen as ConflictOptions).sessions === undefined ? undefined : stickyClient,
   consistency: 'eventual',
   invariants: conflictInvariants,
   unpromised: [causal],

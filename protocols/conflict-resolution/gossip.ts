@@ -4,7 +4,7 @@
  * delta-merging"). Changes are sent in order, so the receiver never has a gap.
  */
 import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
-import { drawPeer } from '../common/index.ts';
+import { randomPeer } from '../common/index.ts';
 import { hear } from './hybrid-clock.ts';
 import type { ConflictEffects, Deltas, KeyedItem, Whole } from './messages.ts';
 import type { ConflictRules } from './rules.ts';
@@ -22,8 +22,8 @@ export function onGossipTimer(
   effects: ConflictEffects,
 ): void {
   if (rules.forgetsTombstones) forgetTombstones(rules, state, effects);
-  const peer = drawPeer(state.nodes, effects);
-  if (peer !== undefined) tell(state, peer, effects);
+  const peer = randomPeer(state.nodes, effects);
+  if (peer !== undefined) gossipTo(state, peer, effects);
   restartGossip(state, effects);
 }
 
@@ -49,7 +49,7 @@ export function onAcknowledge(state: ConflictState, from: NodeId, upTo: number):
   state.acknowledged[from] = Math.max(state.acknowledged[from] ?? 0, upTo);
 }
 
-function tell(state: ConflictState, peer: NodeId, effects: ConflictEffects): void {
+function gossipTo(state: ConflictState, peer: NodeId, effects: ConflictEffects): void {
   const { clock, changes, lastChange, acknowledged } = state;
   const from = acknowledged[peer];
   const isKept = from !== undefined && from + 1 >= (changes[0]?.number ?? lastChange + 1);

@@ -1,6 +1,6 @@
 /** The mutants of conflict resolution: one deliberate, documented bug each. */
 import type { Plain } from '../../sim/engine/index.ts';
-import { withErrors, type RuleMutant } from '../common/index.ts';
+import { withMutants, type RuleMutant } from '../common/index.ts';
 import { tick } from './hybrid-clock.ts';
 import { conflictResolution, type ConflictResolution } from './index.ts';
 import { paperRules, type ConflictRules } from './rules.ts';
@@ -108,7 +108,7 @@ export const conflictMutants: readonly ConflictMutant[] = [
 
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedConflictResolution(ids: readonly string[]): ConflictResolution {
-  return conflictResolution(withErrors(paperRules, conflictMutants, ids));
+  return conflictResolution(withMutants(paperRules, conflictMutants, ids));
 }
 
 function keepOwnOfTies(one: LwwState, other: LwwState): LwwState {

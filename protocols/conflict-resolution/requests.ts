@@ -17,7 +17,7 @@ export const anywhereClient = clientOf({
 });
 
 /** A client that sticks to one replica, so that its reads are monotonic and causal. */
-export const stayingClient = clientOf({ begins: 'where it succeeded', mayMove: () => false });
+export const stickyClient = clientOf({ begins: 'where it succeeded', mayMove: () => false });
 
 export function onRequest(
   rules: ConflictRules,

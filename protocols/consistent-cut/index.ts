@@ -4,7 +4,7 @@
  * including money in flight.
  */
 import { merged, type NodeId, type Protocol } from '../../sim/engine/index.ts';
-import { drawPeer, leaderless } from '../common/index.ts';
+import { randomPeer, leaderless } from '../common/index.ts';
 import { isNext, onReceipt, put, resend } from './links.ts';
 import { describeMessage, type CutEffects, type CutMessage, type CutTimer } from './messages.ts';
 import type { CutOptions, CutState } from './state.ts';
@@ -45,7 +45,7 @@ export function consistentCut(rules: CutRules = paperRules): ConsistentCut {
     },
     onTimer: {
       pay(state, effects) {
-        const to = drawPeer(effects.nodes, effects);
+        const to = randomPeer(effects.nodes, effects);
         if (to !== undefined) pay(state, to, 1 + effects.choose(10), effects);
         effects.setTimer('pay', state.options.payMs, 2 * state.options.payMs);
       },

@@ -1,5 +1,5 @@
 /** Mutants: snapshots that do not add up. */
-import { withErrors, type RuleMutant } from '../common/index.ts';
+import { withMutants, type RuleMutant } from '../common/index.ts';
 import { consistentCut, paperRules, type ConsistentCut, type CutRules } from './index.ts';
 
 export const cutMutants: readonly RuleMutant<CutRules>[] = [
@@ -48,5 +48,5 @@ export const cutMutants: readonly RuleMutant<CutRules>[] = [
 ];
 
 export function mutatedConsistentCut(ids: readonly string[]): ConsistentCut {
-  return consistentCut(withErrors(paperRules, cutMutants, ids));
+  return consistentCut(withMutants(paperRules, cutMutants, ids));
 }

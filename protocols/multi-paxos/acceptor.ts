@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { Ballot } from './ballot.ts';
-import { tellChosen } from './catch-up.ts';
+import { sendChosen } from './catch-up.ts';
 import type {
   Accept,
   MultiPaxosEffects,
@@ -14,7 +14,7 @@ import type {
   SlotProposal,
 } from './messages.ts';
 import type { MultiPaxosRules } from './rules.ts';
-import { hearOf, type MultiPaxosState } from './state.ts';
+import { noteBallot, type MultiPaxosState } from './state.ts';
 import { follow, reject, restartElectionTimer, stepDown } from './following.ts';
 
 /** Phase 1b. */
@@ -57,7 +57,7 @@ export function onAccept(
   if (ballot >= state.seen) follow(rules, state, from, ballot, effects);
   // The slot is decided and compacted. The proposer is behind, so send it the chosen values.
   if (slot <= state.accepted.base) {
-    tellChosen(rules, state, from, slot, effects);
+    sendChosen(rules, state, from, slot, effects);
     return;
   }
   if (accept(rules, state, slot, { ballot, value }) && rules.persistsAcceptances) {
@@ -68,7 +68,7 @@ export function onAccept(
 
 /** Returns true if the promise is new and must be persisted. */
 export function promise(state: MultiPaxosState, ballot: Ballot): boolean {
-  hearOf(state, ballot);
+  noteBallot(state, ballot);
   if (ballot === state.promised) return false;
   state.promised = ballot;
   return true;

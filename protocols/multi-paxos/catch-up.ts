@@ -30,7 +30,7 @@ export function askIfBehind(state: MultiPaxosState, effects: MultiPaxosEffects):
  * Asks a random node when no leader is known. There may be no leader because the only eligible
  * proposers have not yet learned the configuration that makes them eligible.
  */
-export function askAnyone(state: MultiPaxosState, effects: MultiPaxosEffects): void {
+export function askRandomNode(state: MultiPaxosState, effects: MultiPaxosEffects): void {
   if (!isLearner(state, effects.self)) return;
   const others = state.nodes.filter((node) => node !== effects.self);
   const node = others[effects.choose(others.length)];
@@ -44,11 +44,11 @@ export function onCatchUp(
   { slot }: CatchUp,
   effects: MultiPaxosEffects,
 ): void {
-  tellChosen(rules, state, from, slot, effects);
+  sendChosen(rules, state, from, slot, effects);
 }
 
 /** Sends the chosen values that this node knows, starting at `slot`. */
-export function tellChosen(
+export function sendChosen(
   rules: MultiPaxosRules,
   state: MultiPaxosState,
   from: NodeId,
@@ -76,7 +76,7 @@ export function onCaughtUp(
   for (const { slot, ballot, value } of message.chosen) {
     learn(rules, state, slot, { ballot, value }, effects);
   }
-  goOn(state, from, message.decided, before, effects);
+  continueCatchUp(state, from, message.decided, before, effects);
 }
 
 export function onInstallSnapshot(
@@ -103,11 +103,11 @@ export function onInstallSnapshot(
   effects.persist();
   // Apply any slots after the snapshot that were learned out of order.
   decide(rules, state, effects);
-  goOn(state, from, decided, before, effects);
+  continueCatchUp(state, from, decided, before, effects);
 }
 
 /** If a reply brought progress, requests the next batch. */
-function goOn(
+function continueCatchUp(
   state: MultiPaxosState,
   from: NodeId,
   decided: number,

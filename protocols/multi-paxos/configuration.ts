@@ -72,7 +72,10 @@ export function isAcceptQuorum(
 }
 
 /** The recipients of a Prepare: the acceptors of all open slots, in node order. */
-export function allAsked(rules: MultiPaxosRules, state: MultiPaxosState): readonly NodeId[] {
+export function prepareRecipients(
+  rules: MultiPaxosRules,
+  state: MultiPaxosState,
+): readonly NodeId[] {
   const groups = openConfigurations(rules, state);
   const [only] = groups;
   if (groups.length === 1 && only !== undefined) return rules.asked(only.acceptors, state.nodes);

@@ -3,13 +3,13 @@
  * 1. A pre-empted proposer waits a random time, with exponential backoff (PMMC §3).
  */
 import type { NodeId } from '../../sim/engine/index.ts';
-import { askAnyone, askIfBehind, noteAhead } from './catch-up.ts';
+import { askRandomNode, askIfBehind, noteAhead } from './catch-up.ts';
 import { isProposer } from './configuration.ts';
 import { grantLease } from './lease.ts';
 import type { Heartbeat, MultiPaxosEffects, Rejected } from './messages.ts';
 import { startCampaign } from './proposer/prepare.ts';
 import type { MultiPaxosRules } from './rules.ts';
-import { hearOf, type MultiPaxosState } from './state.ts';
+import { noteBallot, type MultiPaxosState } from './state.ts';
 import { follow, reject, restartElectionTimer, stepDown } from './following.ts';
 
 export function onElectionTimeout(
@@ -21,7 +21,7 @@ export function onElectionTimeout(
   const mayLead = isProposer(state, effects.self);
   if (!mayLead || !rules.respectsLease(state, effects.self)) {
     restartElectionTimer(rules, state, effects);
-    if (!mayLead) askAnyone(state, effects);
+    if (!mayLead) askRandomNode(state, effects);
     return;
   }
   if (state.role === 'candidate') state.failures++;
@@ -35,7 +35,7 @@ export function onRejected(
   { ballot, promised }: Rejected,
   effects: MultiPaxosEffects,
 ): void {
-  hearOf(state, promised);
+  noteBallot(state, promised);
   if (state.role === 'follower' || ballot !== state.ballot || promised <= ballot) return;
   state.failures++;
   stepDown(rules, state, effects);

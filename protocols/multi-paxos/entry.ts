@@ -137,19 +137,19 @@ function optionProblems(
   const nodes = Array.from({ length: count }, (_, i) => nodeName(i));
   const roles = (['proposers', 'acceptors', 'learners'] as const).flatMap((option) => {
     const named = written[option] ?? [];
-    const strangers = named.filter((name) => !nodes.includes(name));
+    const unknown = named.filter((name) => !nodes.includes(name));
     const twice = named.filter((name, i) => named.indexOf(name) < i);
     return [
-      ...strangers.map((name) => ({ option, message: `there is no node ${name}` })),
+      ...unknown.map((name) => ({ option, message: `there is no node ${name}` })),
       ...twice.map((name) => ({ option, message: `${name} is listed twice` })),
     ];
   });
   const acceptors = written.acceptors ?? nodes;
   const { learners, proposers = acceptors } = written;
-  const ignorant = learners === undefined ? [] : proposers.filter((n) => !learners.includes(n));
+  const nonLearners = learners === undefined ? [] : proposers.filter((n) => !learners.includes(n));
   return [
     ...roles,
-    ...ignorant.map((name) => ({
+    ...nonLearners.map((name) => ({
       option: 'learners',
       message: `${name} is a proposer, so it must also be a learner`,
     })),

@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim/engine/index.ts';
 import type { Ballot } from './ballot.ts';
 import type { MultiPaxosEffects } from './messages.ts';
 import type { MultiPaxosRules } from './rules.ts';
-import { hearOf, type MultiPaxosState } from './state.ts';
+import { noteBallot, type MultiPaxosState } from './state.ts';
 
 /** Each timeout is random. The range grows after failed campaigns. */
 export function restartElectionTimer(
@@ -48,7 +48,7 @@ export function follow(
   ballot: Ballot,
   effects: MultiPaxosEffects,
 ): void {
-  hearOf(state, ballot);
+  noteBallot(state, ballot);
   if (state.role !== 'follower' && ballot > state.ballot) stepDown(rules, state, effects);
   if (state.role !== 'follower') return;
   state.leaderId = leaderId;

@@ -87,6 +87,6 @@ export interface MultiPaxosState {
   readonly options: MultiPaxosOptions;
 }
 
-export function hearOf(state: MultiPaxosState, ballot: Ballot): void {
+export function noteBallot(state: MultiPaxosState, ballot: Ballot): void {
   if (ballot > state.seen) state.seen = ballot;
 }

@@ -1,5 +1,5 @@
 /** Mutants that keep an overload going. */
-import { withErrors, type RuleMutant } from '../common/index.ts';
+import { withMutants, type RuleMutant } from '../common/index.ts';
 import { overload, paperRules, type Overload, type OverloadRules } from './index.ts';
 
 export const overloadMutants: readonly RuleMutant<OverloadRules>[] = [
@@ -16,5 +16,5 @@ export const overloadMutants: readonly RuleMutant<OverloadRules>[] = [
 ];
 
 export function mutatedOverload(ids: readonly string[]): Overload {
-  return overload(withErrors(paperRules, overloadMutants, ids));
+  return overload(withMutants(paperRules, overloadMutants, ids));
 }

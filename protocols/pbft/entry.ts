@@ -7,7 +7,7 @@ import { scaledOptions, type PbftOptions } from './options.ts';
 import { erase } from '../../sim/engine/index.ts';
 import type { ClusterFacts, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
-import { pbftLies } from './entry-lies.ts';
+import { pbftLies } from './entry-byzantine.ts';
 
 const count = z.int().min(1).max(1_000_000).optional();
 const milliseconds = z.number().positive().max(3_600_000).optional();

@@ -15,7 +15,7 @@ import { paperRules, quorumOf, type PbftRules } from './rules.ts';
 import { fetchState, onBatch, onFetchBatch, onFetchState, onState } from './state-transfer.ts';
 import { announceStatus, onStatus, onStatusTimer } from './status.ts';
 import { isPrimary, primaryOf, type Executed, type PbftState } from './state.ts';
-import { superviseStatus, supervise } from './timers.ts';
+import { updateStatusTimer, updateViewChangeTimer } from './timers.ts';
 import { announceViewChange, onViewChange, onViewChangeTimer } from './view-change.ts';
 
 export type Pbft = Protocol<PbftState, PbftMessage, PbftTimer, PbftOptions>;
@@ -30,8 +30,8 @@ export function pbft(rules: PbftRules = paperRules): Pbft {
     propose(rules, state, effects);
     // In a cluster of one, a proposal commits immediately.
     if (executeCommitted(rules, state, effects)) hasProgressed = true;
-    supervise(rules, state, hasProgressed, effects);
-    superviseStatus(state, effects);
+    updateViewChangeTimer(rules, state, hasProgressed, effects);
+    updateStatusTimer(state, effects);
   };
   const settled =
     <Message>(
@@ -79,7 +79,7 @@ export function pbft(rules: PbftRules = paperRules): Pbft {
       },
       status: (state, effects) => {
         onStatusTimer(state, effects);
-        superviseStatus(state, effects);
+        updateStatusTimer(state, effects);
       },
       fetch: (state, effects) => fetchState(state, effects),
     },

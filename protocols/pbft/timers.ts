@@ -19,7 +19,7 @@ export function stopTimer(state: PbftState, effects: PbftEffects): void {
  * §4.4: a backup's timer runs while it waits for a request. It restarts when the backup executes a
  * request and still waits for another. During a view change, it times the new view instead.
  */
-export function supervise(
+export function updateViewChangeTimer(
   rules: PbftRules,
   state: PbftState,
   hasProgressed: boolean,
@@ -38,7 +38,7 @@ export function isMissingSomething(state: PbftState): boolean {
 }
 
 /** The retransmission timer runs while something is missing. */
-export function superviseStatus(state: PbftState, effects: PbftEffects): void {
+export function updateStatusTimer(state: PbftState, effects: PbftEffects): void {
   const isMissing = isMissingSomething(state);
   if (state.isStatusArmed === isMissing) return;
   const { statusMs } = state.options;

@@ -4,7 +4,7 @@
  * hashes first and send only the keys under hashes that differ. The Merkle tree here has one level.
  */
 import { finish, mixString, type NodeId } from '../../sim/engine/index.ts';
-import { drawPeer } from '../common/index.ts';
+import { randomPeer } from '../common/index.ts';
 import {
   initial,
   type Difference,
@@ -32,7 +32,7 @@ export function onAntiEntropyTimer(
   state: RegisterState,
   effects: RegisterEffects,
 ): void {
-  const peer = drawPeer(state.nodes, effects);
+  const peer = randomPeer(state.nodes, effects);
   if (peer !== undefined) effects.send(peer, { type: 'Digest', hashes: hashesOf(rules, state) });
   restartAntiEntropy(state.options, effects);
 }

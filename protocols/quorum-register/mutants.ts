@@ -1,5 +1,5 @@
 /** The register's mutants: one deliberate, documented bug each. */
-import { withErrors, type RuleMutant } from '../common/index.ts';
+import { withMutants, type RuleMutant } from '../common/index.ts';
 import { initial } from './messages.ts';
 import { quorumRegister, type QuorumRegister } from './index.ts';
 import { paperRules, type RegisterRules } from './rules.ts';
@@ -76,5 +76,5 @@ export const registerMutants: readonly RuleMutant<RegisterRules>[] = [
 
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedRegister(ids: readonly string[]): QuorumRegister {
-  return quorumRegister(withErrors(paperRules, registerMutants, ids));
+  return quorumRegister(withMutants(paperRules, registerMutants, ids));
 }

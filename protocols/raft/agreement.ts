@@ -9,7 +9,11 @@ import type { RaftRules } from './rules.ts';
 import type { RaftState, Reading } from './state.ts';
 
 /** The result of these votes. Rejections are not counted: a rejected candidate times out. */
-export function decided(rules: RaftRules, state: RaftState, votes: readonly NodeId[]): VoteResult {
+export function tallyVotes(
+  rules: RaftRules,
+  state: RaftState,
+  votes: readonly NodeId[],
+): VoteResult {
   const groups = rules.majorities(state, 'election');
   const results = groups.map((group) => {
     const quorum = rules.quorum(group.length);

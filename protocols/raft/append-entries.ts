@@ -7,7 +7,7 @@ import { inRound } from './rounds.ts';
 import type { RaftRules } from './rules.ts';
 import { stopTransfer, type RaftState } from './state.ts';
 import { becomeFollower, restartElectionTimer } from './terms.ts';
-import { acknowledge, noteCut, noteWrite } from './storage.ts';
+import { acknowledge, noteTruncation, noteWrite } from './storage.ts';
 
 /** Figure 2, AppendEntries RPC, receiver implementation. */
 export function onAppendEntries(
@@ -92,7 +92,7 @@ function takeEntries(rules: RaftRules, state: RaftState, message: AppendEntries)
   const { log } = state;
   const before = log.version;
   const kept = rules.keepBefore(log, message);
-  if (kept < log.lastIndex) noteCut(rules, state, kept);
+  if (kept < log.lastIndex) noteTruncation(rules, state, kept);
   log.truncate(kept);
   for (let i = 0; i < message.entries.length; i++) {
     if (message.prevLogIndex + 1 + i > log.lastIndex) log.append(message.entries[i] as Entry);

@@ -1,6 +1,6 @@
 /** CheckQuorum: dissertation §6.2. A leader that cannot reach a majority steps down. */
 import type { NodeId } from '../../sim/engine/index.ts';
-import { decided } from './agreement.ts';
+import { tallyVotes } from './agreement.ts';
 import { membersOf } from './membership/configuration.ts';
 import { releaseClients } from './client.ts';
 import { restartQuorumTimer } from './election.ts';
@@ -19,7 +19,7 @@ export function onQuorumTimer(rules: RaftRules, state: RaftState, effects: RaftE
     if (progress.active || server === effects.self) active.push(server);
     progress.active = false;
   }
-  if (decided(rules, state, active) === 'won') restartQuorumTimer(state, effects);
+  if (tallyVotes(rules, state, active) === 'won') restartQuorumTimer(state, effects);
   else {
     releaseClients(state, effects);
     becomeFollower(rules, state, state.currentTerm, effects);

@@ -1,6 +1,6 @@
 /** Leader election: extended Raft paper §5.2, with the restriction of §5.4.1. */
 import type { NodeId } from '../../sim/engine/index.ts';
-import { decided } from './agreement.ts';
+import { tallyVotes } from './agreement.ts';
 import { membersOf } from './membership/configuration.ts';
 import type { RaftEffects, RequestVote, RequestVoteReply } from './messages.ts';
 import { appendEntry, broadcastAppendEntries, restartHeartbeatTimer } from './replication.ts';
@@ -100,7 +100,7 @@ export function countVote(
 ): void {
   if (state.role !== 'candidate') return;
   state.votesGranted = rules.addVote(state.votesGranted, voter);
-  if (decided(rules, state, state.votesGranted) === 'won') becomeLeader(rules, state, effects);
+  if (tallyVotes(rules, state, state.votesGranted) === 'won') becomeLeader(rules, state, effects);
 }
 
 /** Figure 2, leaders: reinitialize volatile state and append a no-op for the new term (§8). */

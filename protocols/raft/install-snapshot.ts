@@ -8,7 +8,7 @@ import { followLeader } from './append-entries.ts';
 import { sendAppendEntries } from './replication.ts';
 import type { RaftRules } from './rules.ts';
 import { sendSnapshot } from './snapshot.ts';
-import { noteCut, noteWrite, waitForDisk } from './storage.ts';
+import { noteTruncation, noteWrite, waitForDisk } from './storage.ts';
 import type { RaftState, Snapshot } from './state.ts';
 import { adoptNewerTerm } from './terms.ts';
 import { optionsOf } from './options.ts';
@@ -31,7 +31,7 @@ export function onInstallSnapshot(
     reply(state, message, 0, true, effects);
     return;
   }
-  const text = takePiece(rules, state, message);
+  const text = acceptChunk(rules, state, message);
   if (text === null) {
     reply(state, message, state.incoming?.text.length ?? 0, false, effects);
     return;
@@ -43,7 +43,7 @@ export function onInstallSnapshot(
 }
 
 /** Figure 13, 2–4: assembles chunks in order. Returns the full text after the last chunk. */
-function takePiece(rules: RaftRules, state: RaftState, message: InstallSnapshot): string | null {
+function acceptChunk(rules: RaftRules, state: RaftState, message: InstallSnapshot): string | null {
   const { lastIncludedIndex, lastIncludedTerm, offset, data, done } = message;
   const { incoming } = state;
   const isSame =
@@ -71,7 +71,7 @@ function install(
   if (rules.keepsSuffix(state.log, lastIncludedIndex, lastIncludedTerm)) {
     state.log.compact(lastIncludedIndex);
   } else {
-    noteCut(rules, state, lastIncludedIndex);
+    noteTruncation(rules, state, lastIncludedIndex);
     state.log.reset(lastIncludedIndex, lastIncludedTerm);
   }
   const base = baseConfiguration(rules, lastConfig, optionsOf(state), effects);

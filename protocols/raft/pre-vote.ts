@@ -2,7 +2,7 @@
  * Pre-Vote: Ongaro's dissertation §9.6. A server checks that it could win before it starts a term.
  */
 import type { NodeId } from '../../sim/engine/index.ts';
-import { decided } from './agreement.ts';
+import { tallyVotes } from './agreement.ts';
 import { startElection } from './election.ts';
 import type { PreVote, PreVoteReply, RaftEffects } from './messages.ts';
 import type { RaftRules } from './rules.ts';
@@ -24,7 +24,7 @@ function askForPreVotes(rules: RaftRules, state: RaftState, effects: RaftEffects
   state.leaderId = null;
   state.votesGranted = [effects.self];
   restartElectionTimer(rules, state, effects);
-  if (decided(rules, state, state.votesGranted) === 'won') {
+  if (tallyVotes(rules, state, state.votesGranted) === 'won') {
     startElection(rules, state, effects);
     return;
   }
@@ -67,5 +67,5 @@ export function onPreVoteReply(
   }
   if (state.role !== 'pre-candidate' || reply.term !== state.currentTerm + 1) return;
   state.votesGranted = rules.addVote(state.votesGranted, from);
-  if (decided(rules, state, state.votesGranted) === 'won') startElection(rules, state, effects);
+  if (tallyVotes(rules, state, state.votesGranted) === 'won') startElection(rules, state, effects);
 }

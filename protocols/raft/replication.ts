@@ -8,7 +8,7 @@ import type { AppendEntries, AppendEntriesReply, Entry, RaftEffects } from './me
 import { beginRound, inRound, noteRound } from './rounds.ts';
 import type { RaftRules } from './rules.ts';
 import { sendSnapshot } from './snapshot.ts';
-import { noteCut, noteWrite } from './storage.ts';
+import { noteTruncation, noteWrite } from './storage.ts';
 import { configurationOf, type Progress, type RaftState } from './state.ts';
 import { adoptNewerTerm } from './terms.ts';
 import { optionsOf } from './options.ts';
@@ -21,7 +21,7 @@ export function appendEntry(
   effects: RaftEffects,
 ): void {
   const index = rules.positionOfNewEntry(state);
-  if (index <= state.log.lastIndex) noteCut(rules, state, index - 1);
+  if (index <= state.log.lastIndex) noteTruncation(rules, state, index - 1);
   state.log.truncate(index - 1);
   state.log.append(entry);
   followLog(rules, state, index);

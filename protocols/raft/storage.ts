@@ -14,7 +14,7 @@ export function initialStorage(isAsync: boolean, lastIndex: number): Storage | n
 }
 
 /** Records a truncation after `kept`. Earlier writes no longer cover the indices beyond it. */
-export function noteCut(rules: RaftRules, state: RaftState, kept: number): void {
+export function noteTruncation(rules: RaftRules, state: RaftState, kept: number): void {
   const { storage } = state;
   if (storage === null) return;
   storage.stableIndex = Math.min(storage.stableIndex, kept);

@@ -1,5 +1,5 @@
 /** The mutants of primary–backup replication: one deliberate, documented bug each. */
-import { withErrors, type RuleMutant } from '../common/index.ts';
+import { withMutants, type RuleMutant } from '../common/index.ts';
 import { replication, type Replication } from './index.ts';
 import { paperRules, type ReplicationRules } from './rules.ts';
 
@@ -124,7 +124,7 @@ export const replicationMutants: readonly RuleMutant<ReplicationRules>[] = [
 
 /** The rules with the given mutants applied. Every id must exist. */
 export function mutatedRules(ids: readonly string[]): ReplicationRules {
-  return withErrors(paperRules, replicationMutants, ids);
+  return withMutants(paperRules, replicationMutants, ids);
 }
 
 /** The protocol with the given mutants applied. Every id must exist. */

@@ -36,7 +36,7 @@ export function supersede(answers: Answers, request: RequestId): void {
 }
 
 /** The effects that a coordinator needs to start an attempt. */
-interface Beginning {
+interface AttemptEffects {
   readonly self: NodeId;
   persist(): unknown;
   setTimer(timer: 'backoff', atLeastMs: number, atMostMs: number, key: string): void;
@@ -45,7 +45,7 @@ interface Beginning {
 /** A unique transaction id. `n1.2.7` is transaction 7 of incarnation 2 of n1. */
 export function nextName(
   state: { readonly life: number; begun: number },
-  effects: Beginning,
+  effects: AttemptEffects,
 ): string {
   // Persist the incarnation number before sending any id that contains it.
   if (state.begun === 0) effects.persist();
@@ -59,7 +59,7 @@ const DOUBLINGS = 5;
 export function backOff(
   { id, attempt }: { readonly id: string; readonly attempt: number },
   backoffMs: number,
-  effects: Beginning,
+  effects: AttemptEffects,
 ): void {
   const meanMs = backoffMs * (1 << Math.min(DOUBLINGS, attempt - 1));
   effects.setTimer('backoff', meanMs / 2, (3 * meanMs) / 2, id);

@@ -1,5 +1,5 @@
 /** Mutants in which a general attacks without certainty. */
-import { withErrors, type RuleMutant } from '../common/index.ts';
+import { withMutants, type RuleMutant } from '../common/index.ts';
 import { paperRules, twoGenerals, type GeneralsRules, type TwoGenerals } from './index.ts';
 
 export const generalsMutants: readonly RuleMutant<GeneralsRules>[] = [
@@ -19,5 +19,5 @@ export const generalsMutants: readonly RuleMutant<GeneralsRules>[] = [
 ];
 
 export function mutatedTwoGenerals(ids: readonly string[]): TwoGenerals {
-  return twoGenerals(withErrors(paperRules, generalsMutants, ids));
+  return twoGenerals(withMutants(paperRules, generalsMutants, ids));
 }

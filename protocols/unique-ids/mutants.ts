@@ -1,5 +1,5 @@
 /** Mutants that mishandle a clock that is set back. */
-import { withErrors, type RuleMutant } from '../common/index.ts';
+import { withMutants, type RuleMutant } from '../common/index.ts';
 import { paperRules, uniqueIds, type IdRules, type UniqueIds } from './index.ts';
 
 const UNIQUE = ['unique-ids/uniqueness'];
@@ -37,5 +37,5 @@ export const idMutants: readonly RuleMutant<IdRules>[] = [
 ];
 
 export function mutatedUniqueIds(ids: readonly string[]): UniqueIds {
-  return uniqueIds(withErrors(paperRules, idMutants, ids));
+  return uniqueIds(withMutants(paperRules, idMutants, ids));
 }

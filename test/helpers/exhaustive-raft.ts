@@ -1,7 +1,7 @@
 /** Raft within bounds, for exhaustive search: what is not said is not allowed to happen. */
 import { figure3, internal } from '../../protocols/raft/invariants/index.ts';
 import type { Command } from '../../sim/engine/index.ts';
-import { isInertReply } from '../../protocols/raft/entry-exhaustion.ts';
+import { isInertReply } from '../../protocols/raft/entry-exhaustive-search.ts';
 import { WorldModel } from '../../sim/model-checker/world/model.ts';
 import { raftWorld } from './worlds/raft.ts';
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   changed,
-  founded,
+  initialMembership,
   isMember,
   merged,
 } from '../../protocols/partitioning/ring-store/membership.ts';
@@ -10,7 +10,7 @@ import { ringMutants } from '../../protocols/partitioning/ring-store/mutants.ts'
 import { everyFault, runText } from '../helpers/scenario-run.ts';
 
 describe('the ring as nodes know it', () => {
-  const ring = founded(['n1', 'n2', 'n3'], ['n1']);
+  const ring = initialMembership(['n1', 'n2', 'n3'], ['n1']);
 
   test('is the same for all who have heard the same, in whatever order', () => {
     const [second, third] = [changed(ring, 'n2', true), changed(ring, 'n3', true)];

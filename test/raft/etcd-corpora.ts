@@ -176,7 +176,7 @@ function parseChange(word: string): Change[] {
 }
 
 const refusalWords: Readonly<Record<Refusal, string>> = {
-  [refusals.nobodyLeft]: 'removed all voters',
+  [refusals.noVoterLeft]: 'removed all voters',
   [refusals.tooMany]: 'more than one voter changed without entering joint config',
   [refusals.joint]: 'config is already joint', // Entering; `refusalIn` has the other case.
   [refusals.notJoint]: "can't leave a non-joint config",

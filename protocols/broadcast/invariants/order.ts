@@ -22,7 +22,7 @@ export const totalOrder: Invariant = {
   title: 'all nodes deliver the same posts in the same order',
   source: 'Hadzilacos and Toueg, TR 94-1425, §3.4',
   create: () => {
-    const monitor: Monitor = { afterEvent: otherOrder, fork: () => monitor };
+    const monitor: Monitor = { afterEvent: checkSameOrder, fork: () => monitor };
     return monitor;
   },
 };
@@ -124,7 +124,7 @@ function tooEarly(world: WorldView, name: string, post: Post, missing: Post): Fi
 }
 
 /** O(nodes × posts). */
-function otherOrder(world: WorldView, node: number): Finding | null {
+function checkSameOrder(world: WorldView, node: number): Finding | null {
   const own = deliveredBy(world, node);
   for (let other = 0; other < world.nodes.length; other++) {
     const theirs = deliveredBy(world, other);

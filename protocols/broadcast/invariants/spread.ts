@@ -6,18 +6,18 @@ export const frugal: Invariant = {
   id: 'broadcast/frugal',
   title: 'a post costs one message per recipient',
   source: 'Fly.io and Jepsen, Gossip Glomers 3d (messages per operation)',
-  create: () => wherever(dear),
+  create: () => atEveryStop(checkCost),
 };
 
 export const reachesAll: Invariant = {
   id: 'broadcast/reaches-all',
   title: 'every running node eventually delivers every post that another has delivered',
   source: 'Hadzilacos and Toueg, TR 94-1425, §3.1 (agreement)',
-  create: () => atTheEnd(unequal),
+  create: () => atTheEnd(checkReach),
 };
 
 /** Checks whenever the run stops, because wasted messages cannot be taken back. */
-function wherever(judge: (world: WorldView) => Finding | null): Monitor {
+function atEveryStop(judge: (world: WorldView) => Finding | null): Monitor {
   const monitor: Monitor = { afterEvent: () => null, atStop: judge, fork: () => monitor };
   return monitor;
 }
@@ -33,7 +33,7 @@ function running({ nodes }: WorldView) {
   });
 }
 
-function dear(world: WorldView): Finding | null {
+function checkCost(world: WorldView): Finding | null {
   const nodes = running(world);
   const [posts, sent] = [sum(nodes, 'posted'), sum(nodes, 'sent')];
   const needed = posts * (world.nodes.length - 1);
@@ -45,7 +45,7 @@ function dear(world: WorldView): Finding | null {
   };
 }
 
-function unequal(world: WorldView): Finding | null {
+function checkReach(world: WorldView): Finding | null {
   const nodes = running(world).toSorted((a, b) => b.delivered.length - a.delivered.length);
   const [most] = nodes;
   const fewer = nodes.filter(({ delivered }) => delivered.length < (most?.delivered.length ?? 0));

@@ -1,5 +1,5 @@
 /** The Multi-Paxos mutants, and the protocol with some of them applied. */
-import { chosen, withErrors } from '../../common/index.ts';
+import { mutantsById, withMutants } from '../../common/index.ts';
 import { multiPaxos, type MultiPaxos } from '../index.ts';
 import { paperRules } from '../rules.ts';
 import { acceptanceMutants } from './acceptance.ts';
@@ -48,7 +48,7 @@ function withRemark(mutant: MultiPaxosMutant): MultiPaxosMutant {
 
 /** Multi-Paxos with the given mutants applied. Every id must exist. */
 export function mutatedMultiPaxos(ids: readonly string[]): MultiPaxos {
-  const protocol = multiPaxos(withErrors(paperRules, multiPaxosMutants, ids));
-  const durable = chosen(multiPaxosMutants, ids).findLast((mutant) => mutant.durable)?.durable;
+  const protocol = multiPaxos(withMutants(paperRules, multiPaxosMutants, ids));
+  const durable = mutantsById(multiPaxosMutants, ids).findLast((mutant) => mutant.durable)?.durable;
   return durable === undefined ? protocol : { ...protocol, durable };
 }

@@ -2,7 +2,12 @@
 import { promise } from '../acceptor.ts';
 import { epochOf } from '../ballot.ts';
 import { catchUpAsLeader } from '../catch-up.ts';
-import { allAsked, isPreparedForAll, isProposer, latestConfiguration } from '../configuration.ts';
+import {
+  prepareRecipients,
+  isPreparedForAll,
+  isProposer,
+  latestConfiguration,
+} from '../configuration.ts';
 import { beginLeaseRound } from '../lease.ts';
 import type { MultiPaxosEffects } from '../messages.ts';
 import type { MultiPaxosRules } from '../rules.ts';
@@ -81,7 +86,7 @@ export function prepareNewcomers(
   const { ballot, promises } = state;
   if (isPreparedForAll(rules, state)) return;
   const slot = rules.firstSlotAsked(state);
-  for (const node of allAsked(rules, state)) {
+  for (const node of prepareRecipients(rules, state)) {
     if (promises.includes(node)) continue;
     if (node === effects.self) askOwnAcceptor(rules, state, effects);
     else effects.send(node, { type: 'Prepare', ballot, slot });

@@ -3,10 +3,10 @@ import type { NodeId } from '../../../sim/engine/index.ts';
 import { promise, report } from '../acceptor.ts';
 import { epochOf, noBallot } from '../ballot.ts';
 import { noteAhead } from '../catch-up.ts';
-import { allAsked, isPreparedForAll } from '../configuration.ts';
+import { prepareRecipients, isPreparedForAll } from '../configuration.ts';
 import type { MultiPaxosEffects, Promised } from '../messages.ts';
 import type { MultiPaxosRules } from '../rules.ts';
-import { hearOf, type MultiPaxosState } from '../state.ts';
+import { noteBallot, type MultiPaxosState } from '../state.ts';
 import { restartElectionTimer } from '../following.ts';
 import { lead, recover } from './leader.ts';
 
@@ -24,11 +24,11 @@ export function startCampaign(
   state.adopted = {};
   state.lastAdopted = 0;
   state.base = 0;
-  hearOf(state, state.ballot);
+  noteBallot(state, state.ballot);
   restartElectionTimer(rules, state, effects);
   const term = epochOf(state.ballot, state.nodes.length);
   effects.log({ event: 'election_started', term });
-  const asked = allAsked(rules, state);
+  const asked = prepareRecipients(rules, state);
   const { ballot } = state;
   // This node's acceptor promises too. The round must be on disk before any Prepare is sent.
   const asksItself = asked.includes(effects.self) && rules.mayPromise(state, ballot);

@@ -20,7 +20,7 @@ export function onBalanceTimer(
     if (node !== effects.self) effects.send(node, { type: 'Load', operations });
   }
   const isQuiet = state.held.every(({ phase, change }) => phase === 'serving' && change === null);
-  if (isQuiet) improve(host, rules, state, operations, effects);
+  if (isQuiet) rebalance(host, rules, state, operations, effects);
   state.counts = [];
   state.loads = [];
   const { balanceMs } = state.options;
@@ -32,7 +32,7 @@ export function onLoad(state: RangeState, from: NodeId, operations: number): voi
 }
 
 /** One change at a time, the most urgent first. */
-function improve(
+function rebalance(
   host: Host,
   rules: RangeRules,
   state: RangeState,

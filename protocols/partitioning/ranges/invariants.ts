@@ -47,8 +47,8 @@ const oneOwner: Monitor = {
         const mine = own.find((one) => overlap(one, theirs));
         if (mine === undefined) continue;
         const name = world.nodeIds[node] ?? '';
-        const first = `${other.id} serves ${told(theirs)}`;
-        const second = `${name} serves ${told(mine)}`;
+        const first = `${other.id} serves ${describeRange(theirs)}`;
+        const second = `${name} serves ${describeRange(mine)}`;
         return {
           message: `${first}, and ${second}`,
           facts: [
@@ -158,7 +158,7 @@ class ServedRangesStay implements Monitor {
 }
 
 /** `[k2..k5) @3` */
-function told({ start, end, epoch }: Held): string {
+function describeRange({ start, end, epoch }: Held): string {
   return `[${start}..${end ?? ''}) @${epoch}`;
 }
 

@@ -1,6 +1,6 @@
 /** The mutants of range partitioning: one deliberate, documented bug each. */
 import type { AnyProtocol } from '../../../sim/engine/index.ts';
-import { withErrors, type RuleMutant } from '../../common/index.ts';
+import { withMutants, type RuleMutant } from '../../common/index.ts';
 import { rangePartitioning, type RangePartitioning } from './index.ts';
 import { rules as paperRules, type RangeRules } from './rules.ts';
 
@@ -99,5 +99,5 @@ export const rangeMutants: readonly RuleMutant<RangeRules>[] = [
 
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedRanges(inner: AnyProtocol, ids: readonly string[]): RangePartitioning {
-  return rangePartitioning(inner, withErrors(paperRules, rangeMutants, ids));
+  return rangePartitioning(inner, withMutants(paperRules, rangeMutants, ids));
 }

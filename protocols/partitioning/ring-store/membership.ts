@@ -5,7 +5,10 @@ import { ConsistentHashRing } from '../ring.ts';
 /** How often a node has joined or left: it is in the ring when the number is odd. */
 export type Membership = { readonly [node: NodeId]: number };
 
-export function founded(nodes: readonly NodeId[], members: readonly NodeId[]): Membership {
+export function initialMembership(
+  nodes: readonly NodeId[],
+  members: readonly NodeId[],
+): Membership {
   return Object.freeze(
     Object.fromEntries(nodes.map((node) => [node, members.includes(node) ? 1 : 0])),
   );

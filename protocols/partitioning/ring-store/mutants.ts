@@ -1,5 +1,5 @@
 /** The ring store's mutants: one deliberate, documented bug each. */
-import { withErrors, type RuleMutant } from '../../common/index.ts';
+import { withMutants, type RuleMutant } from '../../common/index.ts';
 import { ringStore, type RingStore } from './index.ts';
 import { paperRules, type StoreRules } from './rules.ts';
 
@@ -72,5 +72,5 @@ export const ringMutants: readonly RuleMutant<StoreRules>[] = [
 
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedRing(ids: readonly string[]): RingStore {
-  return ringStore(withErrors(paperRules, ringMutants, ids));
+  return ringStore(withMutants(paperRules, ringMutants, ids));
 }

@@ -1,7 +1,7 @@
 /** A ring node's options and state. */
 import type { NodeId, RequestId } from '../../../sim/engine/index.ts';
 import { Table } from '../../common/index.ts';
-import { founded, ownersOf, type Membership } from './membership.ts';
+import { initialMembership, ownersOf, type Membership } from './membership.ts';
 import type { StoreEffects, Version } from './messages.ts';
 
 /** A type alias, not an interface, so that it type-checks as plain data. */
@@ -77,7 +77,7 @@ export function start(
   const { nodes } = effects;
   const state: StoreState = {
     items: durable?.items ?? new Table(),
-    ring: durable?.ring ?? founded(nodes, options.members ?? nodes),
+    ring: durable?.ring ?? initialMembership(nodes, options.members ?? nodes),
     writes: durable?.writes ?? new Table(),
     stamped: durable?.stamped ?? 0,
     operations: [],

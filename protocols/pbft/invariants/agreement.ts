@@ -1,6 +1,6 @@
 /** What correct replicas execute: Castro and Liskov, §3 (safety) and §4.2. */
 import type { Finding, NodeView, WorldView } from '../../../sim/engine/index.ts';
-import { isClients } from './requests.ts';
+import { isFromClient } from './requests.ts';
 import type { Slot } from '../message-log.ts';
 import type { Executed, PbftState } from '../state.ts';
 import { nodeIdOf, Positions } from '../../../invariants/index.ts';
@@ -97,7 +97,7 @@ export const validity = pbftInvariant(
 
 const validityChecker: Checker = {
   onExecuted({ world, node }, sequence, { batch }) {
-    const forged = batch.find((request) => !isClients(world, request));
+    const forged = batch.find((request) => !isFromClient(world, request));
     if (forged === undefined) return null;
     const { client } = forged;
     const name = nodeIdOf(world, node);

@@ -3,7 +3,7 @@ import { merged, type Signature, type WorldView } from '../../../sim/engine/inde
 import type { SignedRequest } from '../messages.ts';
 
 /** Whether the client authenticated the request, by signature or by at least one MAC (§5.2). */
-export function isClients(world: WorldView, request: SignedRequest): boolean {
+export function isFromClient(world: WorldView, request: SignedRequest): boolean {
   const { client, sequence, command, signature } = request;
   const content = { client, sequence, command };
   if (typeof signature.tag === 'number') return world.isSigned(signature as Signature, content);

@@ -1,10 +1,10 @@
 /** The PBFT mutants, and the protocol with some of them applied. */
-import { withErrors } from '../../common/index.ts';
+import { withMutants } from '../../common/index.ts';
 import { pbft, type Pbft } from '../index.ts';
 import { paperRules, type PbftRules } from '../rules.ts';
 import { clientMutants } from './clients.ts';
-import { liarMutants } from './liars.ts';
-import { lyingViewChangeMutants } from './lying-view-changes.ts';
+import { byzantineMutants } from './byzantine.ts';
+import { byzantineViewChangeMutants } from './byzantine-view-changes.ts';
 import { CHECKPOINTS, COMMITTED, KEPT, NEW_VIEW, type PbftMutant } from './mutant.ts';
 import { normalCaseMutants } from './normal-case.ts';
 import { tentativeMutants } from './tentative.ts';
@@ -13,7 +13,7 @@ import { viewChangeMutants } from './view-changes.ts';
 export type { PbftMutant } from './mutant.ts';
 
 /** These invariants fire before agreement or liveness is violated. Each remark explains why. */
-const beforeTheEnd: Readonly<Record<string, string>> = {
+const earlyWarningRemarks: Readonly<Record<string, string>> = {
   [COMMITTED]:
     'Agreement is violated only when a later view assigns this sequence number to a different ' +
     'request.',
@@ -35,14 +35,14 @@ const beforeTheEnd: Readonly<Record<string, string>> = {
 export const pbftMutants: readonly PbftMutant[] = [
   ...normalCaseMutants,
   ...viewChangeMutants,
-  ...liarMutants,
-  ...lyingViewChangeMutants,
+  ...byzantineMutants,
+  ...byzantineViewChangeMutants,
   ...clientMutants,
   ...tentativeMutants,
 ].map(withRemark);
 
 function withRemark(mutant: PbftMutant): PbftMutant {
-  const remark = mutant.remark ?? beforeTheEnd[mutant.violates[0] ?? ''];
+  const remark = mutant.remark ?? earlyWarningRemarks[mutant.violates[0] ?? ''];
   return remark === undefined ? mutant : { ...mutant, remark };
 }
 
@@ -53,5 +53,5 @@ export function mutatedPbft(ids: readonly string[]): Pbft {
 
 /** The rules with the given mutants applied. */
 export function mutatedRules(ids: readonly string[]): PbftRules {
-  return withErrors(paperRules, pbftMutants, ids);
+  return withMutants(paperRules, pbftMutants, ids);
 }

@@ -15,7 +15,7 @@ export const liveness: Invariant = {
     new Settled({
       activity: (state) => (state as RegisterState).writes.version,
       settleMs: (options) => (options as RegisterOptions).settleMs,
-      judge: whoeverIsBehind,
+      judge: findStaleReplica,
     }),
 };
 
@@ -23,7 +23,7 @@ export const liveness: Invariant = {
 const nothing: Version = { counter: 0, node: '', value: null };
 
 /** O(keys × nodes). */
-function whoeverIsBehind(world: WorldView): Finding | null {
+function findStaleReplica(world: WorldView): Finding | null {
   const newest = new Map<string, { readonly holder: number; readonly version: Version }>();
   world.nodes.forEach((_, holder) => {
     for (const [key, version] of stateOf(world, holder)?.registers.entries() ?? []) {

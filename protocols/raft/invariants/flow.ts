@@ -13,14 +13,14 @@ export const inflightWindow = raftInvariant(
     onProgress({ world, node, of, progress: { matchIndex, nextIndex, flow } }) {
       if (flow?.mode !== 'replicate') return null;
       const { maxInflight, maxEntriesPerAppend } = world.options as RaftOptions;
-      const underWay = nextIndex - 1 - matchIndex;
-      if (underWay <= maxInflight * maxEntriesPerAppend) return null;
+      const inFlight = nextIndex - 1 - matchIndex;
+      if (inFlight <= maxInflight * maxEntriesPerAppend) return null;
       const [leader, server] = [nodeIdOf(world, node), nodeIdOf(world, of)];
       const event = world.eventIndex;
       const allowed = `${maxInflight} messages of ${maxEntriesPerAppend} entries`;
       return {
         message:
-          `${leader} has ${underWay} entries in flight to ${server}, ` +
+          `${leader} has ${inFlight} entries in flight to ${server}, ` +
           `but the limit is ${allowed}`,
         facts: [
           { text: `${leader} knows that ${server} has 1..${matchIndex}`, node: leader, event },

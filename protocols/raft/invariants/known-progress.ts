@@ -7,7 +7,7 @@ import { perNode } from './cluster.ts';
  * How many rows of the table are checked after each of the leader's events. Larger clusters are
  * checked in rotating batches of this size.
  */
-const AT_ONCE = 16;
+const BATCH_SIZE = 16;
 
 /** Indexed by server. NONE if the table has no row for the server. */
 export interface Known {
@@ -17,7 +17,7 @@ export interface Known {
   readonly since: number[];
 }
 
-export function nothingKnown(world: WorldView): Known {
+export function emptyKnown(world: WorldView): Known {
   return {
     matches: perNode(world, NONE),
     nexts: perNode(world, NONE),
@@ -30,12 +30,12 @@ export function forkKnown({ matches, nexts, since }: Known): Known {
 }
 
 /** The first server of this event's batch. */
-export function firstInTurn({ nodeIds, eventIndex }: WorldView): number {
-  if (nodeIds.length <= AT_ONCE) return 0;
-  return (Math.max(0, eventIndex) % Math.ceil(nodeIds.length / AT_ONCE)) * AT_ONCE;
+export function batchStart({ nodeIds, eventIndex }: WorldView): number {
+  if (nodeIds.length <= BATCH_SIZE) return 0;
+  return (Math.max(0, eventIndex) % Math.ceil(nodeIds.length / BATCH_SIZE)) * BATCH_SIZE;
 }
 
 /** The end of this event's batch (exclusive). */
-export function lastInTurn(world: WorldView): number {
-  return Math.min(world.nodeIds.length, firstInTurn(world) + AT_ONCE);
+export function batchEnd(world: WorldView): number {
+  return Math.min(world.nodeIds.length, batchStart(world) + BATCH_SIZE);
 }

@@ -33,7 +33,7 @@ function compare({ world, node, state }: Change): Finding | null {
     message: `${name} leads term ${currentTerm} but is not a voter in its configuration`,
     facts: [
       { text: `${name} is leader of term ${currentTerm}`, node: name, event },
-      { text: `${name} uses ${inWords(configuration)}`, node: name, event },
+      { text: `${name} uses ${describeMembers(configuration)}`, node: name, event },
     ],
   };
 }
@@ -56,7 +56,7 @@ export const configurationChange = raftInvariant(
       const { configurations } = change.state;
       const [before, latest] = configurations.slice(-2);
       if (before === undefined || latest === undefined) return null;
-      return apart(change, before, latest) ?? tooEarly(change, before, latest);
+      return checkOverlap(change, before, latest) ?? checkPreviousCommitted(change, before, latest);
     },
     fork() {
       return this;
@@ -64,9 +64,13 @@ export const configurationChange = raftInvariant(
   }),
 );
 
-function apart(change: Change, before: ConfigurationAt, latest: ConfigurationAt): Finding | null {
+function checkOverlap(
+  change: Change,
+  before: ConfigurationAt,
+  latest: ConfigurationAt,
+): Finding | null {
   const meets = groupsOf(before.configuration).some((old) =>
-    groupsOf(latest.configuration).some((next) => alwaysMeet(old, next)),
+    groupsOf(latest.configuration).some((next) => majoritiesOverlap(old, next)),
   );
   return meets
     ? null
@@ -74,7 +78,7 @@ function apart(change: Change, before: ConfigurationAt, latest: ConfigurationAt)
 }
 
 /** Applies only to a leader's own changes. A new leader may inherit uncommitted ones. */
-function tooEarly(
+function checkPreviousCommitted(
   change: Change,
   before: ConfigurationAt,
   latest: ConfigurationAt,
@@ -107,7 +111,7 @@ export const promotion = raftInvariant(
       return {
         message: `${leader} promotes ${early} before it has all committed entries`,
         facts: [
-          { text: `${leader} uses ${inWords(latest.configuration)}`, node: leader, event },
+          { text: `${leader} uses ${describeMembers(latest.configuration)}`, node: leader, event },
           {
             text: `${leader} has committed up to ${before.commitIndex}`,
             node: leader,
@@ -143,7 +147,7 @@ export const jointIsLeft = raftInvariant(
         message: `${name} stays in a committed joint configuration`,
         facts: [
           {
-            text: `${name} uses ${inWords(configuration)}, from index ${index}`,
+            text: `${name} uses ${describeMembers(configuration)}, from index ${index}`,
             node: name,
             event,
           },
@@ -168,8 +172,8 @@ export const latestConfiguration = raftInvariant(
     source: 'Raft (extended), §6; dissertation, §5.1 for snapshots',
   },
   () => ({
-    onConfiguration: look,
-    onLog: look,
+    onConfiguration: checkLatest,
+    onLog: checkLatest,
     fork() {
       return this;
     },
@@ -179,7 +183,7 @@ export const latestConfiguration = raftInvariant(
 /**
  * Checks that the current configuration is in the log and that no later entry is a configuration.
  */
-function look(change: Change): Finding | null {
+function checkLatest(change: Change): Finding | null {
   const { state, before } = change;
   const { log, snapshot, configurations } = state;
   const inForce = configurations[configurations.length - 1] as ConfigurationAt;
@@ -209,11 +213,11 @@ function differs(
 ): Finding {
   const name = nodeIdOf(world, node);
   const event = world.eventIndex;
-  const used = inWords(inForce.configuration);
+  const used = describeMembers(inForce.configuration);
   const there =
     latest === null
       ? `${name} has a different entry at index ${inForce.index}`
-      : `${name} has the configuration ${inWords(latest.configuration)} at index ${latest.index}`;
+      : `${name} has the configuration ${describeMembers(latest.configuration)} at index ${latest.index}`;
   return {
     message: `${name} uses a configuration that is not the latest in its log`,
     facts: [
@@ -224,7 +228,7 @@ function differs(
 }
 
 /** Whether every majority of `a` overlaps with every majority of `b`. */
-function alwaysMeet(a: readonly NodeId[], b: readonly NodeId[]): boolean {
+function majoritiesOverlap(a: readonly NodeId[], b: readonly NodeId[]): boolean {
   const common = a.filter((server) => b.includes(server)).length;
   const fromCommon = (group: readonly NodeId[]) =>
     Math.max(0, Math.floor(group.length / 2) + 1 - (group.length - common));
@@ -240,7 +244,7 @@ function found(
   const name = nodeIdOf(world, node);
   const event = world.eventIndex;
   const facts = [before, latest].map(({ index, configuration }) => ({
-    text: `${name} has ${inWords(configuration)} at index ${index}`,
+    text: `${name} has ${describeMembers(configuration)} at index ${index}`,
     node: name,
     event,
   }));
@@ -260,7 +264,7 @@ export function isVoter(configuration: Configuration, name: NodeId): boolean {
 }
 
 /** `n1 n2 n4 with n1 n2 n3, learners n5` */
-export function inWords(configuration: Configuration): string {
+export function describeMembers(configuration: Configuration): string {
   const { learners } = configuration;
   const groups = groupsOf(configuration).map((group) => group.join(' '));
   return groups.join(' with ') + (learners.length === 0 ? '' : `, learners ${learners.join(' ')}`);

@@ -2,7 +2,7 @@
 import type { Finding } from '../../../sim/engine/index.ts';
 import type { ConfigurationAt } from '../membership/configuration.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
-import { inWords, isVoter } from './membership.ts';
+import { describeMembers, isVoter } from './membership.ts';
 import { raftInvariant, type Change } from './watch.ts';
 
 export const transferTarget = raftInvariant(
@@ -13,15 +13,15 @@ export const transferTarget = raftInvariant(
     source: 'Raft, dissertation, §3.10, §4.2',
   },
   () => ({
-    onConfiguration: aim,
-    onTransfer: aim,
+    onConfiguration: checkTarget,
+    onTransfer: checkTarget,
     fork() {
       return this;
     },
   }),
 );
 
-function aim({ world, node, state }: Change): Finding | null {
+function checkTarget({ world, node, state }: Change): Finding | null {
   const { role, transfer, configurations, currentTerm } = state;
   if (role !== 'leader' || transfer === null) return null;
   const { configuration } = configurations[configurations.length - 1] as ConfigurationAt;
@@ -38,7 +38,7 @@ function aim({ world, node, state }: Change): Finding | null {
         node: name,
         event,
       },
-      { text: `${name} uses ${inWords(configuration)}`, node: name, event },
+      { text: `${name} uses ${describeMembers(configuration)}`, node: name, event },
     ],
   };
 }

@@ -20,7 +20,7 @@ import {
 } from '../../../invariants/index.ts';
 import type { Progress, RaftState } from '../state.ts';
 import { perNode } from './cluster.ts';
-import { firstInTurn, forkKnown, lastInTurn, nothingKnown, type Known } from './known-progress.ts';
+import { batchStart, forkKnown, batchEnd, emptyKnown, type Known } from './known-progress.ts';
 import { note, unseen, type Seen } from './seen.ts';
 
 /** A server whose state has changed. Valid only during the call it is passed to. */
@@ -178,7 +178,7 @@ class Watch implements Monitor {
     const { currentTerm, commitIndex, lastApplied, configurations } = state;
     const { hooks, checkers } = this;
     if (leads !== before.leads && leads !== NONE) {
-      this.known[change.node] = nothingKnown(change.world);
+      this.known[change.node] = emptyKnown(change.world);
     }
     let finding = checkChange<Change>(hooks, checkers, change, leads);
     if (currentTerm !== before.term) finding ??= ask(hooks.onTerm, checkers, change);
@@ -200,8 +200,8 @@ class Watch implements Monitor {
   private lookAtProgress(world: WorldView, node: number, { progress }: RaftState): Answer {
     const { nodes } = world;
     const { matches, nexts } = this.known[node] as Known; // Set when it was elected.
-    const end = lastInTurn(world);
-    for (let of = firstInTurn(world); of < end; of++) {
+    const end = batchEnd(world);
+    for (let of = batchStart(world); of < end; of++) {
       const server = progress[(nodes[of] as NodeView).id];
       if (server === undefined) matches[of] = NONE;
       else if (server.matchIndex !== matches[of] || server.nextIndex !== nexts[of]) {

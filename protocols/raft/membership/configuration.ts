@@ -31,7 +31,7 @@ export interface Change {
 
 /** The reasons for rejecting a change. */
 export const refusals = {
-  nobodyLeft: 'no voter would be left',
+  noVoterLeft: 'no voter would be left',
   tooMany: 'more than one voter would change: that needs a joint configuration',
   joint: 'the configuration is joint: it has to be left first',
   notJoint: 'the configuration is not joint',
@@ -39,15 +39,15 @@ export const refusals = {
 } as const;
 export type Refusal = (typeof refusals)[keyof typeof refusals];
 
-const nobody: readonly NodeId[] = Object.freeze([]);
+const noServers: readonly NodeId[] = Object.freeze([]);
 
 /** A configuration without learners. Freezes `voters` instead of copying it. */
 export function votersOnly(voters: readonly NodeId[]): Configuration {
   return Object.freeze({
     voters: Object.freeze(voters),
-    outgoing: nobody,
-    learners: nobody,
-    learnersNext: nobody,
+    outgoing: noServers,
+    learners: noServers,
+    learnersNext: noServers,
     autoLeave: false,
   });
 }
@@ -88,7 +88,7 @@ export function changeSimply(
 ): Configuration | Refusal {
   if (isJoint(configuration)) return refusals.joint;
   const changed = changeAll(configuration, changes);
-  if (changed.voters.length === 0) return refusals.nobodyLeft;
+  if (changed.voters.length === 0) return refusals.noVoterLeft;
   if (difference(configuration.voters, changed.voters) > 1) return refusals.tooMany;
   return frozen(changed);
 }
@@ -103,7 +103,7 @@ export function enterJoint(
   const { voters } = configuration;
   if (voters.length === 0) return refusals.empty;
   const changed = changeAll({ ...configuration, outgoing: voters }, changes);
-  if (changed.voters.length === 0) return refusals.nobodyLeft;
+  if (changed.voters.length === 0) return refusals.noVoterLeft;
   return frozen({ ...changed, autoLeave });
 }
 
@@ -129,9 +129,9 @@ export function leaveJoint(configuration: Configuration): Configuration | Refusa
   const { voters, learners, learnersNext } = configuration;
   return frozen({
     voters,
-    outgoing: nobody,
+    outgoing: noServers,
     learners: withAll(learners, learnersNext),
-    learnersNext: nobody,
+    learnersNext: noServers,
     autoLeave: false,
   });
 }

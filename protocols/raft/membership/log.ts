@@ -34,14 +34,14 @@ export function followLog(rules: RaftRules, state: RaftState, first: number): vo
   const kept = rules.configurationsKept(state.configurations, first - 1);
   const added = configurationsIn(state.log, first);
   if (added.length === 0 && kept === state.configurations) return;
-  use(state, [...kept, ...added]);
+  setConfigurations(state, [...kept, ...added]);
 }
 
 /** Updates the configurations after a snapshot replaced a log prefix (dissertation §5.1). */
 export function followSnapshot(state: RaftState, base: ConfigurationAt): void {
   const later = configurationsIn(state.log, state.log.firstIndex);
   if (later.length === 0 && state.configurations.length === 1 && base.index === 0) return;
-  use(state, [base, ...later]);
+  setConfigurations(state, [base, ...later]);
 }
 
 /** The configuration in effect at `index`, which must not be below the log's base. */
@@ -74,7 +74,7 @@ export function followMembers(
   return Object.fromEntries(rows);
 }
 
-function use(state: RaftState, configurations: readonly ConfigurationAt[]): void {
+function setConfigurations(state: RaftState, configurations: readonly ConfigurationAt[]): void {
   const before = configurationOf(state);
   state.configurations = Object.freeze(configurations);
   const configuration = configurationOf(state);

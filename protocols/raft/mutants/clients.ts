@@ -1,8 +1,8 @@
 /** Mutants of client interaction: extended Raft paper §8; dissertation §6.3, §6.4. */
-import { n1LeadsThree, n2Follows, n3CatchesUp } from './beginnings.ts';
+import { n1LeadsThree, n2Follows, n3CatchesUp } from './script-openings.ts';
 import type { RequestId } from '../../../sim/engine/index.ts';
 import type { RaftState } from '../state.ts';
-import { otherwise, type RaftMutant } from './mutant.ts';
+import { overrideEffects, type RaftMutant } from './mutant.ts';
 
 const LIN = 'history/linearizable';
 
@@ -17,7 +17,7 @@ export const clientMutants: readonly RaftMutant[] = [
     minNodes: 3,
     sources: ['databendlabs/openraft@43dd8b6', 'MIT 6.5840 lab 4'],
     handlers: (clean) => ({
-      onRequest(state: Waited, request, effects) {
+      onRequest(state: StateWithWaiters, request, effects) {
         const { lastIndex } = state.log;
         clean.onRequest(state, request, effects);
         if (state.log.lastIndex === lastIndex) return;
@@ -26,7 +26,7 @@ export const clientMutants: readonly RaftMutant[] = [
       },
       onMessage: {
         ...clean.onMessage,
-        AppendEntries(state: Waited, from, message, effects) {
+        AppendEntries(state: StateWithWaiters, from, message, effects) {
           clean.onMessage.AppendEntries(state, from, message, effects);
           const { waited = [], lastApplied } = state;
           for (const request of waited) {
@@ -73,7 +73,7 @@ export const clientMutants: readonly RaftMutant[] = [
       onTimer: {
         ...onTimer,
         quorum(state, effects, key) {
-          const certain = otherwise(effects, {
+          const certain = overrideEffects(effects, {
             respond: (request) => effects.respond(request, { type: 'error', code: 'INVALID_TERM' }),
           });
           onTimer.quorum(state, certain, key);
@@ -191,6 +191,6 @@ export const clientMutants: readonly RaftMutant[] = [
 ];
 
 /** A leader's state, extended with the client that waits on each index. */
-interface Waited extends RaftState {
+interface StateWithWaiters extends RaftState {
   waited?: readonly (RequestId & { readonly index: number })[];
 }

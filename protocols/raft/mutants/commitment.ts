@@ -1,5 +1,5 @@
 /** Mutants of commitment: extended Raft paper §5.3, §5.4.2, Figure 8. */
-import { n1Leads, n1LeadsThree, n2Follows, n3Follows } from './beginnings.ts';
+import { n1Leads, n1LeadsThree, n2Follows, n3Follows } from './script-openings.ts';
 import { type RaftMutant } from './mutant.ts';
 
 const LC = 'raft/leader-completeness';

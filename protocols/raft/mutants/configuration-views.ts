@@ -1,5 +1,5 @@
 /** Mutants of which configuration is in effect: D §4.1, §4.2.1; extended Raft paper §6. */
-import { n1LeadsThree, n2Follows } from './beginnings.ts';
+import { n1LeadsThree, n2Follows } from './script-openings.ts';
 import { groupsOf } from '../membership/configuration.ts';
 import { configurationAt } from '../membership/log.ts';
 import { membershipRules } from '../membership/rules.ts';

@@ -1,7 +1,7 @@
 /** Mutants of persistence: state must be on disk before a reply is sent (Figure 2). */
-import { n1LeadsOnDisk, n1LeadsThree, n3Follows, n3FollowsOnDisk } from './beginnings.ts';
+import { n1LeadsOnDisk, n1LeadsThree, n3Follows, n3FollowsOnDisk } from './script-openings.ts';
 import type { Raft } from '../index.ts';
-import { aroundAll, withoutBarrier, type RaftMutant } from './mutant.ts';
+import { wrapAllHandlers, withoutBarrier, type RaftMutant } from './mutant.ts';
 import { missingCopy } from './remarks.ts';
 
 const ES = 'raft/election-safety';
@@ -21,7 +21,7 @@ const votesTwice = [
 
 /** The leader treats a newly appended entry as already durable. */
 const countsItselfAtOnce = (clean: Raft) =>
-  aroundAll(clean, (state, effects, handle) => {
+  wrapAllHandlers(clean, (state, effects, handle) => {
     handle(effects);
     const last = state.persisting.at(-1);
     if (last !== undefined) clean.onPersisted?.(state, last.token, effects);

@@ -1,5 +1,5 @@
 /** Mutants of elections: extended Raft paper §5.1, §5.2, §5.4.1; dissertation §9.6. */
-import { n1Leads, n1LeadsThree, n3Follows, n3Overtakes } from './beginnings.ts';
+import { n1Leads, n1LeadsThree, n3Follows, n3Overtakes } from './script-openings.ts';
 import { type RaftMutant } from './mutant.ts';
 import { electedByTooFew, forgottenVote } from './remarks.ts';
 

@@ -1,6 +1,6 @@
 /** Mutants of flow control (etcd/raft; dissertation §10.2.2) and of sending compacted entries. */
-import { n1Leads } from './beginnings.ts';
-import { aroundAll, otherwise, type RaftMutant } from './mutant.ts';
+import { n1Leads } from './script-openings.ts';
+import { wrapAllHandlers, overrideEffects, type RaftMutant } from './mutant.ts';
 
 const LIVE = 'raft/liveness';
 
@@ -15,8 +15,8 @@ export const flowMutants: readonly RaftMutant[] = [
     minNodes: 3,
     sources: ['etcd-io/raft@42419da (etcd-io/etcd#14633)'],
     handlers: (clean) =>
-      aroundAll(clean, (state, effects, handle) => {
-        const leaking = otherwise(effects, {
+      wrapAllHandlers(clean, (state, effects, handle) => {
+        const leaking = overrideEffects(effects, {
           send(to, message) {
             const flow = state.progress[to]?.flow;
             const isFull = flow?.mode === 'replicate' && flow.isPaused;

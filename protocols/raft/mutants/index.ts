@@ -1,5 +1,5 @@
 /** The Raft mutants, and the protocol with some of them switched on. */
-import { chosen } from '../../common/index.ts';
+import { mutantsById } from '../../common/index.ts';
 import { raft, type Raft } from '../index.ts';
 import { paperRules } from '../rules.ts';
 import { clientMutants } from './clients.ts';
@@ -18,7 +18,7 @@ import { replicationMutants } from './replication.ts';
 import { sessionMutants } from './sessions.ts';
 import { snapshotMutants } from './snapshots.ts';
 import { storageMutants } from './storage.ts';
-import { stuckMutants } from './stuck.ts';
+import { livenessMutants } from './liveness.ts';
 import { transferMutants } from './transfers.ts';
 import { twoWritesMutants } from './two-writes.ts';
 
@@ -42,12 +42,12 @@ export const raftMutants: readonly RaftMutant[] = [
   ...leaseMutants,
   ...flowMutants,
   ...storageMutants,
-  ...stuckMutants,
+  ...livenessMutants,
 ];
 
 /** Raft with the given mutants applied, or correct Raft if there are none. Every id must exist. */
 export function mutatedRaft(ids: readonly string[]): Raft {
-  const mutants = chosen(raftMutants, ids);
+  const mutants = mutantsById(raftMutants, ids);
   let protocol = raft(Object.assign({}, paperRules, ...mutants.map(({ rules }) => rules)));
   for (const { durable = protocol.durable, handlers } of mutants) {
     protocol = { ...protocol, durable, ...handlers?.(protocol) };

@@ -1,5 +1,5 @@
 /** Mutants of joint consensus (extended Raft paper §6) and of learners (dissertation §4.2.1). */
-import { n1LeadsThree, n2Follows } from './beginnings.ts';
+import { n1LeadsThree, n2Follows } from './script-openings.ts';
 import {
   electorateOf,
   enterJoint,

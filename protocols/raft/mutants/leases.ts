@@ -1,5 +1,5 @@
 /** Mutants of leader leases: dissertation §6.4.1. */
-import { aroundAll, type RaftMutant } from './mutant.ts';
+import { wrapAllHandlers, type RaftMutant } from './mutant.ts';
 
 const LIN = 'history/linearizable';
 
@@ -104,7 +104,7 @@ export const leaseMutants: readonly RaftMutant[] = [
     minNodes: 3,
     sources: ['openraft#1747', 'openraft PR#1748'],
     handlers: (clean) =>
-      aroundAll(clean, (state, effects, handle) => {
+      wrapAllHandlers(clean, (state, effects, handle) => {
         handle(effects);
         if (state.reading !== null) state.reading.isHandedOver = false;
       }),

@@ -1,5 +1,5 @@
 /** Mutants of membership: dissertation §4.1, §4.2.2, §4.4. */
-import { n1LeadsThree } from './beginnings.ts';
+import { n1LeadsThree } from './script-openings.ts';
 import { membersOf } from '../membership/configuration.ts';
 import { followMembers } from '../membership/log.ts';
 import { membershipRules } from '../membership/rules.ts';

@@ -18,19 +18,19 @@ export interface RaftMutant extends Mutant {
 }
 
 /** Returns `effects` with some methods overridden. */
-export function otherwise(effects: RaftEffects, own: Partial<RaftEffects>): RaftEffects {
+export function overrideEffects(effects: RaftEffects, own: Partial<RaftEffects>): RaftEffects {
   return Object.assign(Object.create(effects) as RaftEffects, own);
 }
 
 /** A wrapper around a handler. It calls `handle`, optionally with modified effects. */
-type Around = (
+type HandlerWrapper = (
   state: RaftState,
   effects: RaftEffects,
   handle: (effects: RaftEffects) => void,
 ) => void;
 
 /** Wraps every message, timer, request and write-completion handler in `act`. */
-export function aroundAll(clean: Raft, act: Around): Partial<Raft> {
+export function wrapAllHandlers(clean: Raft, act: HandlerWrapper): Partial<Raft> {
   const messages = Object.entries(clean.onMessage).map(([type, handle]) => {
     const around = (state: RaftState, from: NodeId, message: never, effects: RaftEffects) =>
       act(state, effects, (own) => handle(state, from, message, own));
@@ -53,5 +53,5 @@ export function aroundAll(clean: Raft, act: Around): Partial<Raft> {
 
 /** Effects whose messages do not wait for disk writes. */
 export function withoutBarrier(effects: RaftEffects): RaftEffects {
-  return otherwise(effects, { persist: () => effects.persist({ barrier: false }) });
+  return overrideEffects(effects, { persist: () => effects.persist({ barrier: false }) });
 }

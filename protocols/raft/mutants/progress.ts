@@ -1,5 +1,5 @@
 /** Mutants of a leader's nextIndex and matchIndex: §5.3. */
-import { n1Leads, n1WritesAmongFive, n3FollowsAmongFive, n3Overtakes } from './beginnings.ts';
+import { n1Leads, n1WritesAmongFive, n3FollowsAmongFive, n3Overtakes } from './script-openings.ts';
 import { type RaftMutant } from './mutant.ts';
 import { missingCopy } from './remarks.ts';
 

@@ -1,6 +1,6 @@
 /** Mutants of log replication: extended Raft paper §5.3. */
-import { n1Leads, n1LeadsThree, n2Follows, n3Overtakes } from './beginnings.ts';
-import { aroundAll, otherwise, type RaftMutant } from './mutant.ts';
+import { n1Leads, n1LeadsThree, n2Follows, n3Overtakes } from './script-openings.ts';
+import { wrapAllHandlers, overrideEffects, type RaftMutant } from './mutant.ts';
 import { missingCopy } from './remarks.ts';
 
 const LAO = 'raft/leader-append-only';
@@ -121,8 +121,8 @@ export const replicationMutants: readonly RaftMutant[] = [
     minNodes: 3,
     sources: ['CCF#3950'],
     handlers: (clean) =>
-      aroundAll(clean, (state, effects, handle) => {
-        const cutting = otherwise(effects, {
+      wrapAllHandlers(clean, (state, effects, handle) => {
+        const cutting = overrideEffects(effects, {
           log(event) {
             if (event.event === 'leader_elected') state.log.truncate(state.commitIndex);
             effects.log(event);

@@ -1,8 +1,8 @@
 /** Mutants of client sessions, which let a retry take effect once: dissertation §6.3. */
-import { n1LeadsThree, n2Follows, n3CatchesUp } from './beginnings.ts';
+import { n1LeadsThree, n2Follows, n3CatchesUp } from './script-openings.ts';
 import type { Request } from '../../../sim/engine/index.ts';
 import type { RaftState } from '../state.ts';
-import { aroundAll, otherwise, type RaftMutant } from './mutant.ts';
+import { wrapAllHandlers, overrideEffects, type RaftMutant } from './mutant.ts';
 
 const LIN = 'history/linearizable';
 
@@ -17,9 +17,9 @@ export const sessionMutants: readonly RaftMutant[] = [
     minNodes: 1,
     sources: ['dissertation §6.3', 'MIT 6.5840 lab 4'],
     handlers: (clean) =>
-      aroundAll(clean, (state, effects, handle) => {
+      wrapAllHandlers(clean, (state, effects, handle) => {
         const { snapshot: before } = state;
-        const forgetful = otherwise(effects, {
+        const forgetful = overrideEffects(effects, {
           persist(options) {
             const { snapshot } = state;
             if (snapshot !== null && snapshot !== before) {

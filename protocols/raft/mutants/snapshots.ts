@@ -1,7 +1,7 @@
 /** Mutants of log compaction: extended Raft paper §7, Figure 13. */
-import { n1Leads, n1LeadsThree, n2Follows } from './beginnings.ts';
+import { n1Leads, n1LeadsThree, n2Follows } from './script-openings.ts';
 import type { RaftState, Snapshot } from '../state.ts';
-import { otherwise, type RaftMutant } from './mutant.ts';
+import { overrideEffects, type RaftMutant } from './mutant.ts';
 import { forgottenVote, missingCopy } from './remarks.ts';
 
 const LC = 'raft/leader-completeness';
@@ -26,7 +26,7 @@ function afterInstalling(
       ...onMessage,
       InstallSnapshot(state, from, message, effects) {
         const { snapshot: before } = state;
-        const changing = otherwise(effects, {
+        const changing = overrideEffects(effects, {
           persist(options) {
             const { snapshot } = state;
             if (snapshot !== null && snapshot !== before) change(state, snapshot);

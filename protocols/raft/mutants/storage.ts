@@ -1,7 +1,7 @@
 /**
  * Mutants of asynchronous storage (etcd/raft, doc.go), where append and apply are separate events.
  */
-import { n1LeadsThree, n2Follows, n3CatchesUp } from './beginnings.ts';
+import { n1LeadsThree, n2Follows, n3CatchesUp } from './script-openings.ts';
 import { withoutBarrier, type RaftMutant } from './mutant.ts';
 import { missingCopy } from './remarks.ts';
 

@@ -1,5 +1,5 @@
 /** Mutants of leadership transfer (dissertation §3.10) and of priorities (raft-rs). */
-import { n1LeadsOnDisk, n1LeadsThree } from './beginnings.ts';
+import { n1LeadsOnDisk, n1LeadsThree } from './script-openings.ts';
 import { membersOf } from '../membership/configuration.ts';
 import { optionsOf } from '../options.ts';
 import { configurationOf } from '../state.ts';

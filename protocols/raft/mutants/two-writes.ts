@@ -1,7 +1,7 @@
 /** Mutants that split one atomic write in two, so that a crash can fall between them. */
-import { n1Leads, n1LeadsOnDisk, n3FollowsOnDisk } from './beginnings.ts';
+import { n1Leads, n1LeadsOnDisk, n3FollowsOnDisk } from './script-openings.ts';
 import { Machine } from '../../common/index.ts';
-import { otherwise, type RaftMutant } from './mutant.ts';
+import { overrideEffects, type RaftMutant } from './mutant.ts';
 import { forgottenVote, missingCopy } from './remarks.ts';
 
 const LC = 'raft/leader-completeness';
@@ -20,7 +20,7 @@ export const twoWritesMutants: readonly RaftMutant[] = [
         ...onMessage,
         RequestVote(state, from, request, effects) {
           const { currentTerm } = state;
-          const inTwo = otherwise(effects, {
+          const inTwo = overrideEffects(effects, {
             persist(options) {
               const { votedFor } = state;
               state.votedFor = null;
@@ -134,7 +134,7 @@ export const twoWritesMutants: readonly RaftMutant[] = [
         apply(state, effects, key) {
           const { snapshot: before } = state;
           const machine = before?.machine ?? Machine.empty().snapshot();
-          const inTwo = otherwise(effects, {
+          const inTwo = overrideEffects(effects, {
             persist(options) {
               const { snapshot } = state;
               if (snapshot !== null && snapshot !== before) {
@@ -199,7 +199,7 @@ export const twoWritesMutants: readonly RaftMutant[] = [
         InstallSnapshot(state, from, message, effects) {
           const { snapshot } = state;
           const before = state.log.fork();
-          const inTwo = otherwise(effects, {
+          const inTwo = overrideEffects(effects, {
             persist(options) {
               if (state.snapshot !== snapshot) {
                 const { log } = state;

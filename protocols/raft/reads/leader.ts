@@ -31,7 +31,12 @@ export function onRead(
   } else if (reads === 'local' || holdsLease(rules, state, effects)) {
     answerRead(state, request, key, effects);
   } else {
-    takeUp(rules, state, { client, sequence, key, asker: null, readIndex: 0, round: 0 }, effects);
+    queueRead(
+      rules,
+      state,
+      { client, sequence, key, asker: null, readIndex: 0, round: 0 },
+      effects,
+    );
   }
   return true;
 }
@@ -61,21 +66,21 @@ export function onReadIndex(
   if (adoptNewerTerm(rules, state, term, effects)) effects.persist();
   if (state.role !== 'leader') return;
   const read = { client, sequence, key: '', asker: from, readIndex: 0, round: 0 };
-  takeUp(rules, state, read, effects);
+  queueRead(rules, state, read, effects);
 }
 
 /** Queues a read at the leader. A retried read replaces its earlier copy. */
-function takeUp(rules: RaftRules, state: RaftState, read: Read, effects: RaftEffects): void {
+function queueRead(rules: RaftRules, state: RaftState, read: Read, effects: RaftEffects): void {
   const reading = readingOf(state);
   reading.waiting = [...reading.waiting.filter((other) => !isSame(other, read)), read];
   if (!rules.mayTakeReadIndex(state)) return;
   sendHeartbeats(rules, state, effects);
-  begin(state, read);
+  startRead(state, read);
   settleReads(rules, state, effects);
 }
 
 /** §6.4, 2 and 3: the index to wait for, and the round that has just begun. */
-function begin(state: RaftState, read: Read): void {
+function startRead(state: RaftState, read: Read): void {
   read.readIndex = state.commitIndex;
   read.round = state.reading?.round ?? 0;
 }
@@ -91,7 +96,7 @@ export function settleReads(rules: RaftRules, state: RaftState, effects: RaftEff
   const early = reading.waiting.filter(({ round }) => round === 0);
   if (early.length > 0 && rules.mayTakeReadIndex(state)) {
     sendHeartbeats(rules, state, effects);
-    for (const read of early) begin(state, read);
+    for (const read of early) startRead(state, read);
   }
   const agreed = agreedRound(rules, state, reading, effects.self);
   const isDue = (read: Read) => read.round > 0 && rules.isConfirmed(read.round, agreed);
@@ -100,7 +105,7 @@ export function settleReads(rules: RaftRules, state: RaftState, effects: RaftEff
   reading.waiting = reading.waiting.filter((read) => !due.includes(read));
   for (const read of due) {
     if (read.asker === null) answerRead(state, read, read.key, effects);
-    else tell(state, read, read.asker, effects);
+    else sendReadIndex(state, read, read.asker, effects);
   }
 }
 
@@ -109,7 +114,7 @@ function isReady(rules: RaftRules, state: RaftState, { asker, readIndex }: Read)
   return asker !== null || rules.isApplied(state, readIndex);
 }
 
-function tell(state: RaftState, read: Read, asker: NodeId, effects: RaftEffects): void {
+function sendReadIndex(state: RaftState, read: Read, asker: NodeId, effects: RaftEffects): void {
   const { client, sequence, readIndex } = read;
   const term = state.currentTerm;
   effects.send(asker, { type: 'ReadIndexReply', term, client, sequence, readIndex });

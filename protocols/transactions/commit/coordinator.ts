@@ -44,12 +44,13 @@ export function prepare(
   }
   transaction.participants = shards.filter((shard) => writers.has(shard));
   transaction.answered = [];
-  if (writers.has(effects.self) && rules.preCommits) volunteer(rules, state, transaction, effects);
+  if (writers.has(effects.self) && rules.preCommits)
+    castOwnVote(rules, state, transaction, effects);
   askVotes(transaction, effects);
 }
 
 /** In three-phase commit, the coordinator persists its own vote before it asks for others. */
-function volunteer(
+function castOwnVote(
   rules: CommitRules,
   state: CommitState,
   transaction: Transaction,

@@ -22,7 +22,7 @@ import {
 export function onTickTimer(rules: CommitRules, state: CommitState, effects: CommitEffects): void {
   state.ticks = false;
   for (const transaction of state.transactions.slice()) {
-    pursue(rules, state, transaction, effects);
+    resendPhase(rules, state, transaction, effects);
   }
   for (const { id, participants, acknowledged } of state.decisions) {
     // Do not announce a decision that is still being written to disk.
@@ -35,7 +35,7 @@ export function onTickTimer(rules: CommitRules, state: CommitState, effects: Com
   keepTicking(state, effects);
 }
 
-function pursue(
+function resendPhase(
   rules: CommitRules,
   state: CommitState,
   transaction: Transaction,
@@ -163,12 +163,12 @@ function answerAsCoordinator(
   id: string,
   effects: CommitEffects,
 ): void {
-  const isUnderWay = transactionOf(state, id) !== undefined;
+  const isInProgress = transactionOf(state, id) !== undefined;
   // A read-only shard has nothing to commit, and the decision is not kept for it.
   const isParticipant = decisionOf(state, id)?.participants.includes(from) === true;
-  if (rules.presumesAbort(isUnderWay) && !isParticipant) {
+  if (rules.presumesAbort(isInProgress) && !isParticipant) {
     effects.send(from, { type: 'Abort', id });
-  } else effects.send(from, { type: isUnderWay ? 'Active' : 'Commit', id });
+  } else effects.send(from, { type: isInProgress ? 'Active' : 'Commit', id });
 }
 
 export function onActive(state: CommitState, { id }: Active): void {

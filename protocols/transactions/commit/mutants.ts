@@ -1,5 +1,5 @@
 /** The mutants of two-phase commit: one deliberate, documented bug each. */
-import { withErrors, type RuleMutant } from '../../common/index.ts';
+import { withMutants, type RuleMutant } from '../../common/index.ts';
 import { twoPhaseCommit, type CommitProtocol } from './index.ts';
 import { twoPhaseRules, type CommitRules } from './rules.ts';
 
@@ -90,5 +90,5 @@ export const commitMutants: readonly RuleMutant<CommitRules>[] = [
 
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedCommit(ids: readonly string[]): CommitProtocol {
-  return twoPhaseCommit(withErrors(twoPhaseRules, commitMutants, ids));
+  return twoPhaseCommit(withMutants(twoPhaseRules, commitMutants, ids));
 }

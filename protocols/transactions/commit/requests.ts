@@ -30,14 +30,14 @@ export function onRequest(
     effects.respond(request, { type: 'error', code: 'PERMANENT_FAILURE' });
     return;
   }
-  if (isUnderWay(state, request)) return;
+  if (isInProgress(state, request)) return;
   const known = deduplicate ? knownAnswer(state.sessions, request) : null;
   if (known === null) begin(rules, state, request, steps, effects);
   else effects.respond(request, known);
 }
 
 /** Whether an earlier copy of the request is in progress, or still in doubt after a crash. */
-function isUnderWay(
+function isInProgress(
   { transactions, workspaces }: CommitState,
   { client, sequence }: Request,
 ): boolean {

@@ -38,7 +38,7 @@ export const twoPhaseRules = {
     participants.every((node) => acknowledged.includes(node)),
 
   /** MLO §3.2: an unknown transaction is presumed aborted, but one in progress is not. */
-  presumesAbort: (isUnderWay: boolean): boolean => !isUnderWay,
+  presumesAbort: (isInProgress: boolean): boolean => !isInProgress,
 
   /** BHG §7.4: a participant that has voted yes must not decide alone. */
   terminate: (_own: Standing, _others: readonly Standing[], _isFirst: boolean): Termination =>

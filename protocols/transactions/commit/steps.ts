@@ -10,7 +10,7 @@ import { epochAt, keepTicking, transactionOf } from './state.ts';
 import type { CommitState, Transaction } from './state.ts';
 
 /** The parts of a transaction that stay the same across attempts. */
-type Wish = Pick<Transaction, 'request' | 'command' | 'steps'>;
+type TransactionRequest = Pick<Transaction, 'request' | 'command' | 'steps'>;
 
 /** Starts a client's transaction. A retry keeps the age of its first attempt. */
 export function begin(
@@ -21,14 +21,14 @@ export function begin(
   effects: CommitEffects,
 ): void {
   const { client, sequence, command } = request;
-  const wish: Wish = { request: { client, sequence }, command: command.type, steps };
+  const wish: TransactionRequest = { request: { client, sequence }, command: command.type, steps };
   attempt(rules, state, wish, 1, null, effects);
 }
 
 function attempt(
   rules: CommitRules,
   state: CommitState,
-  wish: Wish,
+  wish: TransactionRequest,
   number: number,
   age: Age | null,
   effects: CommitEffects,

@@ -26,7 +26,7 @@ export const noDeadlock: Invariant = {
   id: 'transactions/no-deadlock',
   title: 'a deadlock does not last long',
   source: 'Bernstein, Hadzilacos and Goodman 1987, §3.5; Rosenkrantz, Stearns and Lewis 1978',
-  create: () => new Waiting(inCircle, 10, 'has a deadlock involving', new Map()),
+  create: () => new Waiting(deadlocked, 10, 'has a deadlock involving', new Map()),
 };
 
 /** Selects the node's waiting transactions that an invariant is about. */
@@ -116,7 +116,7 @@ function inDoubtWithAll(world: WorldView, state: CommitState): readonly string[]
 }
 
 /** This node's waiting transactions that are on a cycle of the global waits-for graph. */
-function inCircle(world: WorldView, own: CommitState): readonly string[] {
+function deadlocked(world: WorldView, own: CommitState): readonly string[] {
   if (own.locks.every(({ queue }) => queue.length === 0)) return [];
   const edges = new Map<string, string[]>();
   for (const node of world.nodes) {

@@ -12,10 +12,10 @@ import type {
 } from './messages.ts';
 import { applyFate, check } from './rows.ts';
 import type { PercolatorRules } from './rules.ts';
-import { intend, keepTicking, transactionOf } from './state.ts';
+import { recordIntent, keepTicking, transactionOf } from './state.ts';
 import type { PercolatorState, Transaction } from './state.ts';
 
-type Wish = Pick<Transaction, 'request' | 'command' | 'steps'>;
+type TransactionRequest = Pick<Transaction, 'request' | 'command' | 'steps'>;
 
 export function onRequest(
   state: PercolatorState,
@@ -52,7 +52,7 @@ function askFate(state: PercolatorState, client: string, effects: PercolatorEffe
 
 function attempt(
   state: PercolatorState,
-  { request, command, steps }: Wish,
+  { request, command, steps }: TransactionRequest,
   number: number,
   effects: PercolatorEffects,
 ): void {
@@ -85,16 +85,16 @@ export function onGivenTimestamp(
   if (phase === 'start' && transaction?.phase === 'starting') {
     transaction.start = timestamp;
     transaction.phase = 'reading';
-    pursue(state, transaction, effects);
+    resendPhase(state, transaction, effects);
   } else if (phase === 'commit' && transaction?.phase === 'timing') {
     transaction.commit = timestamp;
     transaction.phase = 'committing';
-    pursue(state, transaction, effects);
+    resendPhase(state, transaction, effects);
   }
 }
 
 /** Sends or resends the messages of the current phase. */
-function pursue(
+function resendPhase(
   state: PercolatorState,
   transaction: Transaction,
   effects: PercolatorEffects,
@@ -162,10 +162,10 @@ function execute(
   const primary = { node: homeOf(state, key), key };
   transaction.primary = primary;
   const { client, sequence } = request;
-  intend(state, client, { sequence, start, primary, answer: transaction.answer });
+  recordIntent(state, client, { sequence, start, primary, answer: transaction.answer });
   effects.persist();
   transaction.phase = 'prewriting';
-  pursue(state, transaction, effects);
+  resendPhase(state, transaction, effects);
 }
 
 export function onPrewriteReply(
@@ -182,7 +182,7 @@ export function onPrewriteReply(
   transaction.answered.push(key);
   if (transaction.answered.length === transaction.writes.length) transaction.phase = 'timing';
   else if (transaction.answered.length > 1) return;
-  pursue(state, transaction, effects);
+  resendPhase(state, transaction, effects);
 }
 
 /** Committing the primary is the commit point. The other keys are told now, or ask later. */
@@ -283,7 +283,7 @@ export function onFate(
 
 export function onTickTimer(state: PercolatorState, effects: PercolatorEffects): void {
   state.ticks = false;
-  for (const transaction of state.transactions.slice()) pursue(state, transaction, effects);
+  for (const transaction of state.transactions.slice()) resendPhase(state, transaction, effects);
   for (const { client, start } of state.asked) {
     const primary = state.intents.get(client)?.primary;
     if (primary === undefined) continue;

@@ -1,5 +1,5 @@
 /** The mutants of Percolator: one deliberate, documented bug each. */
-import { withErrors, type RuleMutant } from '../../common/index.ts';
+import { withMutants, type RuleMutant } from '../../common/index.ts';
 import { percolator, type Percolator } from './index.ts';
 import { paperRules, type PercolatorRules } from './rules.ts';
 
@@ -50,5 +50,5 @@ export const percolatorMutants: readonly RuleMutant<PercolatorRules>[] = [
 
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedPercolator(ids: readonly string[]): Percolator {
-  return percolator(withErrors(paperRules, percolatorMutants, ids));
+  return percolator(withMutants(paperRules, percolatorMutants, ids));
 }

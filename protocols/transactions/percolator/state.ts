@@ -149,7 +149,7 @@ export function keepTicking(state: PercolatorState, effects: PercolatorEffects):
 }
 
 /** Keeps only a client's latest intent. An earlier request's outcome is no longer available. */
-export function intend(state: PercolatorState, client: string, intent: Intent): void {
+export function recordIntent(state: PercolatorState, client: string, intent: Intent): void {
   const known = state.intents.get(client)?.sequence ?? 0;
   if (known > 0 && known !== intent.sequence) {
     supersede(state.sessions, { client, sequence: Math.min(known, intent.sequence) });

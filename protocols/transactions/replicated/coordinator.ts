@@ -9,10 +9,10 @@ import { answerTo, keysOf, perform, stepsOf, writes } from '../operations.ts';
 import { ask, type Context, type Tag } from './context.ts';
 import { fateOf, recordKey, withoutVotes } from './record.ts';
 import type { Row, RowLock, TransactionRecord } from './record.ts';
-import { meet, onOtherRecord } from './recovery.ts';
+import { onBlockingLock, onOtherRecord } from './recovery.ts';
 import type { Transaction } from './state.ts';
 
-type Wish = Pick<Transaction, 'client' | 'sequence' | 'command' | 'steps'>;
+type TransactionRequest = Pick<Transaction, 'client' | 'sequence' | 'command' | 'steps'>;
 
 export function onRequest(context: Context, request: Request): void {
   const { state, effects } = context;
@@ -28,7 +28,7 @@ export function onRequest(context: Context, request: Request): void {
   if (!isUnderWay) attempt(context, { client, sequence, command, steps }, 1);
 }
 
-function attempt(context: Context, wish: Wish, number: number): void {
+function attempt(context: Context, wish: TransactionRequest, number: number): void {
   const { state, effects } = context;
   const transaction: Transaction = {
     id: `${effects.self}.${state.life}.${++state.begun}`,
@@ -104,7 +104,7 @@ function onRead(
   if (!hasRecord || rows.length < keysOf(steps).length) return;
   const blocked = rows.find(([, row]) => row !== null && row.lock !== null);
   if (blocked === undefined) execute(context, transaction);
-  else meet(context, transaction, blocked[0], blocked[1]?.lock ?? null);
+  else onBlockingLock(context, transaction, blocked[0], blocked[1]?.lock ?? null);
 }
 
 /** Phase 1: performs the steps on the values read, and locks every row that they touched. */

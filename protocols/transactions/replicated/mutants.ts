@@ -1,6 +1,6 @@
 /** The mutants of commitment over groups: one deliberate, documented bug each. */
 import type { AnyProtocol } from '../../../sim/engine/index.ts';
-import { withErrors, type RuleMutant } from '../../common/index.ts';
+import { withMutants, type RuleMutant } from '../../common/index.ts';
 import { commitOverGroups, type Replicated } from './index.ts';
 import { withCommit, withoutVotes } from './record.ts';
 import { replicatedRules, type ReplicatedRules } from './rules.ts';
@@ -77,7 +77,7 @@ export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
 
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedReplicated(inner: AnyProtocol, ids: readonly string[]): Replicated {
-  return commitOverGroups(inner, withErrors(replicatedRules, replicatedMutants, ids));
+  return commitOverGroups(inner, withMutants(replicatedRules, replicatedMutants, ids));
 }
 
 function twice(step: string): readonly string[] {

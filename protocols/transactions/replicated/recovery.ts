@@ -6,7 +6,7 @@ import type { Row, RowLock, TransactionRecord } from './record.ts';
 import type { Transaction } from './state.ts';
 
 /** Handles a blocking vote by reading its transaction's record. */
-export function meet(
+export function onBlockingLock(
   context: Context,
   transaction: Transaction,
   row: string,

@@ -1,5 +1,5 @@
 /** The saga's mutants: one deliberate, documented bug each. */
-import { withErrors, type RuleMutant } from '../../common/index.ts';
+import { withMutants, type RuleMutant } from '../../common/index.ts';
 import { saga, type Saga } from './index.ts';
 import { paperRules, type SagaRules } from './rules.ts';
 
@@ -36,5 +36,5 @@ export const sagaMutants: readonly RuleMutant<SagaRules>[] = [
 
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedSaga(ids: readonly string[]): Saga {
-  return saga(withErrors(paperRules, sagaMutants, ids));
+  return saga(withMutants(paperRules, sagaMutants, ids));
 }

@@ -45,7 +45,7 @@ export function onUndo(
   const name = `${id}/${index}`;
   const entry = state.ledger.get(name);
   if (entry?.state !== 'undone') {
-    if (entry?.state === 'done') takeBack(state, step, entry.found);
+    if (entry?.state === 'done') compensate(state, step, entry.found);
     state.ledger.set(name, { state: 'undone', found: null });
     effects.persist();
   }
@@ -53,7 +53,7 @@ export function onUndo(
 }
 
 /** Removes an appended element, or restores a value unless it has been overwritten since. */
-function takeBack(state: SagaState, [kind, key, value]: Step, found: Plain): void {
+function compensate(state: SagaState, [kind, key, value]: Step, found: Plain): void {
   const held = state.values.get(key) ?? null;
   if (kind === 'append' && Array.isArray(held)) {
     const at = (held as readonly Plain[]).lastIndexOf(value);

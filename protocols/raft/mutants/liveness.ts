@@ -1,11 +1,11 @@
 /** Mutants that violate only liveness. */
 import { isVoter } from '../membership/configuration.ts';
 import { configurationOf } from '../state.ts';
-import { otherwise, type RaftMutant } from './mutant.ts';
+import { overrideEffects, type RaftMutant } from './mutant.ts';
 
 const LIVE = 'raft/liveness';
 
-export const stuckMutants: readonly RaftMutant[] = [
+export const livenessMutants: readonly RaftMutant[] = [
   {
     id: 'prevote-reply-own-term',
     description: 'A server that rejects a pre-vote does not report its newer term.',
@@ -17,7 +17,7 @@ export const stuckMutants: readonly RaftMutant[] = [
       onMessage: {
         ...onMessage,
         PreVote(state, from, request, effects) {
-          const silent = otherwise(effects, {
+          const silent = overrideEffects(effects, {
             send(to, message) {
               const isRefused = message.type === 'PreVoteReply' && !message.voteGranted;
               effects.send(to, isRefused ? { ...message, term: request.term - 1 } : message);
@@ -78,7 +78,7 @@ export const stuckMutants: readonly RaftMutant[] = [
       onMessage: {
         ...onMessage,
         AppendEntries(state, from, request, effects) {
-          const hinting = otherwise(effects, {
+          const hinting = overrideEffects(effects, {
             send(to, message) {
               const isRefusal = message.type === 'AppendEntriesReply' && !message.success;
               const conflictIndex = state.log.lastIndex + 1;
@@ -101,7 +101,7 @@ export const stuckMutants: readonly RaftMutant[] = [
       onMessage: {
         ...onMessage,
         AppendEntriesReply(state, from, reply, effects) {
-          const emptied = otherwise(effects, {
+          const emptied = overrideEffects(effects, {
             send(to, message) {
               const isRetry = message.type === 'AppendEntries';
               effects.send(to, isRetry ? { ...message, entries: [] } : message);
@@ -123,10 +123,10 @@ export const stuckMutants: readonly RaftMutant[] = [
       onMessage: {
         ...onMessage,
         AppendEntriesReply(state, from, reply, effects) {
-          const isUnderWay = (state.progress[from]?.snapshot ?? null) !== null;
-          const once = otherwise(effects, {
+          const isSending = (state.progress[from]?.snapshot ?? null) !== null;
+          const once = overrideEffects(effects, {
             send(to, message) {
-              if (!isUnderWay || message.type !== 'InstallSnapshot') effects.send(to, message);
+              if (!isSending || message.type !== 'InstallSnapshot') effects.send(to, message);
             },
           });
           onMessage.AppendEntriesReply(state, from, reply, once);

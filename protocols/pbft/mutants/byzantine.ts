@@ -11,11 +11,16 @@ import {
 } from './mutant.ts';
 
 /** n1 runs as twins, which assign sequence number 1 to different requests. */
-const twoStories = [{ twin: ['n1'] }, 'request n1 put x 1', { twin: ['n1'] }, 'request n1 put x 2'];
+const twinRequests = [
+  { twin: ['n1'] },
+  'request n1 put x 1',
+  { twin: ['n1'] },
+  'request n1 put x 2',
+];
 
 /** n2 receives the first pre-prepare; n3 and n4 receive the second. */
-const bothHeard = [
-  ...twoStories,
+const bothDelivered = [
+  ...twinRequests,
   'deliver n2<-n1 PrePrepare',
   'drop n3<-n1 PrePrepare',
   'drop n4<-n1 PrePrepare',
@@ -24,7 +29,7 @@ const bothHeard = [
 ];
 
 const equivocation = [
-  ...bothHeard,
+  ...bothDelivered,
   'deliver n2<-n3 Prepare',
   'deliver n3<-n4 Prepare',
   'deliver n4<-n3 Prepare',
@@ -50,7 +55,7 @@ const backupsOrder = {
   batch: [],
 };
 
-export const liarMutants: readonly PbftMutant[] = [
+export const byzantineMutants: readonly PbftMutant[] = [
   {
     id: 'pbft-primary-prepare-counted',
     description:
@@ -64,7 +69,7 @@ export const liarMutants: readonly PbftMutant[] = [
       nodes: 4,
       liars: ['n1'],
       steps: [
-        ...bothHeard,
+        ...bothDelivered,
         'deliver n3<-n4 Prepare',
         'deliver n1<-n3 Prepare',
         'deliver n1<-n4 Prepare',
@@ -107,7 +112,7 @@ export const liarMutants: readonly PbftMutant[] = [
       nodes: 4,
       liars: ['n1'],
       steps: [
-        ...twoStories,
+        ...twinRequests,
         'deliver n2<-n1 PrePrepare',
         'deliver n3<-n1 PrePrepare',
         'deliver n4<-n1 PrePrepare',

@@ -35,7 +35,7 @@ function lyingNewView(lie: { readonly field: string; readonly value: unknown }) 
     );
 }
 
-export const lyingViewChangeMutants: readonly PbftMutant[] = [
+export const byzantineViewChangeMutants: readonly PbftMutant[] = [
   {
     id: 'pbft-vc-not-verified',
     description: 'A replica trusts a VIEW-CHANGE without verifying its certificates.',
