@@ -23,8 +23,8 @@ const core =
 const sources = new RegExp(`^${root.replaceAll(/\W/g, '\\$&')}(?:${core})/`);
 
 /**
- * V8 compiles the same code anew for each protocol that passes through it, which is a quarter of all
- * processor time. So it compiles later and inlines less; after Node 20 the first flag is gone.
+ * V8 compiles the same code anew for each protocol that passes through it, which is a quarter of
+ * all processor time. So it compiles later and inlines less; after Node 20 the first flag is gone.
  */
 const v8 = [
   ...(process.version.startsWith('v20.') ? ['--interrupt-budget=300000'] : []),
@@ -37,7 +37,7 @@ const v8 = [
  * size. The very first one starts a profiler, which takes the longer the more a process has loaded.
  */
 const early = `programs/endless raft/linearizable-runs search/silent raft/faulty-runs search/explore
-  pbft/among-liars search/clean search/leases scenario/shipped viewer/page viewer/access cli/process
+  pbft/byzantine-search search/clean search/leases scenario/shipped viewer/page viewer/access cli/process
   cli/search readme/readme simulate/simulate history/differential advisor/requests raft/membership
   pbft/faulty-runs scenario/load.property`
   .split(/\s+/)

@@ -1,4 +1,4 @@
-/** The conversations know the paper: each mutant answers at least one of them differently. */
+/** The golden conversations cover the rules: every mutant changes the output of at least one. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { chainMutants } from '../../protocols/chain-replication/mutants.ts';
@@ -12,12 +12,12 @@ const files = readdirSync(folder).map((name) => ({
   text: readFileSync(new URL(name, folder), 'utf8'),
 }));
 
-test.each(chainMutants)('a conversation goes differently with the mutant $id', ({ rules }) => {
+test.each(chainMutants)('the mutant $id changes a conversation', ({ rules }) => {
   const wrong: ChainRules = { ...paperRules, ...rules };
   expect(files.some(({ name, text }) => isDifferent(text, name, wrong))).toBe(true);
 });
 
-/** Whether other rules give other answers, or leave no message where the file expects one. */
+/** Whether different rules change the output, or omit a message that the file expects. */
 function isDifferent(text: string, name: string, rules: ChainRules): boolean {
   try {
     return answer(text, name, { dialect: chainDialect, rules }) !== text;

@@ -1,4 +1,4 @@
-/** Chain replication under random fault plans: clean it keeps its promises, no mutant does. */
+/** Chain replication under random faults: the protocol is correct, and every mutant is caught. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { chainMutants } from '../../protocols/chain-replication/mutants.ts';
@@ -24,7 +24,7 @@ test('loses nothing and is linearizable under every survivable fault (60 runs)',
   expect(answers).toBeGreaterThan(1_000);
 });
 
-test('a run is the same twice, and a fork goes the way of its parent', () => {
+test('a run is deterministic, and a fork behaves like its parent', () => {
   fc.assert(
     fc.property(cases, fc.integer({ min: 1, max: 2000 }), (value, forkAt) => {
       const whole = worldOf(value, { protocol });
@@ -42,7 +42,7 @@ test('a run is the same twice, and a fork goes the way of its parent', () => {
   );
 });
 
-/** The head is cut off or sleeps while others go on; what was not on disk gets lost. */
+/** The head is partitioned or paused while the others continue, and unsynced writes are lost. */
 const rough: readonly Fault[] = [
   { kind: 'isolate', nodes: ['{leader}'] },
   { kind: 'pause', nodes: ['{leader}'], limit: 1 },
@@ -53,19 +53,19 @@ const rough: readonly Fault[] = [
 
 const SEEDS = 30;
 
-/** A server has to come back before it is missed: see traces/. */
+/** These need a server to restart before the master suspects it: see traces/. */
 const hunted = chainMutants.filter(({ id }) => id !== 'chain-forward-before-fsync');
 
 describe(`within ${SEEDS} seeds`, () => {
   test.each(hunted.map((mutant) => [mutant.id, mutant] as const))(
-    '%s is caught by an invariant that it is said to violate',
+    '%s is caught by an invariant that it declares',
     (id, { violates, minNodes }) => {
       const found = hunt(rough, SEEDS, { protocol, mutants: [id], nodes: Math.max(4, minNodes) });
       expect(violates).toContain(found);
     },
   );
 
-  test.each([4, 5])('the clean protocol of %i nodes is silent', (nodes) => {
+  test.each([4, 5])('the correct protocol violates nothing with %i nodes', (nodes) => {
     expect(hunt(rough, SEEDS, { protocol, nodes })).toBeNull();
   });
 });

@@ -210,7 +210,7 @@ describe('what is shown', () => {
     expect(verbose.out.match(/^ *\d+ +[\d.]+ms /gm)).toHaveLength(events);
     // Of many invariants that hold, the lesser ones are told by name only.
     expect(plain.out).toMatch(/✓ \d+ more hold \(-v describes them\): monotonic-term, /);
-    expect(verbose.out).toMatch(/✓ holds +raft\/monotonic-term +the currentTerm /);
+    expect(verbose.out).toMatch(/✓ holds +raft\/monotonic-term +a server's currentTerm /);
     const more = await cli([tiny, '--no-trace', '-vv']);
     expect(more.out).toMatch(/n\d replace currentTerm 1/);
   });

@@ -1,4 +1,4 @@
-/** The default client end to end, against a store that answers and a network that may not. */
+/** The default client end to end, against a simple store and an unreliable network. */
 import { expect, test } from 'vitest';
 import { EventKind, fingerprintText, run } from '../../sim/engine/index.ts';
 import { defaultRetry } from '../../protocols/common/retry.ts';
@@ -68,7 +68,7 @@ test('a hint leads the client to the owner without a delay, and it stays there',
   });
   expect(history.every(({ outcome }) => outcome === 'ok')).toBe(true);
   const longest = Math.max(...history.map((o) => (o.completedAt ?? 0) - o.invokedAt));
-  // There and back twice at most; the recorder may shift simultaneous events by microseconds.
+  // At most two round trips. The recorder may shift simultaneous events by microseconds.
   expect(longest).toBeLessThan(4_100);
   expect(states.reduce((sum, { asked }) => sum + asked, 0)).toBeLessThanOrEqual(44);
 });
@@ -108,7 +108,7 @@ test('a refusal proves nothing where the network may duplicate requests', () => 
   expect(history[0]).toMatchObject({ outcome: 'info', error: 'LEADER_NOT_FOUND' });
 });
 
-test('an operation that was never answered is info, and its client goes on', () => {
+test('an operation that was never answered is info, and its client continues', () => {
   const { history } = runClients({
     seed: 'lost',
     network: { lossPpm: 1_000_000 },
@@ -134,7 +134,7 @@ test('two nodes that name each other do not use up the attempts in an instant', 
   expect(lasted).toBeGreaterThan(1_000_000);
 });
 
-test('a hint that names nobody is not followed', () => {
+test('a hint that names an unknown node is not followed', () => {
   const { history } = runClients({
     seed: 'nobody',
     nodes: 3,
@@ -166,7 +166,7 @@ test('abort_on wins over retry_on', () => {
   expect(states[0]?.asked).toBe(1);
 });
 
-test('a fork in the middle of a run goes on exactly like the original', () => {
+test('a fork in the middle of a run continues exactly like the original', () => {
   const { world, recorder } = createWorld(lossy('fork'));
   run(world, { untilUs: 2_000_000, maxEvents: 200 });
   const copy = world.fork();

@@ -1,4 +1,4 @@
-/** Quorum arithmetic against the obvious way of doing it. */
+/** Quorum arithmetic, compared with a naive implementation. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nthLargest } from '../../protocols/common/quorum.ts';

@@ -1,4 +1,4 @@
-/** The retry schedule of the specification, as properties. */
+/** Properties of the retry schedule. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defaultRetry, idempotencyKey, retryDelayMs } from '../../protocols/common/retry.ts';

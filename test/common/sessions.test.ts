@@ -1,4 +1,4 @@
-/** Client sessions inside the replicated machine: who is answered from memory, and for how long. */
+/** Client sessions in the replicated machine: which requests are deduplicated, and for how long. */
 import { expect, test } from 'vitest';
 import { Machine, type MachineOptions } from '../../protocols/common/state-machine.ts';
 

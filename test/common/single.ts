@@ -1,4 +1,4 @@
-/** The smallest protocol with clients: one node owns the store, the others refuse. */
+/** The smallest protocol with clients: one node owns the store, and the others redirect. */
 import type { ClientsConfig } from '../../sim/engine/nodes/clients.ts';
 import {
   defaultNetwork,
@@ -25,9 +25,9 @@ import {
 import { Machine } from '../../protocols/common/state-machine.ts';
 
 interface SingleOptions {
-  /** Who owns the store; null: everybody refuses. */
+  /** The node that owns the store. If null, every node rejects requests. */
   readonly owner: string | null;
-  /** Whom the others name as owner. */
+  /** The node that the others name as the owner. */
   readonly hint: string | null;
   readonly deduplicate: boolean;
 }
@@ -38,7 +38,7 @@ export interface SingleState {
   machine: Machine;
   /** Every request that reached the owner, in order. */
   readonly received: Request[];
-  /** Requests that reached anybody. */
+  /** Requests that reached any node. */
   asked: number;
 }
 

@@ -37,7 +37,7 @@ const requests: fc.Arbitrary<LoggedCommand> = fc.record({
   sequence: fc.integer({ min: 1, max: 6 }),
   command: commands,
 });
-/** What happens to one of several machines next; `stamp` is the log time that passes. */
+/** The next operation on one of several machines. `stamp` is the log time that passes. */
 const steps = fc.array(
   fc.oneof(
     { weight: 8, arbitrary: fc.record({ request: fc.option(requests), stamp: small }) },
@@ -196,7 +196,7 @@ test('a snapshot is frozen in depth and does not follow the machine', () => {
   expect(machine.read('l')).toEqual([1, 1]);
 });
 
-test('a command that is no command changes nothing and fails for good', () => {
+test('an invalid command changes nothing and fails permanently', () => {
   const machine = Machine.empty();
   const bad = [{ type: 'get' }, { type: 'dance' }, { type: 'txn' }, { type: 'txn', ops: [[]] }];
   bad.forEach((command, i) => {
@@ -206,7 +206,7 @@ test('a command that is no command changes nothing and fails for good', () => {
   expect(machine.snapshot().values).toEqual([]);
 });
 
-test('people see values by key and answers by idempotency key', () => {
+test('the plain form lists values by key and responses by idempotency key', () => {
   const machine = Machine.empty();
   machine.apply({ client: 'c1', sequence: 7, command: { type: 'put', key: 'x', value: 1 } }, 0);
   expect(machine.toPlain()).toEqual({

@@ -1,4 +1,4 @@
-/** The table: copies are independent, and equal contents have equal hashes, however they came. */
+/** Table: copies are independent, and equal contents have equal hashes. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Table } from '../../protocols/common/table.ts';
@@ -26,7 +26,7 @@ test('a copy and its original do not see what the other one writes', () => {
   );
 });
 
-test('the hash depends on what is there, not on the way to it', () => {
+test('the hash depends on the contents, not on their history', () => {
   fc.assert(
     fc.property(writes, writes, (one, two) => {
       const [a, b] = [tableOf(one), tableOf(two)];

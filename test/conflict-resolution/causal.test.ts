@@ -1,4 +1,4 @@
-/** Clients that stay with a replica see causes first; those that ask anyone do not. */
+/** Clients that stick to one replica see causes first. Clients that use any replica do not. */
 import { expect, test } from 'vitest';
 import { causal } from '../../protocols/conflict-resolution/invariants/causality.ts';
 import { conflictInvariants } from '../../protocols/conflict-resolution/invariants/index.ts';
@@ -22,19 +22,19 @@ function violationOf(seed: string, sessions: { readonly sessions?: 'causal' }) {
   return run(world, { untilUs: 3_000_000, maxEvents: 20_000 }).violation;
 }
 
-test('a client that stays with its replica never sees less (seeds 1 to 5)', () => {
+test('a client that sticks to its replica never sees an older state (seeds 1 to 5)', () => {
   const found = ['1', '2', '3', '4', '5'].map((seed) => violationOf(seed, { sessions: 'causal' }));
   expect(found).toEqual([null, null, null, null, null]);
 });
 
-test('a client that asks anyone meets a replica that lacks what it has seen (seed 1)', () => {
+test('a client that uses any replica meets one that lacks what it has seen (seed 1)', () => {
   expect(violationOf('1', {})).toMatchObject({
     invariant: 'conflict-resolution/causal',
     message: expect.stringMatching(/^n\d answers c\d, and lacks what c\d met of /) as string,
   });
 });
 
-test('an update that arrives before its cause is found out', () => {
+test('an update that arrives before its cause is detected', () => {
   const replica = (self: string) => ({
     incarnation: 0,
     state: { self, items: new Table<Item>(), writes: new Table(), seen: {} },

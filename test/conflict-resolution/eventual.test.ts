@@ -1,4 +1,4 @@
-/** What clients are promised of replicas that gossip: that they agree, and not at once. */
+/** What gossiping replicas guarantee their clients: eventual, not immediate, agreement. */
 import { describe, expect, test } from 'vitest';
 import { historyInvariants } from '../../invariants/history/monitor.ts';
 import { typeNames } from '../../protocols/conflict-resolution/types/index.ts';
@@ -25,7 +25,7 @@ function worldOf(seed: string, wanted: Partial<EntryWorld>): World {
   });
 }
 
-/** What the runs found; each of them has to be judged unless it found something. */
+/** The runs' violations. A run without one must have been conclusive. */
 function violationsOf(wanted: Partial<EntryWorld>): readonly Violation[] {
   return SEEDS.flatMap((seed) => {
     const world = worldOf(seed, wanted);
@@ -42,12 +42,12 @@ describe.each(typeNames.filter((type) => !type.endsWith('counter')))('clients of
   });
 });
 
-test('reads that differ before the gossip has settled are no violation, and are there', () => {
+test('reads do differ before the gossip has settled, which is no violation', () => {
   const hasty = violationsOf({ options: { settle_ms: 0.001 } });
   expect(hasty.map(({ invariant }) => invariant)).toContain(EVENTUAL);
 });
 
-test('while the network is split nothing is demanded', () => {
+test('nothing is required during a partition', () => {
   const split = { kind: 'random-partition' } as const;
   const planned = { fault: split, perSecondPpm: 1e6, leastUs: 4_000_000, mostUs: 4_000_000 };
   for (const seed of SEEDS) {

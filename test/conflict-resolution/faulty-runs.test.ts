@@ -1,4 +1,4 @@
-/** Replicas that merge, under random fault plans: they converge, and each mutant is found out. */
+/** Merging replicas under random faults: they converge, and every mutant is caught. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ConflictState } from '../../protocols/conflict-resolution/state.ts';
@@ -55,7 +55,7 @@ describe.each(variants)('$type by $gossip', (options) => {
   });
 });
 
-test('a run is the same twice, and a fork goes the way of its parent', () => {
+test('a run is deterministic, and a fork behaves like its parent', () => {
   const options = { type: 'or-set', gossip: 'delta' };
   const short = { untilUs: 3_000_000, maxEvents: 20_000 };
   fc.assert(
@@ -94,14 +94,14 @@ describe(`within ${SEEDS} seeds`, () => {
     expect(violates).toContain(hunt(rough, SEEDS, wanted));
   });
 
-  test.each(typeNames)('the clean protocol is silent with %s', (type) => {
+  test.each(typeNames)('the correct protocol violates nothing with %s', (type) => {
     const workload = workloadOf(type);
     const wanted = { protocol, options: { type }, history: [], ...(workload && { workload }) };
     expect(hunt(rough, SEEDS / 4, wanted)).toBeNull();
   });
 });
 
-/** Confirmed writes that their own replica drops at once, one client a node, n1 300 ms ahead. */
+/** Counts confirmed writes that their replica drops. One client per node; n1 is 300 ms ahead. */
 function lostUpdates(clock: string): number {
   let lost = 0;
   const seen = new Map<number, number>();
@@ -128,7 +128,7 @@ function lostUpdates(clock: string): number {
   return lost;
 }
 
-test('clocks 300 ms apart lose updates, unless the timestamps hear of each other', () => {
+test('clocks 300 ms apart lose updates, unless timestamps are logical or hybrid', () => {
   expect(lostUpdates('physical')).toBeGreaterThan(10);
   expect(lostUpdates('logical')).toBe(0);
   expect(lostUpdates('hybrid')).toBe(0);

@@ -30,7 +30,7 @@ const put = (value: Plain): Command => ({ type: 'put', value });
 
 describe('siblings', () => {
   test.each(['mv-register', 'version-vectors'] as const)(
-    '%s: two writes through one server that know nothing of each other stay side by side',
+    '%s: two concurrent writes through one server are both kept',
     (name) => {
       const n1 = replica(name, 'n1').update(put('milk'), 'c1').update(put('eggs'), 'c2');
       expect(n1.read()).toEqual(['eggs', 'milk']);
@@ -38,7 +38,7 @@ describe('siblings', () => {
   );
 
   test.each(['mv-register', 'version-vectors'] as const)(
-    '%s: a write of someone who has read them takes the place of both, also elsewhere',
+    '%s: a write by a client that has read both replaces them, on every replica',
     (name) => {
       const n1 = replica(name, 'n1').update(put('milk'), 'c1').update(put('eggs'), 'c2');
       const n2 = replica(name, 'n2').merge(n1);
@@ -50,7 +50,7 @@ describe('siblings', () => {
 });
 
 describe('or-set', () => {
-  test('an element that is added and removed at a time stays: the add was not seen', () => {
+  test('an element that is added and removed concurrently stays', () => {
     const n1 = replica('or-set', 'n1').update(put('x'));
     const n2 = replica('or-set', 'n2').merge(n1);
     n1.update({ type: 'remove', value: 'x' });
@@ -58,7 +58,7 @@ describe('or-set', () => {
     expect(n1.merge(n2).read()).toEqual(['x']);
   });
 
-  test('an element that was removed does not come back from who still has it', () => {
+  test('a removed element does not come back from a replica that still has it', () => {
     const n1 = replica('or-set', 'n1').update(put('x'));
     const n2 = replica('or-set', 'n2').merge(n1);
     n1.update({ type: 'remove', value: 'x' });
@@ -77,7 +77,7 @@ describe('sequence', () => {
     expect(n2.merge(n1).read()).toEqual(['x', 'y', 'a', 'b']);
   });
 
-  test('what is put behind an element that is removed meanwhile keeps its place', () => {
+  test('an element inserted after a concurrently removed one keeps its place', () => {
     const n1 = replica('sequence', 'n1').update(append('a')).update(append('b'));
     const n2 = replica('sequence', 'n2').merge(n1);
     n1.update({ type: 'remove', value: 'b' });
@@ -102,12 +102,12 @@ describe('counters', () => {
 describe('hybrid logical clocks (Kulkarni et al. 2014, §3)', () => {
   const at = (physicalUs: number, logical: number) => ({ physicalUs, logical });
 
-  test('follow physical time while it grows, and count while it stands still', () => {
+  test('follow physical time while it advances, and count while it does not', () => {
     expect(tick('hybrid', at(10, 3), 20)).toEqual(at(20, 0));
     expect(tick('hybrid', at(20, 0), 20)).toEqual(at(20, 1));
   });
 
-  test('are later than what was heard of, although the own clock is behind', () => {
+  test('are later than any timestamp received, even if the local clock is behind', () => {
     const ahead = at(500, 2);
     const after = tick('hybrid', hear('hybrid', at(10, 0), ahead, 12), 13);
     expect(after).toEqual(at(500, 3));
@@ -123,7 +123,7 @@ describe('hybrid logical clocks (Kulkarni et al. 2014, §3)', () => {
     }
   });
 
-  test('a clock that is its own knows nothing of others', () => {
+  test('a physical clock ignores received timestamps', () => {
     const after = tick('physical', hear('physical', at(10, 0), at(500, 2), 12), 13);
     expect(timestampOf(after)).toBeLessThan(timestampOf(at(500, 2)));
   });

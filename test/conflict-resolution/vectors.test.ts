@@ -1,4 +1,4 @@
-/** Version vectors, which go through two sorted lists, against their definition by names. */
+/** Version vectors, which use sorted lists internally, compared with their definition. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { includes, increment, join, zero } from '../../protocols/conflict-resolution/vectors.ts';

@@ -1,4 +1,4 @@
-/** The cluster that a conversation talks to: a world in which nothing happens by itself. */
+/** The cluster of a conversation: a world in which events happen only on command. */
 import {
   crash,
   defaultNetwork,
@@ -18,7 +18,7 @@ import {
 } from '../../sim/engine/index.ts';
 import type { Dialect } from './dialect.ts';
 
-/** The protocol that answers, what a test may put in place of its rules, and what must hold. */
+/** The protocol under test, optional replacement rules, and the invariants. */
 export interface ClusterSettings {
   readonly dialect: Dialect;
   readonly rules?: object;
@@ -32,7 +32,7 @@ export interface ClusterPlan {
   readonly options: object;
 }
 
-/** Clients of a conversation only lend their names: the script speaks for them. */
+/** A conversation's clients are only names. The script sends their requests. */
 const clientCount = 3;
 
 /** `nodes=3 sync_ms=0` and the dialect's own words: `prevote batch_ms=0 …` */
@@ -95,10 +95,7 @@ export function createWorld(
   return world;
 }
 
-/**
- * From now on nothing that is sent passes between these nodes and the others; no nodes: heals.
- * Clients reach everyone.
- */
+/** Partitions these nodes from the others, or heals if there are none. Clients reach all nodes. */
 export function cut(world: World, side: readonly number[]): void {
   const isClient = (actor: number) => actor >= world.nodes.length;
   const rule: Rule = {
@@ -122,7 +119,7 @@ export function pendingEvents(world: World): PendingEvent[] {
   return events.sort((a, b) => a.id - b.id);
 }
 
-/** Crashes and restarts are events, so that invariants look at what they leave. */
+/** Crashes and restarts are events, so that invariants check the resulting state. */
 function performFault(world: World, action: FaultAction): FaultAction {
   const { node } = action as { readonly kind: string; readonly node: string };
   const index = world.nodeIds.indexOf(node);

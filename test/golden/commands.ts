@@ -24,12 +24,12 @@ import type { Dialect } from './dialect.ts';
 import { Narrator } from './narrator.ts';
 import { showLog, showLogs, showPending, showState, showTimers, showValues } from './questions.ts';
 
-/** More deliveries than this in one `deliver all` are a conversation that never ends. */
+/** More deliveries than this in one `deliver all` indicate an infinite loop. */
 const patience = 2000;
 
 type Handler = (session: Session, words: readonly string[]) => string[];
 
-/** What a conversation may say. */
+/** The commands that a conversation may use. */
 const handlers: Readonly<Record<string, Handler>> = {
   cluster: (session, words) => session.plan(words),
   deliver: (session, words) => session.deliver(words),
@@ -69,7 +69,7 @@ export class Session {
     return this.settings.dialect;
   }
 
-  /** The answer to one line, as lines. A last word `quietly` asks for a count instead. */
+  /** The output of one command line. A final word `quietly` asks for a count instead. */
   perform(line: string): string[] {
     const words = line.split(/\s+/);
     const isQuiet = words[words.length - 1] === 'quietly';
@@ -86,7 +86,7 @@ export class Session {
     return [`(${events} events)`, ...loud];
   }
 
-  /** The world, made when it is first needed: until then its disks may still be filled. */
+  /** The world, created on first use. Until then its disks can still be filled. */
   get world(): World {
     if (this.planned === null) throw new Error('say first what cluster: `cluster nodes=3`');
     this.made ??= createWorld(this.planned, this.initial, this.settings, this.narrator);
@@ -121,7 +121,7 @@ export class Session {
     const { world } = this;
     if (world.violation !== null) throw new Error('the run has ended with a violation');
     const told = this.narrator.tell(world, event);
-    // What clients hear has been told; they have nothing to add.
+    // Responses to clients were printed when sent, so their delivery prints nothing.
     forget(world, EventKind.response);
     return told;
   }
@@ -186,7 +186,7 @@ export class Session {
     );
   }
 
-  /** A command of the store by its order of words; one of the protocol's own by named fields. */
+  /** Parses a store command from positional words, or a protocol command from named fields. */
   private command([type = '', ...values]: readonly string[]): Command {
     if (!this.settings.dialect.commands.includes(type)) return parseCommand([type, ...values]);
     const fields = values.map((word): [string, Plain] => {
@@ -220,7 +220,7 @@ export class Session {
     return [];
   }
 
-  /** The messages that words mean: `all`, `n2`, `<-n1`, `n2<-n1`, or the oldest of one label. */
+  /** The messages that a selector matches: `all`, `n2`, `<-n1`, `n2<-n1`, or a label's oldest. */
   private select(words: readonly string[]): PendingEvent[] {
     const [where = '', ...rest] = words;
     if (rest.length > 0) return [this.find(words.join(' '))];

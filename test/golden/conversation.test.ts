@@ -1,4 +1,4 @@
-/** The runner of golden conversations: what it says of wrong files and of wrong protocols. */
+/** The golden conversation runner: how it reports malformed files and buggy protocols. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { electionSafety } from '../helpers/figure3.ts';
@@ -13,10 +13,10 @@ const files = readdirSync(folder).map((name) => ({
   text: readFileSync(new URL(name, folder), 'utf8'),
 }));
 
-/** Conversations tell that a timer was set, not for how long. */
+/** Conversations show that a timer was set, but not its duration. */
 const untold = 'fixed-timeout';
 
-/** What a cluster of Raft answers. */
+/** The output of a Raft cluster. */
 function answer(text: string, file: string, settings: object = {}): string {
   return answerIn(text, file, { dialect: raftDialect, ...settings });
 }
@@ -50,7 +50,7 @@ describe('a file that is wrong', () => {
     ['request n1 put x', 'expected one of get key, put key value, '],
     ['advance 5', 'expected a time such as 500ms'],
     ['cluster nodes=5', 'there is a cluster already'],
-  ])('%s is refused at a place where it means nothing', (command, message) => {
+  ])('%s is rejected where it is not valid', (command, message) => {
     expect(() => answer(say(command), 'a.txt')).toThrow(`a.txt:4: ${command}: ${message}`);
   });
 
@@ -81,7 +81,7 @@ describe('answers', () => {
     expect(answered).toContain('\nn1 election\nn2 election\nn3 election\n');
   });
 
-  test('a violated invariant is told with its facts, and ends the conversation', () => {
+  test('a violated invariant is reported with its facts, and ends the conversation', () => {
     const rules = { ...paperRules, voteIsFree: () => true };
     const commands = ['timeout n1', 'timeout n3', 'deliver n2', 'deliver n1<-n2', 'deliver n3<-n2'];
     const settings = { rules, invariants: [electionSafety] };
@@ -93,7 +93,7 @@ describe('answers', () => {
     );
   });
 
-  test('a handler that throws is told, even quietly', () => {
+  test('a handler that throws is reported, even with quietly', () => {
     const isUpToDate = () => {
       throw new Error('out of order');
     };
@@ -111,7 +111,7 @@ describe('the conversations together', () => {
   });
 
   test.each(raftMutants.filter(({ id, rules }) => rules !== undefined && id !== untold))(
-    'at least one goes differently with the mutant $id',
+    'the mutant $id changes at least one',
     ({ rules }) => {
       const wrong: RaftRules = { ...paperRules, ...rules };
       expect(files.some(({ name, text }) => isDifferent(text, name, wrong))).toBe(true);
@@ -119,7 +119,7 @@ describe('the conversations together', () => {
   );
 });
 
-/** Whether other rules give other answers, or leave no message where the file expects one. */
+/** Whether different rules change the output, or omit a message that the file expects. */
 function isDifferent(text: string, name: string, rules: RaftRules): boolean {
   try {
     return answer(text, name, { rules }) !== text;

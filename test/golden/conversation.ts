@@ -1,12 +1,12 @@
 /**
- * Golden conversations: a text file of commands and what a cluster answers to them. A block is some
- * lines of commands, a line `----`, the expected output, and ends with an empty line; `#` begins a
- * comment. The same text with the present answers is `answer(text)`; equal texts mean: as before.
+ * Golden conversations: a text file of commands and a cluster's expected output. A block consists
+ * of command lines, a line `----`, the expected output, and an empty line. `#` starts a comment.
+ * `answer(text)` returns the file with the current output, so equal text means unchanged behaviour.
  */
 import { Session } from './commands.ts';
 import type { ClusterSettings } from './cluster.ts';
 
-/** What a file is wrong about, and where. */
+/** An error in a conversation file, with its location. */
 export class ConversationError extends Error {
   readonly file: string;
   readonly line: number;
@@ -19,7 +19,7 @@ export class ConversationError extends Error {
   }
 }
 
-/** A line of a file that is no block, as it stands; or the commands of a block. */
+/** Either a line outside any block, kept unchanged, or the commands of a block. */
 type Part =
   | { readonly kind: 'text'; readonly line: string }
   | { readonly kind: 'block'; readonly commands: readonly Located[] };
@@ -43,7 +43,7 @@ export function answer(text: string, file: string, settings: ClusterSettings): s
   return lines.join('\n');
 }
 
-/** The first sentence of the comment that a file opens with: what it shows. */
+/** The first sentence of a file's opening comment, used as the test name. */
 export function titleOf(text: string, file: string): string {
   const comment: string[] = [];
   for (const line of text.split('\n')) {
@@ -95,7 +95,7 @@ function parse(text: string, file: string): readonly Part[] {
       commands.push({ command, line: at + 1 });
     }
     parts.push({ kind: 'block', commands });
-    // The output that the file expects: the answers of today take its place.
+    // Skip the expected output. The current output replaces it.
     while (at < lines.length && lines[at] !== '') at++;
   }
   return parts;

@@ -1,11 +1,11 @@
-/** What a conversation must know of a protocol: words for its options, states and changes. */
+/** A protocol's adapter for conversations: the text for its options, states and changes. */
 import type { AnyProtocol } from '../../sim/engine/index.ts';
 
-/** `Memory` is what has to be kept of a state before an event to tell what the event changed. */
+/** `Memory` is the part of a state that is saved before an event, to describe what changed. */
 export interface Dialect<State extends object = object, Memory = unknown> {
   /** The protocol with these rules; the paper's when there are none. */
   protocol(rules?: object): AnyProtocol;
-  /** Options of a cluster of which nothing else is said. */
+  /** The default options of a cluster. */
   options(nodes: readonly string[]): object;
   /** Words of the line `cluster …` that set options: `prevote`. */
   readonly flags: Readonly<Record<string, object>>;
@@ -15,16 +15,16 @@ export interface Dialect<State extends object = object, Memory = unknown> {
   readonly names: Readonly<Record<string, (names: readonly string[]) => object>>;
   /** Commands beside the key-value store's, with named fields: `transfer-leadership to=n2`. */
   readonly commands: readonly string[];
-  /** The timer that `timeout n1` fires, and whose restarts are told. */
+  /** The timer that `timeout n1` fires, and whose restarts are printed. */
   readonly timeout: string;
   /** `log n1 …` before the first event: what the disk of n1 holds. */
   parseDisk(words: readonly string[]): object;
-  /** `leader term=1 votedFor=n1`: told of a node whenever it changes. */
+  /** `leader term=1 votedFor=n1`: printed whenever it changes. */
   summary(state: State): string;
-  /** What `state` says beyond the summary, on the same line; then lines of their own. */
+  /** What `state` prints after the summary: on the same line, then on separate lines. */
   details(state: State): readonly string[];
   remember(state: State): Memory;
-  /** What has happened to a node since, one change a line: `commits 3`. */
+  /** A node's changes since `before`, one per line: `commits 3`. */
   changes(before: Memory, state: State): string[];
   /** What a restarted node got back from its disk. */
   awakening(state: State): string;

@@ -1,4 +1,4 @@
-/** Tells what one event did: what changed in its node, and what the node sent. */
+/** Describes one event: what changed on its node, and what the node sent. */
 import {
   describeMessage,
   EventKind,
@@ -22,7 +22,7 @@ interface Before {
 
 export class Narrator implements Observer {
   private readonly dialect: Dialect;
-  /** What left the nodes since the last event began. */
+  /** The messages sent since the last event began. */
   private sent: SendRecord[] = [];
 
   constructor(dialect: Dialect) {
@@ -128,7 +128,7 @@ function describeParcel(world: World, to: number, payload: SendRecord['payload']
   return `${id} seq=${sequence} ${said}${until}`;
 }
 
-/** What waits for the disk of a node, in order. */
+/** The messages that wait for a node's disk, in order. */
 function heldBack(world: World, index: number): string[] {
   const writes = world.nodes[index]?.disk.writes ?? [];
   return writes.flatMap(({ outbox }) =>

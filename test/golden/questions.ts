@@ -1,4 +1,4 @@
-/** What a conversation may ask: states, logs, what is pending, timers, values. */
+/** The queries of a conversation: states, logs, pending events, timers and values. */
 import { EventKind, eventLabel, type World } from '../../sim/engine/index.ts';
 import { pendingEvents } from './cluster.ts';
 import type { Dialect } from './dialect.ts';
@@ -28,7 +28,7 @@ export function showLog(world: World, dialect: Dialect, name: string): string[] 
   return dialect.logEntries(state);
 }
 
-/** Messages on their way, and disks at work; the oldest first. */
+/** Messages in flight and pending disk writes, oldest first. */
 export function showPending(world: World): string[] {
   const shown: readonly EventKind[] = [EventKind.message, EventKind.disk];
   return pendingEvents(world)

@@ -1,4 +1,4 @@
-/** Stricter invariants see most errors earlier; agreement, when it watches alone, sees them too. */
+/** Stricter invariants catch most bugs earlier, but agreement alone also catches them. */
 import { expect, test } from 'vitest';
 import { agreement } from '../../protocols/multi-paxos/invariants/agreement.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
@@ -9,7 +9,7 @@ import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import { defaultPortfolio, explore } from '../../sim/search/index.ts';
 import { runText } from '../helpers/scenario-run.ts';
 
-/** Some of each sort of error; `schism mutants --protocol multi-paxos` has all. */
+/** A few bugs of each kind. `schism mutants --protocol multi-paxos` runs all. */
 const errors = [
   'paxos-ballot-not-unique',
   'paxos-amnesia-rejoin',
@@ -35,7 +35,7 @@ test.each(errors)('%s makes a search find two values chosen in one slot (seed 1)
   expect(found?.violation.invariant).toBe(agreement.id);
 });
 
-/** A proposer that accepts for itself knows its own value: two errors need one that does not. */
+/** A proposer that accepts for itself knows its own value: two bugs need one that does not. */
 const apart = { proposers: ['n4', 'n5'], acceptors: ['n1', 'n2', 'n3'] };
 
 /** Rare enough that a search finds them in minutes, if at all. */

@@ -1,4 +1,4 @@
-/** Multi-Paxos under random fault plans: silent, the same twice, forks go their parent's way. */
+/** Multi-Paxos under random faults: no violations, deterministic runs, and faithful forks. */
 import { expect, test } from 'vitest';
 import { fingerprintText, run, type World } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
@@ -33,7 +33,7 @@ function worldOf(seed: string, extra: Partial<PaxosWorld> = {}): World {
   });
 }
 
-test(`clean Multi-Paxos is silent over ${EVENTS_IN_CI} random events, leases and all`, () => {
+test(`correct Multi-Paxos violates nothing in ${EVENTS_IN_CI} events, with leases`, () => {
   return expect(alarmsOf(soak, EVENTS_IN_CI)).resolves.toEqual([]);
 });
 
@@ -50,7 +50,7 @@ test('equal seeds give equal hashes and equal worlds (seeds twice-1 to twice-5)'
   }
 });
 
-test('a fork goes the way of its parent and does not influence it (seeds fork-1 to fork-8)', () => {
+test('a fork behaves like its parent and does not influence it (seeds fork-1 to fork-8)', () => {
   for (let i = 1; i <= 8; i++) {
     const whole = worldOf(`fork-${i}`);
     run(whole, limits);

@@ -1,4 +1,4 @@
-/** The messages of Multi-Paxos: how many a command takes, and that none of them is ever harmful. */
+/** The messages of Multi-Paxos: how many a command needs, and that stray ones are harmless. */
 import { expect, test } from 'vitest';
 import { safety } from '../../protocols/multi-paxos/invariants/index.ts';
 import { EventKind, run, type AnyMessage, type SendRecord } from '../../sim/engine/index.ts';
@@ -53,10 +53,10 @@ test('with a stable leader a command takes 3 (n - 1) messages: accept, accepted,
   run(world, { untilUs: 3_000_000, maxEvents: 100_000 });
   const proposed = (counts.get('Accept') ?? 0) / (NODES - 1);
   expect(proposed).toBeGreaterThan(100);
-  // The last commands are still on their way when the run ends.
+  // The last commands are still in flight when the run ends.
   expect(Math.abs((counts.get('Accepted') ?? 0) - (NODES - 1) * proposed)).toBeLessThan(10);
   expect(Math.abs((counts.get('Learn') ?? 0) - (NODES - 1) * proposed)).toBeLessThan(10);
-  // Phase 1 is for all slots at once: one campaign, or two that met.
+  // Phase 1 covers all slots at once. Allow for one campaign, or two that collide.
   expect(counts.get('Prepare')).toBeLessThanOrEqual(2 * (NODES - 1));
 });
 
@@ -66,7 +66,7 @@ test('every type of message occurs in a rough run (seed types)', () => {
   expect([...types].toSorted()).toEqual(Object.keys(onMessage).toSorted());
 });
 
-test('messages of another run, late, repeated and from anybody, make no handler throw', () => {
+test('late, duplicated messages of another run, from any sender, make no handler throw', () => {
   const sent = messagesOf('other');
   const world = paxosWorld({ seed: 'this', nodes: NODES, clients: 1, invariants: [] });
   run(world, { untilUs: 1_000_000, maxEvents: 10_000 });

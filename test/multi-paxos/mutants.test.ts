@@ -1,4 +1,4 @@
-/** The mutants of Multi-Paxos that only time betrays: liveness and leases, in timed runs. */
+/** The Multi-Paxos mutants that need timed runs: liveness and leases. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { historyInvariants } from '../../invariants/history/monitor.ts';
@@ -9,9 +9,9 @@ import { Plan, type Fault, type PlannedFault } from '../../sim/faults/index.ts';
 import { Recorder } from '../../sim/history/recorder.ts';
 import { paxosWorld } from '../helpers/worlds/paxos.ts';
 
-/** Seeds hunt-1 to hunt-10; ends with the first that shows something. */
+/** Seeds hunt-1 to hunt-10. Stops at the first violation. */
 const HUNTS = 10;
-/** Microseconds: faults until FAULTY, then a whole network until END. */
+/** In microseconds: faults occur until FAULTY, and the network is healthy until END. */
 const FAULTY = 3_000_000;
 const END = 9_000_000;
 
@@ -45,7 +45,7 @@ function hunt(mutants: readonly string[], number: number, extra: object = {}): s
   return run(world, { untilUs: END, maxEvents: 60_000 }).violation?.invariant ?? null;
 }
 
-/** Mutants whose error takes more luck than random faults have: a scenario leads there. */
+/** Mutants that random faults rarely trigger. A scenario triggers each of them. */
 const led: Readonly<Record<string, string>> = {
   'paxos-nack-missing': 'rejections-missing',
   'paxos-gap-not-filled': 'log-holes-left',
@@ -62,13 +62,13 @@ test.each(Object.entries(led))('%s is what the scenario paxos/%s is about', (id,
   const text = readFileSync(file, 'utf8');
   const { violates } = timed.find((mutant) => mutant.id === id) ?? { violates: [] };
   expect(text).toContain(`mutants: [${id}]`);
-  // That it ends so is the business of test/scenario/shipped.test.ts.
+  // test/scenario/shipped.test.ts checks the scenario's outcome.
   expect(violates.some((invariant) => text.includes(`${invariant}: violates`))).toBe(true);
 });
 
 describe(`within ${HUNTS} seeds`, () => {
   test.each(hunted.map((mutant) => [mutant.id, mutant] as const))(
-    '%s is caught by an invariant that it is said to violate',
+    '%s is caught by an invariant that it declares',
     (id, { violates }) => {
       let found: string | null = null;
       for (let seed = 1; seed <= HUNTS && found === null; seed++) found = hunt([id], seed);
@@ -76,7 +76,7 @@ describe(`within ${HUNTS} seeds`, () => {
     },
   );
 
-  test('clean Multi-Paxos is silent, with its master reading under a lease', () => {
+  test('correct Multi-Paxos violates nothing when its master reads under a lease', () => {
     for (let seed = 1; seed <= HUNTS; seed++) {
       expect(hunt([], seed, { reads: 'lease' }), `hunt-${seed}`).toBeNull();
     }

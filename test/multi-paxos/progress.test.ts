@@ -1,4 +1,4 @@
-/** When progress is owed, and that it is then made in time. */
+/** When liveness applies, and that progress is then made in time. */
 import { expect, test } from 'vitest';
 import { Rng, drawCore } from '../../sim/search/index.ts';
 import { runText } from '../helpers/scenario-run.ts';
@@ -11,7 +11,7 @@ cluster_config: { nodes: 5 }
 workload: { clients: 1 }
 `;
 
-test('no progress is owed while all proposers are down', () => {
+test('no progress is required while all proposers are down', () => {
   const faults = 'faults: [{ at: 1s, crash: [n1, n2] }]';
   const world = runText(`${separateRoles}duration: 10s\n${faults}`, '1');
   expect(world.violation ?? world.finish()).toBeNull();

@@ -1,4 +1,4 @@
-/** What snapshots hide from whoever watches. */
+/** Cases in which a snapshot hides a step from the invariants. */
 import { expect, test } from 'vitest';
 import { GeneratedScenario } from '../../sim/property/index.ts';
 
@@ -31,7 +31,7 @@ after_schedule: stop
   expect(run.violation).toBeNull();
 });
 
-test('a configuration counts that a snapshot took before anybody saw it chosen (seed 1)', () => {
+test('a configuration counts even if compacted before it is seen as chosen (seed 1)', () => {
   const run = new GeneratedScenario(
     `name: the only acceptor chooses its successor and forgets the slot within one event
 protocol: multi-paxos

@@ -21,7 +21,7 @@ const kinds: readonly (readonly [string, () => ConsistentHashRing])[] = [
 const sets = fc.uniqueArray(fc.stringMatching(/^[a-z]{1,6}$/), { minLength: 1, maxLength: 12 });
 
 describe.each(kinds)('%s', (_name, make) => {
-  test('moves keys only to who joins, and, when it leaves again, only back', () => {
+  test('moves keys only to a joining node, and only back when it leaves', () => {
     fc.assert(
       fc.property(sets, fc.stringMatching(/^[A-Z]{1,6}$/), (nodes, newcomer) => {
         const placement = filled(make(), nodes);
@@ -60,7 +60,7 @@ describe.each(kinds)('%s', (_name, make) => {
 });
 
 describe('a ring', () => {
-  test('does not depend on the order in which nodes joined, nor on who has left', () => {
+  test('does not depend on the order of joins, or on nodes that have left', () => {
     fc.assert(
       fc.property(sets, fc.infiniteStream(fc.nat()), fc.nat(30), (nodes, order, size) => {
         const options = { virtualNodes: 8, ringSize: 50 + size };
@@ -75,7 +75,7 @@ describe('a ring', () => {
     );
   });
 
-  test('gives a key to the first place at its position or behind it', () => {
+  test('gives a key to the first virtual node at or after its position', () => {
     fc.assert(
       fc.property(sets, fc.integer({ min: 1, max: 200 }), (nodes, ringSize) => {
         const ring = filled(new ConsistentHashRing({ virtualNodes: 3, ringSize }), nodes);
@@ -99,7 +99,7 @@ describe('a ring', () => {
       const found = ring.getNodes(key, 3);
       expect(found[0]).toBe(ring.getNode(key));
       expect(new Set(found).size).toBe(3);
-      // Who loses its first copy finds the key at the second.
+      // If the first owner leaves, the key goes to the second.
       const rest = filled(new ConsistentHashRing({ virtualNodes: 20 }), names(7));
       rest.removeNode(found[0] ?? '');
       expect(rest.getNodes(key, 2)).toEqual(found.slice(1));

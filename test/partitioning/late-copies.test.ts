@@ -1,4 +1,4 @@
-/** A range that has moved on is not served again for the sake of old messages. */
+/** Old messages do not make a node serve a range that has since moved away. */
 import { expect, test } from 'vitest';
 import { runText } from '../helpers/scenario-run.ts';
 

@@ -1,4 +1,4 @@
-/** What changes hands is neither lost nor judged too early: schedules that a search has found. */
+/** Moving data is neither lost nor reported too early. A search found these schedules. */
 import { expect, test } from 'vitest';
 import { runText } from '../helpers/scenario-run.ts';
 

@@ -79,14 +79,14 @@ test('ranges that balance themselves are linearizable under every fault (8 seeds
   expect(changes).toBeGreaterThan(20);
 });
 
-/** Seeds 1 to 40; ends with the first that shows something. */
+/** Seeds 1 to 40. Stops at the first violation. */
 const HUNTS = 40;
 
-/** What takes a very late message is told by a script (test/regression). */
+/** Mutants that need a very late message are covered by scripts (test/regression). */
 const hunted = rangeMutants.filter(({ needs }) => !needs.includes('duplicate'));
 
 test.each(hunted.map((mutant) => [mutant.id, mutant] as const))(
-  `%s is caught within ${HUNTS} seeds by an invariant that it is said to violate`,
+  `%s is caught within ${HUNTS} seeds by an invariant that it declares`,
   (id, { violates }) => {
     let found: string | undefined;
     for (let seed = 1; seed <= HUNTS && found === undefined; seed++) {
@@ -96,7 +96,7 @@ test.each(hunted.map((mutant) => [mutant.id, mutant] as const))(
   },
 );
 
-/** Of all operations that ranges answered since the nodes last looked, the share of the busiest. */
+/** The busiest node's share of the operations since the last load report. */
 function busiestShare(name: string): number {
   const sums = new Map<number, number>();
   let before: readonly number[] = [];
@@ -151,7 +151,7 @@ faults:
   expect(states(world)[0]?.routed).toEqual([]);
 });
 
-// The monitor once took the second range of a node that was back for one that had been replaced.
+// The monitor once mistook a restarted node's second range for one that had been replaced.
 test('a node with several ranges may lose what it had not written when it crashes (seed 3)', () => {
   const world = runText(
     `name: the only node has three ranges and crashes

@@ -12,14 +12,14 @@ import { everyFault, runText } from '../helpers/scenario-run.ts';
 describe('the ring as nodes know it', () => {
   const ring = initialMembership(['n1', 'n2', 'n3'], ['n1']);
 
-  test('is the same for all who have heard the same, in whatever order', () => {
+  test('is the same for all nodes that received the same changes, in any order', () => {
     const [second, third] = [changed(ring, 'n2', true), changed(ring, 'n3', true)];
     if (second === null || third === null) throw new Error('both have joined');
     expect(merged(second, third)).toEqual(merged(third, second));
     expect(merged(merged(ring, third), second)).toEqual({ n1: 1, n2: 1, n3: 1 });
   });
 
-  test('keeps the later news of a node, and does not change for old ones', () => {
+  test("keeps a node's later change, and ignores older ones", () => {
     const joined = changed(ring, 'n2', true) ?? ring;
     const left = changed(joined, 'n2', false) ?? ring;
     expect(isMember(merged(joined, left), 'n2')).toBe(false);
@@ -55,14 +55,14 @@ test.each([
   for (let seed = 1; seed <= 6; seed++) {
     const world = runText(comingAndGoing(options), String(seed));
     expect(world.violation, `seed ${seed}`).toBeNull();
-    // Whoever is still down at the end leaves the others without a comparison.
+    // A node that is still down at the end prevents the comparison.
     if (!world.unjudged.includes('consistent-hashing/copies-agree')) judged++;
   }
   expect(judged).toBeGreaterThan(3);
 });
 
 test.each(ringMutants.filter(({ needs }) => !needs.includes('delay')))(
-  '$id is caught within 10 seeds by an invariant that it is said to violate',
+  '$id is caught within 10 seeds by an invariant that it declares',
   ({ id, violates }) => {
     let found: string | undefined;
     for (let seed = 1; seed <= 10 && found === undefined; seed++) {

@@ -1,4 +1,4 @@
-/** The smallest cluster: with f = 0 one replica is enough, and has nobody who would wake it. */
+/** The smallest cluster: with f = 0 one replica is enough, and no message ever wakes it. */
 import { expect, test } from 'vitest';
 import { run, timed, World } from '../../sim/engine/index.ts';
 import { subjectOf } from '../../sim/run/subject.ts';

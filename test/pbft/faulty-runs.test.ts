@@ -1,4 +1,4 @@
-/** PBFT under random fault plans of nodes that crash and networks that fail: nobody lies here. */
+/** PBFT under random crashes and network faults, without Byzantine nodes. */
 import { describe, expect, test } from 'vitest';
 import { fingerprintText, run } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
@@ -12,7 +12,7 @@ import { alarmsOf } from '../soak/soak.ts';
 /** Random events that clean PBFT survives in CI; `npm run soak` has the longer figure. */
 const EVENTS_IN_CI = 1_000_000;
 
-/** Microseconds: faults until FAULTY, then a whole network until END. */
+/** In microseconds: faults occur until FAULTY, and the network is healthy until END. */
 const FAULTY = 8_000_000;
 const END = 11_000_000;
 
@@ -38,7 +38,7 @@ function worldOf(seed: number, extra: Partial<PbftWorld> = {}) {
 const until = (untilUs: number) => ({ untilUs, maxEvents: 1_000_000 });
 
 describe('PBFT under crashes, partitions and loss', () => {
-  test('gives linearizable histories and goes on when all is well again (6 runs)', () => {
+  test('gives linearizable histories and resumes after the faults (6 runs)', () => {
     for (let seed = 0; seed < 6; seed++) {
       const invariants = [...pbftInvariants, ...linearizable];
       const world = worldOf(seed, { history: new Recorder(), invariants });
@@ -52,7 +52,7 @@ describe('PBFT under crashes, partitions and loss', () => {
     }
   });
 
-  test('is the same run twice, and a fork goes the way of its parent (2 runs)', () => {
+  test('is deterministic, and a fork behaves like its parent (2 runs)', () => {
     for (let seed = 0; seed < 2; seed++) {
       const whole = worldOf(seed);
       run(whole, until(END));
@@ -66,7 +66,7 @@ describe('PBFT under crashes, partitions and loss', () => {
     }
   });
 
-  test(`is silent over ${EVENTS_IN_CI} random events`, () => {
+  test(`violates nothing in ${EVENTS_IN_CI} random events`, () => {
     return expect(alarmsOf(soak, EVENTS_IN_CI)).resolves.toEqual([]);
   });
 });

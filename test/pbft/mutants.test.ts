@@ -1,4 +1,4 @@
-/** Errors that only time shows: each stops a cluster that the paper's own protocol keeps going. */
+/** Liveness bugs: each stalls a cluster in which the correct protocol makes progress. */
 import { describe, expect, test } from 'vitest';
 import { pbftMutants } from '../../protocols/pbft/mutants/index.ts';
 import { committed, prepared } from '../../protocols/pbft/mutants/mutant.ts';
@@ -25,7 +25,7 @@ const keptBehind = [
 
 const WORKLOAD = 'workload: { clients: 2, operations: register }';
 
-/** What each of them needs, as lines of a scenario. */
+/** The scenario lines that each mutant needs. */
 const situations: Readonly<Record<string, string>> = {
   // n1, paused, must join n3 and n4; n2 is gone.
   'pbft-vc-join-missing': `

@@ -1,4 +1,4 @@
-/** Reads outside the order, tentative execution, authenticators: Castro and Liskov, §5. */
+/** Read-only requests, tentative execution and authenticators: Castro and Liskov, §5. */
 import { describe, expect, test } from 'vitest';
 import type { PbftClientState } from '../../protocols/pbft/client.ts';
 import { committed, prepared as prepares } from '../../protocols/pbft/mutants/mutant.ts';
@@ -43,7 +43,7 @@ function commandsOrdered(world: World): string[] {
   return executed.flatMap(({ batch }) => batch.map(({ command }) => command.type));
 }
 
-describe('with one liar', () => {
+describe('with one Byzantine node', () => {
   test.each([
     ['{ read_only: true }', 1],
     ['{ read_only: true }', 2],
@@ -54,24 +54,27 @@ describe('with one liar', () => {
     ['{ tentative: true, read_only: true }', 7],
     ['{ authenticators: true }', 8],
     ['{ authenticators: true, tentative: true, read_only: true }', 9],
-  ])('every invariant holds, and all clients go on afterwards (%s, seed %i)', (options, seed) => {
-    const { world: config, limits } = prepared(
-      seed,
-      `
+  ])(
+    'every invariant holds, and all clients continue afterwards (%s, seed %i)',
+    (options, seed) => {
+      const { world: config, limits } = prepared(
+        seed,
+        `
 network_assumptions: { latency_ms: 5, byzantine: true }
 workload: { clients: 3, operations: { kind: register, reads: 0.6 } }
 duration: 5s
 random_faults: { until: 3s, kinds: [liars] }`,
-      options,
-    );
-    const world = new World(config, timed);
-    run(world, { ...limits, untilUs: limits.untilUs - 1_000_000 });
-    const before = world.clients.map(({ sequence }) => sequence);
-    expect(run(world, limits).violation).toBeNull();
-    world.clients.forEach(({ sequence }, client) => {
-      expect(sequence).toBeGreaterThan((before[client] as number) + 3);
-    });
-  });
+        options,
+      );
+      const world = new World(config, timed);
+      run(world, { ...limits, untilUs: limits.untilUs - 1_000_000 });
+      const before = world.clients.map(({ sequence }) => sequence);
+      expect(run(world, limits).violation).toBeNull();
+      world.clients.forEach(({ sequence }, client) => {
+        expect(sequence).toBeGreaterThan((before[client] as number) + 3);
+      });
+    },
+  );
 });
 
 test('without faults no read of a client that is alone is ordered (seed 1)', () => {
@@ -88,7 +91,7 @@ duration: 2s`,
   expect(commandsOrdered(world)).not.toContain('get');
 });
 
-test('a replica that mends a false reply counts, though its first word was a lie (seed 1)', () => {
+test("a replica's corrected reply counts, although its first reply was false (seed 1)", () => {
   const replies = ['n1', 'n2', 'n3'].map((node) => `deliver c1<-${node} ok`);
   const steps = [
     'c1 invoke',
@@ -128,7 +131,7 @@ ${steps
   expect(isAnswered(steps.length)).toBe(true);
 });
 
-test('late replies from outside the order do not count once the read is ordered (seed 1)', () => {
+test('late read-only replies do not count once the read is ordered (seed 1)', () => {
   const late = ['n1', 'n2', 'n3', 'n4'];
   const steps = [
     'c1 invoke',
@@ -152,7 +155,7 @@ ${steps.map((step) => `  - ${step}`).join('\n')}`,
   expect(client?.replies).toEqual([]);
 });
 
-test('tentative replies end a request before anybody has committed it (seed 1)', () => {
+test('tentative replies complete a request before any replica has committed it (seed 1)', () => {
   const backups = ['n2', 'n3'];
   const steps = [
     'c1 invoke',
@@ -180,8 +183,8 @@ ${steps.map((step) => `  - ${step}`).join('\n')}`,
   expect(world.nodes.map(({ state }) => (state as PbftState).lastExecuted)).toEqual([0, 0, 0, 0]);
 });
 
-test('a code that one replica cannot check stops nobody once its client has signed', () => {
-  /** n1 spoils the code for n3 in what it sends to a backup. */
+test('a MAC that one replica cannot verify blocks nothing once the client has signed', () => {
+  /** n1 corrupts the MAC for n3 in what it sends to a backup. */
   const spoilt = (to: string) => ({
     lie: {
       message: `${to}<-n1 PrePrepare`,
@@ -198,7 +201,7 @@ test('a code that one replica cannot check stops nobody once its client has sign
     ...['n2', 'n3', 'n4'].map((node) => `deliver ${node}<-n1 PrePrepare`),
   ];
   const hears = ['fire c1 timeout', 'fire c1 retry', 'deliver n3<-c1 put'];
-  // n2 passes on what it has, with the spoilt code.
+  // n2 forwards its copy, with the corrupt MAC.
   const passedOn = ['fire n2 status', 'deliver n3<-n2 PrePrepare'];
   const whoAccepts = (steps: readonly (string | object)[]) => {
     const world = afterSteps(steps, '{ authenticators: true }');

@@ -1,4 +1,4 @@
-/** What a replica executes before its certificate is on its disk, nobody has heard of. */
+/** An execution is invisible to other nodes until its certificate is on disk. */
 import { expect, test } from 'vitest';
 import type { PbftState } from '../../protocols/pbft/state.ts';
 import { runText } from '../helpers/scenario-run.ts';

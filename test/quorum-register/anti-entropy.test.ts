@@ -1,4 +1,4 @@
-/** Replicas that compare what they hold end up equal, whatever they missed. Seeds from 1. */
+/** With anti-entropy, replicas converge regardless of what they missed. Seeds start at 1. */
 import { expect, test } from 'vitest';
 import { liveness } from '../../protocols/quorum-register/invariants/liveness.ts';
 import { registerInvariants } from '../../protocols/quorum-register/invariants/index.ts';
@@ -8,7 +8,7 @@ import { defaultMap } from '../../sim/history/workloads/registers.ts';
 import { entryWorld, type EntryWorld } from '../helpers/worlds/entry.ts';
 
 const SEEDS = 8;
-/** Seeds at most, until one shows something. */
+/** The maximum number of seeds to try for a violation. */
 const HUNTS = 40;
 const rough: readonly Fault[] = [
   { kind: 'random-partition' },

@@ -1,4 +1,4 @@
-/** The register under random fault plans: linearizable as it is, and each mutant is found out. */
+/** The register under random faults: it is linearizable, and every mutant is caught. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { registerMutants } from '../../protocols/quorum-register/mutants.ts';
@@ -8,12 +8,12 @@ import { registerWorld, type RegisterWorld } from '../helpers/worlds/register.ts
 import { survivable } from '../helpers/survivable-faults.ts';
 
 const SEED = 20260118;
-/** Microseconds: faults until FAULTY, then a whole network until END. */
+/** In microseconds: faults occur until FAULTY, and the network is healthy until END. */
 const FAULTY = 4_000_000;
 const END = 5_000_000;
 const limits = { untilUs: END, maxEvents: 100_000 };
 
-/** There is no leader whom a fault could mean. */
+/** There is no leader for a fault to target. */
 const leaderless = survivable.filter((fault) => !JSON.stringify(fault).includes('{leader}'));
 
 const planned = fc
@@ -64,7 +64,7 @@ describe('the register with its defaults', () => {
     expect(answers).toBeGreaterThan(5_000);
   });
 
-  test('is the same run twice, and a fork goes the way of its parent', () => {
+  test('is deterministic, and a fork behaves like its parent', () => {
     fc.assert(
       fc.property(cases, fc.integer({ min: 1, max: 2000 }), (value, forkAt) => {
         const whole = worldOf(value);
@@ -83,14 +83,14 @@ describe('the register with its defaults', () => {
   });
 });
 
-/** Under these a write stays half done for a while, and what was not on disk gets lost. */
+/** These faults leave a write half done for a while, and lose unsynced data. */
 const rough: readonly Fault[] = [
   { kind: 'reorder', ppm: 300_000, byUs: 500_000 },
   { kind: 'crash', nodes: ['{any}'], limit: 1 },
   { kind: 'disk', nodes: ['{any}'], problem: 'slow', byUs: 80_000 },
 ];
 
-/** Seeds hunt-1 to hunt-30; ends with the first that shows something. */
+/** Seeds hunt-1 to hunt-30. Stops at the first violation. */
 const HUNTS = 30;
 
 function hunt(mutants: readonly string[], seed: number): string | null {
@@ -104,12 +104,12 @@ function hunt(mutants: readonly string[], seed: number): string | null {
   return run(world, limits).violation?.invariant ?? null;
 }
 
-/** What only shows when all is quiet: see anti-entropy.test.ts. */
+/** These show only after all activity ends: see anti-entropy.test.ts. */
 const unsafe = registerMutants.filter(({ needs }) => !needs.includes('anti-entropy'));
 
 describe(`within ${HUNTS} seeds`, () => {
   test.each(unsafe.map((mutant) => [mutant.id, mutant] as const))(
-    '%s is caught by an invariant that it is said to violate',
+    '%s is caught by an invariant that it declares',
     (id, { violates }) => {
       let found: string | null = null;
       for (let seed = 1; seed <= HUNTS && found === null; seed++) found = hunt([id], seed);
@@ -117,7 +117,7 @@ describe(`within ${HUNTS} seeds`, () => {
     },
   );
 
-  test('the clean register is silent', () => {
+  test('the correct register violates nothing', () => {
     for (let seed = 1; seed <= HUNTS; seed++) expect(hunt([], seed), `hunt-${seed}`).toBeNull();
   });
 });

@@ -1,4 +1,4 @@
-/** A write that its client has given up, and that ends behind the next one. */
+/** A write that its client has abandoned, and that finishes after the next one. */
 import { expect, test } from 'vitest';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/run/index.ts';

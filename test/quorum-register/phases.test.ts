@@ -29,7 +29,7 @@ function version(world: World, node: number, key = 'x'): Version | undefined {
   return state(world, node).registers.get(key);
 }
 
-/** What is on its way, without the name of the request. */
+/** The messages in flight, without their request ids. */
 function pending(world: World): string[] {
   const events: PendingEvent[] = [];
   world.schedule.each((event) => events.push(event));
@@ -43,7 +43,7 @@ function pending(world: World): string[] {
 const put = ['request n1 put x 7', 'deliver n2<-n1 Query', 'deliver n1<-n2 QueryReply'];
 const stored = [...put, 'deliver n2<-n1 Propagate', 'deliver n1<-n2 PropagateReply'];
 
-test('a write asks everybody for the newest timestamp before it stores anything', () => {
+test('a write queries all nodes for the newest timestamp before it stores anything', () => {
   const world = after(put.slice(0, 1));
   expect(pending(world)).toEqual(['n2<-n1 Query x', 'n3<-n1 Query x']);
   expect(version(world, 0)).toBeUndefined();
@@ -123,7 +123,7 @@ test('a replica acknowledges only what its disk has', () => {
   expect(pending(later)).toContain('n1<-n2 PropagateReply @1.n1');
 });
 
-test('nobody hears of a timestamp before it is on the disk of the node that chose it', () => {
+test('a timestamp is not sent before it is on the disk of the node that chose it', () => {
   const world = after(put, { diskSyncUs: 1000 });
   expect(pending(world).filter((label) => label.includes('Propagate'))).toEqual([]);
 });
@@ -134,7 +134,7 @@ test('a node that was down still knows which timestamps it has chosen', () => {
   expect(version(world, 0)?.value).toBe(7);
 });
 
-test('by the clock a write asks nobody, and the write with the later clock stays', () => {
+test('a write with a clock timestamp skips the query, and the later clock wins', () => {
   const options = { timestamps: 'clock' } as const;
   const first = ['run 50ms', 'request n2 put x 8', 'hold n3<-n2 Propagate'];
   const second = ['run 50ms', 'request n1 put x 7', 'deliver n3<-n1 Propagate'];
@@ -151,7 +151,7 @@ test('a quorum of one answers at once, from what the coordinator has', () => {
   expect([0, 2].map((node) => version(world, node)?.value)).toEqual([7, undefined]);
 });
 
-test('who has not answered is asked again, until the coordinator gives up', () => {
+test('a request is resent to silent nodes until the coordinator gives up', () => {
   const options = { resendMs: 50, resends: 2 };
   const lost = ['drop n2<-n1 Query', 'drop n3<-n1 Query'];
   const again = after([put[0] as string, ...lost, 'run 100ms'], { options });
@@ -160,7 +160,7 @@ test('who has not answered is asked again, until the coordinator gives up', () =
   expect(state(cut, 0).operations).toEqual([]);
 });
 
-test('whatever a register is not is refused for good', () => {
+test('a command that a register does not support fails permanently', () => {
   const world = after(['request n1 add x 1']);
   expect(state(world, 0).operations).toEqual([]);
   expect(pending(world)).toEqual([]);

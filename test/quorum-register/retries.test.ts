@@ -1,4 +1,4 @@
-/** Requests that come twice: a write has one timestamp, however often it is asked for. */
+/** Duplicate requests: a write has one timestamp, however often it is sent. */
 import { expect, test } from 'vitest';
 import { paperRules } from '../../protocols/quorum-register/rules.ts';
 import { quorumRegister } from '../../protocols/quorum-register/index.ts';
@@ -7,7 +7,7 @@ import type { RegisterEffects, RegisterMessage } from '../../protocols/quorum-re
 import type { RegisterState } from '../../protocols/quorum-register/state.ts';
 import type { Request, Response } from '../../sim/engine/protocol.ts';
 
-/** One node of three by itself: what it says is written down. Its disk syncs at once. */
+/** One node of three in isolation, with its messages recorded. Its disk syncs immediately. */
 function node(durable: Partial<RegisterState> | null = null, deduplicate = true) {
   const protocol = quorumRegister(paperRules);
   const sent: [string, RegisterMessage][] = [];
@@ -69,7 +69,7 @@ function chosen() {
   return n1;
 }
 
-test('a second copy of a request that is under way changes nothing', () => {
+test('a second copy of a request in progress changes nothing', () => {
   const n1 = chosen();
   const before = n1.sent.length;
   n1.ask(put(1, 7));
@@ -89,7 +89,7 @@ test('a write that was acknowledged is acknowledged once more, and written only 
   expect(n1.state.lastCounter).toBe(1);
 });
 
-test('after a crash a retried write goes on under the timestamp of its first attempt', () => {
+test('after a crash, a retried write keeps the timestamp of its first attempt', () => {
   const { registers, writes, lastCounter } = chosen().state;
   const n1 = node({ registers, writes, lastCounter });
   n1.ask({ ...put(1, 7), attempt: 2 });
@@ -100,7 +100,7 @@ test('after a crash a retried write goes on under the timestamp of its first att
   expect(n1.state.operations[0]?.version).toEqual({ counter: 1, node: 'n1', value: 7 });
 });
 
-test('an old copy of a write that its client has left behind is refused', () => {
+test('an old copy of a write that its client has superseded is rejected', () => {
   const n1 = chosen();
   n1.hear('n2', { type: 'PropagateReply', ...id, counter: 1, node: 'n1' });
   n1.ask(put(2, 8));

@@ -1,4 +1,4 @@
-/** Etcd-raft's own test data on quorums and configuration changes; skipped where it is not here. */
+/** etcd-raft's test data on quorums and configuration changes. Skipped if it is not installed. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { answerQuorum, Changer, parseDirectives, type Directive } from './etcd-corpora.ts';
@@ -7,7 +7,7 @@ const folder = '../shared/corpora/etcd-raft';
 const isHere = existsSync(folder);
 if (!isHere) console.log(`skipped: ${folder} is not here (quorums and configuration changes)`);
 
-/** What the two folders have together, so that none is passed over. */
+/** The total in both folders, to make sure that none is skipped. */
 const DIRECTIVES = 185;
 
 function files(part: string): { readonly name: string; readonly directives: Directive[] }[] {

@@ -111,7 +111,7 @@ const voteWords: Readonly<Record<VoteResult, string>> = {
   pending: 'VotePending',
 };
 
-/** Etcd's picture of who knows how much: a bar as long as the number of servers that know less. */
+/** etcd's chart of indices: each bar is as long as the number of servers with a lower index. */
 function chart(servers: readonly NodeId[], known: ReadonlyMap<NodeId, string | undefined>): string {
   if (servers.length === 0) return '<empty majority quorum>';
   const width = servers.length;
@@ -165,7 +165,7 @@ export class Changer {
   }
 }
 
-/** `v1`, `l1`, `r1`. `u1` tells etcd nothing but a blob of the application; id 0 means nobody. */
+/** `v1`, `l1`, `r1`. `u1` only carries application data in etcd, and id 0 means no node. */
 function parseChange(word: string): Change[] {
   const [letter = '', server] = [word[0], word.slice(1)];
   if (letter === 'u' || server === '0') return [];

@@ -1,4 +1,4 @@
-/** Raft under random fault plans: the invariants hold, and runs are what determinism promises. */
+/** Raft under random faults: the invariants hold, and runs are deterministic. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isJoint, type ConfigurationAt } from '../../protocols/raft/membership/configuration.ts';
@@ -21,7 +21,7 @@ import { soakedRaft, raft as soak } from '../soak/raft.ts';
 import { alarmsOf } from '../soak/soak.ts';
 
 const SEED = 20260117;
-/** Microseconds: faults until FAULTY, then a whole network until END. */
+/** In microseconds: faults occur until FAULTY, and the network is healthy until END. */
 const FAULTY = 8_000_000;
 const END = 12_000_000;
 /** Random events that clean Raft survives in CI; `npm run soak` has the longer figure. */
@@ -81,7 +81,7 @@ function worldOf(value: Case, extra: Partial<RaftWorld> = {}): World {
 
 const limits = { untilUs: END, maxEvents: 200_000 };
 
-/** Takes down which of Raft's parts have a share in a run. */
+/** Records which of Raft's features a run exercises. */
 function whatHappens(seen: Set<string>): Observer {
   const noteIf = (happens: boolean, what: string) => happens && seen.add(what);
   return {
@@ -140,7 +140,7 @@ describe('Raft under random fault plans', () => {
     );
   });
 
-  test('gives other hashes for other seeds', () => {
+  test('gives different hashes for different seeds', () => {
     const hashes = ['a', 'b', 'c', 'd'].map((seed) => {
       const observer = new Digest();
       run(raftWorld({ seed, clients: 1, observer }), { untilUs: 2_000_000, maxEvents: 10_000 });
@@ -149,7 +149,7 @@ describe('Raft under random fault plans', () => {
     expect(new Set(hashes).size).toBe(4);
   });
 
-  test('a fork goes the way of its parent and does not influence it', () => {
+  test('a fork behaves like its parent and does not influence it', () => {
     fc.assert(
       fc.property(cases, fc.integer({ min: 1, max: 6000 }), (value, forkAt) => {
         const undisturbed = worldOf(value);
@@ -169,11 +169,11 @@ describe('Raft under random fault plans', () => {
     );
   });
 
-  test(`is silent over ${EVENTS_IN_CI} random events with everything on`, () => {
+  test(`violates nothing in ${EVENTS_IN_CI} random events with all features on`, () => {
     return expect(alarmsOf(soak, EVENTS_IN_CI)).resolves.toEqual([]);
   });
 
-  test('everything is on in these runs, and happens: four of them show all of it', () => {
+  test('four of these runs together exercise every feature', () => {
     const seen = new Set<string>();
     for (const index of [0, 2, 4, 6]) {
       run(soakedRaft(index, whatHappens(seen)), { untilUs: 25_000_000, maxEvents: 1_000_000 });

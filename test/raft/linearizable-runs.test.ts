@@ -1,6 +1,4 @@
-/**
- * With correct Raft, every history under random faults is linearizable; and so says the checker.
- */
+/** With correct Raft, the checker finds every history under random faults linearizable. */
 import { describe, expect, test } from 'vitest';
 import { soakHistories } from '../soak/histories.ts';
 

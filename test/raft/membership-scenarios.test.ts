@@ -20,7 +20,7 @@ async function play(id: string): Promise<RaftState[]> {
 function leaderOf(states: readonly RaftState[]): RaftState {
   const leaders = states.filter(({ role }) => role === 'leader');
   const latest = leaders.toSorted((a, b) => b.currentTerm - a.currentTerm)[0];
-  if (latest === undefined) throw new Error('nobody leads');
+  if (latest === undefined) throw new Error('there is no leader');
   return latest;
 }
 
@@ -38,7 +38,7 @@ test('a removed server costs the others many terms, and with CheckQuorum none', 
   expect(configurationOf(quiet).voters).toEqual(['n1', 'n2', 'n3', 'n4']);
 });
 
-test('the learner is promoted by the second wish: the first one comes too early', async () => {
+test('the second request promotes the learner: the first comes too early', async () => {
   const leader = leaderOf(await play('learner-promotion'));
   const [learning, voting, ...more] = changesIn(leader);
   expect(more).toEqual([]);
@@ -46,7 +46,7 @@ test('the learner is promoted by the second wish: the first one comes too early'
   expect(voting?.voters).toEqual(['n1', 'n2', 'n3', 'n4']);
 });
 
-test('the cured leaders refuse both changes first, and make them one after the other', async () => {
+test('the fixed leaders first reject both changes, then make them in turn', async () => {
   const leader = leaderOf(await play('single-change-2015-cured'));
   expect(changesIn(leader).map(({ voters }) => voters.join(' '))).toEqual([
     'n1 n2 n3 n4 n5',

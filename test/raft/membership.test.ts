@@ -13,7 +13,7 @@ const NODES = 6;
 const node = fc.integer({ min: 1, max: NODES }).map((number) => `n${number}`);
 const some = fc.uniqueArray(node, { minLength: 1, maxLength: 3 }).map((names) => names.join(','));
 
-/** What an administrator may think of; much of it is refused, for one reason or another. */
+/** Possible administrative requests. Many of them are rejected. */
 const command = fc.oneof(
   fc.record({
     type: fc.constant('change-membership'),
@@ -79,7 +79,7 @@ describe('Raft whose membership changes', () => {
       }),
       { seed: SEED, numRuns: 40 },
     );
-    // An administrator who is always refused proves nothing.
+    // The test proves nothing if every request is rejected.
     expect(changed).toBeGreaterThan(35);
   });
 
@@ -95,7 +95,7 @@ describe('Raft whose membership changes', () => {
     fc.assert(safe, { seed: SEED, numRuns: 100, reporter });
   });
 
-  test('is not asked to go on where the majority that is free of faults has no vote', () => {
+  test('need not make progress if the fault-free majority has no votes', () => {
     const scenario = subject({
       protocol: 'raft',
       options: { members: ['n1', 'n2', 'n3'] },

@@ -31,7 +31,7 @@ describe('3C: persistence', () => {
     expect(it.agree(3)).toBeGreaterThan(6);
   });
 
-  test('TestPersist23C: five servers, of which others are down each time', () => {
+  test('TestPersist23C: five servers, with different ones down each time', () => {
     const it = lab('TestPersist23C', 5);
     for (let round = 0; round < 5; round++) {
       it.agree(5);
@@ -168,19 +168,19 @@ describe('3D: log compaction', () => {
     }
   });
 
-  test('TestSnapshotInstall3D: who was cut off meanwhile is sent a snapshot', () =>
+  test('TestSnapshotInstall3D: a server that was partitioned is sent a snapshot', () =>
     install('TestSnapshotInstall3D', 'disconnect', {}));
 
   test('TestSnapshotInstallUnreliable3D: over a network that loses and delays, too', () =>
     install('TestSnapshotInstallUnreliable3D', 'disconnect', unreliable));
 
-  test('TestSnapshotInstallCrash3D: who was down meanwhile is sent a snapshot', () =>
+  test('TestSnapshotInstallCrash3D: a server that was down is sent a snapshot', () =>
     install('TestSnapshotInstallCrash3D', 'crash', {}));
 
   test('TestSnapshotInstallUnCrash3D: over a network that loses and delays, too', () =>
     install('TestSnapshotInstallUnCrash3D', 'crash', unreliable));
 
-  test('TestSnapshotAllCrash3D: all crash, again and again, and go on where they were', () => {
+  test('TestSnapshotAllCrash3D: all crash repeatedly and resume where they were', () => {
     const it = lab('TestSnapshotAllCrash3D', 3, { options });
     let last = manyAgree(it, 5, 3);
     for (let round = 0; round < 5; round++) {
@@ -215,7 +215,7 @@ describe('3D: log compaction', () => {
       manyAgree(it, 25, 2);
       const lagging = it.state(victim)?.lastApplied ?? 0;
       const compacted = Math.max(...it.others(victim).map((s) => it.state(s)?.log.baseIndex ?? 0));
-      // Nobody has the entries that the victim lacks, so only a snapshot can help it.
+      // No server has the entries that the victim lacks, so only a snapshot can help it.
       expect(compacted).toBeGreaterThan(lagging);
       if (how === 'crash') it.restart(victim);
       else it.connect(victim);

@@ -20,7 +20,7 @@ describe('3A: leader election', () => {
     expect(it.all.map((server) => it.state(server)?.currentTerm)).toEqual([term, term, term]);
   });
 
-  test('TestReElection3A: another leads when one is gone, nobody without a majority', () => {
+  test('TestReElection3A: a new leader replaces a lost one, but not without a majority', () => {
     const it = lab('TestReElection3A', 3);
     const first = it.leader();
     it.disconnect(first);
@@ -42,7 +42,7 @@ describe('3A: leader election', () => {
     it.leader();
   });
 
-  test('TestManyElections3A: with three of seven gone, ten times over, somebody leads', () => {
+  test('TestManyElections3A: with three of seven gone, ten times over, there is a leader', () => {
     const it = lab('TestManyElections3A', 7);
     it.leader();
     for (let round = 0; round < 10; round++) {
@@ -140,7 +140,7 @@ describe('3B: log', () => {
     for (const index of indices) expect(it.applied(index)).toBe(3);
   });
 
-  test('TestRejoin3B: what only a leader has that was cut off is overwritten', () => {
+  test('TestRejoin3B: entries that only a partitioned leader has are overwritten', () => {
     const it = lab('TestRejoin3B', 3);
     it.agree(3);
     const first = it.leader();

@@ -1,4 +1,4 @@
-/** The conversations know the rules: each mutant answers at least one of them differently. */
+/** The golden conversations cover the rules: every mutant changes the output of at least one. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { replicationMutants } from '../../protocols/replication/mutants.ts';
@@ -13,20 +13,20 @@ const files = readdirSync(folder).map((name) => ({
 }));
 
 /**
- * Conversations tell that a timer was set, not for how long, and none waits for ten seconds; and
- * they have no client that waits for an answer.
+ * Conversations do not show timer durations, never wait ten seconds, and have no client that waits
+ * for a response.
  */
 const untold = ['semisync-timeout-fallback', 'network-error-as-success'];
 
 test.each(replicationMutants.filter(({ id }) => !untold.includes(id)))(
-  'at least one conversation goes differently with the mutant $id',
+  'the mutant $id changes at least one conversation',
   ({ rules }) => {
     const wrong: ReplicationRules = { ...paperRules, ...rules };
     expect(files.some(({ name, text }) => isDifferent(text, name, wrong))).toBe(true);
   },
 );
 
-/** Whether other rules give other answers, or leave no message where the file expects one. */
+/** Whether different rules change the output, or omit a message that the file expects. */
 function isDifferent(text: string, name: string, rules: ReplicationRules): boolean {
   try {
     return answer(text, name, { dialect: replicationDialect, rules }) !== text;

@@ -1,4 +1,6 @@
-/** Primary and backups under random fault plans: each mode keeps its promise, no mutant does. */
+/**
+ * Primary-backup under random faults: each mode keeps its guarantee, and every mutant is caught.
+ */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { replicationMutants } from '../../protocols/replication/mutants.ts';
@@ -28,7 +30,7 @@ describe.each(modes)('%s replication', (acknowledgement) => {
   });
 });
 
-test('a run is the same twice, and a fork goes the way of its parent', () => {
+test('a run is deterministic, and a fork behaves like its parent', () => {
   fc.assert(
     fc.property(cases, fc.integer({ min: 1, max: 2000 }), (value, forkAt) => {
       const whole = worldOf(value, { protocol });
@@ -46,7 +48,7 @@ test('a run is the same twice, and a fork goes the way of its parent', () => {
   );
 });
 
-/** The primary is cut off or sleeps while others go on; what was not on disk gets lost. */
+/** The primary is partitioned or paused while the others continue, and unsynced writes are lost. */
 const rough: readonly Fault[] = [
   { kind: 'isolate', nodes: ['{leader}'] },
   { kind: 'pause', nodes: ['{leader}'], limit: 1 },
@@ -63,14 +65,14 @@ const hunted = replicationMutants.filter(({ id }) => !rare.includes(id));
 
 describe(`within ${SEEDS} seeds`, () => {
   test.each(hunted.map((mutant) => [mutant.id, mutant] as const))(
-    '%s is caught by an invariant that it is said to violate',
+    '%s is caught by an invariant that it declares',
     (id, { violates, minNodes }) => {
       const found = hunt(rough, SEEDS, { protocol, mutants: [id], nodes: Math.max(3, minNodes) });
       expect(violates).toContain(found);
     },
   );
 
-  test.each([3, 5])('the clean protocol of %i nodes is silent', (nodes) => {
+  test.each([3, 5])('the correct protocol violates nothing with %i nodes', (nodes) => {
     expect(hunt(rough, SEEDS, { protocol, nodes })).toBeNull();
   });
 });

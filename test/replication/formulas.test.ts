@@ -1,4 +1,4 @@
-/** The simulation agrees with the formulas of the specification. Seed: 1. */
+/** The simulation agrees with the formulas in formulas.ts. Seed: 1. */
 import { describe, expect, test } from 'vitest';
 import {
   simulateAsyncReplication,
@@ -8,7 +8,7 @@ import type { ReplicationState } from '../../protocols/replication/state.ts';
 import { EventKind, run, type Request, type World } from '../../sim/engine/index.ts';
 import { entryWorld, type EntryWorld } from '../helpers/worlds/entry.ts';
 
-/** Every node in a region of its own: so far from n1, there and back, in milliseconds. */
+/** Each node is in its own region, with the given round trip to n1 in milliseconds. */
 function world(roundTripsMs: readonly number[], wanted: Partial<EntryWorld>): World {
   const nodes = roundTripsMs.length + 1;
   const far = 1_000_000;
@@ -45,7 +45,7 @@ function state(made: World, node: number): ReplicationState {
   return made.nodes[node]?.state as ReplicationState;
 }
 
-/** Event by event, until it is true. */
+/** Runs one event at a time until the condition holds. */
 function runUntil(made: World, isTrue: () => boolean): void {
   for (let event = made.next(); event !== null && !isTrue(); event = made.next()) {
     made.perform(event);
@@ -83,7 +83,7 @@ describe('the latency of a write', () => {
 });
 
 describe('the lag of an asynchronous replica', () => {
-  /** The replica is 1 ms away: what is on its way counts, too. */
+  /** The replica is 1 ms away, so writes in flight count too. */
   const onTheWay = 3;
 
   test.each([

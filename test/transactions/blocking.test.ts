@@ -45,7 +45,7 @@ function inDoubtMs(protocol: string, downMs: number): number {
 }
 
 test.each([200, 400, 800, 1600])(
-  'participants of two-phase commit stay in doubt for as long as the coordinator is down (%i ms)',
+  'participants of two-phase commit stay in doubt while the coordinator is down (%i ms)',
   (downMs) => {
     const measured = inDoubtMs('two-phase-commit', downMs);
     expect(measured).toBeGreaterThanOrEqual(downMs - LATENCY_MS);
@@ -62,7 +62,7 @@ test('participants of three-phase commit are out of doubt after a few ticks in a
   expect(long).toBeLessThanOrEqual(6 * TICK_MS);
 });
 
-test('doubt that does not end although all nodes are up is found out', () => {
+test('doubt that persists although all nodes are up is detected', () => {
   const cut = crashed('two-phase-commit', 2000)
     .replace('crash n1', 'partition n1 | n2 n3')
     .replace('  - restart n1\n', '')

@@ -1,4 +1,4 @@
-/** Commit protocols under random faults: each keeps its level; each mutant is found out. */
+/** Commit protocols under random faults: each keeps its isolation level, and mutants are caught. */
 import { describe, expect, test } from 'vitest';
 import { commitMutants } from '../../protocols/transactions/commit/mutants.ts';
 import { deadlockPolicies } from '../../protocols/transactions/locking/deadlocks.ts';
@@ -41,17 +41,17 @@ describe('two-phase commit', () => {
   });
 });
 
-test('three-phase commit keeps its promises, and nobody blocks, under crashes (10 seeds)', () => {
+test('three-phase commit keeps its guarantees and does not block under crashes (10 seeds)', () => {
   const text = scenario('three-phase-commit', '{}', 'kinds: [crashes], every: 1s');
   expect(answered(text, 10)).toBeGreaterThan(400);
 });
 
-/** Seeds 1 to 40; ends with the first that shows something. */
+/** Seeds 1 to 40. Stops at the first violation. */
 const HUNTS = 40;
 
 describe(`within ${HUNTS} seeds`, () => {
   test.each(commitMutants.map((mutant) => [mutant.id, mutant] as const))(
-    '%s is caught by an invariant that it is said to violate',
+    '%s is caught by an invariant that it declares',
     (id, { violates, needs }) => {
       const options = needs.includes('cooperative')
         ? '{ termination: cooperative, patience: 1 }'

@@ -1,4 +1,4 @@
-/** Commitment over groups forgets what nobody can ask for any more. */
+/** Commit over groups discards outcomes that no transaction can ask for any more. */
 import { expect, test } from 'vitest';
 import type { Machine } from '../../protocols/common/state-machine.ts';
 import type { TransactionRecord } from '../../protocols/transactions/replicated/record.ts';
@@ -38,7 +38,7 @@ test('a group has a record for each client, not for each request (seed 1)', () =
     const records = recordsOf(machine);
     expect(records.length).toBeLessThanOrEqual(4);
     for (const { unlocking } of records) expect(unlocking.length).toBeLessThanOrEqual(2);
-    // Three coordinators with a few questions at a time; there were thousands.
+    // Three coordinators with a few concurrent requests each. There once were thousands.
     expect(machine.snapshot().sessions.length).toBeLessThan(60);
   }
 });
@@ -55,7 +55,7 @@ test('only a coordinator that crashed leaves something behind in a record (seeds
   }
 });
 
-test('a vote that only a node has applied that crashed has not been taken away (seed 38)', () => {
+test('a vote applied only by a node that then crashed does not count as removed (seed 38)', () => {
   const groups = 'groups: { g1: [n1, n2, n3], g2: [n3, n4, n5] }';
   const text = `name: a vote in a group whose leader crashes
 protocol: commit-over-raft

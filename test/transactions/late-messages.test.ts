@@ -1,4 +1,4 @@
-/** Messages that arrive when the coordinator has gone on to something else. */
+/** Messages that arrive after the coordinator has moved on. */
 import { expect, test } from 'vitest';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { SearchContext, StepNotes, swarm } from '../../sim/search/index.ts';

@@ -39,7 +39,7 @@ test.each([
   expect(operations).toBeGreaterThan(name === 'commit-over-raft' ? 60 : 200);
 });
 
-/** Seeds 1 to 30; ends with the first that shows something. */
+/** Seeds 1 to 30. Stops at the first violation. */
 const HUNTS = 30;
 
 describe(`within ${HUNTS} seeds`, () => {
@@ -49,7 +49,7 @@ describe(`within ${HUNTS} seeds`, () => {
     ...sagaMutants.map((mutant) => ['saga', '{ capacity: 5 }', mutant] as const),
   ];
   test.each(mutants.map(([protocol, options, mutant]) => ({ protocol, options, ...mutant })))(
-    '$id is caught by an invariant that it is said to violate',
+    '$id is caught by an invariant that it declares',
     ({ protocol, options, id, violates }) => {
       let found: string | undefined;
       for (let seed = 1; seed <= HUNTS && found === undefined; seed++) {

@@ -50,7 +50,7 @@ describe('a lock', () => {
     expect(locks[0]?.holders).toEqual([claim('a', 'exclusive')]);
   });
 
-  test('is forgotten when nobody holds it or waits for it', () => {
+  test('is removed when it has no holders and no waiters', () => {
     const locks: Lock[] = [];
     acquire(locks, 'x', claim('a', 'shared'));
     release(locks, 'a');
@@ -65,7 +65,7 @@ const asked = fc.record({
   ends: fc.boolean(),
 });
 
-test('holders never conflict, and nobody waits for a free lock (200 runs)', () => {
+test('holders never conflict, and no claim waits for a free lock (200 runs)', () => {
   fc.assert(
     fc.property(fc.array(asked, { maxLength: 30 }), (all) => {
       const locks: Lock[] = [];
@@ -110,11 +110,11 @@ describe('the waits-for graph', () => {
     age: { at, name: waiter },
   });
 
-  test('has no circle in a chain', () => {
+  test('has no cycle in a chain', () => {
     expect(findCycle([wait('a', 'b'), wait('b', 'c'), wait('a', 'c')])).toEqual([]);
   });
 
-  test('shows a circle behind a chain that leads to it, and its youngest is the victim', () => {
+  test('finds a cycle at the end of a chain, and picks its youngest as the victim', () => {
     const waits = [wait('z', 'a', 9), wait('a', 'b', 1), wait('b', 'c', 3), wait('c', 'a', 2)];
     const cycle = findCycle(waits);
     expect(cycle.toSorted()).toEqual(['a', 'b', 'c']);

@@ -1,4 +1,4 @@
-/** A search of the clean protocol: late messages of a shard's former life change nothing. */
+/** A search of the correct protocol: messages from before a shard's restart change nothing. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { searchOf } from '../../sim/pipeline/index.ts';
@@ -6,8 +6,8 @@ import { subjectOf } from '../../sim/run/subject.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 import { crashes, explore, exploreBatch, only } from '../../sim/search/index.ts';
 
-// Run 2,361 of this seed once committed half of a transaction: its first step came again after a
-// crash, and began it anew at a shard that had forgotten the second one.
+// Run 2,361 of this seed once committed half of a transaction. Its first step was duplicated after
+// a crash, and restarted it at a shard that had forgotten the second step.
 test('a first step that comes again after a crash does not make a transaction lose others', () => {
   const file = 'scenarios/transactions/two-phase-commit.yaml';
   const search = searchOf(subjectOf(readFileSync(file, 'utf8'), file, catalogue), { seed: '2' });

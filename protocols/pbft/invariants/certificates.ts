@@ -108,8 +108,7 @@ const committedChecker: Checker = {
     const who = holders.map(({ id }) => id).join(', ') || 'none';
     const what = `${name} has committed ${sequence} in view ${prePrepare.view}`;
     return {
-      message:
-        `${what}, but ${needed} correct replicas ` + `must prepare it first (prepared by: ${who})`,
+      message: `${what}, but ${needed} correct replicas must prepare it (prepared by: ${who})`,
       facts: [
         { text: what, node: name, event: world.eventIndex },
         ...holders.map(({ id }) => ({ text: `${id} has prepared it`, node: id })),

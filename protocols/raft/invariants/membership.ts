@@ -74,7 +74,7 @@ function checkOverlap(
   );
   return meets
     ? null
-    : found(change, before, latest, 'has majorities that may not overlap with those');
+    : found(change, before, latest, 'has majorities that may not overlap with those of');
 }
 
 /** Applies only to a leader's own changes. A new leader may inherit uncommitted ones. */
@@ -86,7 +86,7 @@ function checkPreviousCommitted(
   const { role, currentTerm, commitIndex, log } = change.state;
   const isOwn = role === 'leader' && log.termAt(latest.index) === currentTerm;
   if (!isOwn || before.index <= commitIndex) return null;
-  return found(change, before, latest, 'was appended before the commit');
+  return found(change, before, latest, 'was appended before the commit of');
 }
 
 export const promotion = raftInvariant(
@@ -217,7 +217,10 @@ function differs(
   const there =
     latest === null
       ? `${name} has a different entry at index ${inForce.index}`
-      : `${name} has the configuration ${describeMembers(latest.configuration)} at index ${latest.index}`;
+      : `${name} has the configuration ${describeMembers(latest.configuration)} ` +
+        `` +
+        `` +
+        `at index ${latest.index}`;
   return {
     message: `${name} uses a configuration that is not the latest in its log`,
     facts: [
@@ -249,7 +252,10 @@ function found(
     event,
   }));
   return {
-    message: `${name}: the configuration at index ${latest.index} ${what} of index ${before.index}`,
+    message:
+      `${name}: the configuration at index ${latest.index} ` +
+      `` +
+      `${what} the one at index ${before.index}`,
     facts,
   };
 }

@@ -67,8 +67,7 @@ function compare({ world, node, state }: Change): Finding | null {
   const name = nodeIdOf(world, node);
   const event = world.eventIndex;
   return {
-    message:
-      `${name} has told ${transfer.to} to take over, ` + 'but the target lacks the end of the log',
+    message: `${name} has told ${transfer.to} to take over, but the target lacks the last entry`,
     facts: [
       {
         text: `${name}, leader of term ${currentTerm}, has 1..${log.lastIndex}`,

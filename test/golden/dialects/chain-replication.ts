@@ -1,4 +1,4 @@
-/** How conversations speak of chain replication. */
+/** The conversation adapter for chain replication. */
 import { describeCommand, erase } from '../../../sim/engine/index.ts';
 import { Log } from '../../../protocols/common/log.ts';
 import { chainReplication, roleOf } from '../../../protocols/chain-replication/index.ts';
@@ -47,7 +47,7 @@ export const chainDialect: Dialect<ChainState, Memory> = {
     for (let i = Math.min(before.applied, applied) + 1; i <= applied; i++) {
       told.push(`applies ${i} ${describeEntry(log.at(i))}`);
     }
-    if (handingOver && !before.handingOver) told.push('hands over and answers nobody any more');
+    if (handingOver && !before.handingOver) told.push('hands over and stops answering');
     return told;
   },
   awakening: ({ log, handingOver }) =>
@@ -62,7 +62,7 @@ export const chainDialect: Dialect<ChainState, Memory> = {
   values: ({ machine }) => machine.snapshot().values,
 };
 
-/** `updates=3`: so many updates of epoch 1. */
+/** `updates=3`: the number of updates, all in epoch 1. */
 function parseDisk(words: readonly string[]): Pick<ChainState, 'log'> {
   const count = Number(words[0]?.split('=')[1] ?? 0);
   const entries = Array.from({ length: count }, (_, i): Entry => {

@@ -1,4 +1,4 @@
-/** How conversations speak of two-phase commit over Raft groups. */
+/** The conversation adapter for two-phase commit over Raft groups. */
 import { erase, type Plain } from '../../../sim/engine/index.ts';
 import type { Machine } from '../../../protocols/common/state-machine.ts';
 import { raft } from '../../../protocols/raft/index.ts';
@@ -13,7 +13,7 @@ import { placementOf, withoutLog } from './tables.ts';
 
 export const replicatedDialect = withoutLog<ReplicatedState, readonly string[]>({
   protocol: (rules) => erase(commitOverGroups(erase(raft()), rules as ReplicatedRules | undefined)),
-  // Each group is one node: what Raft does among several is told in its own conversations.
+  // Each group is one node. Raft's own conversations cover replication.
   options: (): ReplicatedOptions => ({
     groups: [
       { name: 'g1', members: ['n1'] },

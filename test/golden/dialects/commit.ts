@@ -1,4 +1,4 @@
-/** How conversations speak of two- and three-phase commit. */
+/** The conversation adapter for two- and three-phase commit. */
 import { erase, type NodeId, type Plain } from '../../../sim/engine/index.ts';
 import { threePhaseCommit, twoPhaseCommit } from '../../../protocols/transactions/commit/index.ts';
 import { defaultOptions } from '../../../protocols/transactions/commit/options.ts';

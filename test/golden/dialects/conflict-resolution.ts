@@ -1,4 +1,4 @@
-/** How conversations speak of replicas that write on their own and merge. */
+/** The conversation adapter for conflict resolution. */
 import { erase } from '../../../sim/engine/index.ts';
 import type { Table } from '../../../protocols/common/table.ts';
 import { conflictResolution } from '../../../protocols/conflict-resolution/index.ts';

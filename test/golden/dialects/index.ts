@@ -1,4 +1,4 @@
-/** The protocols that hold conversations: the folder of each, its dialect, and what must hold. */
+/** The protocols that have conversations, each with its folder, adapter and invariants. */
 import { safety } from '../../../protocols/multi-paxos/invariants/index.ts';
 import { pbftInvariants } from '../../../protocols/pbft/invariants/index.ts';
 import { fifoOrder } from '../../../protocols/broadcast/invariants/order.ts';
@@ -35,7 +35,7 @@ export const speakers: readonly Speaker[] = [
     name: 'Primary–backup replication',
     folder: 'replication',
     dialect: replicationDialect,
-    // What all modes promise: what some of them lose is told, too.
+    // Only the invariants of all modes, because some conversations show a mode losing writes.
     invariants: [onePrimary, sameLog],
   },
   {

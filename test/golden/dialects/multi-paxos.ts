@@ -1,4 +1,4 @@
-/** How conversations speak of Multi-Paxos. */
+/** The conversation adapter for Multi-Paxos. */
 import { describeCommand, erase } from '../../../sim/engine/index.ts';
 import { ballotOf, describeBallot } from '../../../protocols/multi-paxos/ballot.ts';
 import { multiPaxos } from '../../../protocols/multi-paxos/index.ts';
@@ -120,7 +120,7 @@ function parseBallot(text: string): number {
   return ballotOf(Number(round), Number(node) - 1);
 }
 
-/** `1@1.n2 3@1.n2`, after `(..7)` for what is forgotten. */
+/** `1@1.n2 3@1.n2`, after `(..7)` for compacted slots. */
 function slotsText(slots: Slots): string {
   const words = slots
     .range(slots.base + 1, slots.last)
@@ -133,7 +133,7 @@ function configurationText({ from, acceptors }: Configuration): string {
   return `acceptors ${acceptors.join(' ')} from slot ${from}`;
 }
 
-/** What a value asks of the state machine. */
+/** A value's command. */
 function describeValue({ request, acceptors }: Value): string {
   if (acceptors !== undefined) return `acceptors ${acceptors.join(' ')}`;
   return request === null ? 'no-op' : describeCommand(request.command);

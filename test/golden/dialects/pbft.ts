@@ -1,4 +1,4 @@
-/** How conversations speak of PBFT. */
+/** The conversation adapter for PBFT. */
 import { describeCommand, erase } from '../../../sim/engine/index.ts';
 import type { Slot } from '../../../protocols/pbft/message-log.ts';
 import { describeBatch } from '../../../protocols/pbft/messages.ts';

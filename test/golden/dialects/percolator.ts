@@ -1,4 +1,4 @@
-/** How conversations speak of Percolator. */
+/** The conversation adapter for Percolator. */
 import { erase } from '../../../sim/engine/index.ts';
 import type { Table } from '../../../protocols/common/table.ts';
 import { percolator } from '../../../protocols/transactions/percolator/index.ts';

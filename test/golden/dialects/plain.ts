@@ -1,4 +1,4 @@
-/** Conversations with protocols that say themselves what matters about a node (`summary`). */
+/** The conversation adapter for protocols that provide their own `summary` of a node. */
 import { erase } from '../../../sim/engine/index.ts';
 import { broadcast } from '../../../protocols/broadcast/index.ts';
 import type { BroadcastRules } from '../../../protocols/broadcast/rules.ts';

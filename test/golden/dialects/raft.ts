@@ -1,4 +1,4 @@
-/** How conversations speak of Raft. */
+/** The conversation adapter for Raft. */
 import { describeCommand, erase } from '../../../sim/engine/index.ts';
 import { administration } from '../../../protocols/raft/membership/administration.ts';
 import {
@@ -107,13 +107,13 @@ function parseDisk(words: readonly string[]): Durable {
   };
 }
 
-/** Every entry that a conversation begins with is a request of its own. */
+/** Each initial entry of a conversation is a separate request. */
 function initialEntry(index: number, term: number): Entry {
   const command = { type: 'put', key: 'x', value: `${index}/${term}` };
   return { term, request: { client: `of-term-${term}`, sequence: index, command, stamp: 0 } };
 }
 
-/** What an entry asks of the state machine. */
+/** An entry's command. */
 function describeEntry({ request, configuration }: Entry): string {
   if (configuration !== undefined) return `configuration ${describeConfiguration(configuration)}`;
   return request === null ? 'no-op' : describeCommand(request.command);
@@ -140,7 +140,7 @@ function progressOf(state: RaftState): string[] {
   return known.length === 0 ? [] : [known.join(', ')];
 }
 
-/** Only of a server that has another configuration than the first. */
+/** Empty unless the server's configuration differs from the initial one. */
 function membershipOf({ configurations }: RaftState): string[] {
   const latest = configurations[configurations.length - 1];
   if (latest === undefined || latest.index === 0) return [];
@@ -222,7 +222,7 @@ function compaction({ log, snapshot }: RaftState, before: Memory): string[] {
 function applications(state: RaftState, before: Memory): string[] {
   const lines: string[] = [];
   for (let i = before.lastApplied + 1; i <= state.lastApplied; i++) {
-    // An entry may be compacted in the moment in which it is applied: then ask the log before.
+    // An entry may be applied and compacted in one event. Then read it from the previous log.
     const isSame = state.log.truncations === before.log.truncations;
     const entry = state.log.at(i) ?? (isSame ? before.log.at(i) : undefined);
     if (entry !== undefined) lines.push(`applies ${i}/${entry.term} ${describeEntry(entry)}`);

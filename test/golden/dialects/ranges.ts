@@ -1,4 +1,4 @@
-/** How conversations speak of ranges and their directory. */
+/** The conversation adapter for range partitioning. */
 import { erase } from '../../../sim/engine/index.ts';
 import { defaultOptions } from '../../../protocols/partitioning/ranges/options.ts';
 import { rangePartitioning } from '../../../protocols/partitioning/ranges/index.ts';

@@ -1,4 +1,4 @@
-/** How conversations speak of primary–backup replication. */
+/** The conversation adapter for primary-backup replication. */
 import { describeCommand, erase } from '../../../sim/engine/index.ts';
 import { Log } from '../../../protocols/common/log.ts';
 import { replication } from '../../../protocols/replication/index.ts';

@@ -1,4 +1,4 @@
-/** How conversations speak of a store on a ring. */
+/** The conversation adapter for the ring store. */
 import { erase } from '../../../sim/engine/index.ts';
 import type { Table } from '../../../protocols/common/table.ts';
 import { ringStore } from '../../../protocols/partitioning/ring-store/index.ts';

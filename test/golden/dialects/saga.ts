@@ -1,4 +1,4 @@
-/** How conversations speak of sagas. */
+/** The conversation adapter for sagas. */
 import { erase, type Plain } from '../../../sim/engine/index.ts';
 import type { Table } from '../../../protocols/common/table.ts';
 import { saga } from '../../../protocols/transactions/saga/index.ts';

@@ -1,4 +1,4 @@
-/** What dialects of protocols without a log have in common: nodes that hold tables. */
+/** Shared parts of the adapters for protocols whose nodes hold tables instead of a log. */
 import type { NodeId, Plain } from '../../../sim/engine/index.ts';
 import type { Table } from '../../../protocols/common/table.ts';
 import type { Dialect } from '../dialect.ts';
@@ -29,7 +29,7 @@ export function withoutLog<State extends object, Memory>(
   };
 }
 
-/** The entries that differ, in the words of `tell`; an entry that is gone is null now. */
+/** The changed entries, formatted by `tell`. A removed entry has the value null. */
 export function tableChanges<Value extends Plain>(
   before: Table<Value>,
   now: Table<Value>,

@@ -1,4 +1,4 @@
-/** The protocols of transactions and of partitioning that hold conversations. */
+/** The transaction and partitioning protocols that have conversations. */
 import { rangeInvariants } from '../../../protocols/partitioning/ranges/invariants.ts';
 import { ringInvariants } from '../../../protocols/partitioning/ring-store/invariants.ts';
 import {

@@ -118,8 +118,8 @@ describe('a term', () => {
     const cluster = new Cluster(3, stableTerm);
     cluster.event(0, { role: 'candidate', currentTerm: 1 });
     expect(told(cluster.event(2, { role: 'pre-candidate', currentTerm: 2 }))).toEqual([
-      'n3 is in term 2, for which no server has stood',
-      '0: n1 stood for term 1, the highest so far',
+      'n3 is in term 2, in which no server has been a candidate',
+      '0: n1 was a candidate in term 1, the highest so far',
       '1: n3 is pre-candidate in term 2',
     ]);
   });
@@ -127,8 +127,8 @@ describe('a term', () => {
   test('that no candidate has begun is reported even before the first election', () => {
     const cluster = new Cluster(3, stableTerm);
     expect(told(cluster.event(1, { currentTerm: 3 }))).toEqual([
-      'n2 is in term 3, for which no server has stood',
-      '-: no server has stood for a term above 0',
+      'n2 is in term 3, in which no server has been a candidate',
+      '-: no server has been a candidate in a term above 0',
       '0: n2 is follower in term 3',
     ]);
   });

@@ -38,7 +38,7 @@ describe('a leader', () => {
     const removed = using([0, 'n1 n2 n3'], [2, 'n2 n3']);
     expect(cluster.event(0, { ...removed, commitIndex: 1 })).toBeNull();
     expect(told(cluster.event(0, { commitIndex: 2 }))).toEqual([
-      'n1 leads term 1 of a configuration in which it has no vote',
+      'n1 leads term 1 but is not a voter in its configuration',
       '2: n1 is leader of term 1',
       '2: n1 uses n2 n3',
     ]);
@@ -71,7 +71,8 @@ describe('a configuration', () => {
     (before, after) => {
       const cluster = new Cluster(5, configurationChange);
       expect(told(cluster.event(0, using([0, before], [2, after])))).toEqual([
-        'n1: the configuration of index 2 has majorities that do not meet those of index 0',
+        'n1: the configuration at index 2 has majorities that may not overlap with those of ' +
+          'the one at index 0',
         `0: n1 has ${before} at index 0`,
         `0: n1 has ${after} at index 2`,
       ]);
@@ -91,7 +92,7 @@ describe('a configuration', () => {
     expect(cluster.event(0, using([0, 'n1'], [2, 'n1 n2']))).toBeNull();
     const twice = using([0, 'n1'], [2, 'n1 n2'], [3, 'n1 n2 n3']);
     expect(told(cluster.event(0, twice))[0]).toBe(
-      'n1: the configuration of index 3 began before the commitment of index 2',
+      'n1: the configuration at index 3 was appended before the commit of the one at index 2',
     );
   });
 
@@ -120,8 +121,8 @@ describe('a transfer', () => {
     cluster.elect(0, 1);
     cluster.event(0, { transfer });
     expect(told(cluster.event(0, using([0, 'n1 n2 n3'], [2, 'n1 n2'])))).toEqual([
-      'n1 waits for n3 to lead, which has no vote',
-      '2: n1, leader of term 1, hands over to n3',
+      'n1 is transferring leadership to n3, which is not a voter',
+      '2: n1, leader of term 1, is transferring leadership to n3',
       '2: n1 uses n1 n2',
     ]);
   });
@@ -140,7 +141,7 @@ describe('a server that is to take over', () => {
     expect(cluster.event(0, { transfer, ...knows(1) })).toBeNull();
     expect(cluster.event(0, { transfer: { ...transfer, isTold: true }, ...knows(2) })).toBeNull();
     expect(told(cluster.append(0, 1))).toEqual([
-      'n1 has told n3 to take over, which lacks the end of its log',
+      'n1 has told n3 to take over, but the target lacks the last entry',
       '4: n1, leader of term 1, has 1..3',
       '4: n1 knows that n3 has 1..2',
     ]);
@@ -157,7 +158,7 @@ describe('a learner', () => {
 
   test.each([
     [3, null],
-    [1, 'n1 gives n3 a vote before it has everything that is committed'],
+    [1, 'n1 promotes n3 before it has all committed entries'],
   ])('that has the first %i of 2 committed entries: %s', (matchIndex, finding) => {
     const cluster = new Cluster(3, promotion);
     cluster.elect(0, 1);
@@ -180,9 +181,7 @@ describe('a joint configuration that is left by itself', () => {
     cluster.append(0, 1, 2);
     cluster.elect(0, 2);
     expect(cluster.event(0, { configurations, commitIndex: 1 })).toBeNull();
-    expect(told(cluster.commit(0, 2))[0]).toBe(
-      'n1 stays in a joint configuration that is committed',
-    );
+    expect(told(cluster.commit(0, 2))[0]).toBe('n1 stays in a committed joint configuration');
   });
 
   test('stays while it waits for an explicit request, or for another leader', () => {

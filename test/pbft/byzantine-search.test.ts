@@ -1,4 +1,4 @@
-/** PBFT among liars and bad networks; what colluding ones do is found by a search. */
+/** PBFT with Byzantine nodes and bad networks. A search finds the effects of collusion. */
 import { describe, expect, test } from 'vitest';
 import { run, timed, World } from '../../sim/engine/index.ts';
 import { failureOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/index.ts';
@@ -11,10 +11,10 @@ import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import { explore, only, swarm } from '../../sim/search/index.ts';
 import { shrink } from '../../sim/shrink/index.ts';
 
-/** Random lies for six seconds, in every way and beside random partitions; then no faults. */
-function liars(nodes: number, kinds: string): string {
+/** All kinds of Byzantine behaviour and random partitions for six seconds, then no faults. */
+function byzantineScenario(nodes: number, kinds: string): string {
   return `
-name: random liars among ${nodes} replicas
+name: random Byzantine nodes among ${nodes} replicas
 protocol: pbft
 options: { checkpoint_interval: 8 }
 cluster_config: { nodes: ${nodes} }
@@ -30,7 +30,7 @@ function worldOf(
   text: string,
   seed: string,
 ): { readonly world: World; readonly lies: () => number } {
-  const loaded = loadScenario(text, { file: 'liars.yaml', catalogue });
+  const loaded = loadScenario(text, { file: 'byzantine.yaml', catalogue });
   if (!loaded.ok) throw new Error(loaded.problems.map(({ message }) => message).join('\n'));
   let lies = 0;
   const observer = {
@@ -47,11 +47,11 @@ const until = (seconds: number) => ({ untilUs: seconds * SECOND, maxEvents: 2_00
 describe.each([
   [4, 1, 'liars, partitions, messages', 2],
   [7, 2, 'liars, messages', 2],
-])('%i replicas, %i of them liars (%s)', (nodes, f, kinds, seeds) => {
-  test(`agree, answer linearizably, and go on once faults end (${seeds} runs)`, () => {
+])('%i replicas, %i of them Byzantine (%s)', (nodes, f, kinds, seeds) => {
+  test(`agree, answer linearizably, and resume once faults end (${seeds} runs)`, () => {
     for (let seed = 1; seed <= seeds; seed++) {
       const name = `${nodes} ${kinds} ${seed}`;
-      const { world, lies } = worldOf(liars(nodes, kinds), name);
+      const { world, lies } = worldOf(byzantineScenario(nodes, kinds), name);
       expect(world.correctNodes).toHaveLength(nodes - f);
       expect(run(world, until(9)).violation, name).toBe(null);
       expect(lies(), name).toBeGreaterThan(20);
@@ -86,7 +86,7 @@ expect: violates
 beyond_tolerance: true
 `;
 
-test('with f + 1 liars a search finds two correct replicas that prepare different requests', () => {
+test('a search finds that f + 1 Byzantine nodes make correct replicas prepare differently', () => {
   const subject = subjectOf(twoOfFour, 'two-of-four.yaml', catalogue);
   const { found } = explore(searchOf(subject, { seed: '1', scope: { lies: 8 } }), { runs: 4096 });
   expect(found).not.toBe(null);
@@ -97,7 +97,7 @@ test('with f + 1 liars a search finds two correct replicas that prepare differen
   expect(byzantine?.length).toBeGreaterThan(0);
 });
 
-test('with f + 1 liars that collude a plan breaks agreement, and the search finds it', () => {
+test('f + 1 colluding nodes break agreement, and the search finds it', () => {
   const text = twoOfFour.replace(', pbft/prepared-unique', '');
   const subject = subjectOf(`${text}workload: { clients: 2 }\n`, 'collusion.yaml', catalogue);
   const { found } = explore(searchOf(subject, { seed: '1', portfolio: only(swarm) }), { runs: 20 });

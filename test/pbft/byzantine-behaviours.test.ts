@@ -1,11 +1,11 @@
-/** Each way to lie by itself, on PBFT: one liar of four replicas breaks nothing. */
+/** Each Byzantine behaviour alone: one Byzantine replica of four breaks nothing in PBFT. */
 import { describe, expect, test } from 'vitest';
 import { run, timed, World, type FaultAction } from '../../sim/engine/index.ts';
 import { behaviourNames, type BehaviourName } from '../../sim/faults/index.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 
-/** n2 lies as a backup, and as the primary of view 1, for n1 is cut off for a second. */
+/** n2 misbehaves as a backup, and as the primary of view 1 while n1 is partitioned. */
 const scenario = (behaviour: BehaviourName) => `
 name: one replica of four lies in one way
 protocol: pbft
@@ -23,12 +23,12 @@ duration: 7s
 const SECOND = 1_000_000;
 const MOST = 1_000_000;
 
-/** How a lie of this behaviour stands in a trace. */
+/** Recognizes this behaviour in a trace. */
 function isOf(behaviour: BehaviourName, { kind, how, skipped }: FaultAction): boolean {
   if (skipped !== undefined) return false;
   if (behaviour === 'twins') return kind === 'twin';
   if (behaviour === 'amnesia') return kind === 'amnesia';
-  // Who colludes and has nothing else to do tells another story.
+  // A colluding node with no other behaviour equivocates.
   return kind === 'lie' && how === (behaviour === 'collude' ? 'equivocate' : behaviour);
 }
 
@@ -49,7 +49,7 @@ describe.each(behaviourNames)('with a replica whose behaviour is %s', (behaviour
     expect(lies).toBeGreaterThan(0);
   });
 
-  test('every client goes on when the lies have ended', () => {
+  test('every client continues after the Byzantine behaviour ends', () => {
     const before = world.clients.map(({ sequence }) => sequence);
     run(world, { untilUs: 7 * SECOND, maxEvents: MOST });
     world.finish();

@@ -1,10 +1,10 @@
-/** PBFT among liars: f of them break nothing, f + 1 do. */
+/** PBFT with Byzantine nodes: f of them break nothing, but f + 1 do. */
 import { describe, expect, test } from 'vitest';
 import { run, timed, World } from '../../sim/engine/index.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 
-/** Liars, drawn from the seed, lie in drawn ways until `until`; then nobody does. */
+/** Randomly chosen Byzantine nodes misbehave randomly until `until`. */
 function worldOf(nodes: number, liars: number, seed: number): [World, untilUs: number] {
   const text = `
 name: replicas of PBFT that lie
@@ -20,11 +20,11 @@ random_faults: { until: 3s, kinds: [liars] }
 expect: holds
 beyond_tolerance: true
 `;
-  const { world, limits } = subjectOf(text, 'liars.yaml', catalogue).prepare(String(seed));
+  const { world, limits } = subjectOf(text, 'byzantine.yaml', catalogue).prepare(String(seed));
   return [new World(world, timed), limits.untilUs];
 }
 
-describe('with f liars', () => {
+describe('with f Byzantine nodes', () => {
   test.each([
     [4, 1, 1],
     [4, 1, 2],
@@ -32,7 +32,7 @@ describe('with f liars', () => {
     [4, 1, 4],
     [7, 2, 5],
   ])(
-    'of %i replicas every invariant holds, and all clients go on afterwards (f = %i, seed %i)',
+    'of %i replicas every invariant holds, and all clients continue afterwards (f = %i, seed %i)',
     (nodes, liars, seed) => {
       const [world, untilUs] = worldOf(nodes, liars, seed);
       run(world, { untilUs: untilUs - 1_000_000, maxEvents: 1_000_000 });
@@ -46,7 +46,7 @@ describe('with f liars', () => {
   );
 });
 
-test('with f + 1 liars some run breaks what is promised (seeds 1 to 10)', () => {
+test('with f + 1 Byzantine nodes, some run violates a guarantee (seeds 1 to 10)', () => {
   const broken = Array.from({ length: 10 }, (_, i) => i + 1).find((seed) => {
     const [world, untilUs] = worldOf(4, 2, seed);
     return run(world, { untilUs, maxEvents: 1_000_000 }).violation !== null;
@@ -54,10 +54,10 @@ test('with f + 1 liars some run breaks what is promised (seeds 1 to 10)', () => 
   expect(broken).toBeDefined();
 });
 
-// Its vote in a STATE is of the type `Checkpoin1`, and whoever keeps a proof sends it on.
-test("a liar's vote of an unknown type is no part of a proof (seed 54)", () => {
+// Its vote in a STATE has the type `Checkpoin1`, and a replica that keeps a proof forwards it.
+test("a Byzantine node's vote of an unknown type is not part of a proof (seed 54)", () => {
   const text = `
-name: a liar corrupts the proof of a checkpoint
+name: a Byzantine node corrupts the proof of a checkpoint
 protocol: pbft
 options:
   { tentative: true, read_only: true, checkpoint_interval: 3, max_batch: 1, view_change_ms: 20 }
