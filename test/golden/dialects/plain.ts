@@ -68,7 +68,7 @@ export const generalsDialect = plainDialect({
 
 export const overloadDialect = plainDialect({
   protocol: (rules) => erase(overload(rules as OverloadRules | undefined)),
-  options: { serviceMs: 10, runTimeoutMs: 50, recoverMs: 1000 },
+  options: { serviceMs: 10, patienceMs: 50, recoverMs: 1000 },
   timeout: 'served',
 });
 
