@@ -9,8 +9,8 @@ mutants:
     error: A request is begun that cannot be finished in time.
     world: plain
     file: overload/index.ts
-    find: waitedMs + serviceMs <= runTimeoutMs
-    replace: waitedMs <= runTimeoutMs
+    find: waitedMs + serviceMs <= patienceMs
+    replace: waitedMs <= patienceMs
   - id: sheds-one
     error: At most one stale request is thrown away after each answer.
     world: plain
