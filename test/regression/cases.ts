@@ -14,7 +14,7 @@ export interface Case {
 
 const known = new Map(invariants().map(({ invariant }) => [invariant.id, invariant]));
 
-/** Every mutant that violates something in some state: what only never happens needs time. */
+/** Every mutant that violates a safety invariant. Liveness violations need timed runs. */
 export const cases: readonly Case[] = [...catalogue.protocols.values()].flatMap((entry) =>
   entry.mutants
     .filter((mutant) => !mutant.control && safetyOf(mutant).length > 0)
@@ -27,12 +27,12 @@ export const missing: Readonly<Record<string, string>> = {
   'network-error-as-success': 'its history shows it at the end of a run; test/replication hunts it',
 };
 
-/** What of its violations a schedule can lead to. */
+/** A mutant's violations that a schedule can produce. */
 export function safetyOf({ violates }: MutantEntry): readonly string[] {
   return violates.filter((id) => !isEventual(known.get(id) ?? { id }));
 }
 
-/** The same world without the mutant: its clients belong to the protocol, too. */
+/** The same world without the mutant. The clients are replaced too, since they may be mutated. */
 export function withoutMutant(config: WorldConfig, entry: ProtocolEntry): WorldConfig {
   const protocol = entry.create([]);
   const { clients } = config;
@@ -46,7 +46,7 @@ export function folderOf(protocol: string): string {
   return `traces/${protocol}`;
 }
 
-/** The world in which a mutant is looked for, watched by the invariants that its record names. */
+/** The scenario in which a mutant is searched, checked by the invariants that its record names. */
 export function searched({ mutant, entry }: Case): Subject {
   const scenario = mutantScenario(mutant, entry);
   const watched = safetyOf(mutant);

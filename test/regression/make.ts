@@ -11,7 +11,7 @@ import { readTrace } from '../../sim/trace/index.ts';
 import { cases, folderOf, safetyOf, scripted, searched, type Case } from './cases.ts';
 import { allTraces, summaryOf } from './traces.ts';
 
-/** Violations that are looked for in each mutant, and runs of the search for each of them. */
+/** How many violations to find per mutant, and the number of search runs for each. */
 const STARTS = 6;
 const RUNS = 60_000;
 
@@ -57,7 +57,7 @@ function make(one: Case, args: readonly string[]): void {
   process.stdout.write(`${storyText(best.shrunk)}\n`);
 }
 
-/** What the script that the mutant brings along leads to. */
+/** The failure that the mutant's own script produces, if any. */
 function told(one: Case): Failure[] {
   const whole = scripted(one);
   if (whole === null) return [];

@@ -1,4 +1,4 @@
-/** Every script of a mutant: the named invariant fires at its last step, without it all is well. */
+/** Each mutant's script violates the named invariant at its last step, and only with the mutant. */
 import { describe, expect, test } from 'vitest';
 import { World, timed } from '../../sim/engine/index.ts';
 import { begin } from '../../sim/pipeline/notes.ts';
@@ -26,7 +26,7 @@ describe.each(scripts)('the script of $protocol/$id', ({ subject, violates, entr
     expect(before.violation).toBeNull();
   });
 
-  test('is survived, or refused, by the clean protocol', () => {
+  test('is harmless, or cannot be performed, with the correct protocol', () => {
     const config = withoutMutant(subject.prepare(seed).world, entry);
     const clean = new World(config, timed);
     followSteps(clean, steps);

@@ -1,4 +1,4 @@
-/** Regression traces: each still shows its error, and none of them is wrong about the protocol. */
+/** Each regression trace still shows its bug, and shows none in the correct protocol. */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -17,7 +17,7 @@ const files = [...traces].flatMap(([protocol, own]) =>
   [...own].map(([id, trace]) => ({ protocol, id, trace })),
 );
 
-/** Mutants that are nothing but an option: without them the option has to go, too. */
+/** Mutants that only set an option. Removing the mutant must also remove the option. */
 const options = ['retry-no-dedup'];
 
 describe.each(files)('the trace of $protocol/$id', ({ protocol, id, trace }) => {
@@ -34,13 +34,13 @@ describe.each(files)('the trace of $protocol/$id', ({ protocol, id, trace }) => 
     expect(one && safetyOf(one.mutant)).toContain(violation?.invariant);
   });
 
-  test('is what its scenario does by itself', () => {
+  test('matches a plain run of its scenario', () => {
     const run = runScenario(subject.prepare(seed));
     expect(run.script).toBeNull();
     expect(run.hash).toBe(trace.footer?.hash);
   });
 
-  test('is silent, or cannot happen, without the mutant', () => {
+  test('violates nothing, or cannot happen, without the mutant', () => {
     const { world: mutated } = subject.prepare(seed);
     const plain = { ...subject.scenario, mutants: [] };
     const config = options.includes(id)

@@ -16,7 +16,7 @@ test('5 nodes can tolerate 2 failures, not 3', () => {
   expect(result.error).toContain('2f+1');
 });
 
-test('lies take 3f+1 nodes', () => {
+test('Byzantine faults need 3f+1 nodes', () => {
   const byzantine = true;
   expect(validateCluster({ nodes: 4, failureTolerance: 1, byzantine }).valid).toBe(true);
   expect(validateCluster({ nodes: 4, failureTolerance: 2, byzantine })).toEqual({

@@ -1,4 +1,4 @@
-/** The map of the specification (map.md) does not lie. */
+/** Everything that the map of the specification (map.md) refers to exists. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 const folder = import.meta.dirname;
 const page = readFileSync(join(folder, 'map.md'), 'utf8');
 
-/** A link, and the names of tests that stand behind it, up to the next link. */
+/** Each link, with the test names that follow it up to the next link. */
 const places = [...page.matchAll(/\]\(([^)]+)\)([^[\n]*)/g)].map(([, path = '', behind = '']) => ({
   file: join(folder, path),
   names: [...behind.matchAll(/"([^"]+)"/g)].map(([, name = '']) => name),

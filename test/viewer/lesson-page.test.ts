@@ -33,7 +33,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     const { page, complaints } = await open('raft-figure-8.html');
     expect(await said(page)).toContain('Is it committed now?');
     expect(await page.locator('[role=grid]').count()).toBe(0);
-    expect(await page.textContent('body')).not.toMatch(/leader-completeness|overwritten, for/);
+    expect(await page.textContent('body')).not.toMatch(/leader-completeness|overwritten, because/);
     await page.keyboard.press('End');
     expect(await page.isDisabled('#lesson-next')).toBe(true);
     await page.click('text=Yes: a majority has it');
@@ -84,14 +84,14 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     for (const _beat of [1, 2, 3, 4, 5, 6]) await page.click('#lesson-next');
     await page.click('.try');
     await page.waitForSelector('#rows-1');
-    expect(await said(page)).toContain('nothing that was promised is overwritten');
+    expect(await said(page)).toContain('no committed entry is overwritten');
     expect(await page.textContent('.notice')).toContain('no invariant is violated');
     await page.click('#tab-scenario');
     const text = await page.inputValue('#scenario-text');
     expect(text).toContain('mutants: []');
     expect(text).not.toContain('lesson:');
     await page.click('text=next lesson');
-    expect(await page.textContent('h1')).toBe('One is one?');
+    expect(await page.textContent('h1')).toBe('Same position, different entry');
     await page.click('text=all lessons');
     const done = page.locator('[data-lesson] b:visible');
     expect(await done.count()).toBe(1);
