@@ -2,7 +2,9 @@
 export { check, register } from '../invariants/history/index.ts';
 export { search, simulate } from './simulate/index.ts';
 export type {
+  ClientTools,
   ComposeOptions,
+  FinalTools,
   FaultName,
   Faults,
   ProgramOptions,

@@ -7,3 +7,4 @@ export type { Searched, SearchOptions } from './searched.ts';
 export { simulate } from './simulate.ts';
 export type { Covered } from '../run/index.ts';
 export type { Simulated } from './simulated.ts';
+export type { ClientTools, FinalTools } from '../programs/index.ts';

@@ -2,9 +2,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { FINAL_CHECK } from '../engine/index.ts';
-import { clientFile } from '../programs/index.ts';
-import { countsOf, type Tally } from '../run/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+import { FAULTY_SHARE } from '../faults/index.ts';
+import { clientFile, lateServers } from '../programs/index.ts';
+import { countsOf, type Subject, type Tally } from '../run/index.ts';
+import { hasPhases, type Scenario } from '../scenario/index.ts';
 import { formatDuration } from '../values/index.ts';
 import { mistakes, type CheckedOptions } from './options.ts';
 
@@ -45,4 +46,22 @@ export function misspeltNotes({ client }: Scenario, tally: Readonly<Tally>): str
   return empty
     .filter(([name]) => !['"', "'", '`'].some((quote) => source.includes(quote + name + quote)))
     .map(([name]) => `finally reads noted('${name}'), which no client notes; check the spelling`);
+}
+
+/**
+ * Adds `ready` to the servers of a test without phases that listen only after its last fault. Null:
+ * there is none, and the test keeps its runs.
+ */
+export function withLateServers(options: CheckedOptions, subject: Subject): CheckedOptions | null {
+  if (hasPhases(subject.scenario)) return null;
+  const late = lateServers(subject.prepare('1'), options.durationUs * FAULTY_SHARE);
+  if (late.size === 0) return null;
+  const withReady = <Program>(programs: Readonly<Record<string, Program>>) =>
+    Object.fromEntries(
+      Object.entries(programs).map(([name, program]) => {
+        const port = late.get(name);
+        return [name, port === undefined ? program : { ...program, ready: { port } }];
+      }),
+    );
+  return { ...options, written: withReady(options.written), programs: withReady(options.programs) };
 }

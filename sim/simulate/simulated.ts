@@ -21,7 +21,7 @@ import { withServices } from './compose.ts';
 import { SimulationError } from './error.ts';
 import { againText, failureError, fileNameOf, MORE_TIME } from './failure.ts';
 import { mistakes, readOptions, type CheckedOptions } from './options.ts';
-import { misspeltNotes, phasesOf } from './phases.ts';
+import { misspeltNotes, phasesOf, withLateServers } from './phases.ts';
 
 /** What was done while nothing was found. */
 export interface Simulated {
@@ -44,7 +44,9 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   const options = readOptions(SCHISM_TIME ? withTime(filled, SCHISM_TIME) : filled, folder);
   const { runs, strategy, signal } = options;
   const seed = options.seed ?? seedOf(SCHISM_SEED);
-  const subject = await scenarioOf(options, folder, caller);
+  const asWritten = await scenarioOf(options, folder, caller);
+  const patient = withLateServers(options, asWritten);
+  const subject = patient === null ? asWritten : await scenarioOf(patient, folder, caller);
   // The setup runs now at the latest, so that it does not count as time of the search.
   subject.prepare(String(seed));
   const [loaded, cpu] = [performance.now(), process.cpuUsage()];

@@ -58,6 +58,7 @@ export class ProgramStory implements RunObserver {
   private printed: { node: number; text: string }[] = [];
   private statements: { node: number; log: LogEvent }[] = [];
   private sends: SendRecord[] = [];
+  private isStarting = false;
 
   begin(world: World): void {
     const { nodes, nodeIds } = world;
@@ -70,8 +71,10 @@ export class ProgramStory implements RunObserver {
     this.programs = nodes.map(({ state }) => (state as ProgramState).program);
     this.seen = nodes.map(() => DOWN);
     this.files = nodes.map(() => new Files());
-    const names = nodeIds.length > 9 ? `${nodeIds.length} nodes` : list(nodeIds);
-    this.timeline.add('process', [], `${names} ${verb(nodeIds.length, 'starts', 'start')}`);
+    const first = nodeIds.filter((_, i) => startsAtOnce(nodes[i]?.state as ProgramState));
+    const names = first.length > 9 ? `${first.length} nodes` : list(first);
+    this.timeline.add('process', [], `${names} ${verb(first.length, 'starts', 'start')}`);
+    this.isStarting = world.isStarting;
     this.record(-1);
   }
 
@@ -103,7 +106,14 @@ export class ProgramStory implements RunObserver {
     }
     if (kind === EventKind.timer && name === 'restart') this.restart('process', [actor]);
     if (this.fault !== null) this.recordFault(this.fault);
+    if (kind === EventKind.timer && name === 'begin' && this.isStarting) {
+      this.timeline.add('process', [actor], `${this.timeline.name(actor)} starts`);
+    }
     this.record(actor);
+    if (this.isStarting && !this.world.isStarting && this.world.now > 0) {
+      this.timeline.add('process', [], 'all programs are ready');
+    }
+    this.isStarting = this.world.isStarting;
     this.fault = null;
   }
 
@@ -214,6 +224,7 @@ export class ProgramStory implements RunObserver {
   private recordExit(node: number, before: Seen): void {
     const { process, ended } = this.seen[node] ?? DOWN;
     const name = this.timeline.name(node);
+    if (isRoutineEnd(this.world.nodes[node]?.state as ProgramState | null)) return;
     if (process === null) {
       // The process exited on SIGTERM. A crash or kill already has its fault's line.
       const hasExited = this.fault === null || this.fault.kind === 'stop';
@@ -248,6 +259,13 @@ export class ProgramStory implements RunObserver {
 
 const isRunning = ({ process, ended }: Seen = DOWN): boolean => process !== null && ended === null;
 
+/** A job that has run in the setup has ended without having had an input. */
+const startsAtOnce = ({ life }: ProgramState): boolean => life.version > 0;
+
+/** A client that has made its last call, or a job of the setup. */
+const isRoutineEnd = (state: ProgramState | null): boolean =>
+  state?.ended?.code === 0 && (!startsAtOnce(state) || state.reports?.since(0)[0]?.[0] === 'call');
+
 /** These invariants are checked at the end of the run, but the cause may be much earlier. */
 const isHang = ({ invariant }: Violation): boolean =>
   invariant.startsWith('eventually/') ||
@@ -263,14 +281,15 @@ function finalState({ nodes }: World): string {
   const named = (test: (state: ProgramState | null) => boolean) =>
     nodes.filter(({ state }) => test(state as ProgramState | null)).map(({ id }) => id);
   const down = named((state) => state === null);
-  const ended = named((state) => state !== null && state.ended !== null);
+  const ended = named((state) => state !== null && state.ended !== null && !isRoutineEnd(state));
+  const { length } = named((state) => !isRoutineEnd(state));
   const parts = [
     ended.length === 0 ? '' : `${list(ended)} ${verb(ended.length, 'has', 'have')} exited`,
     down.length === 0 ? '' : `${list(down)} ${verb(down.length, 'is', 'are')} down`,
   ].filter((part) => part !== '');
   if (parts.length > 0) return parts.join('; ');
-  if (nodes.length === 1) return `${nodes[0]?.id} is running`;
-  return `${nodes.length === 2 ? 'both' : `all ${nodes.length}`} programs are running`;
+  if (length === 1) return `${named((state) => !isRoutineEnd(state))[0]} is running`;
+  return `${length === 2 ? 'both' : `all ${length}`} programs are running`;
 }
 
 /** A search can delay a program without injecting a fault, so no other line would show it. */

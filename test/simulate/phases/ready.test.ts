@@ -85,3 +85,22 @@ test('mistakes in the order are reported together', async () => {
   expect(message).toContain('clients: the clients have nothing to run');
   expect(message).toContain('"job" is a client or a job');
 });
+
+test('a server that would miss all faults is waited for, even without `ready`', async () => {
+  const api = file('late.mjs', server(2000, '(_, observe) => (observe({ asked: true }), 200)'));
+  const load = file(
+    'load.mjs',
+    `import { connect } from 'node:net';
+    const ask = () => connect(3000, 'api').on('error', () => setTimeout(ask, 300));
+    ask().end();
+    setTimeout(() => connect(3000, 'api').end('GET / HTTP/1.0\\r\\n\\r\\n').resume(), 2500);`,
+  );
+  const message = await failureOf(
+    simulate({
+      ...few,
+      programs: { api: { run: api }, load: { run: load } },
+      always: { 'it is never asked': ({ api }) => !api.some((one) => 'asked' in one) },
+    }),
+  );
+  expect(message).toMatch(/2000 ms +All programs are ready/);
+});
