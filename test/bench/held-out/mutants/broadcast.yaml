@@ -66,8 +66,8 @@ mutants:
     error: The sequencer tells a place before it is written, and gives it again after a crash.
     world: total
     file: broadcast/index.ts
-    find: effects.persist(); tell(
-    replace: tell(
+    find: effects.persist(); sendToEach(
+    replace: sendToEach(
   - id: places-by-arrival
     error: Places are numbered as they arrive.
     world: total

@@ -11,7 +11,7 @@ mutants:
     error: An Accept for a compacted slot is confirmed.
     world: snapshots
     file: multi-paxos/acceptor.ts
-    find: 'tellChosen(rules, state, from, slot, effects);'
+    find: 'sendChosen(rules, state, from, slot, effects);'
     replace: "effects.send(from, { type: 'Accepted', ballot, slot });"
   - id: report-drops-last
     error: A promise leaves out the last accepted slot.
