@@ -104,11 +104,11 @@ test('the log has the first start; a trace runs code outside only when allowed',
   expect(err).toMatch(/^loading .*app\.mjs/);
 }, 30_000);
 
-test('a worker refuses a campaign with files outside its project', () => {
+test('a worker refuses a campaign with files outside its project', async () => {
   const file = written('queued.yaml', 'protocol: ./mine.mjs');
   const manifest = { id: 'c', targets: [{ file }] } as unknown as Manifest;
-  expect(() => admittedFiles(manifest, false)).toThrow('outside this project');
-  expect(admittedFiles(manifest, true)).toEqual([join(folder, 'mine.mjs')]);
+  await expect(admittedFiles(manifest, false)).rejects.toThrow('outside this project');
+  expect(await admittedFiles(manifest, true)).toEqual([join(folder, 'mine.mjs')]);
   expect(outsideProject([resolve('..odd.mjs'), resolve('../a.mjs')])).toEqual([
     resolve('../a.mjs'),
   ]);

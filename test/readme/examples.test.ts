@@ -1,9 +1,9 @@
 /**
  * The guide quotes examples: each is a file of this repository, and prints what the guide says.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { reportingTo, schedules } from '../../sim/property/index.ts';
@@ -49,4 +49,19 @@ test('a failed property prints what the guide shows', () => {
     return;
   }
   expect(`${said}\n`).toBe(block.exec(guide)?.[0]);
+});
+
+test("the README's Raft property fails with the lines that the README shows", async () => {
+  const blocks = /```ts\n([^]*?)```[^]*?```text\n([^]*?)```/.exec(
+    readFileSync('README.md', 'utf8'),
+  );
+  const [, example = '', shown = 'none'] = blocks ?? [];
+  const folder = resolve('out/readme-raft');
+  mkdirSync(folder, { recursive: true });
+  const own = example
+    .replace('{ reporter,', '{ reportingTo,')
+    .replace('reporter }', `reporter: reportingTo(${JSON.stringify(folder)}) }`);
+  writeFileSync(join(folder, 'raft.ts'), own);
+  await expect(import(join(folder, 'raft.ts'))).rejects.toThrow(shown);
+  rmSync(folder, { recursive: true });
 });

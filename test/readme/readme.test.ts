@@ -53,6 +53,13 @@ describe('the README', () => {
     expect(pages.filter((page) => !text.includes(`](${page})`))).toEqual([]);
   });
 
+  test('links only to files that the package ships', () => {
+    const { files } = JSON.parse(read('package.json')) as { files: string[] };
+    const links = text.match(/(?<=\]\()[^):#]+(?=[)#])/g) ?? [];
+    const isShipped = (link: string) => files.some((file) => `${link}/`.startsWith(`${file}/`));
+    expect(links.filter((link) => !isShipped(link))).toEqual([]);
+  });
+
   test('shows at least three commands with their output', () => {
     expect(shown.length).toBeGreaterThanOrEqual(3);
   });

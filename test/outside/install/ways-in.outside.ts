@@ -65,7 +65,7 @@ async function begin(project: Project, manager: Manager, flags = ''): Promise<st
 
 /** The README's test of programs, with the Redis stand-in: it fails, and its run replays. */
 async function findsTwoHolders(project: Project, runner: 'vitest' | 'node:test'): Promise<void> {
-  const [example = ''] = blocks('README.md', 'ts');
+  const [, example = ''] = blocks('README.md', 'ts');
   project.write('worker.ts', checkout.read('scenarios/programs/lock/worker.ts'));
   const file = runner === 'vitest' ? 'one.test.ts' : 'one.test.mjs';
   project.write(file, example.replace("'vitest'", `'${runner}'`));
