@@ -175,10 +175,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     const hosts = hostsOf(arranged.map(({ id }) => id));
     seats.push(...arranged.map((seat) => ({ ...seat, hosts })));
   }
-  const protocol = Object.assign(programsProtocol(seats), {
-    engines: [...engines],
-    obstacles,
-  });
+  const protocol = Object.assign(programsProtocol(seats), { engines: [...engines] });
   const isJudged = seats.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);
   const last = cluster.finally && new FinalCheck(cluster.finally, programs);
   const raft = raftInvariants(
@@ -192,6 +189,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     optionsSchema: z.strictObject({}),
     options: () => ({}),
     consistency: 'nothing',
+    obstacles,
     hosts: seats.map(({ id }) => id),
     ...(cluster.hasPhases === true && phasesOf(seats, setupSeat, cluster)),
     ...(last && { settle: () => last.settle() }),

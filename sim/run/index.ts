@@ -12,6 +12,7 @@ export {
   type RunEnding,
 } from './judge.ts';
 export { openScenario } from './open.ts';
+export { obstacleWarning } from './obstacles.ts';
 export { openRepeatable } from './repeatable.ts';
 export { subject, subjectOf, trySubject } from './subject.ts';
 export type { ProtocolModule, Subject, SubjectInput } from './subject.ts';

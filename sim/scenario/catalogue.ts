@@ -129,6 +129,8 @@ export interface ProtocolEntry {
   readonly lies?: OwnLies;
   /** The names of its nodes, where they are not n1, n2, …: then there are exactly these. */
   readonly hosts?: readonly NodeId[];
+  /** What its programs import although it cannot run in a simulation, each with its remedy. */
+  readonly obstacles?: readonly string[];
   /** It replicates the scenario's `state_machine` in place of the key-value store. */
   readonly hasOwnMachine?: true;
   /** Changes the world of a run, where the protocol has clients or a network of its own. */

@@ -13,7 +13,13 @@ import {
   type Target,
 } from '../pipeline/index.ts';
 import { catalogue, movedText, withCluster } from '../registry/index.ts';
-import { openRepeatable, trySubject, type Covered, type Subject } from '../run/index.ts';
+import {
+  obstacleWarning,
+  openRepeatable,
+  trySubject,
+  type Covered,
+  type Subject,
+} from '../run/index.ts';
 import { hasPhases, withClients, writeYaml } from '../scenario/index.ts';
 import { count } from '../story/index.ts';
 import { formatDuration } from '../values/index.ts';
@@ -49,6 +55,8 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   const subject = patient === null ? asWritten : await scenarioOf(patient, folder, caller);
   // The setup runs now at the latest, so that it does not count as time of the search.
   subject.prepare(String(seed));
+  const warning = obstacleWarning(subject);
+  if (warning !== null) console.warn(warning);
   const [loaded, cpu] = [performance.now(), process.cpuUsage()];
   const until = loaded + (options.timeMs ?? defaultTimeMs(loaded - called)) - FOR_FILES_MS;
   const isOutOfTime = () => performance.now() > until;

@@ -1,4 +1,5 @@
 /** `schism run`: validates all scenario files, then runs them one by one. */
+import { obstacleWarning } from '../../run/index.ts';
 import { basename, dirname, join } from 'node:path';
 import {
   annotate,
@@ -52,6 +53,8 @@ export async function runCommand(
       if (i > 0 && isInterrupted) break;
       if (i > 0 && flags.json !== true && flags.quiet !== true) io.print('\n');
       printHead(plan, flags, session);
+      const warning = obstacleWarning(plan.open);
+      if (warning !== null) io.note(`${warning}\n`);
       if (flags.verbose > 0) for (const remark of plan.open.remarks ?? []) io.note(`${remark}\n`);
       const outcome = await runOne(plan, flags, session, () => isInterrupted);
       cases.push(caseOf(outcome));

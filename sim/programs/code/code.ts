@@ -241,6 +241,8 @@ export class Code implements Sources {
     const value = valueOf(extname(path), bytes);
     if (value !== null) return { code: `module.exports = ${value};` };
     const code = bytes.toString().replace(/^#!/, '//');
+    // Node takes any unknown extension for CommonJS, as in .sequelizerc.
+    if (!SCRIPT.test(path)) return { code };
     const isListed = this.listed.has(path);
     const mayImport = isListed
       ? /^(?![ \t]*(?:\/?\*|\/\/)).*\bimport\s*\(/m

@@ -1,5 +1,6 @@
 /** Which files a file imports, as far as its text says it. */
 import type { Message } from 'esbuild';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { build, errorsOf, observePath, optionsIn, refusalOf } from './build.ts';
 import { packageOf, type Folders } from './located.ts';
@@ -71,8 +72,19 @@ const pathIn = (root: string, input: string) => resolve(root, input.replace(/ wi
 function leftToNode({ text, location }: Message, folders: Folders): string | null {
   if (location === null) return null;
   const path = resolve(folders[0], location.file);
-  if (packageOf(path, folders) === null) return null;
-  return /^Could not resolve "([^*]+)"$/.exec(text)?.[1] ?? path;
+  const name = /^Could not resolve "([^*]+)"$/.exec(text)?.[1];
+  if (packageOf(path, folders) !== null) return name ?? path;
+  if (name === undefined || name.startsWith('.')) return null;
+  const before = location.lineText.slice(0, location.column);
+  if (!/\b(?:require|import)\s*\(\s*$/.test(before)) return null;
+  const isConditional = /^\s|\bif\b|&&|\?|=>/.test(before);
+  return isConditional || hasAliases(folders) ? name : null;
+}
+
+/** Whether the project finds modules in ways that are known only when it runs. */
+function hasAliases([root]: Folders): boolean {
+  const manifest = resolve(root, 'package.json');
+  return existsSync(manifest) && /module-alias|NODE_PATH/.test(readFileSync(manifest, 'utf8'));
 }
 
 const endings = ['.js', '.mjs', '.cjs', '.jsx', '.ts', '.mts', '.cts', '.tsx', '.json'];

@@ -3,6 +3,7 @@
  * then those of the real package. It runs on a thread, because argon2 has no synchronous form.
  */
 import { spawnSync } from 'node:child_process';
+import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { serialize } from 'node:v8';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
@@ -28,10 +29,11 @@ const describeValue = (value) =>
     ? Object.fromEntries(Object.getOwnPropertyNames(value).map((key) => [key, value[key]]))
     : value;
 
-port.on('message', async ({ url, name, args, salt }) => {
+port.on('message', async ({ url, fallback, name, args, salt }) => {
   const result = { isAsync: false };
   try {
-    const loaded = await import(url);
+    const loaded = await import(url).catch((error) =>
+      fallback ? import(fallback) : Promise.reject(error));
     const exports = loaded.default ?? loaded;
     seed = salt;
     const value = name === null ? describe(exports) : exports[name](...deserialize(args));
@@ -76,7 +78,11 @@ export function callHasher(path: string, { name, args, key, salt }: HashCall): U
   if (thread?.done[0] !== 1) thread = startThread();
   const { port, done } = thread;
   Atomics.store(done, 0, 0);
-  port.postMessage({ url: pathToFileURL(path).href, name, args, salt });
+  // Package managers may skip the script that builds bcrypt 5. bcryptjs computes the same hashes.
+  const fallback = /[\\/]bcrypt[\\/]bcrypt\.js$/.test(path)
+    ? pathToFileURL(createRequire(import.meta.url).resolve('bcryptjs')).href
+    : null;
+  port.postMessage({ url: pathToFileURL(path).href, fallback, name, args, salt });
   Atomics.wait(done, 0, 0);
   const result = receiveMessageOnPort(port)?.message as Uint8Array;
   if (results.size >= MAX_RESULTS) results.clear();

@@ -86,7 +86,7 @@ export class Loader {
     return (this.ownMeta ??= { url, filename, dirname: posix.dirname(filename), main, resolve });
   }
   private find(name: string, how = ''): Source {
-    const source = running().birth.shared?.sources.resolve(how + name, this.place) ?? null;
+    const source = resolveAt(how + name, this.place) ?? findAlias(name, this.place);
     if ((source?.place ?? name).endsWith('.node')) {
       throw refusal(addOnProblem(addOnName(source?.place ?? name, this.place)));
     }
@@ -94,6 +94,31 @@ export class Loader {
     const code = `${how === '' ? '' : 'ERR_'}MODULE_NOT_FOUND`;
     const error = new Error(`Cannot find module '${name}'\nRequire stack:\n- ${this.place}`);
     throw Object.assign(error, { code, requireStack: [this.place] });
+  }
+}
+
+const resolveAt = (name: string, place: string): Source | null =>
+  running().birth.shared?.sources.resolve(name, place) ?? null;
+
+let isAskingHook = false;
+
+/** Looks in NODE_PATH, and then asks the hook that packages such as module-alias install. */
+function findAlias(name: string, place: string): Source | null {
+  if (/^[./]/.test(name) || isAskingHook) return null;
+  const { NODE_PATH } = running().own.process['env'] as NodeJS.ProcessEnv;
+  for (const folder of NODE_PATH?.split(':') ?? []) {
+    const found = resolveAt(posix.resolve(folder, name), place);
+    if (found !== null) return found;
+  }
+  const module = builtin('module') as { _resolveFilename(name: string, parent: object): string };
+  const parent = { id: place, filename: place, paths: lookupPaths(posix.dirname(place)) };
+  isAskingHook = true;
+  try {
+    return resolveAt(module._resolveFilename(name, parent), place);
+  } catch {
+    return null;
+  } finally {
+    isAskingHook = false;
   }
 }
 

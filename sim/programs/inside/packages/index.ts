@@ -14,6 +14,7 @@ const substitutes = new Map<string | null, (source: Source) => unknown>([
   ['argon2', createHasher],
   ['@node-rs/argon2', createHasher],
   ['thread-stream', () => ThreadStream],
+  ['@sentry/profiling-node', () => ({ nodeProfilingIntegration: () => ({ name: 'Profiling' }) })],
 ]);
 
 /** What a program gets in the place of a file's exports; undefined: the file is evaluated. */

@@ -1,0 +1,1 @@
+create table users (email text primary key, hash text not null);
