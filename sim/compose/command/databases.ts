@@ -48,7 +48,8 @@ export const prisma: Tool = (args, call, shell) => {
 
 export const drizzleKit: Tool = ([verb = '', ...args], call, shell) => {
   if (verb === 'studio') return (shell.frontEnd = 'drizzle-kit studio');
-  if (!/^(?:migrate|push)\b/.test(verb)) return 'other';
+  // `migrate` runs itself, because it also records which migrations it has applied.
+  if (!/^push\b/.test(verb)) return 'other';
   const names = [flagOf('config', args) ?? 'drizzle.config.ts', 'drizzle.config.js'];
   const config = readText(names.map((one) => shell.find(one, call)).find(Boolean) ?? '') ?? '';
   const folder = /\bout:\s*(['"`])(.*?)\1/.exec(config)?.[2] ?? 'drizzle';
