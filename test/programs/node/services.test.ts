@@ -24,7 +24,8 @@ async function expectAsInNode(file: string, env = {}): Promise<void> {
   expect(said.map((line) => line.replace('one: ', ''))).toEqual(real.trimEnd().split('\n'));
 }
 
-test.runIf(process.platform === 'linux')('fs.watch reports the changes in a folder', async () => {
+test('fs.watch reports the changes in a folder', async ({ skip }) => {
+  if (process.platform !== 'linux') skip('the events to compare with are those of Linux');
   write({
     'texts/deep/a': '',
     'watch.cjs': `
@@ -42,7 +43,7 @@ test.runIf(process.platform === 'linux')('fs.watch reports the changes in a fold
   await expectAsInNode('watch.cjs');
 });
 
-test('modules are found by NODE_PATH and by a hook, and an optional one may be absent', async () => {
+test('NODE_PATH and a hook find modules, and an optional one may be absent', async () => {
   write({
     'package.json': '{ "scripts": { "start": "NODE_PATH=lib node aliases.js" } }',
     'lib/first.js': 'module.exports = 1;',
