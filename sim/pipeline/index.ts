@@ -36,3 +36,4 @@ export {
 export { coveredIn, doubtsIn, summaryOf } from './summary.ts';
 export { tuned } from './tuning.ts';
 export { variantWorld } from './variants.ts';
+export { lateServersOf } from './target.ts';

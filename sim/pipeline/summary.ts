@@ -4,7 +4,7 @@ import { blockStrategyOf } from '../search/index.ts';
 import type { Ledger } from './ledger.ts';
 import { fastCheckPlace, integerSeed, type FastCheckPlace } from './run-seeds.ts';
 import type { Saved } from './save.ts';
-import { expectsViolation, hasPrograms, searchFor, type Target } from './target.ts';
+import { expectsViolation, hasPrograms, lateServersOf, searchFor, type Target } from './target.ts';
 
 interface Result {
   readonly ledger: Ledger;
@@ -50,7 +50,12 @@ export function summaryOf(
 
 /** Why a search that found nothing has not passed; empty when it has. */
 export function doubtsIn(target: Target, { runs, tally }: Ledger): string[] {
-  if (!expectsViolation(target)) return doubtsOf(target.subject.scenario, tally);
+  if (!expectsViolation(target)) {
+    const late = [...lateServersOf(target.subject)].map(
+      ([name, port]) => `${name} listens only after most faults; give it ready: { port: ${port} }`,
+    );
+    return [...doubtsOf(target.subject.scenario, tally), ...late];
+  }
   return [`what it expects was not shown in ${runs} runs of seed ${target.seed}`];
 }
 

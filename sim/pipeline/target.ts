@@ -1,5 +1,6 @@
 /** What is searched: a scenario with its rules and fault model, as worlds for the strategies. */
 import { isEventual, nodeName, type Invariant } from '../engine/index.ts';
+import { FAULTY_SHARE } from '../faults/index.ts';
 import { recorderOf } from '../history/index.ts';
 import { shownState, tallyRun, wantsViolation, type Subject } from '../run/index.ts';
 import { drawnTimeline, mayLie, PROGRAMS, searchedModelOf } from '../scenario/index.ts';
@@ -168,4 +169,12 @@ export function hasPrograms({ scenario }: Subject): boolean {
 /** Runs the `finally` that ended runs are waiting for. Callers await it at each pause of a run. */
 export function settlerOf({ catalogue }: Subject): () => Promise<void> | null {
   return catalogue.protocols.get(PROGRAMS)?.settle ?? (() => null);
+}
+
+/** The port of each server that listens only after the faults, unless it has `ready`. */
+export function lateServersOf(subject: Subject): ReadonlyMap<string, number> {
+  const { scenario } = subject;
+  if (!hasPrograms(subject) || scenario.maelstrom || hasTimeline(subject)) return new Map();
+  const { entry, world } = subject.prepare('1');
+  return entry.lateServers?.(world, scenario, scenario.duration * FAULTY_SHARE) ?? new Map();
 }

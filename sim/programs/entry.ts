@@ -19,6 +19,7 @@ import { FinalCheck } from './phases/final-check.ts';
 import { hostsFor, hostsOf } from './network/hosts.ts';
 import { asClient } from './phases/clients.ts';
 import { phasesOf } from './phases/index.ts';
+import { lateServers } from './phases/late-servers.ts';
 import { roleOf } from './phases/state.ts';
 import type { ServiceCheck } from '../scenario/index.ts';
 import { serviceChecks } from './service/checks.ts';
@@ -191,7 +192,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     consistency: 'nothing',
     obstacles,
     hosts: seats.map(({ id }) => id),
-    ...(cluster.hasPhases === true && phasesOf(seats, setupSeat, cluster)),
+    ...(cluster.hasPhases === true ? phasesOf(seats, setupSeat, cluster) : { lateServers }),
     ...(last && { settle: () => last.settle() }),
     invariants: [
       nothingRefused,

@@ -26,4 +26,3 @@ export { clientFile } from './phases/client-file.ts';
 export type { ClientTools } from './inside/phases/client.ts';
 export { findExit } from './service/exit.ts';
 export type { Finally, FinalTools } from './phases/call-finally.ts';
-export { lateServers } from './phases/late-servers.ts';

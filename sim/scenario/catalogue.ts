@@ -63,6 +63,12 @@ export interface Exhaustion {
 export interface ProtocolEntry {
   /** Runs a world until all its programs are ready; throws if they never are. */
   readonly awaitReady?: (world: World) => void;
+  /** Without phases: the port of each program that refuses connections until after `lateUs`. */
+  readonly lateServers?: (
+    world: WorldConfig,
+    scenario: Scenario,
+    lateUs: number,
+  ) => Map<string, number>;
   /** Runs the asynchronous checks that ended runs have asked for; null: none is waiting. */
   readonly settle?: () => Promise<void> | null;
   readonly name: string;

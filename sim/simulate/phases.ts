@@ -2,10 +2,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { FINAL_CHECK } from '../engine/index.ts';
-import { FAULTY_SHARE } from '../faults/index.ts';
-import { clientFile, lateServers } from '../programs/index.ts';
+import { lateServersOf } from '../pipeline/index.ts';
+import { clientFile } from '../programs/index.ts';
 import { countsOf, type Subject, type Tally } from '../run/index.ts';
-import { hasPhases, type Scenario } from '../scenario/index.ts';
+import type { Scenario } from '../scenario/index.ts';
 import { formatDuration } from '../values/index.ts';
 import { mistakes, type CheckedOptions } from './options.ts';
 
@@ -53,8 +53,7 @@ export function misspeltNotes({ client }: Scenario, tally: Readonly<Tally>): str
  * there is none, and the test keeps its runs.
  */
 export function withLateServers(options: CheckedOptions, subject: Subject): CheckedOptions | null {
-  if (hasPhases(subject.scenario)) return null;
-  const late = lateServers(subject.prepare('1'), options.durationUs * FAULTY_SHARE);
+  const late = lateServersOf(subject);
   if (late.size === 0) return null;
   const withReady = <Program>(programs: Readonly<Record<string, Program>>) =>
     Object.fromEntries(

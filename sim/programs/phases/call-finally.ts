@@ -7,10 +7,18 @@ import type { ProgramState } from '../protocol.ts';
 import { Asked, QuestionError } from './ask.ts';
 import { hasView, viewOf, type StandInView } from './views.ts';
 
+/** The names in a Compose file are unknown to the compiler; these need no check for `undefined`. */
+type UsualName =
+  'postgres' | 'db' | 'database' | 'redis' | 'cache' | 'maildev' | 'mailhog' | 'mailpit' | 'minio';
+
+/** Like parsed JSON, a note has whatever type the test takes it for. */
+type Noted = ReturnType<typeof JSON.parse>;
+
 /** Each stand-in under its host name, and the values that clients recorded with `note`. */
 export type FinalTools<Name extends string = string> = Readonly<
-  Record<Name | 'postgres' | 'redis', StandInView>
-> & { readonly noted: <Value = unknown>(name: string) => Value[] };
+  Record<Name | `${Name}-${number}`, StandInView> &
+    Record<string extends Name ? UsualName : never, StandInView>
+> & { readonly noted: <Value = Noted>(name: string) => Value[] };
 
 export type Finally = (tools: FinalTools) => unknown;
 
@@ -71,6 +79,7 @@ function viewsIn(world: World, programs: ProgramsConfig): Record<string, object>
 const nameOf = (error: unknown) => (Object(error) as Partial<Error>).name;
 
 const LONGEST = 1000;
+const MOST_LINES = 20;
 
 function findingOf(error: unknown): Finding {
   const thrown = Object(error) as Partial<Error> & { actual?: unknown; expected?: unknown };
@@ -85,7 +94,7 @@ function findingOf(error: unknown): Finding {
   const hasValues = more.length === 0 && 'actual' in thrown && thrown.expected !== undefined;
   const values = hasValues
     ? [`actual: ${shown(thrown.actual)}`, `expected: ${shown(thrown.expected)}`]
-    : [more.map((line) => line.trim()).join(' ')];
+    : more.slice(0, MOST_LINES);
   const place = placeOf(thrown.stack ?? '');
   const texts = [...values, place === null ? '' : `finally fails at ${place}`];
   const facts = texts.filter((one) => one !== '').map((one): Fact => ({ text: one }));

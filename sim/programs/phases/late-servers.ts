@@ -1,7 +1,8 @@
 /** Finds the servers that start so slowly that a test without phases would never reach them. */
 import { EventKind, ModuleError, NotSimulatedError } from '../../engine/index.ts';
 import { takeSteps, timed, World, type PendingEvent } from '../../engine/index.ts';
-import type { Prepared } from '../../scenario/index.ts';
+import type { WorldConfig } from '../../engine/index.ts';
+import type { Scenario } from '../../scenario/index.ts';
 import type { Part } from '../inside/part.ts';
 import { listens } from '../inside/net/ports.ts';
 import type { ProgramState } from '../protocol.ts';
@@ -14,7 +15,8 @@ const LIMIT_US = 180_000_000;
 
 /** The port of each program that refuses connections to it until after `lateUs`. */
 export function lateServers(
-  { world: config, scenario }: Prepared,
+  config: WorldConfig,
+  scenario: Scenario,
   lateUs: number,
 ): Map<string, number> {
   const late = new Map<string, number>();

@@ -11,7 +11,7 @@ type Word = string | number;
 type Command<Result> = (...args: Word[]) => Promise<Result>;
 
 /** Every command is a method, as in ioredis. */
-export interface RedisView {
+interface RedisView {
   /** `call('XLEN', 'events')` */
   readonly call: Command<unknown>;
   readonly get: Command<string | null>;

@@ -71,7 +71,10 @@ test('work that ends a minute after the last request is not held against a servi
 type Check = NonNullable<Parameters<typeof simulate<'cache' | 'api'>>[0]['finally']>;
 
 test.each<[string, Check]>([
-  ['finally failed: it has no postgres; it gets cache, noted', ({ postgres }) => postgres],
+  [
+    'finally failed: it has no postgres; it gets cache, noted',
+    (tools) => Reflect.get(tools, 'postgres'),
+  ],
   ['finally failed: cache: WRONGTYPE', ({ cache }) => cache.get('paths')],
   ["inconclusive: finally reads noted('stord')", ({ noted }) => noted('stord')],
   ['finally returned false', () => false],

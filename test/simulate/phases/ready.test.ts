@@ -103,4 +103,12 @@ test('a server that would miss all faults is waited for, even without `ready`', 
     }),
   );
   expect(message).toMatch(/2000 ms +All programs are ready/);
+  const path = file(
+    'early.yaml',
+    'programs: { api: { run: ./late.mjs }, load: { run: ./load.mjs } }\n' +
+      'duration: 1s\nfaults: [pause]',
+  );
+  const { code, out } = await cli(['search', path, '--runs', '4', '--seed', '1']);
+  expect(out).toContain('api listens only after most faults; give it ready: { port: 3000 }');
+  expect(code).toBe(3);
 });
