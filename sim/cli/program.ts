@@ -27,6 +27,7 @@ import { registerSchema } from './schema/index.ts';
 import { registerSearch } from './search/index.ts';
 import { registerShrink } from './shrink/index.ts';
 import { registerTrace } from './trace/index.ts';
+import { registerTry } from './try/index.ts';
 import { registerValidate } from './validate/index.ts';
 import { registerView } from './view/index.ts';
 
@@ -63,6 +64,7 @@ export function createProgram(io: Io): Command {
     .option('--no-color', 'never colour the output (same as NO_COLOR=1)')
     .option('--debug', 'show the stack trace of an internal error')
     .addHelpText('after', help);
+  registerTry(program, io);
   registerRun(program, io);
   registerSearch(program, io);
   registerCampaign(program, io);

@@ -31,14 +31,18 @@ const keys = z.looseObject({
 const printed = new Set<string>();
 
 /** Options without a valid `compose` are returned as they are, for `readOptions` to judge. */
-export async function withServices(options: unknown, folder: string): Promise<unknown> {
+export async function withServices(
+  options: unknown,
+  folder: string,
+  log: Pick<Console, 'warn'>,
+): Promise<unknown> {
   const { data } = keys.safeParse(options);
   if (data === undefined) return options;
   const { ComposeError, fillPrograms } = await import('../compose/index.ts');
   try {
     const { programs, compose } = fillPrograms(data.compose, data.programs, folder);
     const isNews = compose.leftOut.length + compose.notes.length > 0;
-    if (isNews && !printed.has(compose.summary)) console.warn(compose.summary);
+    if (isNews && !printed.has(compose.summary)) log.warn(compose.summary);
     printed.add(compose.summary);
     return { ...data, programs };
   } catch (error) {

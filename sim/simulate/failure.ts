@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { plainStyle, table, UsageError, writeWhole } from '../io/index.ts';
 import { lengthOf, save, stemOf, type Place, type Shortest } from '../pipeline/index.ts';
+import type { Saved } from '../pipeline/index.ts';
 import { rulesModule } from '../programs/index.ts';
 import { causeText, keptText, shrinkText } from '../report/index.ts';
 import { subjectOf, type Subject } from '../run/index.ts';
@@ -21,7 +22,18 @@ interface Test {
   readonly cpuMs: number;
 }
 
-export async function failureError(shortest: Shortest, test: Test): Promise<SimulationError> {
+export interface Reported {
+  readonly shortest: Shortest;
+  readonly saved: Saved;
+  /** With this seed, the first run of the test fails. */
+  readonly runSeed: number;
+}
+
+export async function failureError(
+  shortest: Shortest,
+  test: Test,
+  onSaved: (failure: Reported) => void,
+): Promise<SimulationError> {
   const { caller, runSeed, runs, cpuMs } = test;
   const notes: string[] = [];
   const style = plainStyle(notes);
@@ -29,6 +41,7 @@ export async function failureError(shortest: Shortest, test: Test): Promise<Simu
   const subject = await namingTest(shortest.failure.subject, test, place);
   const failure = { ...shortest.failure, subject };
   const saved = save({ ...shortest, failure }, subject, place, style);
+  onSaved({ shortest: { ...shortest, failure }, saved, runSeed });
   const message = [
     causeText(saved, style),
     shrinkText(saved),

@@ -6,5 +6,7 @@ export { search } from './search.ts';
 export type { Searched, SearchOptions } from './searched.ts';
 export { simulate } from './simulate.ts';
 export type { Covered } from '../run/index.ts';
-export type { Simulated } from './simulated.ts';
 export type { ClientTools, FinalTools } from '../programs/index.ts';
+export { SimulationError } from './error.ts';
+export type { Reported } from './failure.ts';
+export { openPrograms, simulated, type Simulated } from './simulated.ts';

@@ -25,7 +25,7 @@ import { count } from '../story/index.ts';
 import { formatDuration } from '../values/index.ts';
 import { withServices } from './compose.ts';
 import { SimulationError } from './error.ts';
-import { againText, failureError, fileNameOf, MORE_TIME } from './failure.ts';
+import { againText, failureError, fileNameOf, MORE_TIME, type Reported } from './failure.ts';
 import { mistakes, readOptions, type CheckedOptions } from './options.ts';
 import { misspeltNotes, phasesOf, withLateServers } from './phases.ts';
 
@@ -42,11 +42,32 @@ const FOR_FILES_MS = 300;
 /** A test that passes with fewer runs is told that it has not looked far. */
 const FEW_RUNS = 20;
 
-export async function simulated(given: unknown, caller: string | null): Promise<Simulated> {
+/** For a caller that reports a test in its own way, as `schism try` does. */
+export interface Watcher {
+  warn(text: string): void;
+  onRun?(run: number): void;
+  onSearched?(covered: Covered, hasFound: boolean): void;
+  onFailure?(failure: Reported): void;
+}
+
+const folderOf = (caller: string | null) => (caller === null ? process.cwd() : dirname(caller));
+
+/** The scenario that a test with these options would search. */
+export async function openPrograms(given: unknown, caller: string): Promise<Subject> {
+  const folder = folderOf(caller);
+  const filled = await withServices(given, folder, { warn() {} });
+  return scenarioOf(readOptions(filled, folder), folder, caller);
+}
+
+export async function simulated(
+  given: unknown,
+  caller: string | null,
+  watcher: Watcher = console,
+): Promise<Simulated> {
   const called = performance.now();
-  const folder = caller === null ? process.cwd() : dirname(caller);
+  const folder = folderOf(caller);
   const { SCHISM_SEED, SCHISM_TIME } = process.env;
-  const filled = await withServices(given, folder);
+  const filled = await withServices(given, folder, watcher);
   const options = readOptions(SCHISM_TIME ? withTime(filled, SCHISM_TIME) : filled, folder);
   const { runs, strategy, signal } = options;
   const seed = options.seed ?? seedOf(SCHISM_SEED);
@@ -67,14 +88,17 @@ export async function simulated(given: unknown, caller: string | null): Promise<
     isOutOfTime,
     ...(signal && { signal }),
     shrink: { isOutOfTime },
-    onSearched() {
+    isWanted: (run) => (watcher.onRun?.(run), true),
+    onSearched(searched) {
+      watcher.onSearched?.(coveredIn(target, searched), searched.found !== null);
       const { user, system } = process.cpuUsage(cpu);
       cpuMs = (user + system) / 1000;
     },
   }).catch((error: unknown) => withSeed(error, target, caller));
   if (shortest !== null) {
     const runSeed = seed + (ledger.found?.run ?? 0);
-    throw await failureError(shortest, { options, caller, runSeed, runs: ledger.runs, cpuMs });
+    const test = { options, caller, runSeed, runs: ledger.runs, cpuMs };
+    throw await failureError(shortest, test, (failure) => watcher.onFailure?.(failure));
   }
   signal?.throwIfAborted();
   // The test has not asked for each of the default faults.
@@ -85,7 +109,7 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   if (ledger.runs === 1 && runs > 1) doubts.push(`there was time for one run only. ${MORE_TIME}`);
   if (doubts.length > 0) throw new SimulationError(`inconclusive: ${doubts.join('\n')}`);
   if (ledger.runs < Math.min(FEW_RUNS, runs)) {
-    console.warn(`simulate had time for ${count(ledger.runs, 'run')} only. ${MORE_TIME}`);
+    watcher.warn(`simulate had time for ${count(ledger.runs, 'run')} only. ${MORE_TIME}`);
   }
   return { runs: ledger.runs, seed, covered: coveredIn(target, ledger) };
 }

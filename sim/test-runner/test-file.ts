@@ -3,10 +3,17 @@ import { posix } from 'node:path';
 import { quoted } from '../io/index.ts';
 import type { TestRunner } from './detect.ts';
 
-interface Test {
+interface TestFile {
   readonly comment?: readonly string[];
   /** The imported names, by module. */
   readonly imports: Readonly<Record<string, readonly string[]>>;
+  /** Code between the imports and the tests. */
+  readonly declarations?: string;
+  readonly tests: readonly Test[];
+}
+
+interface Test {
+  readonly comment?: string;
   /** As a string literal. */
   readonly title: string;
   /** The lines of an expression whose value is a promise. */
@@ -29,24 +36,30 @@ export function importPath(from: string, path: string): string {
   return /^\.\.?(?:\/|$)/.test(relative) ? relative : `./${relative}`;
 }
 
-export function testFileText(runner: TestRunner, test: Test): string {
-  const { comment = [], imports, title, body, timeoutMs } = test;
+export function testFileText(runner: TestRunner, file: TestFile): string {
+  const { comment = [], imports, declarations, tests } = file;
   const modules = { ...imports, ...(runner.module !== null && { [runner.module]: ['test'] }) };
-  const timeout = timeoutMs.toLocaleString('en').replaceAll(',', '_');
-  // Only node:test takes the timeout before the function.
-  const [before, after] =
-    runner.name === 'node' ? [` { timeout: ${timeout} },`, ''] : ['', `, ${timeout}`];
-  return [
+  const head = [
     ...comment.map((line) => `// ${line}`),
     ...Object.entries(modules).map(([module, names]) =>
       runner.syntax === 'import'
         ? `import { ${names.join(', ')} } from '${module}';`
         : `const { ${names.join(', ')} } = require('${module}');`,
     ),
-    '',
+  ];
+  const parts = [head.join('\n'), declarations, ...tests.map((test) => testText(runner, test))];
+  return `${parts.filter(Boolean).join('\n\n')}\n`;
+}
+
+function testText({ name }: TestRunner, { comment, title, body, timeoutMs }: Test): string {
+  const timeout = timeoutMs.toLocaleString('en').replaceAll(',', '_');
+  // Only node:test takes the timeout before the function.
+  const [before, after] =
+    name === 'node' ? [` { timeout: ${timeout} },`, ''] : ['', `, ${timeout}`];
+  return [
+    ...(comment === undefined ? [] : [`// ${comment}`]),
     `test(${title},${before} async () => {`,
     `  await ${body.join('\n  ')};`,
     `}${after});`,
-    '',
   ].join('\n');
 }

@@ -154,6 +154,11 @@ export const layers: readonly Layer[] = [
     ],
     packages: ['zod'],
   },
+  {
+    folder: 'sim/try',
+    may: sim('simulate compose test-runner programs story run trace scenario faults engine io'),
+    packages: ['fast-check', 'yaml'],
+  },
   // What the package exports under its own name.
   { folder: 'sim/api', may: everything },
   { folder: 'sim/index.ts', may: [...sim('simulate programs'), 'invariants'] },

@@ -49,21 +49,25 @@ export function programsExample(runner: TestRunner): Readonly<Record<string, str
   const run = (name: string) => `{ run: '${importPath(shopTest(runner), path(name))}' }`;
   const test = testFileText(runner, {
     imports: { schism: ['simulate'] },
-    title: "'no order is charged twice'",
-    body: [
-      'simulate({',
-      '  programs: {',
-      `    payments: ${run('payments')},`,
-      `    shop: ${run('shop')},`,
-      '  },',
-      "  faults: ['partition', 'pause'],",
-      '  always: {',
-      "    'each order is charged once': ({ payments }) =>",
-      '      payments.every(({ charges, orders }) => charges === orders),',
-      '  },',
-      '})',
+    tests: [
+      {
+        title: "'no order is charged twice'",
+        body: [
+          'simulate({',
+          '  programs: {',
+          `    payments: ${run('payments')},`,
+          `    shop: ${run('shop')},`,
+          '  },',
+          "  faults: ['partition', 'pause'],",
+          '  always: {',
+          "    'each order is charged once': ({ payments }) =>",
+          '      payments.every(({ charges, orders }) => charges === orders),',
+          '  },',
+          '})',
+        ],
+        timeoutMs: 60_000,
+      },
     ],
-    timeoutMs: 60_000,
   });
   return {
     [path('payments')]: isTyped ? typed(payments) : payments,

@@ -32,9 +32,13 @@ export const testText = (runner: TestRunner, scenario: string): string =>
       'To see it fail, uncomment the last line of leader-crash.yaml.',
     ],
     imports: { schism: ['search'] },
-    title: "'no schedule violates an invariant'",
-    body: [`search('${scenario}', { runs: 500 })`],
-    timeoutMs: 120_000,
+    tests: [
+      {
+        title: "'no schedule violates an invariant'",
+        body: [`search('${scenario}', { runs: 500 })`],
+        timeoutMs: 120_000,
+      },
+    ],
   });
 
 export const workflowText = (install: string, test: string) => `\

@@ -76,7 +76,14 @@ export interface Hosts {
   /** The nodes of the programs that have this name, or have it among their `hosts`. */
   nodesNamed?(name: string): readonly NodeId[];
   /** Where a connection to a loopback port goes if nothing listens there. */
-  forward?(port: number): { readonly node: NodeId; readonly port: number } | null;
+  forward?(port: number): Forwarded | null;
+}
+
+export interface Forwarded {
+  readonly node: NodeId;
+  readonly port: number;
+  /** The target shares the developer's machine, so it may listen on its loopback only. */
+  readonly isLocal: boolean;
 }
 
 /** A compiled file: called once for each life, with what belongs to it. */

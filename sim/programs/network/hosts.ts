@@ -1,7 +1,7 @@
 /** The names and addresses of the nodes, and the ports that are forwarded from `localhost`. */
 import type { NodeId } from '../../engine/index.ts';
 import { hostNames, type ProgramConfig, type ProgramsConfig } from '../../scenario/index.ts';
-import type { Hosts } from '../inside/running.ts';
+import type { Forwarded, Hosts } from '../inside/running.ts';
 import { standIns } from '../stand-ins/index.ts';
 
 /** 10.0.0.1 is the first node. */
@@ -18,7 +18,7 @@ export function hostsOf(ids: readonly NodeId[]): Hosts {
 export function hostsFor(self: string, programs: ProgramsConfig, isContainer: boolean): Hosts {
   const shared = new Map<string, NodeId[]>();
   // Port 0 stands for every port.
-  const forwarded = new Map<number, { node: NodeId; port: number }>();
+  const forwarded = new Map<number, Forwarded>();
   for (const [name, config] of Object.entries(programs)) {
     const ids = hostNames({ [name]: config });
     for (const host of new Set([name, ...(config.hosts ?? [])].map((one) => one.toLowerCase()))) {
@@ -26,9 +26,11 @@ export function hostsFor(self: string, programs: ProgramsConfig, isContainer: bo
       if (alias !== 'localhost') shared.set(alias, [...(shared.get(alias) ?? []), ...ids]);
       if (alias !== 'localhost' || name === self || isContainer) continue;
       const ports = portsOf(config);
+      const isLocal = from === undefined && !Object.hasOwn(standIns, config.run);
       for (const port of from === undefined ? ports : [Number(from)]) {
         const target = Number(to ?? (ports.includes(port) ? port : ports[0] || port));
-        if (!forwarded.has(port)) forwarded.set(port, { node: ids[0] as NodeId, port: target });
+        if (!forwarded.has(port))
+          forwarded.set(port, { node: ids[0] as NodeId, port: target, isLocal });
       }
     }
   }
@@ -37,7 +39,7 @@ export function hostsFor(self: string, programs: ProgramsConfig, isContainer: bo
     nodesNamed: (name) => shared.get(name) ?? [],
     forward(port) {
       const found = forwarded.get(port) ?? forwarded.get(0);
-      return found === undefined ? null : { node: found.node, port: found.port || port };
+      return found === undefined ? null : { ...found, port: found.port || port };
     },
   };
 }

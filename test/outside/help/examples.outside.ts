@@ -24,6 +24,7 @@ consistency_requirement: linearizable
 {:process 1 :type :invoke :f :read :value nil}
 {:process 1 :type :ok :f :read :value 1}
 `,
+  'server.js': `require('node:http').createServer((_, response) => response.end()).listen(80);`,
   'echo.js': node('simple'),
   'raft.js': node('raft'),
 };
@@ -55,8 +56,8 @@ function shell(line: string, cwd: string): Promise<{ code: number | null; output
 }
 
 const commands = createProgram(processIo()).commands.map((command) => command.name());
-/** These have no examples in their help. */
-const withoutExamples = ['init', 'try'];
+/** This has no examples in its help. */
+const withoutExamples = ['init'];
 
 test.each(['', ...commands.filter((name) => !withoutExamples.includes(name))])(
   'the examples of `schism %s --help` work',

@@ -129,8 +129,9 @@ export class Dialer {
     const ends = { remoteAddress: to ?? address, remotePort: port, localAddress, localPort };
     const isFree = to !== undefined && findListener(it.servers, { port, to }) === undefined;
     const far = isFree ? it.birth.hosts.forward?.(port) : null;
-    if (far) socket.open(far.node, { port: far.port, from: localPort }, ends);
-    else socket.open(peer, { port, from: localPort, ...(to !== undefined && { to }) }, ends);
+    const keepsAddress = to !== undefined && far?.isLocal !== false;
+    const opening = { port: far?.port ?? port, from: localPort, ...(keepsAddress && { to }) };
+    socket.open(far?.node ?? peer, opening, ends);
   }
 
   private problemWith(address: string, isLocal: boolean): Error | null {

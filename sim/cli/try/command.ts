@@ -1,0 +1,87 @@
+/** Runs `schism try`, and prints its progress and its result. */
+import { integerSeed } from '../../pipeline/index.ts';
+import { requestsText } from '../../run/index.ts';
+import { count } from '../../story/index.ts';
+import { tryService, type Progress, type Report } from '../../try/index.ts';
+import { InputError, milliseconds, MOST_RUNS, wholeNumber } from '../input/index.ts';
+import { chooseSeed, ExitCode, Interruption, LiveLine, quoted } from '../terminal/index.ts';
+import { UsageError, type Session } from '../terminal/index.ts';
+import type { TryFlags } from './flags.ts';
+
+const EXIT_CODES = {
+  passed: ExitCode.ok,
+  failed: ExitCode.violated,
+  inconclusive: ExitCode.inconclusive,
+} as const;
+
+export async function tryCommand(
+  urls: readonly string[],
+  flags: TryFlags,
+  session: Session,
+): Promise<ExitCode> {
+  const { io, exact } = session;
+  const budget = budgetOf(flags, io.env['SCHISM_SEED']);
+  const line = new LiveLine(io);
+  const interruption = new Interruption(io, 'what was found so far is reported');
+  let current = '';
+  const progress: Progress = {
+    onSummary(text) {
+      line.clear();
+      if (flags.json !== true) io.print(`${text}\n`);
+    },
+    onStep(step, run) {
+      if (run !== undefined) return line.show(() => `${step}: ${count(run, 'run')}`);
+      line.clear();
+      if (step !== current) io.note(session.paint.dim(`… ${(current = step)}`) + '\n');
+    },
+  };
+  try {
+    const options = { ...flags, ...budget, urls, signal: interruption.signal };
+    const report = await tryService(options, progress).finally(() => line.clear());
+    if (flags.json === true) exact.print(`${JSON.stringify(report)}\n`);
+    else io.print(reportText(report, session));
+    const isCutShort = interruption.isOn && report.verdict !== 'failed';
+    return isCutShort ? ExitCode.interrupted : EXIT_CODES[report.verdict];
+  } finally {
+    interruption.ignore();
+  }
+}
+
+function budgetOf(flags: TryFlags, seedOfEnv: string | undefined) {
+  const problems: string[] = [];
+  const read = (value: () => number) => {
+    try {
+      return value();
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      return problems.push(error.message);
+    }
+  };
+  const budget = {
+    runs: read(() => wholeNumber('--runs', flags.runs, MOST_RUNS, 2)),
+    timeMs: read(() => milliseconds('--time', flags.time)),
+    seed: read(() => integerSeed(chooseSeed(flags.seed, undefined, seedOfEnv)) >>> 0),
+  };
+  if (problems.length > 0) throw new InputError([], problems);
+  return budget;
+}
+
+function reportText(report: Report, { paint, call }: Session): string {
+  const { verdict, readyMs, runs, requests, findings, doubts, test, seed } = report;
+  const sent = Object.keys(requests).length === 0 ? '' : `, ${requestsText(requests)}`;
+  const ms = readyMs ?? 0;
+  const ready = `Ready after ${ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`}.`;
+  const passed = 'No process exited, the service recovered, no request hung or was dropped.';
+  const lines = [
+    ...(runs === 0 ? [] : [`${ready} ${count(runs, 'run')}${sent}. Seed ${seed}.`]),
+    ...(verdict === 'passed' ? [`${paint.good(paint.yes)} ${passed}`] : []),
+    ...findings.flatMap(({ message, trace, page }) => [
+      `${paint.bad(paint.no)} ${message}`,
+      ...(trace === null ? [] : [paint.dim(`  ${call} explain ${quoted(trace)}`)]),
+      ...(page === null ? [] : [paint.dim(`  ${page}`)]),
+    ]),
+    ...doubts.map((doubt) => `${paint.warn(paint.open)} inconclusive: ${doubt}`),
+    ...(test === null ? [] : [`Wrote ${test.file}`, `  ${test.command}`]),
+  ];
+  return lines.map((one) => `${one}\n`).join('');
+}

@@ -1,0 +1,14 @@
+/** The flags of `schism try`. */
+import type { GlobalOptions } from '../terminal/index.ts';
+
+export interface TryFlags extends GlobalOptions {
+  readonly compose?: string;
+  readonly run?: string;
+  readonly service?: string;
+  readonly openapi?: string;
+  readonly setup?: string;
+  readonly runs: string;
+  readonly time: string;
+  readonly seed?: string;
+  readonly json?: boolean;
+}

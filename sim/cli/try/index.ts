@@ -1,0 +1,51 @@
+/** The options and help of `schism try`. */
+import { Option, type Command } from 'commander';
+import { helpAfterOptions, sessionOf, type Io } from '../terminal/index.ts';
+import type { TryFlags } from './flags.ts';
+
+export function registerTry(program: Command, io: Io): void {
+  program
+    .command('try')
+    .summary('test the service in this folder under faults, and write a test for it')
+    .description(
+      'Runs the services of the Compose file, or else `npm start` with .env, and sends them ' +
+        'requests while their dependencies fail. It needs no test and no rule.',
+    )
+    .argument('[urls...]', `requests to send: /orders, or 'POST /orders {"id":1}'`)
+    .option('--compose <file>', 'the Compose file (default: the one in this folder)')
+    .addOption(
+      new Option('--run <command>', 'start the service by this command').conflicts('compose'),
+    )
+    .option('--service <name>', 'the service that gets the requests')
+    .option('--openapi <file>', 'the OpenAPI document, or the path at which it is served')
+    .option('--setup <command>', "run this first, such as 'npm run migrate'")
+    .option('--runs <n>', 'stop after this many runs', '200')
+    .option('--time <duration>', 'stop after this time, without loading', '60s')
+    .option('-s, --seed <seed>', 'a number or any word (default: random)')
+    .option('--json', 'print the result as JSON')
+    .addHelpText('after', help)
+    .action(async (urls: string[], _flags: object, command: Command) => {
+      const flags = command.optsWithGlobals<TryFlags>();
+      const { tryCommand } = await import('./command.ts');
+      io.exit(await tryCommand(urls, flags, sessionOf(io, flags)));
+    });
+}
+
+const help = helpAfterOptions({
+  examples: [
+    ['Test the service in this folder', 'schism try'],
+    ['Send your own requests', `schism try /orders 'POST /orders {"id":1}'`],
+  ],
+  notes: [
+    'It checks that no process exits, that the service answers again after the last fault, that ' +
+      'no request hangs, and that SIGTERM drops no request in flight.',
+    'Requests come from the URLs, the health check and an OpenAPI document. It contacts no real ' +
+      'host, and overwrites no test.',
+  ],
+  exitCodes: {
+    0: 'all checks passed',
+    1: 'a check failed',
+    2: 'invalid input or options',
+    3: 'inconclusive: the service did not start, or no request succeeded',
+  },
+});

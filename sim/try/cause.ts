@@ -1,0 +1,90 @@
+/** Says in one line what failed, under which fault, and where in the user's code. */
+import { stripVTControlCharacters } from 'node:util';
+import type { Violation, World } from '../engine/index.ts';
+import type { TimedFault } from '../faults/index.ts';
+import { findExit, findWaits, type ProgramState } from '../programs/index.ts';
+import { subjectOf } from '../run/index.ts';
+import type { Reported } from '../simulate/index.ts';
+import { runScenario } from '../trace/index.ts';
+
+type Life = ProgramState['life'];
+
+export interface Cause {
+  readonly text: string;
+  /** `src/db.ts:12`; null if no line is known. */
+  readonly place: string | null;
+}
+
+export function causeOf(reported: Reported): Cause {
+  const { violation } = reported.saved;
+  const { invariant, message } = violation;
+  const { node = violation.node ?? '', request } = (violation.witness ?? {}) as Record<
+    string,
+    string
+  >;
+  const when = whenText(reported.shortest.failure.timeline?.faults ?? []);
+  const life = lifeAtEnd(reported, violation, node);
+  if (life === null) return { text: `${message}, ${when}`, place: null };
+  if (invariant === 'service/no-hang') {
+    const { pending, sockets } = findWaits(life, violation.at / 1000 - 60_000);
+    const place = pending[0]?.place ?? [...sockets.values()].at(-1) ?? null;
+    const why = place === null ? 'its handler sends no response' : 'it waits without a timeout';
+    return { text: `${node} never answers ${request} ${when}: ${why}`, place };
+  }
+  const end = life.lastTurn.end;
+  if (invariant === 'service/graceful-shutdown') {
+    const place = end === null ? null : findExit(life).place;
+    const how = end === null ? 'closes the connection' : 'exits';
+    const isUnhandled = end?.code === 143 && place === null;
+    const why = isUnhandled ? 'it has no SIGTERM handler' : `it ${how} before it has answered`;
+    return { text: `${node} drops ${request} on SIGTERM: ${why}`, place };
+  }
+  if (end === null) return { text: message.replace(/(?=: )|$/, ` ${when}`), place: null };
+  const { emitter, place } = findExit(life);
+  const head = `${node} exits ${when}`;
+  if (end.error === undefined) {
+    return { text: `${head}: its exit code is ${end.code}, and nothing restarts it`, place };
+  }
+  if (emitter !== null) return { text: `${head}: its ${emitter} has no "error" listener`, place };
+  const [first = '', ...frames] = stripVTControlCharacters(end.error).split('\n');
+  const own = frames
+    .map((frame) => /^ {4}at (?:.* \()?(.+:\d+):\d+\)?$/.exec(frame)?.[1])
+    .find((one) => one?.includes('node_modules/') === false);
+  const text = `${head}: uncaught ${first.slice(0, 200)}`;
+  return { text, place: own ?? findWaits(life, Infinity).resumed };
+}
+
+/** The latest process of a node in the shrunk run, which is run once more for this. */
+function lifeAtEnd({ saved, shortest }: Reported, violation: Violation, id: string): Life | null {
+  if (saved.kept?.hasSchedule !== true) return null;
+  const { subject, seed } = shortest.failure;
+  const prepared = subjectOf(saved.kept.text, subject.file, subject.catalogue).prepare(seed);
+  let life: Life | null = null;
+  let world: World;
+  const observer = {
+    begin: (begun: World) => void (world = begun),
+    afterEvent() {
+      const state = world.nodes.find((one) => one.id === id)?.state as ProgramState | null;
+      life = state?.life ?? life;
+    },
+  };
+  const run = runScenario(prepared, { observers: [observer] });
+  return run.violation?.invariant === violation.invariant ? life : null;
+}
+
+const EVENTS: Readonly<Record<string, (names: string) => string>> = {
+  kill: (names) => `${names} restarts`,
+  stop: (names) => `${names} receives SIGTERM`,
+  crash: (names) => `${names} crashes`,
+  break: (names) => `the connections of ${names} are reset`,
+};
+
+function whenText(faults: readonly TimedFault[]): string {
+  const events = faults
+    .filter(({ fault }) => !/^(?:restart|heal|resume)$/.test(fault.kind))
+    .map(({ fault }) => {
+      const names = 'nodes' in fault ? [fault.nodes].flat().join(' and ') : '';
+      return EVENTS[fault.kind]?.(names) ?? 'the network splits';
+    });
+  return events.length === 0 ? 'even without faults' : `when ${[...new Set(events)].join(' and ')}`;
+}

@@ -1,0 +1,99 @@
+/** The stand-ins that the variables of a `.env` file imply. */
+
+type Env = Readonly<Record<string, string>>;
+
+export interface Implied {
+  /** By the name of the stand-in, which is also its host name: its addresses on `localhost`. */
+  readonly standIns: ReadonlyMap<string, readonly string[]>;
+  /** Replaces the addresses of other hosts, so that a test contains no value of the file. */
+  readonly env: Env;
+  readonly notes: readonly string[];
+}
+
+interface Kind {
+  readonly name: string;
+  readonly port: number;
+  readonly scheme: string;
+  isUrl(url: URL, variable: string): boolean;
+  /** Matches what comes before `_HOST`. */
+  readonly prefix: RegExp;
+}
+
+const kind = (name: string, port: number, schemes: RegExp, prefix: RegExp): Kind => ({
+  name,
+  port,
+  scheme: name,
+  prefix,
+  isUrl: ({ protocol }) => schemes.test(protocol),
+});
+
+const S3 = /(?:^|_)(?:S3|MINIO)(?:_|$)/;
+
+const KINDS: readonly Kind[] = [
+  kind('postgres', 5432, /^postgres(?:ql)?:/, /(?:^|_)(?:PG|POSTGRES(?:QL)?|DB|DATABASE|TYPEORM)$/),
+  kind('redis', 6379, /^rediss?:/, /(?:^|_)(?:REDIS|VALKEY)$/),
+  kind('smtp', 25, /^smtps?:/, /(?:^|_)(?:SMTP|E?MAIL(?:ER)?)$/),
+  kind('mqtt', 1883, /^mqtts?:/, /(?:^|_)MQTT$/),
+  {
+    ...kind('s3', 9000, /^http/, S3),
+    scheme: 'http',
+    isUrl: ({ protocol }, name) =>
+      protocol.startsWith('http') && S3.test(name) && /ENDPOINT/.test(name),
+  },
+];
+
+const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
+  [/^(?:mysql|mariadb)\b|^3306$/, 'MySQL'],
+  [/^mongodb\b|^27017$/, 'MongoDB'],
+  [/^(?:sqlite3?\b|file:.*\.(?:db|sqlite3?)\b)/, 'SQLite'],
+  [/^amqps?:|^5672$/, 'RabbitMQ'],
+  [/^kafka:|:9092\b/, 'Kafka'],
+];
+
+const unsupportedIn = (value = '') => UNSUPPORTED.find(([pattern]) => pattern.test(value))?.[1];
+
+const isLocal = (host: string) => /^(?:localhost|127\.0\.0\.1|\[?::1\]?)$/.test(host);
+
+export function impliedBy(variables: Env): Implied {
+  const standIns = new Map<string, readonly string[]>();
+  const env: Record<string, string> = {};
+  const notes: string[] = [];
+  const add = ({ name, port }: Kind, localPort: string | null) => {
+    const from = Number(localPort) || port;
+    const local = localPort === null ? [] : [`localhost:${from}${from === port ? '' : `:${port}`}`];
+    standIns.set(name, [...new Set([...(standIns.get(name) ?? []), ...local])]);
+  };
+  for (const [name, value] of Object.entries(variables)) {
+    const unsupported = unsupportedIn(value);
+    if (unsupported !== undefined) notes.push(`${name}: ${unsupported} is not supported`);
+    const url = URL.parse(value);
+    const ofUrl = url === null ? undefined : KINDS.find((one) => one.isUrl(url, name));
+    if (url !== null && ofUrl !== undefined) {
+      // Stand-ins for these have no TLS, and Redis rejects a password that it does not have.
+      const isSecured =
+        /(?<!postgre)(?<!redi)s:$|^rediss:/.test(url.protocol) || /ssl/.test(url.search);
+      const isUsable =
+        isLocal(url.hostname) && !isSecured && !(ofUrl.name === 'redis' && url.password);
+      add(ofUrl, isUsable ? url.port : null);
+      if (!isUsable) env[name] = simulatedUrl(ofUrl, url);
+    }
+    const [, prefix = '', joint = ''] = /^(.*?)(_?)HOST(?:NAME)?$/.exec(name) ?? [];
+    const beside = (word: string) => `${prefix}${joint}${word}`;
+    const ofHost = KINDS.find((one) => one.prefix.test(prefix));
+    const isOther = ['PORT', 'TYPE', 'DIALECT', 'CLIENT', 'CONNECTION'].some((word) =>
+      unsupportedIn(variables[beside(word)]),
+    );
+    if (ofHost === undefined || value === '' || value.includes('://') || isOther) continue;
+    const port = variables[beside('PORT')];
+    add(ofHost, isLocal(value) ? (port ?? '') : null);
+    if (!isLocal(value)) env[name] = ofHost.name;
+    if (!isLocal(value) && port !== undefined) env[beside('PORT')] = String(ofHost.port);
+    if (ofHost.name === 'redis' && variables[beside('PASSWORD')]) env[beside('PASSWORD')] = '';
+  }
+  return { standIns, env, notes };
+}
+
+function simulatedUrl({ name, scheme, port }: Kind, { pathname }: URL): string {
+  if (name === 'postgres') return `postgres://postgres@postgres:${port}/postgres`;
+  return `${scheme}://${name}:${port}${/^\/\d+$/.test(pathname) ? pathname : ''}`;
+}

@@ -1,0 +1,162 @@
+/** Generates requests for the operations of an OpenAPI 3 or Swagger 2 document. */
+import * as fc from 'fast-check';
+import type { Arbitrary } from 'fast-check';
+import { fieldsOf, listOf, resolved, Schemas, type Fields } from './schemas.ts';
+
+export interface HttpRequest {
+  readonly method: string;
+  /** With its query. */
+  readonly path: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: string;
+}
+
+export interface Generated {
+  readonly requests: readonly HttpRequest[];
+  /** How many operations have requests. */
+  readonly operations: number;
+  /** The other operations, each with the reason. */
+  readonly skipped: readonly string[];
+}
+
+const METHODS = ['get', 'post', 'put', 'patch', 'delete'];
+const FORM = 'application/x-www-form-urlencoded';
+/** Each operation gets one request, and up to `MOST_EACH` while all stay below this number. */
+const WANTED = 30;
+const MOST_EACH = 3;
+
+export function isOpenApi(document: unknown): boolean {
+  const { openapi, swagger, paths } = fieldsOf(document);
+  return (openapi ?? swagger) !== undefined && Object.keys(fieldsOf(paths)).length > 0;
+}
+
+export function generateRequests(document: unknown, seed: number): Generated {
+  const skipped: string[] = [];
+  const arbitraries = Object.entries(fieldsOf(fieldsOf(document)['paths'])).flatMap(
+    ([path, given]) => {
+      const item = resolved(given, document);
+      return METHODS.filter((method) => method in item && path.startsWith('/')).flatMap((name) => {
+        const method = name.toUpperCase();
+        const made = operationArbitrary(document, item, fieldsOf(item[name]), { method, path });
+        if (typeof made !== 'string') return [made];
+        skipped.push(`${method} ${path} (${made})`);
+        return [];
+      });
+    },
+  );
+  const each = Math.min(MOST_EACH, Math.max(1, Math.floor(WANTED / arbitraries.length)));
+  const requests = arbitraries.flatMap((arbitrary, i) => {
+    const samples = fc.sample(arbitrary, { seed: seed + i, numRuns: 2 * each, unbiased: true });
+    return [...new Map(samples.map((one) => [JSON.stringify(one), one])).values()].slice(0, each);
+  });
+  return { requests, operations: arbitraries.length, skipped };
+}
+
+/** A text if no request can be generated: it says why. */
+function operationArbitrary(
+  document: unknown,
+  item: Fields,
+  operation: Fields,
+  { method, path }: HttpRequest,
+): Arbitrary<HttpRequest> | string {
+  const isStream = Object.values(fieldsOf(operation['responses'])).some(
+    (response) => 'text/event-stream' in fieldsOf(resolved(response, document)['content']),
+  );
+  if (isStream) return 'an event stream';
+  const declared = [...listOf(item['parameters']), ...listOf(operation['parameters'])];
+  const undeclared = [...path.matchAll(/\{([^}]*)\}/g)].map(([, name]) => ({ in: 'path', name }));
+  // A later parameter replaces an earlier one of the same name.
+  const named = [...undeclared, ...declared]
+    .map((one) => resolved(one, document))
+    .map((one) => [JSON.stringify([one['in'], one['name']]), one] as const);
+  const parameters = [...new Map(named).values()];
+  const body = method === 'GET' ? null : bodyOf(document, operation, parameters);
+  if (body !== null && !/json/.test(body.type) && body.type !== FORM) return body.type;
+  const values = (place: string): Arbitrary<Fields> => {
+    const own = parameters.filter((one) => one['in'] === place);
+    const schema = objectOf(
+      place === 'path' ? own.map((one) => ({ ...one, required: true })) : own,
+    );
+    const wanted = place === 'header' ? requiredOnly(schema) : schema;
+    return new Schemas(document).arbitrary(wanted).map(fieldsOf);
+  };
+  const content = new Schemas(document).arbitrary(body?.schema);
+  return fc
+    .tuple(values('path'), values('query'), values('header'), content)
+    .map(([inPath, query, inHead, value]) => {
+      const filled = path.replaceAll(/\{([^}]*)\}/g, (_, name: string) =>
+        encodeURIComponent(Buffer.from(textOf(inPath[name])).toString()),
+      );
+      const headers = {
+        ...Object.fromEntries(Object.entries(inHead).flatMap(asHeader)),
+        ...(body !== null && { 'content-type': body.type }),
+      };
+      return {
+        method,
+        path: `${basePath(document)}${filled}${encoded(query).replace(/^(?=.)/, '?')}`,
+        ...(Object.keys(headers).length > 0 && { headers }),
+        ...(body !== null && {
+          body: body.type === FORM ? encoded(fieldsOf(value)) : JSON.stringify(value),
+        }),
+      };
+    });
+}
+
+/** Parameters as the properties of one object. In Swagger 2 a parameter is its own schema. */
+function objectOf(parameters: readonly Fields[]) {
+  const entries = parameters.map(({ name, schema, ...rest }) => [
+    textOf(name),
+    { ...rest, ...fieldsOf(schema) },
+  ]);
+  const required = parameters.filter((one) => one['required'] === true);
+  return {
+    type: 'object',
+    properties: Object.fromEntries(entries) as Fields,
+    required: required.map(({ name }) => textOf(name)),
+  };
+}
+
+function requiredOnly(schema: ReturnType<typeof objectOf>): Fields {
+  const entries = schema.required.map((name) => [name, schema.properties[name]] as const);
+  return { ...schema, properties: Object.fromEntries(entries) };
+}
+
+function bodyOf(document: unknown, operation: Fields, parameters: readonly Fields[]) {
+  const inBody = parameters.find((one) => one['in'] === 'body');
+  if (inBody !== undefined) return { type: 'application/json', schema: inBody['schema'] };
+  const inForm = parameters.filter((one) => one['in'] === 'formData');
+  if (inForm.some(({ type }) => type === 'file')) return { type: 'multipart/form-data' };
+  if (inForm.length > 0) return { type: FORM, schema: objectOf(inForm) };
+  const content = fieldsOf(resolved(operation['requestBody'], document)['content']);
+  const types = Object.keys(content).filter((one) => /^[ -~]+$/.test(one));
+  const type =
+    types.find((one) => /json/.test(one)) ?? types.find((one) => one === FORM) ?? types[0];
+  if (type === undefined) return null;
+  return { type, schema: fieldsOf(content[type])['schema'] ?? { type: 'object' } };
+}
+
+/** Only the path of a server's URL is used: requests always go to the simulated service. */
+function basePath(document: unknown): string {
+  const { servers, basePath: swagger } = fieldsOf(document);
+  const { url = swagger ?? '', variables } = fieldsOf(listOf(servers)[0]);
+  const filled = textOf(url).replaceAll(/\{([^}]*)\}/g, (_, name: string) =>
+    textOf(fieldsOf(fieldsOf(variables)[name])['default'] ?? ''),
+  );
+  return URL.parse(filled, 'http://service')?.pathname.match(/^\/.*[^/]/)?.[0] ?? '';
+}
+
+const textOf = (value: unknown): string =>
+  typeof value === 'string' ? value : (JSON.stringify(value) ?? '1');
+
+function encoded(values: Fields): string {
+  const pairs = Object.entries(values).flatMap(([name, value]) =>
+    [value].flat().map((one): [string, string] => [name, textOf(one)]),
+  );
+  return new URLSearchParams(pairs).toString();
+}
+
+/** Leaves out what `fetch` would refuse. */
+function asHeader([name, value]: [string, unknown]): [string, string][] {
+  const isOwn = /^(?:host|connection|content-length|transfer-encoding|expect|upgrade)$/i.test(name);
+  return /^[\w-]+$/.test(name) && !isOwn ? [[name, textOf(value).replaceAll(/[^ -~]/g, '')]] : [];
+}

@@ -1,0 +1,87 @@
+/** The source of the client, and of the test that repeats what `schism try` has run. */
+import { testFileText, type TestRunner } from '../test-runner/index.ts';
+import type { Load } from './load.ts';
+
+const WIDTH = 100;
+
+/** `simulate` uses only the source of a client function, so nothing has to be evaluated. */
+export const asFunction = (source: string): (() => void) =>
+  Object.assign(() => {}, { toString: () => source });
+
+/** Users' text stays text: every string is escaped, and no template literal is used. */
+function quote(text: string): string {
+  const inner = JSON.stringify(text)
+    .slice(1, -1)
+    .replaceAll(/[\u2028\u2029]/g, (one) => `\\u${one.charCodeAt(0).toString(16)}`);
+  const requoted = (one: string) => (one === "'" ? "\\'" : one === '\\"' ? '"' : one);
+  return `'${inner.replaceAll(/\\.|'/g, requoted)}'`;
+}
+
+const keyOf = (key: string) =>
+  key === '__proto__' ? `[${quote(key)}]` : /^[a-z_$][\w$]*$/i.test(key) ? key : quote(key);
+
+/** Plain data as JavaScript, in one line if that is at most `room` long. */
+function literal(value: unknown, room: number): string {
+  if (typeof value === 'string') return quote(value);
+  if (typeof value !== 'object' || value === null) return String(value);
+  if (Array.isArray(value)) return `[${value.map((one) => literal(one, Infinity)).join(', ')}]`;
+  const line = `{ ${fields(value, Infinity).join(', ')} }`;
+  return line.length <= room ? line : `{\n${indented(fields(value, room - 2))}\n}`;
+}
+
+function fields(value: object, room: number): string[] {
+  return Object.entries(value).map(
+    ([key, one]) => `${keyOf(key)}: ${literal(one, room - key.length - 3)}`,
+  );
+}
+
+const indented = (items: readonly string[], by = '  ') =>
+  items.map((item) => `${item},`.replaceAll(/^/gm, by)).join('\n');
+
+export function clientText({ origin, requests }: Pick<Load, 'origin' | 'requests'>): string {
+  const items = requests.map(({ method, path, ...rest }) =>
+    literal({ method, url: origin + path, ...rest }, WIDTH - 7),
+  );
+  return [
+    'async client({ pick }) {',
+    '  const request = pick(',
+    indented(items, '    '),
+    '  );',
+    '  const response = await fetch(request.url, request);',
+    '  await response.text();',
+    '}',
+  ].join('\n');
+}
+
+export interface WrittenTest {
+  readonly title: string;
+  /** What it found, if anything. */
+  readonly comment: string | undefined;
+  readonly options: object;
+}
+
+/** `shared`: the options of `simulate` that all tests have, without the client. */
+export function testText(
+  runner: TestRunner,
+  shared: object,
+  load: Load,
+  tests: readonly WrittenTest[],
+  timeoutMs: number,
+): string {
+  const type = 'compose' in shared ? 'ComposeOptions' : 'SimulateOptions';
+  const isTyped = runner.suffix.endsWith('.ts');
+  const all = [...fields(shared, WIDTH - 2), clientText(load)];
+  return testFileText(runner, {
+    comment: ['Written by `schism try`. Edit `client`, and add `finally` to check your data.'],
+    imports: { schism: ['simulate', ...(isTyped ? [`type ${type}`] : [])] },
+    declarations: `const service${isTyped ? `: ${type}` : ''} = {\n${indented(all)}\n};`,
+    tests: tests.map(({ title, comment, options }) => ({
+      title: quote(title),
+      ...(comment !== undefined && { comment: comment.replaceAll(/[\s\p{C}]+/gu, ' ') }),
+      body: `simulate({\n${indented(['...service', ...fields(options, WIDTH - 4)])}\n})`.split(
+        '\n',
+      ),
+      timeoutMs,
+    })),
+  });
+}

@@ -1,0 +1,152 @@
+/** `schism try` in small projects: what it finds, what it passes, and what it cannot tell. */
+import { existsSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import type { Report } from '../../../sim/try/index.ts';
+import { cli, temporaryFolder } from '../../cli/harness.ts';
+
+const [root, scratch] = [process.cwd(), temporaryFolder()];
+afterAll(() => process.chdir(root));
+
+const PASSWORD = 'hunter2-hunter2';
+
+function enter(files: Readonly<Record<string, string>>): void {
+  process.chdir(mkdtempSync(join(scratch, 'project-')));
+  symlinkSync(join(root, 'node_modules'), 'node_modules');
+  const manifest = { scripts: { start: 'node app.js', test: 'node --test' } };
+  const all = { 'package.json': JSON.stringify(manifest), ...files };
+  for (const [name, text] of Object.entries(all)) writeFileSync(name, text);
+}
+
+const tried = (...args: string[]) =>
+  cli(['try', '--seed', '1', '--runs', '12', '--time', '10m', ...args]);
+
+async function reportOf(...args: string[]): Promise<Report & { code: number }> {
+  const { out, code } = await tried('--json', ...args);
+  return { ...(JSON.parse(out) as Report), code };
+}
+
+const right = {
+  options: 'commandTimeout: 2000',
+  onError: '() => {}',
+  first: '',
+  onSigterm: 'server.close(() => process.exit())',
+};
+
+const document = {
+  openapi: '3.0.0',
+  paths: { '/count': { get: {} }, '/count/{id}': { post: {} } },
+};
+
+/** It listens on its loopback only, as Fastify does by default, and serves its document. */
+function counter(change: Partial<typeof right> = {}) {
+  const { options, first, onError, onSigterm } = { ...right, ...change };
+  const app = `const Redis = require('ioredis');
+const redis = new Redis(process.env.REDIS_URL, { ${options} });
+redis.on('error', ${onError});
+const server = require('node:http').createServer(async ({ url, method }, response) => {
+  if (url === '/docs-json') return response.end('${JSON.stringify(document)}');
+  if (!url.startsWith('/count')) return response.writeHead(404).end();
+  try {${first}
+    response.end(String(await (method === 'GET' ? redis.get('n') : redis.incr('n'))));
+  } catch {
+    response.writeHead(500).end();
+  }
+});
+server.listen(4100, 'localhost');
+process.on('SIGTERM', () => ${onSigterm});`;
+  const env = `\uFEFFREDIS_URL="redis://localhost:6380"\r\nAPI_TOKEN=${PASSWORD}\r\n`;
+  return { 'app.js': app, '.env': env };
+}
+
+test('a right service passes, and gets a starter test beside the one that exists', async () => {
+  enter({ ...counter(), 'app.sim.test.mjs': 'mine' });
+  const { out, err, code } = await tried();
+  expect(out).toContain('package.json: app (npm start, with .env); redis is simulated');
+  expect(out).toContain('Requests to http://localhost:4100: 2 operations of GET /docs-json');
+  expect(out).toMatch(/12 runs, [\d,]+ requests: 200 .*\n✓ .*\nWrote app-2.sim.test.mjs/);
+  expect(err).toContain('checking that app shuts down gracefully');
+  expect(code).toBe(0);
+  expect(readFileSync('app.sim.test.mjs', 'utf8')).toBe('mine');
+  expect(readFileSync('app-2.sim.test.mjs', 'utf8')).toContain("from 'node:test'");
+});
+
+test.each([
+  [
+    'no-hang',
+    {
+      options: 'retryStrategy: null',
+      first: "if (redis.status === 'end') await new Promise((go) => redis.once('ready', go));",
+    },
+    /^app never answers .* when .*redis.* timeout \(app.js:7\)$/,
+  ],
+  [
+    'recovery',
+    { options: `${right.options}, retryStrategy: null` },
+    /^app does not recover when .*redis.*GET \/count still gets 500/,
+  ],
+  ['no-exit', { onError: '() => process.exit(4)' }, /^app exits when .* is 4.* \(app.js:3\)$/],
+  [
+    'graceful-shutdown',
+    { onSigterm: 'process.exit()' },
+    /^app drops .* on SIGTERM: it exits before it has answered \(app.js:14\)$/,
+  ],
+])('a service that fails %s is told the cause', async (check, change, message) => {
+  enter(counter(change));
+  const { findings, code, verdict } = await reportOf('--runs', '16');
+  expect(findings).toMatchObject([{ check: `service/${check}` }]);
+  expect(findings[0]?.message).toMatch(message);
+  expect([code, verdict]).toEqual([1, 'failed']);
+  expect((await cli(['replay', findings[0]?.trace ?? ''])).out).toContain('the same run');
+});
+
+test('no secret is printed or written', async () => {
+  const app = `require('node:http').createServer((request, response) => {
+    if (request.method === 'POST') throw new Error('bad ' + process.env.API_TOKEN);
+    response.end();
+  }).listen(3000);`;
+  const remote = `REDIS_URL=redis://:${PASSWORD}@cache.example.com\n`;
+  enter({ 'app.js': app, '.env': `API_TOKEN=${PASSWORD}\n${remote}` });
+  const { out, err } = await tried(`POST /a?token=${PASSWORD} {"token":"${PASSWORD}"}`, '/b');
+  expect(out).toContain('✗ app exits even without faults: uncaught Error: bad *** (app.js:2)');
+  const files = readdirSync('out').filter((name) => !name.endsWith('.msgpack'));
+  const paths = ['app.sim.test.mjs', ...files.map((name) => join('out', name))];
+  for (const text of [out, err, ...paths.map((path) => readFileSync(path, 'utf8'))]) {
+    expect(text).not.toMatch(/hunter2|cache\.example/);
+  }
+});
+
+const answering = (status: number) =>
+  `require('node:http').createServer((_, out) => out.writeHead(${status}).end()).listen(3000);`;
+
+test.each([
+  ['no request succeeded (GET /: status 404)', answering(404), []],
+  ['no request to your URLs succeeded (GET /a: status 500)', answering(500), ['/a']],
+  ['app does not listen on any port', 'setInterval(() => {}, 9000);', []],
+  ['app does not start: it exits with code 1\n  Error: no key', "throw new Error('no key');", []],
+])('inconclusive: %s', async (doubt, app, args) => {
+  enter({ 'app.js': app });
+  const report = await reportOf(...args);
+  expect(report.doubts[0]).toContain(doubt);
+  expect(report).toMatchObject({ verdict: 'inconclusive', code: 3, test: null });
+  expect(existsSync('app.sim.test.mjs')).toBe(false);
+});
+
+test('a Compose file with only servers is used with npm start', async () => {
+  const compose = "services:\n  cache: { image: 'redis:7', ports: ['6380:6379'] }\n";
+  enter({ ...counter(), 'compose.yaml': compose });
+  const { out, code } = await tried();
+  expect(out).toContain('cache is simulated\npackage.json: app (npm start, with .env)');
+  expect(code).toBe(0);
+});
+
+test('mistakes are listed together, and requests go to no other host', async () => {
+  enter({ 'app.js': answering(200), 'openapi.yaml': 'openapi: 3.0.0\npaths: [\n' });
+  const { err, code } = await tried('orders', 'http://other/a');
+  expect(err).toMatch(/"orders" is no request.*\n"other" is no service.*\nopenapi.yaml:3: /);
+  expect(code).toBe(2);
+  enter({ 'package.json': '{}' });
+  expect(await tried()).toMatchObject({ code: 2, err: expect.stringContaining('--run') as string });
+  expect((await tried('--runs', 'x', '--time', 'y')).err).toMatch(/^--runs.*\n--time/);
+});
