@@ -1,53 +1,48 @@
-/**
- * "Test your own service" is followed to the letter, with the packed package in an empty folder.
- */
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+/** "Test your own service" is followed step by step, with the packed package. */
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { blocks, checkout, Project, tarball } from '../install/project.ts';
 
-const root = join(import.meta.dirname, '../../..');
-const folder = mkdtempSync(join(tmpdir(), 'schism-guide-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const page = 'docs/test-your-service.md';
+const project = new Project();
+const env = { SCHISM_SEED: '1' };
 
-const guide = readFileSync(join(root, 'docs/test-your-service.md'), 'utf8');
-const commands = (/(?<=```sh\n)[\s\S]*?(?=```)/.exec(guide)?.[0] ?? '').trim().split('\n');
-
-/** A machine under load may need more than the four seconds that a test has. */
-const env = { ...process.env, SCHISM_SEED: '1', SCHISM_TIME: '60s' };
-function said(command: string, cwd = folder) {
-  const { stdout, stderr, status } = spawnSync(command, {
-    cwd,
-    env,
-    shell: true,
-    encoding: 'utf8',
-  });
-  return { text: stdout + stderr, status };
+/** Applies the diff with this number to the file that the page names before it. */
+function fix(number: number): void {
+  const files = [...checkout.read(page).matchAll(/`(\S+)`:\n\n```diff/g)];
+  const [file = '', diff = ''] = [files[number]?.[1], blocks(page, 'diff')[number]];
+  const without = (sign: string) =>
+    diff.replaceAll(new RegExp(`^[${sign}].*\n`, 'gm'), '').replaceAll(/^./gm, '');
+  expect(project.read(file)).toContain(without('+'));
+  project.write(
+    file,
+    project.read(file).replace(without('+'), () => without('-')),
+  );
 }
 
-test('its commands lead from an empty folder to a found fault and its replay', () => {
-  expect(said(`npm pack --pack-destination ${folder}`, root).status).toBe(0);
-  const [name = ''] = readdirSync(folder).filter((file) => file.endsWith('.tgz'));
-  expect(commands).toHaveLength(3);
-  const [install = '', init = '', run = ''] = commands;
-  expect(said('npm init -y').status).toBe(0);
-  const installed = said(install.replace('/path/to/schism-0.1.0.tgz', `./${name}`));
-  expect(installed.status, installed.text).toBe(0);
-  expect(said(init).text).toContain('npx --no vitest run shop');
-  const failed = said(`${run} --testTimeout 100000`);
-  expect(failed.status).toBe(1);
-  expect(failed.text).toContain('each order is charged once');
-  const [replay = ''] = /npx --no schism replay \S+/.exec(failed.text) ?? [];
-  expect(said(replay).text).toContain('the same run');
+test('try prints what the guide shows, and writes a test that fails in its first runs', async () => {
+  cpSync(join(import.meta.dirname, 'project'), project.folder, { recursive: true });
+  project.write('.env', 'DB_PASSWORD=correct-horse-42\n');
+  const [install = '', command = ''] = blocks(page, 'sh')[0]?.split('\n') ?? [];
+  await project.run(install.replace(/\/path\S+/, `"${await tarball()}"`));
+  const printed = await project.run(`${command} --runs 30 --time 4m`, 1, env);
+  for (const part of blocks(page, 'text')[0]?.split(/[…\n]/) ?? []) expect(printed).toContain(part);
+  expect(printed + project.read('api.sim.test.ts')).not.toContain('correct-horse');
+  const failed = await project.run('npx --no vitest run api.sim', 1);
+  expect(failed).toMatch(/no-exit[^]*Found (?:in|on) run 1\b[^]*graceful-shutdown/);
 });
 
-test('the same test runs with the runner of Node', () => {
-  const file = join(folder, 'shop/shop.test.ts');
-  const text = readFileSync(file, 'utf8').replace("from 'vitest'", "from 'node:test'");
-  writeFileSync(join(folder, 'shop/node.test.mts'), text);
-  expect(said('npm install --save-dev tsx').status).toBe(0);
-  const failed = said('node --import tsx --test shop/node.test.mts');
-  expect(failed.status).toBe(1);
-  expect(failed.text).toContain('each order is charged once');
+test('the first two fixes make that test pass', async () => {
+  fix(0);
+  fix(1);
+  expect(await project.run('npx --no vitest run api.sim')).toContain('2 passed');
+});
+
+test('the rule finds the race, and passes after the last two fixes', async () => {
+  project.write('users.sim.test.ts', blocks(page, 'ts')[0] ?? '');
+  expect(await project.run('npx --no vitest run users.sim', 1, env)).toMatch(/finally[^]*insert/);
+  fix(2);
+  fix(3);
+  expect(await project.run('npx --no vitest run users.sim', 0, env)).toContain('1 passed');
 });
