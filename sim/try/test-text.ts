@@ -1,6 +1,11 @@
 /** The source of the client, and of the test that repeats what `schism try` has run. */
 import { testFileText, type TestRunner } from '../test-runner/index.ts';
-import type { Load } from './load.ts';
+import type { HttpRequest } from './openapi.ts';
+
+interface Load {
+  readonly origin: string;
+  readonly requests: readonly HttpRequest[];
+}
 
 const WIDTH = 100;
 
@@ -38,7 +43,7 @@ function fields(value: object, room: number): string[] {
 const indented = (items: readonly string[], by = '  ') =>
   items.map((item) => `${item},`.replaceAll(/^/gm, by)).join('\n');
 
-export function clientText({ origin, requests }: Pick<Load, 'origin' | 'requests'>): string {
+export function clientText({ origin, requests }: Load): string {
   const items = requests.map(({ method, path, ...rest }) =>
     literal({ method, url: origin + path, ...rest }, WIDTH - 7),
   );

@@ -21,7 +21,7 @@ function fix(number: number): void {
   );
 }
 
-test('try prints what the guide shows, and writes a test that fails in its first runs', async () => {
+test('try prints what the guide shows, and writes a test that fails at once', async () => {
   cpSync(join(import.meta.dirname, 'project'), project.folder, { recursive: true });
   project.write('.env', 'DB_PASSWORD=correct-horse-42\n');
   const [install = '', command = ''] = blocks(page, 'sh')[0]?.split('\n') ?? [];

@@ -130,5 +130,9 @@ describe.each([
     expect(await project.run('npx --no jest typed --testTimeout 60000')).toContain('6 passed');
     if (isolatedModules) await project.run('npx --no -- tsc --noEmit');
     await expectInitWorks('shop src/shop');
+    project.write('server.js', "require('http').createServer(() => process.exit(3)).listen(80);");
+    const tried = await project.run('npx --no schism try /a --seed 1 --runs 2', 1);
+    expect(tried).toContain('Wrote src/app.sim.spec.ts');
+    expect(await project.run('npx --no jest app.sim', 1)).toContain('service/no-exit');
   });
 });
