@@ -1,4 +1,4 @@
-/** The pure functions of the specification: quorums, cluster sizes, retries, placement, advice. */
+/** Pure functions for quorums, cluster sizes, retries, placement and advice. */
 export { defaultRetry, idempotencyKey, retryDelayMs } from '../../protocols/common/index.ts';
 export type { RetryConfig } from '../../protocols/common/index.ts';
 export { resolveConflictLww } from '../../protocols/conflict-resolution/index.ts';

@@ -1,7 +1,7 @@
-/** Which version of Schism this is. */
+/** The location and version of the Schism package. */
 import { existsSync, readFileSync } from 'node:fs';
 
-/** The folder of the package, whether its sources run or what was built from them. */
+/** The package's root folder, both when running from source and from the build. */
 export function packageRoot(): URL {
   const found = ['../../', '../../../']
     .map((up) => new URL(up, import.meta.url))

@@ -1,4 +1,4 @@
-/** How far the runs of a search go, in words. */
+/** Describes the bounds of a search's runs. */
 import type { Subject } from '../run/index.ts';
 import { mayLie } from '../scenario/index.ts';
 import type { Search } from '../search/index.ts';

@@ -9,18 +9,18 @@ import { begin } from './notes.ts';
 import type { Target } from './target.ts';
 
 export interface ExhaustTarget extends Target {
-  /** A fresh model; `forgetful` takes the protocol's word for messages that can do nothing. */
+  /** Creates a model. With `forgetful`, it drops the messages that the protocol declares inert. */
   makeModel(forgetful: boolean): WorldModel;
   readonly maxStates: number;
 }
 
 export interface Exhausted {
   readonly exploration: Exploration<WorldState, number>;
-  /** A message that the protocol calls inert although it has an effect; null: there is none. */
+  /** A message that the protocol declares inert although it has an effect, or null. */
   readonly falseClaim: string | null;
-  /** The invariant that is violated at the end of the path; null: none is. */
+  /** The invariant that is violated at the end of the path, or null. */
   readonly violated: string | null;
-  /** The path as an ordinary run. Null too when a schedule cannot repeat it. */
+  /** The violating path as an ordinary run. Null if there is none or no schedule reproduces it. */
   readonly shortest: Shortest | null;
 }
 
@@ -29,10 +29,10 @@ export interface ExhaustOptions {
   readonly onProgress: (states: number, depth: number) => void;
 }
 
-/** States between two looks at the clock and at signals. */
+/** The number of states between two checks of the time limit and of signals. */
 const SLICE = 4096;
 
-/** With what the protocol claims to be inert; when that proves false, once more without. */
+/** Trusts the protocol's inert messages first. If that proves wrong, explores again with them. */
 export async function exhaust(
   target: ExhaustTarget,
   { isOver, onProgress }: ExhaustOptions,
@@ -45,7 +45,7 @@ export async function exhaust(
     while (exploration === null) {
       exploration = isOver() ? search.stop() : search.advance(SLICE);
       onProgress(search.distinct, search.levels);
-      // Signals are heard only between turns of the event loop.
+      // Node delivers signals only between ticks of the event loop.
       await setImmediate();
     }
     const { violation } = exploration;

@@ -1,4 +1,4 @@
-/** A violating run in the form in which it is shrunk. */
+/** A violating run in the form that the shrinkers take. */
 import { endingIn, EventKind, isEventual, run, timed } from '../engine/index.ts';
 import type { FaultAction, Violation, World } from '../engine/index.ts';
 import { permits, probe, PROBE_US, type Fault } from '../faults/index.ts';
@@ -18,30 +18,30 @@ export interface Failure {
   /** All of its events, those of the scenario's schedule included. */
   readonly steps: readonly Step[];
   readonly violation: Violation;
-  /** Seen only when monitors were asked at the end of the run. */
+  /** True if the violation appears only in the checks at the end of the run. */
   readonly atEnd: boolean;
-  /** What follows the steps of a liveness failure; see `asStandstill`. */
+  /** The phase that follows the steps of a liveness failure; see `asLivenessFailure`. */
   readonly faultFree?: FaultFreePhase;
   /** The index of the step at which the search began to end all faults, if it did. */
   readonly faultFreeFrom?: number;
-  /** Set when the subject, the seed and this timeline alone give the run. */
+  /** Set if the subject, the seed and this timeline are enough to reproduce the run. */
   readonly timeline?: RunTimeline;
-  /** What is simpler about its world than the subject says; left out: nothing. */
+  /** How the world is simplified compared with the subject. Absent if it is not. */
   readonly variant?: Variant;
 }
 
 /** The end of a liveness failure, which is the same for every candidate of a shrink. */
 export interface FaultFreePhase {
-  /** They end all faults, except those that the original run kept to its end. */
+  /** These actions end all faults, except those that lasted to the end of the original run. */
   readonly faults: readonly FaultAction[];
-  /** How long time then passes. */
+  /** How long the run continues after those actions. */
   readonly forUs: number;
   /** After that, the leader gets this many puts, `PROBE_US` apart. */
   readonly probes: number;
   readonly maxEvents: number;
 }
 
-/** What a search has found, with the events of the schedule in front. */
+/** Converts a search result to a failure, prepending the events of the scenario's schedule. */
 export function failureOf(searched: Subject, found: Found): Failure {
   const { worldSeed: seed, violation, atEnd, faultFreeFrom, timeline } = found;
   const subject = tuned(searched, seed);
@@ -60,7 +60,7 @@ export function failureOf(searched: Subject, found: Found): Failure {
   };
 }
 
-/** Whether the violation is one only because time has passed. */
+/** Whether the violation depends on elapsed time, as a liveness violation does. */
 export function needsTime({ subject, seed, violation: { invariant } }: Failure): boolean {
   const { world } = begin(subject, seed);
   const known = world.config.invariants.find(({ id }) => id === invariant);
@@ -70,7 +70,7 @@ export function needsTime({ subject, seed, violation: { invariant } }: Failure):
 /** Events between two checks whether the invariant has seen progress. */
 const STRIDE = 64;
 
-/** When the time before the probes ends. `atEnd` is asked only after the scenario's duration. */
+/** The time at which the probes start. `atEnd` checks run only after the scenario's duration. */
 export function quietUntil(world: World, { forUs }: FaultFreePhase): number {
   const lastsUs = endingIn(world).length > 0 ? (world.config.lastsUs ?? 0) : 0;
   return Math.max(world.now + forUs, lastsUs);
@@ -85,7 +85,7 @@ export function passTime(world: World, phase: FaultFreePhase, id: string): Viola
   const perform = (fault: FaultAction) =>
     world.violation ?? world.perform(world.scheduleFault(world.now, fault));
   for (const [i, fault] of phase.faults.entries()) {
-    // The invariant's time starts with the last of them.
+    // The invariant's deadline counts from the last of these actions.
     const { director } = world;
     if (director instanceof UnderSearch) director.isOver = i === phase.faults.length - 1;
     perform(fault);
@@ -105,7 +105,7 @@ export function passTime(world: World, phase: FaultFreePhase, id: string): Viola
   return world.violation;
 }
 
-/** The request to shrink it; callers add progress and interruption. */
+/** Builds the shrink request for a failure. Callers add progress and interruption. */
 export function shrinkRequestOf(failure: Failure): ShrinkRequest {
   const { subject, seed, steps, violation, atEnd, faultFree } = failure;
   const { world } = subject.prepare(seed);
@@ -115,7 +115,7 @@ export function shrinkRequestOf(failure: Failure): ShrinkRequest {
   const allows = (fault: FaultAction) =>
     permits(model ?? {}, fault as Fault) || own.has(JSON.stringify([fault.kind, fault['nodes']]));
   return {
-    // The end of all faults names nodes: they stay.
+    // The actions that end the faults name nodes, so no node can be removed.
     makeWorld: (variant, observer) =>
       faultFree !== undefined && variant.nodes !== world.nodes
         ? null

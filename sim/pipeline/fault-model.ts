@@ -1,10 +1,10 @@
-/** Gives a scenario the fault model that a search or a shrink has to keep to. */
+/** Applies the fault model that a search or a shrink must respect. */
 import { UsageError } from '../io/index.ts';
 import { subjectOf, type Subject } from '../run/index.ts';
 import { editScenario, resolveFaults, statedFaults } from '../scenario/index.ts';
 import { shapeProblems, type StatedFaults } from '../scenario/index.ts';
 
-/** The subject with this model in place of its own. `place` names the option in messages. */
+/** Replaces the subject's fault model. `place` names the option in error messages. */
 export function withFaultModel(subject: Subject, stated: unknown, place: string): Subject {
   const { scenario, catalogue } = subject;
   const { programs, cluster_config: cluster, protocol } = scenario;
@@ -20,7 +20,7 @@ export function withFaultModel(subject: Subject, stated: unknown, place: string)
 
 const undrawn = new WeakMap<Subject, Subject>();
 
-/** A single run draws its own faults from the model in `faults`. A search draws them itself. */
+/** A single run generates faults from the model in `faults`. A search injects its own instead. */
 export function withoutDrawnFaults(subject: Subject): Subject {
   const { drawsFaults, allowed_faults: stated = [] } = subject.scenario;
   if (drawsFaults !== true) return subject;

@@ -1,4 +1,4 @@
-/** The whole path up to a shrunk failure: search, shrink, and try further failures if asked. */
+/** Searches for a failure, shrinks it, and optionally tries further failures. */
 import { BLOCK, type Found } from '../search/index.ts';
 import { failureOf } from './failure.ts';
 import type { Ledger } from './ledger.ts';
@@ -9,14 +9,14 @@ import type { Target } from './target.ts';
 export interface FindOptions extends SearchOptions {
   /** Shrink this many failures of the same invariant and keep the shortest; default 1. */
   readonly attempts?: number;
-  /** Limits of the shrink; `isOutOfTime` of the search does not apply to it. */
+  /** Limits for shrinking. The search's `isOutOfTime` does not apply to it. */
   readonly shrink?: Pick<MinimizeOptions, 'budget' | 'isOutOfTime' | 'onShrink'>;
-  /** Called when the search has ended and the shrink has not begun. */
+  /** Called between the search and the shrink. */
   readonly onSearched?: (ledger: Ledger) => void;
 }
 
 export interface Shortest extends Minimized {
-  /** The run that it was shrunk from; null when that came from a trace. */
+  /** The run before shrinking. Null if it came from a trace. */
   readonly found: Found | null;
   /** The lengths of all failures that were shrunk. */
   readonly lengths: readonly number[];
@@ -48,7 +48,7 @@ export async function improve(
   const { attempts = 1, signal } = options;
   const { invariant } = first.failure.violation;
   const lengths = [...first.lengths];
-  // Where one was found there are others: a few times the distance to the first is far enough.
+  // Further failures should be about as frequent, so a few times the runs of the first suffice.
   const runs = (firstBlock + Math.max(32, 4 * firstBlock) * (attempts - 1)) * BLOCK;
   let best = first;
   for (let next = firstBlock; lengths.length < attempts;) {

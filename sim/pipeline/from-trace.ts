@@ -10,7 +10,7 @@ import type { Failure } from './failure.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import { hasPrograms } from './target.ts';
 
-/** The scenario that a trace carries. Throws when it cannot be used any more. */
+/** Opens the scenario stored in a trace. Throws if it is no longer valid. */
 export async function openTrace({ header }: Trace): Promise<Subject> {
   const { file, text } = header.scenario;
   const opened = await openScenario(text, file, catalogue);
@@ -19,7 +19,7 @@ export async function openTrace({ header }: Trace): Promise<Subject> {
   throw new UsageError(`the scenario in the trace cannot be used here:\n${problems}`);
 }
 
-/** The violating run of a trace; null when nothing is violated in it. */
+/** Returns the violating run of a trace, or null if the trace has no violation. */
 export async function failureIn(trace: Trace): Promise<Failure | null> {
   const { header, events } = trace;
   const violation = violationOf(trace);
@@ -32,11 +32,11 @@ export async function failureIn(trace: Trace): Promise<Failure | null> {
 }
 
 function violationOf({ events, footer }: Trace): Violation | null {
-  // The format knows of a witness that it is plain.
+  // The trace schema types a witness only as plain data.
   return (footer?.violation ?? events.at(-1)?.violation ?? null) as Violation | null;
 }
 
-/** Takes the timeline out of a scenario whose runs are shrunk by their faults. */
+/** Separates the timeline from the scenario, if its runs are shrunk by their faults. */
 function withTimelineApart(written: Subject, seed: string): Pick<Failure, 'subject' | 'timeline'> {
   const { faults: entries, allowed_faults: model, schedule, duration } = written.scenario;
   const subject = withoutDrawnFaults(written);

@@ -1,4 +1,4 @@
-/** What a search has seen so far, block by block. */
+/** The totals of a search so far, added up block by block. */
 import { addTally, type Tally } from '../run/index.ts';
 import type { Account, Exploration, Found } from '../search/index.ts';
 
@@ -8,13 +8,13 @@ export class Ledger {
   found: Found | null = null;
   readonly arms = new Map<string, Account>();
   readonly states = new Set<number>();
-  /** By id of the probe: in how many runs it held at the end. */
+  /** For each probe id, the number of runs at whose end the probe held. */
   readonly probes = new Map<string, number>();
   readonly tally: Tally = {};
-  /** After how many runs the last new state was reached. */
+  /** The number of runs after which the most recent new state was reached. */
   lastNewAt = 0;
 
-  /** Blocks have to come in their order. */
+  /** Adds a block. Blocks must be added in order. */
   take(exploration: Exploration): void {
     const { runs, events, arms, states, probes, found } = exploration;
     this.runs += runs;

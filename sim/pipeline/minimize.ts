@@ -11,25 +11,25 @@ import { asStandstill } from './standstill.ts';
 import { hasPrograms, settlerOf } from './target.ts';
 
 export interface Minimized {
-  /** With a `timeline`, that is the result; otherwise the steps of `shrunk` are. */
+  /** The result is the failure's `timeline` if it has one, and otherwise the steps of `shrunk`. */
   readonly failure: Failure;
-  /** Null when the run could not be repeated for shrinking. */
+  /** Null if the run could not be reproduced for shrinking. */
   readonly shrunk: Shrunk | null;
 }
 
 export interface MinimizeOptions extends Omit<InThreads, 'jobs'> {
-  /** Left out: this thread only. Other threads load the scenario from its text. */
+  /** Default: this thread only. Other threads load the scenario from its text. */
   readonly jobs?: Jobs | undefined;
-  /** Events that all candidates together may perform in this thread. */
+  /** The total number of events that candidates may perform in this thread. */
   readonly budget?: number;
-  /** Asked before each candidate in this thread; true ends the shrink with the best so far. */
+  /** Checked before each candidate in this thread. True ends the shrink with the best so far. */
   readonly isOutOfTime?: (() => boolean) | undefined;
 }
 
-/** Some ten seconds. */
+/** Event budgets that take about ten seconds. */
 const TIMELINE_BUDGET = { programs: 400_000, protocol: 5_000_000 };
 
-/** Signals are heard only between turns of the event loop. */
+/** Node delivers signals only between ticks of the event loop. */
 const TURN_MS = 100;
 
 export async function minimize(failure: Failure, options: MinimizeOptions): Promise<Minimized> {
@@ -52,7 +52,7 @@ export async function minimize(failure: Failure, options: MinimizeOptions): Prom
   }
 }
 
-/** The same in this thread and without a pause, for fast-check. */
+/** Like `minimize`, but synchronous and in this thread, as fast-check requires. */
 export function minimizeNow(failure: Failure, options: MinimizeOptions = {}): Minimized {
   const work = minimizing(failure, options);
   for (let next = work.next(); ;) {
@@ -61,12 +61,12 @@ export function minimizeNow(failure: Failure, options: MinimizeOptions = {}): Mi
   }
 }
 
-/** The events that are left, or all when nothing could be removed. */
+/** The number of events after shrinking, or of the whole run if it could not be shrunk. */
 export function lengthOf({ shrunk, failure }: Minimized): number {
   return (shrunk ?? failure).steps.length;
 }
 
-/** Yields nothing for a pause, and a failure to have it shrunk by its events. */
+/** Yields `undefined` to let the event loop run, or a failure to have it shrunk by events. */
 type Work<Result> = Generator<Failure | void, Result, Shrunk | null | void>;
 
 function* minimizing(given: Failure, options: MinimizeOptions): Work<Minimized> {
@@ -76,8 +76,8 @@ function* minimizing(given: Failure, options: MinimizeOptions): Work<Minimized> 
   const limits = { budget: options.budget ?? TIMELINE_BUDGET[kind], isOver: () => isOver(options) };
   const found = yield* shrinkMachine(given, limits, timeline === undefined);
   const timed = yield* shrinkPlanned(found, limits);
-  // To remove an event is to let its node fall behind, and that is a pause. Under a fault model the
-  // report would name such pauses as if the bug needed them.
+  // Removing an event delays its node, which amounts to a pause. Under a fault model the report
+  // would list such pauses as if the bug needed them.
   if (timed !== null && (model !== null || isOver(options) || needsTime(found))) return timed;
   const byEvents = yield* shrinkEvents(timed?.failure ?? found, options);
   if (byEvents === null) return timed ?? { failure: found, shrunk: null };
@@ -86,7 +86,7 @@ function* minimizing(given: Failure, options: MinimizeOptions): Work<Minimized> 
   return { ...byEvents, shrunk: { ...byEvents.shrunk, before, replays } };
 }
 
-/** Where requests are planned, they go first: they are what makes a run long. */
+/** Shrinks planned requests before faults, because requests are what makes a run long. */
 function* shrinkPlanned(found: Failure, limits: TimelineShrink) {
   const fewer = yield* shrinkRequests(found, limits);
   const timed = yield* shrinkTimed(fewer?.failure ?? found, limits);
@@ -96,7 +96,7 @@ function* shrinkPlanned(found: Failure, limits: TimelineShrink) {
   return { ...timed, shrunk: { ...shrunk, isMinimal, replays: shrunk.replays + fewer.replays } };
 }
 
-/** Fewer faults may need less of the machine, and a milder machine fewer faults. */
+/** Alternates: fewer faults may allow a milder machine, and a milder machine fewer faults. */
 function* shrinkTimed(found: Failure, limits: TimelineShrink) {
   const first = found.timeline && (yield* shrinkTimeline(found, found.timeline, limits));
   if (!first) return null;
@@ -111,7 +111,7 @@ function* shrinkTimed(found: Failure, limits: TimelineShrink) {
   };
 }
 
-/** As a standstill or by its events alone, whichever is more likely to repeat it first. */
+/** Tries both the liveness form and the plain events, starting with the likelier one. */
 function* shrinkEvents(
   given: Failure,
   { signal }: MinimizeOptions,

@@ -1,4 +1,4 @@
-/** A run's events by name, and in words. */
+/** Records the identity and the readable label of each event of a run. */
 import { eventLabel, runPrefix, timed, World } from '../engine/index.ts';
 import type { PendingEvent, PrefixFailure, Strategy } from '../engine/index.ts';
 import { withTimeline } from '../faults/index.ts';
@@ -7,19 +7,18 @@ import { StepNotes, type RunTimeline } from '../search/index.ts';
 import type { Step } from '../trace/index.ts';
 import type { Subject } from '../run/index.ts';
 
-/** What there is to say of a run. */
 export interface RecordedRun {
   /** See `Failure`. */
   readonly faultFreeFrom?: number;
   readonly timeline?: RunTimeline;
   readonly steps: readonly Step[];
-  /** For people: `n2<-n1 AppendEntries term=3 prev=4 +2`. */
+  /** Readable labels, such as `n2<-n1 AppendEntries term=3 prev=4 +2`. */
   readonly labels: readonly string[];
-  /** What is wrong was seen only when the run was over. */
+  /** True if the violation appeared only in the checks at the end of the run. */
   readonly atEnd: boolean;
 }
 
-/** Takes down each event of a world by its name and its label. */
+/** Records the identity and the label of each event of a world. */
 export class Notes extends StepNotes {
   readonly labels: string[] = [];
   private watched: World | null = null;
@@ -35,13 +34,13 @@ export class Notes extends StepNotes {
   }
 }
 
-/** The subject with these faults beside its own, and with this duration. */
+/** Prepares the subject with the timeline's duration, and its faults added to the subject's. */
 export function prepareWith(subject: Subject, seed: string, timeline?: RunTimeline): Prepared {
   const prepared = subject.prepare(seed);
   if (timeline === undefined) return prepared;
   const { world, limits } = prepared;
   const { faults, durationUs } = timeline;
-  // As in the saved scenario, a timeline that says when nodes lie replaces the random lies.
+  // As in the saved scenario, Byzantine faults in a timeline replace the random ones.
   const { scenario } = subject;
   const honest = { ...scenario.network_assumptions, byzantine: false as const };
   const own = faults.some(({ fault }) => fault.kind === 'byzantine')
@@ -54,7 +53,7 @@ export function prepareWith(subject: Subject, seed: string, timeline?: RunTimeli
   };
 }
 
-/** A world in which the schedule of the scenario has happened, and the events that it took. */
+/** A world that has performed the scenario's schedule, and the events of that schedule. */
 export interface Begun {
   readonly world: World;
   readonly failure: PrefixFailure | null;

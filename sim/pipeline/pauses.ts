@@ -1,10 +1,10 @@
-/** Under a fault model a saved run shows every fault: a node that falls behind is paused. */
+/** Under a fault model a saved run shows every fault, so a delayed node gets an explicit pause. */
 import { dueAt, dueBefore, eventIdentity, findPending, firstTwinDue } from '../engine/index.ts';
 import { eventLabel, firstInTime, timed, World } from '../engine/index.ts';
 import type { FaultAction, WorldConfig } from '../engine/index.ts';
 import { countOlderTwins, findOldest, followSteps, wantedOf, type Step } from '../trace/index.ts';
 
-/** The steps with the pauses and resumes that make them a run in timed order. */
+/** Inserts the pauses and resumes that put the steps in the order of virtual time. */
 export function withPauses(config: WorldConfig, steps: readonly Step[]): readonly Step[] {
   if (config.pausable === undefined) return steps;
   const world = new World(config, timed);
@@ -65,7 +65,7 @@ function targetOf(world: World, { fault }: Step): { actor: number; label: string
   return event && { actor: event.actor, label: eventLabel(world, event) };
 }
 
-/** Names that message by the identity that it has once the requests are renumbered. */
+/** Refers to that message by the identity that it has after requests are renumbered. */
 function retarget(world: World, step: Step, label: string): Step {
   const fault = step.fault as FaultAction & { readonly message: string };
   const event = findPending(world, fault.message) ?? findPending(world, label);
@@ -73,7 +73,7 @@ function retarget(world: World, step: Step, label: string): Step {
   return { ...step, fault: { ...fault, message: eventIdentity(world, event) } };
 }
 
-/** Of several messages that carry renumbered requests, only the label still says which is meant. */
+/** When several messages carry renumbered requests, only the label identifies the right one. */
 function byLabel(world: World, step: Step & { readonly label?: string }): Step {
   if (step.fault !== undefined || step.label === undefined) return step;
   const wanted = wantedOf(world, step.identity);

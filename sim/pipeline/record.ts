@@ -1,4 +1,4 @@
-/** What is kept of a violating run: a scenario that does the same, and a trace that replays. */
+/** The artifacts of a violating run: a scenario that reproduces it, and a trace to replay. */
 import { timed, World, type FaultAction, type Violation } from '../engine/index.ts';
 import { packageVersion } from '../package/index.ts';
 import type { RunTimeline } from '../search/index.ts';
@@ -36,7 +36,7 @@ import { subjectOf, trySubject, type Subject } from '../run/index.ts';
 import { variantText, variantWorld } from './variants.ts';
 
 export interface Kept {
-  /** The scenario, with the steps as its `schedule` where they can be said in words. */
+  /** The scenario. It has the steps as its `schedule` if a schedule can express them. */
   readonly text: string;
   readonly hasSchedule: boolean;
   readonly bytes: Uint8Array;
@@ -49,26 +49,26 @@ export function keepFailure({ failure, shrunk }: Minimized): Kept | null {
   if (timeline !== undefined) return keepTimeline(failure, timeline);
   const { variant } = shrinkRequestOf(failure);
   const { faultFree } = failure;
-  // An interrupted shrink may leave steps that depend on the timing of what was removed.
+  // An interrupted shrink may leave steps that depend on the timing of removed events.
   return (
     (shrunk && keep(subject, { ...shrunk, faultFree }, seed)) ??
     keep(subject, { steps, violation, variant, faultFree }, seed)
   );
 }
 
-/** The world at the end of a kept run. */
+/** Replays a recorded run and returns its final world. */
 export function replayKept({ text, trace }: Kept, { file, catalogue }: Subject): World {
   return followPrepared(trace, subjectOf(text, file, catalogue).prepare(trace.header.seed)).world;
 }
 
-/** The scenario keeps its `expect`, so it fails for as long as the bug is there. */
+/** The scenario keeps its `expect`, so it fails until the bug is fixed. */
 function keepTimeline({ subject, seed, violation }: Failure, timeline: RunTimeline): Kept | null {
   const written = withTimeline(subject, seed, timeline);
   const kept = written && keepWhole(written, seed);
   return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
 }
 
-/** The scenario that runs this timeline with this seed; null when none can. */
+/** Returns a scenario that runs this timeline with this seed, or null if it would be invalid. */
 export function withTimeline(
   subject: Subject,
   seed: string,
@@ -93,18 +93,18 @@ export function withTimeline(
 /** A violating run, shrunk or not. */
 export interface Run extends Pick<Shrunk, 'variant' | 'violation'> {
   readonly steps: readonly Step[];
-  /** How all faults end behind the steps; then time goes on by itself. */
+  /** The fault-free phase that follows the steps. */
   readonly faultFree?: FaultFreePhase | undefined;
 }
 
 /**
- * Writes the run down as a scenario of its own, runs that once, and records the steps. Null when
- * the scenario alone does not lead to the violation (it needs a random plan that no scenario has).
+ * Writes the run as a standalone scenario, runs it once, and records the steps. Returns null if the
+ * scenario alone does not reproduce the violation, because the run needs a random fault plan.
  */
 export function keep(searched: Subject, run: Run, seed: string): Kept | null {
   if (run.faultFree !== undefined) return keepGoing(searched, run, run.faultFree, seed);
   const subject = withoutIdleTuning(searched, run, seed);
-  // Time passes in a schedule as it likes: what is judged by the clock may speak up first.
+  // A schedule can skip time, so an invariant with a deadline may fail before this one.
   const only = [{ path: ['invariants'], value: [run.violation.invariant] }];
   const text = editScenario(subject.text, only);
   const narrow = trySubject(text, subject.file, subject.catalogue);
@@ -113,7 +113,7 @@ export function keep(searched: Subject, run: Run, seed: string): Kept | null {
   );
 }
 
-/** The subject without what a search has turned and the run does not need. */
+/** Removes the options that the search tuned and the run does not need. */
 function withoutIdleTuning(searched: Subject, run: Run, seed: string): Subject {
   return (searched.tunedOptions ?? []).reduce((subject, path) => {
     const text = editScenario(subject.text, [{ path, value: undefined }]);
@@ -126,7 +126,7 @@ function withoutIdleTuning(searched: Subject, run: Run, seed: string): Subject {
   }, searched);
 }
 
-/** The scenario as it is, and a trace of its run. */
+/** Runs the scenario unchanged and records its trace. */
 export function keepWhole(subject: Subject, seed: string): Kept | null {
   const { text, file, scenario } = subject;
   const parts: Uint8Array[] = [];
@@ -138,7 +138,7 @@ export function keepWhole(subject: Subject, seed: string): Kept | null {
   return trace === null ? null : { text, hasSchedule: true, bytes, trace };
 }
 
-/** A schedule, after which the scenario continues: its run is the trace. */
+/** Records a liveness failure as a schedule after which the scenario continues. */
 function keepGoing(subject: Subject, run: Run, phase: FaultFreePhase, seed: string): Kept | null {
   const { variant, violation } = run;
   const write = (schedule: readonly WrittenStep[], ...edits: Edit[]) => {
@@ -153,7 +153,7 @@ function keepGoing(subject: Subject, run: Run, phase: FaultFreePhase, seed: stri
   const written = scheduleOf(world, nameable(world, steps));
   const requests = requestsInFlight(world);
   const closing = phase.faults.filter((fault) => changes(world, fault));
-  // The invariant's time starts at a fault, so one stays even if it changes nothing.
+  // The invariant's deadline counts from a fault, so keep one even if it has no effect.
   if (closing.length === 0 && steps.length > 0) closing.push({ kind: 'heal', what: 'messages' });
   const probes = Array.from({ length: phase.probes }, (_, i) => [
     `run ${formatDuration(i === 0 ? phase.forUs : PROBE_US)}`,
@@ -161,8 +161,8 @@ function keepGoing(subject: Subject, run: Run, phase: FaultFreePhase, seed: stri
   ]).flat();
   const endUs = quietUntil(world, phase) + phase.probes * PROBE_US;
   const duration = { path: ['duration'], value: formatDuration(Math.ceil(endUs / 1000) * 1000) };
-  // Steps may skip so much time that the invariant fails before the faults have ended. It waits for
-  // a timeline, and a timeline waits for the schedule.
+  // Steps may skip so much time that the invariant fails before the faults end. In that case the
+  // faults end in a timeline: the invariant waits for the timeline, which waits for the schedule.
   const isEarly = isViolatedBy(bare, steps, seed);
   const timeline = { path: ['faults'], value: closing.map((fault) => writeEntry(fault, 0)) };
   const inSchedule = isEarly ? [] : closing.map((fault) => writeFault(fault as Fault));
@@ -181,7 +181,7 @@ function nameable({ config }: World, steps: readonly Step[]): readonly Step[] {
   return config.pausable === undefined ? steps.map((step) => ({ ...step, nth: 0 })) : steps;
 }
 
-/** Performs the fault and says whether it had an effect. */
+/** Performs the fault and returns whether it had an effect. */
 function changes(world: World, fault: FaultAction): boolean {
   if (world.violation !== null) return false;
   const drifts = () => world.nodes.map(({ clock }) => clock.driftPpm).join();
@@ -228,13 +228,13 @@ function keepAs(subject: Subject, run: Run, seed: string): Kept | null {
   const fresh = new World(bare.prepare(seed).world, timed);
   const schedule = scheduleOf(fresh, nameable(fresh, steps));
   const told = schedule === null ? null : write(schedule);
-  // A step may speak of a node that the variant has lost: then it cannot be said in words.
+  // A step may name a node that the variant has removed, which makes the schedule invalid.
   const isTold = told !== null && typeof told !== 'string';
   const hasSchedule = isTold && isViolated(runScenario(told.prepare(seed)).violation);
   const kept = hasSchedule ? told : bare;
   const { text } = kept;
   const about = { engine: packageVersion(), file, text, mutants: subject.scenario.mutants };
-  // Words may put a step elsewhere (a request is told where it arrives): what they lead to counts.
+  // A schedule may move a step (a request is written where it arrives), so record what it does.
   const done = hasSchedule ? begin(kept, seed).steps : steps;
   const { bytes, world } = recordSteps(kept.prepare(seed).world, done, about);
   const { trace } = readTrace(bytes);

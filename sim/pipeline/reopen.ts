@@ -1,4 +1,4 @@
-/** Takes a scenario to a worker thread, which loads the user's modules and programs for itself. */
+/** Passes a scenario to a worker thread, which loads the user's modules and programs again. */
 import { catalogue } from '../registry/index.ts';
 import { openScenario, type Subject } from '../run/index.ts';
 

@@ -1,12 +1,12 @@
 /**
- * The seeds of a search's runs come from fast-check. The `schedules` arbitrary draws the same ones,
- * so a seed and a path of fast-check name the same run in a property and on the command line.
+ * The seeds of a search's runs come from fast-check. The `schedules` arbitrary generates the same
+ * seeds, so a fast-check seed and path identify the same run in a property and on the command line.
  */
 import * as fc from 'fast-check';
 import { finish, mix, mixString } from '../engine/index.ts';
 import { BLOCK } from '../search/index.ts';
 
-/** What `fc.assert` needs to begin at a run. */
+/** The arguments that make `fc.assert` start at a given run. */
 export interface FastCheckPlace {
   readonly seed: number;
   /** Null when there is no such run. */
@@ -25,7 +25,7 @@ export function integerSeed(seed: string): number {
     : finish(mixString(0x6663, seed));
 }
 
-/** Each block is a check of its own, because fast-check needs n steps to skip to its nth value. */
+/** Each block has its own seed, because fast-check needs n steps to skip to its nth value. */
 export function fastCheckPlace(searchSeed: string, run: number): FastCheckPlace {
   const block = Math.floor(run / BLOCK);
   const first = integerSeed(searchSeed);

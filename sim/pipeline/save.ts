@@ -1,4 +1,4 @@
-/** Where a failed run is kept: its trace, and beside it its scenario and its page. */
+/** Saves a failed run: its trace, its scenario and its HTML report. */
 import { basename, dirname, join } from 'node:path';
 import { EndlessError } from '../engine/index.ts';
 import { familyOf, type TimedFault } from '../faults/index.ts';
@@ -22,15 +22,15 @@ import { hasPrograms, type Target } from './target.ts';
 import { tunedOptionsIn } from './tuning.ts';
 
 interface KeptRun extends Pick<Kept, 'text' | 'hasSchedule' | 'bytes'> {
-  /** For the page; null: no story. Left out, it comes of a replay, with `catalogue`. */
+  /** The story for the HTML report, or null for none. If absent, a replay computes it. */
   readonly storyData?: StoryData | null;
   readonly catalogue?: Catalogue;
 }
 
 export interface Place {
-  /** Of the files, when `out` is a folder. */
+  /** The base name of the files, used if `out` is a folder. */
   readonly name: string;
-  /** As the user says it: a folder, or the name of the trace; left out: the folder `out`. */
+  /** The folder or trace file that the user gave. Default: the folder `out`. */
   readonly out: string | undefined;
 }
 
@@ -45,14 +45,14 @@ function keptPaths(place: Place) {
   return { scenario: `${stemOf(place)}.yaml`, trace: `${stemOf(place)}.msgpack` };
 }
 
-/** Throws when nothing can be kept there, or would replace `input`: before the work, not after. */
+/** Throws if the files cannot be written or would replace `input`. Call it before the work. */
 export function checkPlace(place: Place, input: string): void {
   for (const path of Object.values(keptPaths(place))) discard(openOutput(path, [input]));
 }
 
 /**
- * Returns what was written: a scenario only if it does the same when it is run; null when there is
- * no place any more, which is said: what was found is reported all the same.
+ * Writes the files and returns their paths. The scenario is written only if it reproduces the run.
+ * If writing fails, prints a note and returns null, so that the failure is still reported.
  */
 export function writeKept(
   { text, hasSchedule, bytes, storyData, catalogue }: KeptRun,
@@ -83,14 +83,14 @@ export function placeOf(file: string, seed: string, out: string | undefined): Pl
   return { name: `${name}-${seed}`, out };
 }
 
-/** A shrunk failure with its files, and all that a report says of it. */
+/** A shrunk failure with its files and the data for its report. */
 export interface Saved extends Reported {
   readonly found: Found | null;
   readonly kept: Kept | null;
   readonly paths: KeptPaths | null;
 }
 
-/** Records a failure and tells its story, but writes no file. */
+/** Records a failure and builds its story without writing any file. */
 export function describe(shortest: Minimized & Partial<Shortest>, expecting: Subject): Saved {
   const { failure, shrunk, found = null, lengths = [] } = shortest;
   const { subject, seed, timeline } = failure;
@@ -125,7 +125,7 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
   };
 }
 
-/** Writes trace, scenario and page. `expecting`: the scenario whose `expect` counts. */
+/** Writes the trace, scenario and HTML report. The `expect` of `expecting` applies. */
 export function save(shortest: Shortest, expecting: Subject, place: Place, style: Style): Saved {
   const saved = describe(shortest, expecting);
   const { kept, storyData } = saved;
@@ -136,8 +136,8 @@ export function save(shortest: Shortest, expecting: Subject, place: Place, style
 }
 
 /**
- * Saves the run in which a search met a limit of Schism, and returns the path of its trace. Null
- * for any other error, or if the run does not meet the limit again.
+ * Saves the run in which a search reached one of Schism's limits, and returns the path of its
+ * trace. Returns null for any other error, or if the run does not reach the limit again.
  */
 export function saveLimit(
   error: unknown,
@@ -146,7 +146,7 @@ export function saveLimit(
   style: Style,
 ): string | null {
   if (!(error instanceof RunError && error.cause instanceof EndlessError)) return null;
-  // An untimed run has no timeline; most limits are met without any fault too.
+  // An untimed run has no timeline, but most limits are also reached without faults.
   const { worldSeed = target.seed, timeline } = runsOfErrors.get(error.cause) ?? {};
   const subject = timeline
     ? withTimeline(withoutDrawnFaults(target.subject), worldSeed, timeline)
@@ -170,7 +170,7 @@ export function saveLimit(
   return writeKept(kept, place, style)?.trace ?? null;
 }
 
-/** For the `catch` of a search: the error of a limit goes on with the path of its trace. */
+/** Rethrows an error from a search. If it is about a limit, adds the path of its trace. */
 export function throwWithTrace(error: unknown, target: Target, place: Place, style: Style): never {
   const trace = saveLimit(error, target, place, style);
   if (trace !== null) (error as Error).message += `\ntrace: ${trace}`;

@@ -8,20 +8,20 @@ import { reopen, sourceOf, type SubjectSource } from './reopen.ts';
 import { searchFor, settlerOf, type Target } from './target.ts';
 
 export interface SearchOptions {
-  /** The number of the run before which the search ends; it may be Infinity. */
+  /** The search ends before the run with this number. May be Infinity. */
   readonly runs: number;
   /** The first block to run; default 0. */
   readonly firstBlock?: number;
-  /** Left out: this thread only. Other threads load the scenario from its text. */
+  /** Default: this thread only. Other threads load the scenario from its text. */
   readonly jobs?: Jobs;
   readonly signal?: AbortSignal;
   /** Whether the time for the search is used up. The first run is completed regardless. */
   readonly isOutOfTime?: () => boolean;
   /** Called after each block. */
   readonly onProgress?: (ledger: Ledger) => void;
-  /** `part`: the runs that the dead worker had taken, which this thread repeats. */
+  /** Called when a worker dies. `part` names its runs, which this thread repeats. */
   readonly onDeath?: (why: string, part: string | null) => void;
-  /** Hears of each run in this thread, and says whether its violation ends the search. */
+  /** Called for each run in this thread. Returns whether its violation ends the search. */
   readonly isWanted?: IsWanted;
   /** More probes for the runs in this thread. */
   readonly probes?: readonly Probe[];
@@ -33,12 +33,12 @@ interface Input extends Omit<Target, 'subject'> {
   readonly runs: number;
 }
 
-/** How many runs a search has when it is given no budget. */
+/** The number of runs of a search without an explicit budget. */
 export const DEFAULT_RUNS = 20_000;
 
 const oneThread: Jobs = { threads: 1, isLazy: true };
 
-/** The lowest failing run is the ledger's `found`, for any number of threads. */
+/** The result's `found` is the lowest-numbered failing run, for any number of threads. */
 export async function search(target: Target, options: SearchOptions): Promise<Ledger> {
   const { runs, firstBlock = 0, jobs = oneThread, signal, isOutOfTime, probes = [] } = options;
   const input = { ...target, subject: sourceOf(target.subject), firstBlock, runs };
@@ -70,7 +70,7 @@ export async function search(target: Target, options: SearchOptions): Promise<Le
   return ledger;
 }
 
-/** @public A part is a block. */
+/** @public The worker task. Each part is one block of runs. */
 export const task: Task<Input, Exploration> = {
   module: 'sim/pipeline/search.ts',
   open: async (input) =>
@@ -83,7 +83,7 @@ function rangeOf({ firstBlock, runs }: Input, index: number): readonly [number, 
   return [from, Math.min(from + BLOCK, runs)];
 }
 
-/** Signals are heard only between turns of the event loop. */
+/** Node delivers signals only between ticks of the event loop. */
 const TURN_MS = 100;
 
 interface Hooks extends Pick<SearchOptions, 'isWanted'> {
@@ -99,7 +99,7 @@ function blockRunner(
   return async (index, tick) => {
     const [from, to] = rangeOf(input, index);
     let next = from;
-    // After an interruption this thread is asked for the blocks that workers have left undone.
+    // After an interruption, this thread receives the blocks that workers did not finish.
     const end = index > 0 && isOver(true) ? from : to;
     const playing = runBatch(search, from, end, (run, violation) => {
       next = run + 1;

@@ -22,18 +22,18 @@ interface Input extends Omit<Failure, 'subject'> {
 const Status = { interrupted: 0, length: 1, replays: 2 } as const;
 
 /**
- * This thread hears no signal while it shrinks. A longer shrink goes on in workers, which skip the
- * candidates that have failed here; the result does not depend on when that is.
+ * This thread cannot receive signals while it shrinks. After this time the shrink continues in
+ * workers, which skip the candidates already rejected here. The timing does not affect the result.
  */
 const HERE_MS = 1000;
 
-/** After an interruption workers have this long to hand in their best. */
+/** After an interruption, workers have this long to return their best result. */
 const GRACE_MS = 500;
 
-/** A longer run would not get far here. */
+/** A run with more events than this goes straight to the workers. */
 const LONGEST_HERE = 20_000;
 
-/** Every thread holds the run and repeats each accepted candidate: more would add only memory. */
+/** Every thread holds the run and replays each accepted candidate, so more only add memory. */
 const MOST_THREADS = 8;
 const MOST_EVENTS_HELD = 1_000_000;
 
@@ -63,16 +63,16 @@ export async function shrinkInThreads(
     const input = { ...failure, subject: sourceOf(failure.subject), verdicts, status };
     const reply = await firstResult(task, input, threads, giveUp.signal);
     if (reply === null && giveUp.signal.aborted) return first ?? null;
-    // Whatever made the workers fail shows here as it is.
+    // If the workers failed, shrinking in this thread throws the original error.
     const last = reply === null ? shrink(request) : reply.result;
-    // Workers that are interrupted early have not come as far as this thread.
+    // Workers that are interrupted early may have made less progress than this thread.
     return first !== undefined && first.events > (last?.events ?? 0) ? first : last;
   } finally {
     clearInterval(timer);
   }
 }
 
-/** Before the run has been repeated once there is no best to keep, so `isOver` waits for that. */
+/** Ignores `isOver` until the run has been reproduced once, so that there is a result. */
 export function shrinkUntil(request: ShrinkRequest, isOver: () => boolean): Shrunk | null {
   let hasBegun = false;
   return shrink({
@@ -85,7 +85,7 @@ export function shrinkUntil(request: ShrinkRequest, isOver: () => boolean): Shru
   });
 }
 
-/** @public Every part is the whole shrink. */
+/** @public The worker task. Every worker runs the whole shrink. */
 export const task: Task<Input, Shrunk | null> = {
   module: 'sim/pipeline/shrink-threads.ts',
   async open({ subject, verdicts, status, ...run }) {

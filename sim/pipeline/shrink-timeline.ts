@@ -11,7 +11,7 @@ import { Notes, prepareWith } from './notes.ts';
 import { simpler, type Moment } from './simpler-timelines.ts';
 
 export interface TimelineShrink {
-  /** Events that all candidates together may perform. */
+  /** The total number of events that candidates may perform. */
   readonly budget: number;
   readonly isOver: () => boolean;
 }
@@ -23,7 +23,7 @@ interface Run {
   readonly moments: readonly Moment[];
 }
 
-/** Without one of its faults, a run may come to the same violation this much later. */
+/** With a fault removed, a run may reach the same violation up to this much later. */
 const SLACK_US = 500_000;
 
 /** Yields between slices of runs. Null when the timeline does not lead to the violation. */
@@ -33,7 +33,7 @@ export function* shrinkTimeline(
   { budget, isOver }: TimelineShrink,
 ): Generator<void, { readonly failure: Failure; readonly shrunk: Shrunk } | null, unknown> {
   const { subject, seed } = failure;
-  // What must come true in the end would fail in any run that is short enough.
+  // Any liveness check fails if the run is short enough, so the duration must stay.
   const keepsDuration = needsTime(failure);
   let [replays, events] = [0, 0];
   const isSpent = () => replays > 1 && (events >= budget || isOver());
@@ -62,7 +62,7 @@ export function* shrinkTimeline(
   const calm: Moment[] = [];
   const faultFree = { ...best.timeline, faults: [] };
   if (found.faults.length > 0) best = (yield* unlessRefused(attempt(faultFree, calm))) ?? best;
-  /** `finally` has its quiet time after the duration, so a shorter one only removes requests. */
+  /** The quiet time of `finally` follows the duration, so a shorter one only removes requests. */
   function* withLessLoad(run: Run): Generator<void, Run, unknown> {
     if (failure.violation.invariant !== FINAL_CHECK) return run;
     const { faults } = run.timeline;
@@ -76,7 +76,7 @@ export function* shrinkTimeline(
     return run;
   }
   if (best.timeline.faults.length > 0) best = yield* withLessLoad(best);
-  /** Candidates that have failed: they come up again after each success. */
+  /** Rejected candidates, which are generated again after each success. */
   const tried = new Set([JSON.stringify([])]);
   for (let isBetter = true; isBetter && !isSpent();) {
     isBetter = false;
@@ -118,7 +118,7 @@ function lengthOf({ moments }: Run): number {
   return moments.length;
 }
 
-/** A rule may throw on a candidate although it did not in the run that was found. */
+/** A rule may throw on a candidate even though it did not in the original run. */
 function* unlessRefused(attempt: Generator<void, Run | null, unknown>) {
   try {
     return yield* attempt;

@@ -11,17 +11,17 @@ export interface Moment {
 
 type Faults = readonly TimedFault[];
 
-/** Whether a fault does harm depends on what is in flight, so several early times are tried. */
+/** The effect of a fault depends on the messages in flight, so several early times are tried. */
 const EARLY_US = [0, 50, 100, 200, 400, 800, 1600].map((ms) => ms * 1000);
-/** A fault is also tried next to this many of the first events, and of those like its own. */
+/** A fault is also tried next to this many early events, and next to events of the same kind. */
 const NEIGHBOURS = 12;
 
-/** So many of the last faults are tried without those before them. */
+/** Up to this many of the last faults are tried without the earlier ones. */
 const TAIL = 4;
 
 /**
- * Simpler timelines, the boldest first. `moments` are the events of the run, and `calm` those of
- * the run without any fault.
+ * Generates simpler timelines, the largest reduction first. `moments` are the events of the run,
+ * and `calm` are the events of the same run without faults.
  */
 export function* simpler(
   faults: Faults,
@@ -47,7 +47,7 @@ export function* simpler(
     for (const shorterUs of new Set([1000, halfUs, Math.floor(forUs * 0.00075) * 1000])) {
       if (shorterUs <= 0 || shorterUs >= forUs) continue;
       const shorter = faults.with(i, { ...fault, forUs: shorterUs });
-      // What comes after its end moves up with it.
+      // Later faults move earlier by the same amount.
       const moved = (one: TimedFault) => ({ ...one, atUs: one.atUs - forUs + shorterUs });
       const isAfter = (one: TimedFault) => one.atUs >= atUs + forUs;
       if (faults.some(isAfter)) yield shorter.map((one) => (isAfter(one) ? moved(one) : one));

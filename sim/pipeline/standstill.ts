@@ -13,9 +13,9 @@ import { withNamedLiars } from './variants.ts';
 const FEWEST_EVENTS = 100_000;
 
 /**
- * Splits a failure into the steps that lead into the standstill and a fault-free phase. Only the
- * steps are shrunk, so no candidate is stuck because a fault did not end or time was short. Null
- * when the violation does not repeat in this form.
+ * Splits a failure into the steps that cause the stall and a fault-free phase. Only the steps are
+ * shrunk, so no candidate fails just because a fault never ended or time ran out. Returns null if
+ * the violation does not reproduce in this form.
  */
 export function asStandstill(found: Failure): Failure | null {
   const { seed, violation, atEnd } = found;
@@ -24,7 +24,7 @@ export function asStandstill(found: Failure): Failure | null {
   const { steps, world } = replay(found);
   const lastFault = steps.findLastIndex(({ fault }) => fault && fault.kind !== 'request');
   const quietUs = violation.at - (steps[lastFault]?.at ?? 0);
-  // Other steps may take longer to show it, unless it is checked only when the run stops.
+  // Other steps may take longer to show the violation, unless it is checked only at the end.
   const forUs = atEnd ? quietUs : 2 * quietUs;
   const faultFree = {
     faults: closingFaults(steps, world),
@@ -50,7 +50,7 @@ export function asStandstill(found: Failure): Failure | null {
   return null;
 }
 
-/** Its faults become steps. Other invariants go, because they could end a candidate first. */
+/** Removes the faults, which become steps, and the other invariants, which could fail first. */
 function withoutTimeline(subject: Subject, invariant: string): Subject | null {
   const { scenario, file, catalogue } = subject;
   const isPartitioned = scenario.network_assumptions.partition_probability > 0;
@@ -87,14 +87,14 @@ function replay({ subject, seed, steps: given }: Failure): { steps: Step[]; worl
   return { steps, world };
 }
 
-/** Ascending: no step, the end of the faults, and from there ever more of the run. */
+/** Prefix lengths to try, ascending: 0, the end of the faults, then ever longer prefixes. */
 function cutPoints({ length }: readonly Step[], faultsEnd: number): number[] {
   const cuts = [0, faultsEnd];
   for (let more = 16; faultsEnd + more < length; more *= 2) cuts.push(faultsEnd + more);
   return [...new Set([...cuts, length - 1, length])].filter((cut) => cut >= 0);
 }
 
-/** Brings any world to the faults that were in force when the run ended, and to no others. */
+/** Returns actions that leave any world with exactly the faults active at the end of the run. */
 function closingFaults(steps: readonly Step[], { nodes }: World): FaultAction[] {
   const having = (...states: string[]) =>
     nodes.filter(({ status }) => states.includes(status)).map(({ id }) => id);
@@ -103,7 +103,7 @@ function closingFaults(steps: readonly Step[], { nodes }: World): FaultAction[] 
     ...(['partitions', 'messages', 'liars', 'disks'] as const).map((what): Fault => {
       return { kind: 'heal', what };
     }),
-    // To heal a clock is a jump, which a protocol with leases need not survive.
+    // Healing a clock makes it jump, which a protocol with leases need not survive.
     { kind: 'clock-drift', nodes: having('up', 'paused', 'down'), ppm: 0 },
     ...drifting.map(({ id, clock }): Fault => {
       return { kind: 'clock-drift', nodes: [id], ppm: clock.driftPpm };

@@ -1,4 +1,4 @@
-/** The strategies that a search may be told to use, by their names. */
+/** The search strategies that users can select by name. */
 import type { Subject } from '../run/index.ts';
 import { nearest } from '../scenario/index.ts';
 import {
@@ -10,18 +10,18 @@ import {
 } from '../search/index.ts';
 import { UsageError } from '../io/index.ts';
 
-/** Not by chance: a command of its own behind `schism search`. */
+/** Not a random strategy: `schism search` handles it separately. */
 export const EXHAUSTIVE = 'exhaustive';
 
-/** The default first. */
+/** The names of the random strategies, the default first. */
 const byChance: readonly string[] = [defaultPortfolio.name, ...arms.map((arm) => arm.name)];
 
-/** Those that keep to a fault model. */
+/** The strategies that respect a fault model. */
 export const strategiesWithinModel = byChance.filter((name) =>
   strategiesIgnoringModel.every((arm) => arm.name !== name),
 );
 
-/** `others`: what the command that asks knows besides, which is no portfolio. */
+/** `others` are further names that the calling command accepts, for the error message. */
 export function portfolioNamed(name: string, others: readonly string[] = []): Portfolio {
   if (name === defaultPortfolio.name) return defaultPortfolio;
   const arm = arms.find((candidate) => candidate.name === name);

@@ -48,7 +48,7 @@ export function summaryOf(
   };
 }
 
-/** Why a search that found nothing has not passed; empty when it has. */
+/** Returns the reasons why a search without a violation is inconclusive; none if it passed. */
 export function doubtsIn(target: Target, { runs, tally }: Ledger): string[] {
   if (!expectsViolation(target)) {
     const late = [...lateServersOf(target.subject)].map(
@@ -64,7 +64,7 @@ export function coveredIn({ subject }: Target, { runs, tally, lastNewAt }: Ledge
   return coveredBy(tally, hasStates ? lastNewAt > 0.9 * runs : null);
 }
 
-/** A run of a strategy that has a whole block depends on its number, which no arbitrary knows. */
+/** A run of a block strategy depends on its number, which a fast-check arbitrary lacks. */
 function placeInFastCheck(target: Target, { found }: Ledger): FastCheckPlace {
   if (found !== null && blockStrategyOf(searchFor(target).portfolio, found.run) === undefined) {
     return fastCheckPlace(target.seed, found.run);

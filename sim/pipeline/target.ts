@@ -1,4 +1,4 @@
-/** What is searched: a scenario with its rules and fault model, as worlds for the strategies. */
+/** The target of a search: a scenario with its rules and fault model. */
 import { isEventual, nodeName, type Invariant } from '../engine/index.ts';
 import { FAULTY_SHARE } from '../faults/index.ts';
 import { recorderOf } from '../history/index.ts';
@@ -22,9 +22,9 @@ import { tuned } from './tuning.ts';
 export interface Target {
   readonly subject: Subject;
   readonly seed: string;
-  /** The name of one strategy; left out: the portfolio. */
+  /** The name of one strategy. Default: the portfolio. */
   readonly strategy?: string;
-  /** Run n has the seed `seed + n`. Otherwise fast-check draws the seeds of the runs. */
+  /** If true, run n has the seed `seed + n`. Otherwise fast-check generates the seeds. */
   readonly hasConsecutiveSeeds?: boolean;
 }
 
@@ -44,7 +44,7 @@ export interface SearchOptions {
   readonly scope?: Partial<Scope>;
 }
 
-/** The search of a subject: its schedule happens first, then whatever the strategies choose. */
+/** Builds a search in which the scenario's schedule runs first and the strategies continue. */
 export function searchOf(subject: Subject, options: SearchOptions): Search {
   const { seed, portfolio = defaultPortfolio, scope = {} } = options;
   const { world } = subject.prepare(seed);
@@ -62,7 +62,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     runsRaft: hasPrograms(subject) && world.invariants.some(({ id }) => id.startsWith('raft/')),
     hasClients: world.clients !== null,
     writesTakeTime: world.disk.syncUs > 0,
-    // Bounded liveness is checked, and no fault of a timeline comes when all is healed.
+    // Bounded liveness is checked, and no timeline injects a fault after everything is healed.
     promisesProgress: !hasTimeline(subject) && world.invariants.some(isEventual),
   };
   const suited = {
@@ -94,33 +94,33 @@ function probesOf(subject: Subject, hasClients: boolean): readonly Probe[] {
   return hasClients ? [...defaultProbes, confirmed] : defaultProbes;
 }
 
-/** A `sometimes` rule is a probe of the user's. */
+/** A `sometimes` rule is a user-defined probe. */
 function probeOfRule({ id, title }: Invariant): Probe[] {
   if (!id.startsWith('sometimes/')) return [];
   return [{ id, title, holds: ({ unjudged }) => !unjudged.includes(id) }];
 }
 
-/** A history without a success is linearizable, whatever the nodes do. */
+/** A history without a successful operation is trivially linearizable. */
 const confirmed: Probe = {
   id: 'confirmed',
   title: 'an operation of a client succeeds',
   holds: (world) => (recorderOf(world)?.outcomes().ok ?? 0) > 0,
 };
 
-/** What may go wrong with messages where silence means a crash: nothing. */
+/** A protocol that treats silence as a crash gets no message faults. */
 const synchrony: Partial<Scope> = { drops: 0, duplicates: 0, partitions: 0 };
 
 function hasTimeline({ scenario }: Subject): boolean {
   return scenario.faults.length > 0 || scenario.random_faults !== undefined;
 }
 
-/** A lease that is over shows only to whoever asks again and again while it is. */
+/** An expired lease shows only if clients keep reading, so they get more operations. */
 function patience({ scenario }: Subject): Partial<Scope> {
   const clients = scenario.workload?.clients ?? 0;
   return clients > 2 ? { operations: defaultScope.operations * clients } : {};
 }
 
-/** How far a search of the subject goes; an administrator's requests belong to its protocol. */
+/** The bounds of the search. The protocol supplies the administrative requests. */
 function scopeOf({ scenario, catalogue }: Subject, scope: Partial<Scope>): Scope {
   const { protocol, options, mutants, cluster_config: cluster, workload } = scenario;
   const nodes = Array.from({ length: cluster.nodes }, (_, i) => nodeName(i));
@@ -130,7 +130,7 @@ function scopeOf({ scenario, catalogue }: Subject, scope: Partial<Scope>): Scope
   return { ...scopeFor(cluster.nodes, hasClients), requests, ...scope };
 }
 
-/** Why a search of this scenario would be in vain. */
+/** Returns the reasons why this scenario cannot be searched. */
 export function unsearchable(subject: Subject, seed: string): string[] {
   const { scenario } = subject;
   const { world, continues } = subject.prepare(seed);
@@ -156,17 +156,17 @@ export function unsearchable(subject: Subject, seed: string): string[] {
   return problems;
 }
 
-/** Whether the scenario wants something to be violated. */
+/** Whether the scenario expects a violation. */
 export function expectsViolation({ subject, seed }: Target): boolean {
   return wantsViolation(subject.prepare(seed).expectation);
 }
 
-/** Programs show no roles, epochs or logs: abstract states and most probes say nothing of them. */
+/** Programs expose no roles, epochs or logs, so abstract states and most probes do not apply. */
 export function hasPrograms({ scenario }: Subject): boolean {
   return scenario.protocol === PROGRAMS;
 }
 
-/** Runs the `finally` that ended runs are waiting for. Callers await it at each pause of a run. */
+/** Returns a function that runs pending `finally` checks. Callers await it when a run yields. */
 export function settlerOf({ catalogue }: Subject): () => Promise<void> | null {
   return catalogue.protocols.get(PROGRAMS)?.settle ?? (() => null);
 }

@@ -1,4 +1,4 @@
-/** A subject with less in it: fewer nodes and clients, fewer link faults, faster disks. */
+/** Simplified variants of a subject: fewer nodes and clients, fewer link faults, faster disks. */
 import { timed, World, type Observer, type Violation } from '../engine/index.ts';
 import { UnderSearch } from '../search/index.ts';
 import { editScenario, liarsIn, mayLie, type Edit, type Scenario } from '../scenario/index.ts';
@@ -27,19 +27,19 @@ export function variantText(
   const text = shrunkScenario(whole, told, schedule, seed);
   const known = subject.prepare(seed).world.invariants.some(({ id }) => id === invariant);
   if (known) return text;
-  // A handler that throws violates what no scenario can name.
+  // A handler that throws violates an invariant that a scenario cannot name.
   return editScenario(text, [
     { path: ['expect'], value: expected === null ? 'holds' : 'violates' },
   ]);
 }
 
-/** What is on the disks of nodes that are no more. */
+/** Removes the initial disk contents of the removed nodes. */
 function withoutNodes({ initial = {} }: Scenario, nodes: number): Edit[] {
   const gone = Object.keys(initial).filter((node) => Number(node.slice(1)) > nodes);
   return gone.map((node) => ({ path: ['initial', node], value: undefined }));
 }
 
-/** The timeline that says who lies will be gone. */
+/** Names the Byzantine nodes explicitly, because the timeline that names them is removed. */
 export function withNamedLiars(scenario: Scenario): Edit[] {
   const isNamed = scenario.faults.some(({ byzantine }) => byzantine !== undefined);
   const { named, drawn } = liarsIn(scenario);
@@ -47,18 +47,18 @@ export function withNamedLiars(scenario: Scenario): Edit[] {
   return [{ path: ['network_assumptions', 'byzantine'], value: named }];
 }
 
-/** Of fewer nodes fewer may lie: a smaller cluster would be another question. */
+/** A smaller cluster tolerates fewer Byzantine nodes, so it would test a different claim. */
 function isOtherQuestion({ scenario }: Subject, { nodes }: Variant): boolean {
   const { network_assumptions: network, cluster_config: cluster } = scenario;
   return mayLie(network) && !scenario.beyond_tolerance && nodes !== cluster.nodes;
 }
 
-/** By variant and expectation; null where there is no such scenario. */
+/** A cache by variant and expectation. Null marks an invalid scenario. */
 const made = new WeakMap<Subject, Map<string, Subject | null>>();
 
 /**
- * The subject's variant, made from its own text: what is shrunk is what will be written. Null when
- * that text is no valid scenario (a mutant needs more nodes).
+ * Builds the variant from scenario text, so that the shrunk scenario is exactly the saved one.
+ * Returns null if that text is invalid, for example because a mutant needs more nodes.
  */
 function variantOfSubject(subject: Subject, variant: Variant, expected: Expected): Subject | null {
   const known = made.get(subject) ?? new Map<string, Subject | null>();
@@ -86,7 +86,7 @@ export function variantWorld(
   const found = variantOfSubject(subject, variant, violation);
   if (found === null) return null;
   const world = new World(found.prepare(seed).world, timed, observer);
-  // As in a search: time that passes while nothing happens proves nothing.
+  // As in a search, idle time alone must not count as a liveness violation.
   world.director = new UnderSearch(world.director);
   return world;
 }

@@ -1,4 +1,4 @@
-/** What runs covered, as data and as text: a pass is worth only as much as this. */
+/** What the runs covered, as data and as text. It tells the user how much a pass means. */
 import { formatDuration } from '../values/index.ts';
 import { countsOf, type Tally } from './tally.ts';
 
@@ -14,7 +14,7 @@ export interface Covered {
   readonly requests?: Readonly<Record<string, number>>;
   /** Whether the last tenth of the runs still reached new states; null: not measured. */
   readonly newStates: boolean | null;
-  /** What ran behind `postgres()`, with its version; absent without that stand-in. */
+  /** The engines and versions that `postgres()` used. Absent without that stand-in. */
   readonly engines?: readonly string[];
 }
 
@@ -50,7 +50,7 @@ export function requestsText(requests: Readonly<Record<string, number>>): string
   return `${all.toLocaleString('en')} ${all === 1 ? 'request' : 'requests'}: ${shares.join(', ')}`;
 }
 
-/** Two or three rows for a table. */
+/** Formats the coverage as table rows. */
 export function coveredRows(covered: Covered): (readonly [string, string])[] {
   const { runs, virtualMs, faults, operations, newStates } = covered;
   const listed = (counts: Covered['faults']) =>

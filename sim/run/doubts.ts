@@ -1,6 +1,6 @@
 /**
- * The one rule for "inconclusive": runs without a violation pass only if everything that the
- * scenario asks for happened in at least one of them. Every entry point asks `doubtsOf`.
+ * The single definition of "inconclusive": runs without a violation pass only if everything that
+ * the scenario asks for happened in at least one of them. Every entry point uses this file.
  */
 import { entriesOf, type FaultName } from '../faults/index.ts';
 import { faultModelOf, faultOf, liarsIn, mayLie, type Scenario } from '../scenario/index.ts';
@@ -11,7 +11,7 @@ import { countsOf, type Tally } from './tally.ts';
 
 type Check = (scenario: Scenario, tally: Readonly<Tally>) => readonly string[];
 
-/** What was asked for and never happened, each with its likely cause and remedy. */
+/** Lists what the scenario asked for but never happened, each with a likely cause and a fix. */
 export function doubtsOf(scenario: Scenario, tally: Readonly<Tally>): string[] {
   const missing = missingRules(scenario);
   if (missing !== null) return [missing];
@@ -126,7 +126,7 @@ const faults: Check = ({ faults: entries, random_faults: random, duration }, tal
   return [`none of random_faults struck in ${lasts}; lower "every", or raise the duration`];
 };
 
-/** One run draws only a few faults of its model, and repeats a seed: it owes no kind. */
+/** A single run injects only a few faults of its model, so it need not cover every kind. */
 const faultKinds: Check = (scenario, tally) => {
   const { runs = 0, searched } = tally;
   if (runs === 1 || (searched === undefined && scenario.drawsFaults !== true)) return [];
@@ -189,9 +189,9 @@ const values: Check = (_, tally) => {
   ];
 };
 
-/** Says which rules of a test its saved scenario cannot evaluate; null when there are none. */
+/** Describes the test rules that a saved scenario cannot evaluate, or returns null. */
 export function missingRules({ test, name }: Scenario): string | null {
-  // Released versions said this in the name.
+  // Earlier versions recorded this in the scenario's name.
   const [, file] =
     /^the programs of (.*) \(its rules are judged by the test only\)$/.exec(name) ?? [];
   if (file !== undefined) return `the rules of ${file} cannot be evaluated here: run that test`;

@@ -1,4 +1,4 @@
-/** Compares how invariants ended with what a scenario expects of them. */
+/** Compares the results of the invariants with the scenario's `expect`. */
 import type { Expectation, Prepared } from '../scenario/index.ts';
 import type { ScenarioRun } from '../trace/index.ts';
 import { doubtsOf } from './doubts.ts';
@@ -7,21 +7,21 @@ import { tallyRun } from './tally.ts';
 /** What a scenario asks for. */
 export type Asked = Pick<Prepared, 'expectation' | 'named'>;
 
-/** How one invariant ended; `unknown`: the run was over before it could say. */
+/** The result of one invariant. `unknown` means that the run ended before it was decided. */
 export interface Judged {
   readonly id: string;
   readonly outcome: 'holds' | 'violated' | 'unknown';
 }
 
 /**
- * `passed`: everything is as expected. `failed`: an invariant is violated that had to hold, or one
- * held that had to be violated. `inconclusive`: the run ended before it could be told.
+ * `passed`: every result is as expected. `failed`: an invariant that should hold was violated, or
+ * an expected violation did not occur. `inconclusive`: the run ended before that was decided.
  */
 type Judgement = 'passed' | 'failed' | 'inconclusive';
 
 /**
- * Judges a run. `complete`: it was neither interrupted nor out of events, so that what did not
- * happen in it does not happen.
+ * `complete` means that the run was not interrupted and did not reach `max_events`. Only then does
+ * a missing violation count as a failure.
  */
 function judge(asked: Asked, verdicts: readonly Judged[], complete: boolean): Judgement {
   const { expectation } = asked;
@@ -32,7 +32,7 @@ function judge(asked: Asked, verdicts: readonly Judged[], complete: boolean): Ju
   return openIn(asked, verdicts, complete).length > 0 ? 'inconclusive' : 'passed';
 }
 
-/** The ids about which the run would have had to say more than it does. */
+/** Returns the ids of the invariants that the run had to decide but did not. */
 export function openIn(
   { expectation, named }: Asked,
   verdicts: readonly Judged[],
@@ -42,11 +42,11 @@ export function openIn(
   const wanted = verdicts.filter(
     ({ id, outcome }) => outcome !== 'violated' && mayViolate(expectation, id),
   );
-  // A run ends at its first violation: what was expected beside that one stays open.
+  // A run ends at its first violation, so other expected violations stay undecided.
   if (isViolated) return expectation.type === 'all' ? [] : wanted.map(({ id }) => id);
   if (wantsViolation(expectation)) return wanted.map(({ id }) => id);
   const open = verdicts.filter(({ outcome }) => outcome === 'unknown');
-  // A run that took its time need not test everything, only what the scenario names; but something.
+  // A complete run must decide the invariants that the scenario names, and at least one.
   const isBare = open.length === verdicts.length;
   return open.flatMap(({ id }) => (!complete || isBare || named.has(id) ? [id] : []));
 }
@@ -57,29 +57,29 @@ export function mayViolate(expectation: Expectation, id: string): boolean {
   return expectation.of.get(id) === 'violates';
 }
 
-/** Whether something has to be violated. */
+/** Whether the scenario expects any violation. */
 export function wantsViolation(expectation: Expectation): boolean {
   if (expectation.type === 'all') return expectation.outcome === 'violates';
   return [...expectation.of.values()].includes('violates');
 }
 
-/** `unusable`: a step of its script cannot be performed. */
+/** `unusable` means that a step of the schedule cannot be performed. */
 export type RunEnding = Judgement | 'interrupted' | 'unusable';
 
-/** How one of many runs ended: what it left untested, another may test. */
+/** The outcome of one run among many. Another run may cover what this one left untested. */
 export function endingOf({ script, reason, verdicts }: ScenarioRun, prepared: Prepared): RunEnding {
   if (script !== null) return 'unusable';
   if (reason === 'interrupted') return 'interrupted';
   return judge(prepared, verdicts, reason !== 'events');
 }
 
-/** How a run that stands alone ended, held against what its scenario expects. */
+/** The outcome of a single run, which must cover everything that the scenario asks for. */
 export function outcomeOf(run: ScenarioRun, prepared: Prepared): RunEnding {
   const ending = endingOf(run, prepared);
   return ending === 'passed' && doubtsOfRun(run, prepared).length > 0 ? 'inconclusive' : ending;
 }
 
-/** A violation ends a run, so what had not happened by then is no reason for doubt. */
+/** A violation ends a run, so what had not happened by then does not make it inconclusive. */
 export function doubtsOfRun({ violation, world }: ScenarioRun, { scenario }: Prepared): string[] {
   return violation === null ? doubtsOf(scenario, tallyRun(scenario, world)) : [];
 }

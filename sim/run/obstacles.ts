@@ -2,7 +2,7 @@
 import { PROGRAMS } from '../scenario/index.ts';
 import type { Subject } from './subject.ts';
 
-/** Null: there are none. An import alone stops nothing, because the program may never use it. */
+/** Null if there are none. This is only a warning, because the program may never use them. */
 export function obstacleWarning({ catalogue }: Subject): string | null {
   const obstacles = catalogue.protocols.get(PROGRAMS)?.obstacles ?? [];
   if (obstacles.length === 0) return null;

@@ -1,4 +1,4 @@
-/** From the text of a scenario to a scenario that can run, by the names that everybody knows. */
+/** Turns the text of a scenario into a runnable subject. */
 import { basename, dirname } from 'node:path';
 import { loadScenario, prepare, PROGRAMS, type Catalogue } from '../scenario/index.ts';
 import { openRepeatable } from './repeatable.ts';
@@ -6,8 +6,8 @@ import { catalogueFor, movedText, withServices } from '../registry/index.ts';
 import type { Opened, Subject } from './subject.ts';
 
 /**
- * Reads and checks a scenario. `file` is the name under which problems are reported, and where a
- * user's own modules are looked for.
+ * Reads and validates a scenario. `file` appears in error messages, and paths to the user's modules
+ * are relative to it.
  */
 export async function openScenario(
   written: string,
@@ -22,7 +22,7 @@ export async function openScenario(
   const here = movedText(text, dirname(file), '.');
   const isMoved = here !== text;
   const { scenario } = loaded;
-  // Programs stay what they are, wherever they are named from: they are bundled once.
+  // Rewriting the paths does not change the programs, so they need not be bundled again.
   if (isMoved && scenario.protocol !== PROGRAMS) return openScenario(here, basename(file), known);
   const open: Subject = {
     text: here,

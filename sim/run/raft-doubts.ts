@@ -1,4 +1,4 @@
-/** A Raft that never elects or never commits violates no invariant, and has passed no test. */
+/** A Raft that never elects a leader or commits violates nothing, so its test is inconclusive. */
 import type { Scenario } from '../scenario/index.ts';
 import { countsOf, type Tally } from './tally.ts';
 

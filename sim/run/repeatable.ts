@@ -1,8 +1,8 @@
 /**
- * One seed is one run, and that is checked: when a scenario with programs is opened, they play the
- * beginning of a run twice, and once more with no package shared. Packages through which nodes
- * change each other are found by halving, and are no longer shared; a program that still does
- * something else is refused.
+ * Checks that programs are deterministic. When a scenario with programs is opened, the start of a
+ * run is executed twice, and once more with no package shared between nodes. Bisection finds the
+ * packages through which nodes affect each other, and each node then gets its own copy of those. A
+ * program that still behaves differently is rejected.
  */
 import { NotSimulatedError, type World, type WorldView } from '../engine/index.ts';
 import type { ProgramState } from '../programs/index.ts';
@@ -10,7 +10,7 @@ import { loadScenario, PROGRAMS } from '../scenario/index.ts';
 import { runInSlices } from '../trace/index.ts';
 import type { Opened, Subject } from './subject.ts';
 
-/** So much of the first run is played twice. */
+/** The number of events of the first run that are executed twice. */
 const EVENTS = 500;
 
 const ADVICE =
@@ -18,7 +18,7 @@ const ADVICE =
   'built-in object (Array, Object.prototype, process), in a native add-on, or decided by the ' +
   'garbage collector (WeakRef, FinalizationRegistry)';
 
-/** `again` opens it with the packages that are shared by then. */
+/** `again` reopens the scenario with the current set of shared packages. */
 export async function openRepeatable(
   open: Subject,
   again: () => Promise<Subject>,
@@ -75,7 +75,7 @@ export async function openRepeatable(
 
 interface Beginning {
   readonly nodes: World['nodes'];
-  /** All that programs were given, printed and showed. */
+  /** Every input, printed line and observed value of the programs. */
   readonly course: string;
 }
 
@@ -97,7 +97,7 @@ function beginning(open: Subject): Beginning {
   }
 }
 
-/** A few of `all` with which the test passes, as it does with all of them. */
+/** Finds a small subset of `all` for which `passes` is true, given that it is true for `all`. */
 async function smallest(
   all: readonly string[],
   passes: (some: readonly string[]) => Promise<boolean>,
@@ -105,7 +105,7 @@ async function smallest(
   const found: string[] = [];
   let rest = all;
   while (rest.length > 0 && !(await passes(found))) {
-    // The shortest beginning of the rest that is enough ends with one that is needed.
+    // The last element of the shortest sufficient prefix is necessary.
     let [low, high] = [1, rest.length];
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
@@ -118,7 +118,7 @@ async function smallest(
   return found;
 }
 
-/** As a problem of the scenario, at the place of its programs. */
+/** Reports nondeterminism as a problem of the scenario, located at its programs. */
 function refusal({ text, file, catalogue }: Subject, difference: string): Opened {
   const why = `a program does not do the same twice: ${difference}. ${ADVICE}`;
   const protocols = new Map([...catalogue.protocols].filter(([name]) => name !== PROGRAMS));

@@ -1,4 +1,4 @@
-/** A coarse hash of what programs show, to tell whether runs still reach new states. */
+/** A coarse hash of the programs' observed values, to detect whether runs reach new states. */
 import { finish, mix, mixString, type Plain, type World } from '../engine/index.ts';
 import type { ProgramState } from '../programs/index.ts';
 

@@ -1,4 +1,4 @@
-/** A scenario that has passed all checks, ready to be prepared again and again. */
+/** A validated scenario that can be prepared for any number of runs. */
 import { isCore } from '../compiled/index.ts';
 import { catalogue, entryOf, withEntry, withStateMachine } from '../registry/index.ts';
 import {
@@ -11,33 +11,33 @@ import {
 import type { Catalogue, Prepared, Problem, Scenario, ScenarioInput } from '../scenario/index.ts';
 
 export interface Subject {
-  /** As YAML, as a trace keeps it: a user's module is named from the present folder. */
+  /** The YAML text as a trace stores it. Module paths are relative to the current folder. */
   readonly text: string;
   /** Its file's name, for messages and traces. */
   readonly file: string;
   readonly scenario: Scenario;
   readonly catalogue: Catalogue;
-  /** Paths at which a search has written something that the scenario left open. */
+  /** The paths of the options that the scenario left unset and a search has tuned. */
   readonly tunedOptions?: readonly (readonly string[])[];
   /** @deprecated The same as `tunedOptions`. */
   readonly knobs?: readonly (readonly string[])[];
-  /** What was found when it was opened, for those who want to know more. */
+  /** Notes from opening the scenario, for verbose output. */
   readonly remarks?: readonly string[];
-  /** A world of its own for each run. */
+  /** Creates a fresh world configuration for one run. */
   prepare(seed: string): Prepared;
 }
 
-/** A scenario as a file would have it; without a name it is called after its protocol. */
+/** A scenario with the same keys as a file. The default name is derived from the protocol. */
 export type SubjectInput = ScenarioInput;
 
 /** The exports of a module with a protocol: `protocol`, `invariants`, `defaultOptions`. */
 export type ProtocolModule = Readonly<Record<string, unknown>>;
 
 /**
- * A scenario for tests, from an object or from YAML text. For a protocol of your own, `protocol` is
- * the path of its module (seen from where the tests run, so that a replay finds it), and `module`
- * what it exports: `import * as lock from './lock.ts'`; a compiled core needs only its path.
- * The same goes for a `state_machine`. Throws an Error with all problems.
+ * Creates a scenario for tests from an object or from YAML text. For your own protocol, set
+ * `protocol` to the path of its module, relative to the working directory so that a replay finds
+ * it. Pass its exports as `module`: `import * as lock from './lock.ts'`. A `state_machine` works
+ * the same way. A WebAssembly module needs only its path. Throws an Error that lists all problems.
  */
 export function subject(source: SubjectInput | string, module?: ProtocolModule): Subject {
   const text = typeof source === 'string' ? source : writeYaml(named(source));
@@ -45,14 +45,14 @@ export function subject(source: SubjectInput | string, module?: ProtocolModule):
   return subjectOf(text, file, withModule(source, text, module));
 }
 
-/** The same for a text that comes with a catalogue of its own. */
+/** Like `subject`, for a text with its own catalogue. */
 export function subjectOf(text: string, file: string, known: Catalogue): Subject {
   const found = trySubject(text, file, known);
   if (typeof found === 'string') throw new Error(`the scenario cannot be used\n${found}`);
   return found;
 }
 
-/** The subject, or everything that is wrong with the text. */
+/** Returns the subject, or a description of all problems in the text. */
 export function trySubject(text: string, file: string, known: Catalogue): Subject | string {
   const loaded = loadScenario(text, { file, catalogue: known });
   if (!loaded.ok) return formatProblems(loaded.problems);

@@ -21,7 +21,7 @@ function add(tally: Tally, name: string, n = 1): void {
   tally[name] = (tally[name] ?? 0) + n;
 }
 
-/** The counts whose names begin with this word, by the rest of their names, in a fixed order. */
+/** Returns the counts named `word NAME`, keyed by NAME, the largest first. */
 export function countsOf(tally: Readonly<Tally>, word: string): Record<string, number> {
   const found = Object.entries(tally).filter(([name, n]) => n > 0 && name.startsWith(`${word} `));
   const sorted = found.toSorted(([a, m], [b, n]) => n - m || (a < b ? -1 : 1));
@@ -48,7 +48,7 @@ export function tallyRun(scenario: Scenario, world: World, tally: Tally = {}): T
     const fault = faultOf(entry);
     const place = struck.findIndex((action) => isSame(fault, action));
     if (place < 0) return;
-    // Two equal entries need two strikes.
+    // Two equal entries need two injected faults.
     struck.splice(place, 1);
     add(tally, `entry ${i}`);
   });
@@ -103,7 +103,7 @@ function outcomesOf({ programs, consistency_requirement: level }: Scenario, worl
   return outcomes;
 }
 
-/** What runs behind the stand-ins for Postgres: `Postgres 15.18` or `PGlite 0.6.3`. */
+/** The engines that the Postgres stand-ins use: `Postgres 15.18` or `PGlite 0.6.3`. */
 function enginesOf({ protocol }: Pick<World, 'protocol'>): readonly string[] {
   return (protocol as { readonly engines?: readonly string[] }).engines ?? [];
 }

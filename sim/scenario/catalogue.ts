@@ -1,6 +1,6 @@
 /**
- * What a scenario may name: protocols, invariants, mutants. Only shapes; `sim/registry` fills them,
- * and a user's own module exports a `ProtocolEntry`.
+ * The types of what a scenario can name: protocols, invariants and mutants. `sim/registry` supplies
+ * the values, and a user's own module exports a `ProtocolEntry`.
  */
 import type { z } from 'zod';
 import type { OwnLies, RequestFault } from '../faults/index.ts';
@@ -17,7 +17,7 @@ import type {
 } from '../engine/index.ts';
 import type { Scenario } from './schema/scenario.ts';
 
-/** What default options are derived from. */
+/** The cluster properties from which default options are derived. */
 export interface ClusterFacts {
   readonly nodes: number;
   /** The largest median one-way latency of any link, in milliseconds. */
@@ -26,7 +26,7 @@ export interface ClusterFacts {
   readonly syncMs: number;
   readonly failureTolerance: number;
   readonly byzantine: boolean;
-  /** Whether a retry is known by its key, and for how long replicas remember it. */
+  /** Whether replicas recognize a retry by its idempotency key, and how long they remember it. */
   readonly deduplicate: boolean;
   readonly dedupWindowMs: number;
 }
@@ -34,7 +34,7 @@ export interface ClusterFacts {
 /** A command as a scenario writes it. */
 export type ScriptCommand = RequestFault['command'];
 
-/** Where a node begins, when not with an empty disk; `command` is null in a no-op. */
+/** The initial disk contents of a node. `command` is null in a no-op entry. */
 export interface InitialNode {
   readonly term: number;
   readonly votedFor: NodeId | null;
@@ -48,15 +48,15 @@ export interface MutantEntry extends Omit<Mutant, 'control'> {
   readonly control: boolean;
 }
 
-/** What makes exhaustive search of a protocol smaller, and its default bounds. */
+/** Reductions and default bounds for the exhaustive search of a protocol. */
 export interface Exhaustion {
   /** Nodes are interchangeable: none is named by an option, and the protocol never orders ids. */
   readonly symmetric: boolean;
-  /** How often timers of a name fire over all nodes, unless the user says otherwise. */
+  /** The default limit on how often each timer fires, summed over all nodes. */
   readonly timers: Readonly<Record<string, number>>;
-  /** At how many states it ends unless the user says otherwise, where states are large. */
+  /** The default limit on the number of states, for protocols with large states. */
   readonly states?: number;
-  /** Messages that can do nothing any more; the claim is checked in everything explored. */
+  /** Whether a message can no longer have any effect. The search verifies this claim. */
   readonly inert?: (message: AnyMessage, receiver: object) => boolean;
 }
 
@@ -69,49 +69,49 @@ export interface ProtocolEntry {
     scenario: Scenario,
     lateUs: number,
   ) => Map<string, number>;
-  /** Runs the asynchronous checks that ended runs have asked for; null: none is waiting. */
+  /** Runs the pending asynchronous checks of finished runs. Returns null if there are none. */
   readonly settle?: () => Promise<void> | null;
   readonly name: string;
   /** One sentence. */
   readonly description: string;
-  /** The protocol, with the given mutants' errors; ids are those of `mutants`. */
+  /** Creates the protocol with the bugs of the given mutants, by their ids in `mutants`. */
   create(mutants: readonly string[]): AnyProtocol;
-  /** Options as a scenario writes them: a strict object in which every field may be left out. */
+  /** The options as a scenario writes them: a strict object in which every field is optional. */
   readonly optionsSchema: z.ZodObject;
   /**
-   * Every option, in the protocol's own shape: what a scenario says (checked by `optionsSchema`),
-   * else what its mutants need, else what suits the cluster.
+   * Returns all options in the protocol's own format. Each comes from the scenario (validated by
+   * `optionsSchema`), else from what the mutants need, else from a default that suits the cluster.
    */
   options(
     written: Readonly<Record<string, unknown>>,
     facts: ClusterFacts,
     mutants: readonly string[],
   ): unknown;
-  /** What is wrong with options of the right shape in a cluster of so many nodes. */
+  /** Checks well-formed options against the size of the cluster. */
   optionProblems?(
     written: Readonly<Record<string, unknown>>,
     nodes: number,
-    /** The scenario goes beyond what the protocol can survive, and means it. */
+    /** The scenario deliberately exceeds the protocol's fault tolerance. */
     beyondTolerance: boolean,
   ): readonly OptionProblem[];
-  /** Options under which errors with these needs show soon, for `schism mutants`. */
+  /** Options that quickly expose bugs with these needs, for `schism mutants`. */
   searchOptions?(needs: readonly string[]): Readonly<Record<string, unknown>>;
-  /** What a search asks a leader for beside operations, with these options and mutants. */
+  /** Administrative commands that a search sends to the leader besides client operations. */
   searchRequests?(
     written: Readonly<Record<string, unknown>>,
     nodes: readonly NodeId[],
     mutants: readonly string[],
   ): readonly ScriptCommand[];
-  /** What an exhaustive search may assume of the protocol with these options; absent: nothing. */
+  /** What an exhaustive search may assume with these options. If absent, it assumes nothing. */
   exhaustion?(written: Readonly<Record<string, unknown>>): Exhaustion;
-  /** What is wrong with a command that a scenario puts into a node's hands; null: nothing. */
+  /** Validates a command that a scenario sends directly to a node. Null means it is valid. */
   requestProblem?(command: ScriptCommand, nodes: readonly NodeId[]): string | null;
   /**
-   * Clients that suit these options, with the errors of these mutants; undefined: the protocol's
-   * own, or the common ones.
+   * Returns a client for these options, with the bugs of these mutants. Undefined selects the
+   * protocol's own client, or else the default one.
    */
   client?(options: unknown, mutants: readonly string[]): ClientProtocol | undefined;
-  /** What clients of this protocol are promised; a run without a requirement is held to it. */
+  /** The consistency that the protocol guarantees. It is checked unless a scenario sets another. */
   readonly consistency:
     | 'linearizable'
     | 'sequential'
@@ -122,37 +122,39 @@ export interface ProtocolEntry {
     | 'nothing';
   /** Its transport keeps the order within a link: `fifo` is true unless a scenario sets it. */
   readonly fifo?: boolean;
-  /** Everything that is checked unless a scenario says otherwise. */
+  /** The invariants that are checked by default. */
   readonly invariants: readonly Invariant[];
-  /** Ids of those that these options, as written, do not promise: checked only when asked for. */
+  /**
+   * The ids of invariants that these options do not guarantee. They are checked only on request.
+   */
   waives?(written: Readonly<Record<string, unknown>>): readonly string[];
-  /** What a scenario may ask for beyond that: known weaknesses. */
+  /** Further invariants that a scenario can request, to show known weaknesses. */
   readonly unpromised?: readonly Invariant[];
-  /** What clients do when a mutant is searched; left out: a register, or strings that grow. */
+  /** The workload for mutant searches. Default: a register, or appends to strings. */
   readonly operations?: 'list-append' | 'map';
   readonly mutants: readonly MutantEntry[];
-  /** What a byzantine node might say in place of a message, beside what its structure offers. */
+  /** Protocol-specific forgeries of a message, in addition to those derived from its structure. */
   readonly lies?: OwnLies;
-  /** The names of its nodes, where they are not n1, n2, …: then there are exactly these. */
+  /** The exact list of node names, if they are not n1, n2, … */
   readonly hosts?: readonly NodeId[];
-  /** What its programs import although it cannot run in a simulation, each with its remedy. */
+  /** Imports of its programs that cannot run in a simulation, each with a fix. */
   readonly obstacles?: readonly string[];
   /** It replicates the scenario's `state_machine` in place of the key-value store. */
   readonly hasOwnMachine?: true;
   /** Changes the world of a run, where the protocol has clients or a network of its own. */
   configure?(world: WorldConfig, scenario: Scenario): WorldConfig;
-  /** What a disk holds for a node that does not begin empty; absent: it always does. */
+  /** Builds the disk contents for an `initial` node. If absent, nodes always start empty. */
   initialDurable?(node: InitialNode, options: unknown): object;
 }
 
-/** The table of names that loading and preparing a scenario ask. */
+/** The names that are available when a scenario is loaded and prepared. */
 export interface Catalogue {
   readonly protocols: ReadonlyMap<string, ProtocolEntry>;
-  /** What may be asked of what clients see, whatever the protocol. */
+  /** Invariants over the client history, available for every protocol. */
   readonly historyInvariants: readonly Invariant[];
-  /** How clients behave when their protocol does not say; null: such a protocol has no clients. */
+  /** The client for protocols without their own. If null, such protocols have no clients. */
   readonly defaultClient: ClientProtocol | null;
-  /** Modules that could not be loaded, by the name a scenario gives them: why not. */
+  /** The error of each module that failed to load, by its name in the scenario. */
   readonly failures?: ReadonlyMap<string, string>;
 }
 

@@ -1,4 +1,4 @@
-/** The fault model as users write it: in a scenario, in `simulate`, and behind `--faults`. */
+/** The fault model as users write it: in a scenario, in `simulate`, and in `--faults`. */
 import { z } from 'zod';
 import { nodeName } from '../engine/index.ts';
 import { faultNames, isOnLinks, type FaultModel, type FaultName } from '../faults/index.ts';
@@ -40,7 +40,7 @@ export function isFaultModel(faults: unknown): boolean {
   return typeof faults === 'object' && faults !== null && !('at' in faults || 'when' in faults);
 }
 
-/** What a test of programs gets when it names no faults. */
+/** The default faults for a test of programs. */
 export const USUAL_FAULTS: readonly FaultName[] = ['crash', 'partition', 'pause', 'clock'];
 
 interface Target {
@@ -50,17 +50,17 @@ interface Target {
   readonly next?: readonly string[];
 }
 
-/** What faults can hit: programs, or `nodes` nodes of a protocol with so many `versions`. */
+/** The possible targets of faults: programs, or the nodes of a protocol. */
 export interface Cluster {
   readonly programs?: Readonly<Record<string, Target>> | undefined;
   readonly nodes: number;
   readonly versions?: number | undefined;
 }
 
-/** Protocols look up no names. */
+/** These faults need programs, because protocols do not use DNS. */
 const OF_PROGRAMS: readonly string[] = ['dns', 'new-address'];
 
-/** The model by node names, without the kinds that cannot happen, and all mistakes in it. */
+/** Resolves the model to node names, drops impossible kinds, and returns all mistakes. */
 export function resolveFaults(
   stated: StatedFaults,
   cluster: Cluster,
@@ -106,7 +106,7 @@ export function resolveFaults(
       else impossible.push({ path, at: 'value', message: `${kind} ${why}` });
     }
   }
-  // A test in which none of its faults can happen would pass for ever.
+  // A test in which none of its faults can happen would always pass.
   if (Object.keys(model).length === 0) problems.push(...impossible);
   return { model, problems };
 }

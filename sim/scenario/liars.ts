@@ -1,4 +1,4 @@
-/** The Byzantine nodes of a scenario: those that it names, and others drawn up to f in all. */
+/** The Byzantine nodes of a scenario: the named ones, plus random ones up to a total of f. */
 import { isByzantineGroup } from '../values/index.ts';
 import type { TimelineEntryConfig } from './schema/faults.ts';
 import type { Located, Path } from './check/issues.ts';
@@ -8,7 +8,7 @@ import type { ScheduleStepConfig } from './schema/schedule.ts';
 
 type Item = TimelineEntryConfig | ScheduleStepConfig | null;
 
-/** A scenario as far as it could be read. */
+/** The parts of a scenario that could be parsed. */
 interface Written {
   readonly sections: Partial<Scenario>;
   readonly faults: readonly Item[];
@@ -22,7 +22,7 @@ interface NamedLiar {
   readonly path: Path;
 }
 
-/** How many nodes may lie: f, or the most that 3f+1 nodes allow. */
+/** The number of Byzantine nodes allowed: f, or the largest f with 3f+1 ≤ nodes. */
 function toleratedLiars({
   nodes,
   failure_tolerance: failures,
@@ -30,14 +30,14 @@ function toleratedLiars({
   return failures ?? Math.floor((nodes - 1) / 3);
 }
 
-/** Whether nodes may lie at all. */
+/** Whether the scenario allows Byzantine nodes. */
 export function mayLie({ byzantine }: Scenario['network_assumptions']): boolean {
   return byzantine !== false;
 }
 
 /**
- * Nodes that are byzantine by name, and how many are drawn: f, unless a list says who they are, or
- * the timeline does.
+ * Returns the nodes that are Byzantine by name, and in `drawn` how many to choose at random: f,
+ * unless a list or the timeline names the nodes.
  */
 export function liarsIn(scenario: Scenario): {
   readonly named: readonly string[];
@@ -54,7 +54,7 @@ export function liarsIn(scenario: Scenario): {
   return { named, drawn: isDrawn ? toleratedLiars(scenario.cluster_config) : 0 };
 }
 
-/** Whether the scenario leaves it to chance when they lie, and how. */
+/** Whether Byzantine nodes misbehave at random times and in random ways. */
 export function liesByChance(scenario: Scenario): boolean {
   const { faults, schedule, random_faults: random, network_assumptions: network } = scenario;
   if (random?.kinds.includes('liars') === true) return true;
@@ -62,7 +62,7 @@ export function liesByChance(scenario: Scenario): boolean {
   return namedLiars({ sections: scenario, faults, schedule }).length === 0;
 }
 
-/** A node lies only where nodes may, and no more of them do than can be tolerated. */
+/** Byzantine faults must be enabled, and must not involve more nodes than are tolerated. */
 export function checkLiars(written: Written): Located[] {
   const { sections, faults, schedule } = written;
   const { cluster_config: cluster, network_assumptions: network } = sections;
@@ -101,7 +101,7 @@ export function checkLiars(written: Written): Located[] {
   return beside;
 }
 
-/** `behaviours` and `probability` say how `byzantine` nodes lie, and nothing else. */
+/** `behaviours` and `probability` are valid only together with `byzantine`. */
 function misplaced(items: readonly Item[], section: string): Located[] {
   return items.flatMap((item, i) => {
     if (item === null || typeof item === 'string' || item.byzantine !== undefined) return [];

@@ -1,4 +1,4 @@
-/** From YAML text to a scenario, or to everything that is wrong with it, in one go. */
+/** Parses YAML text into a scenario, or returns all of its problems. */
 import { takeAsMeant, wordMeant } from './check/as-meant.ts';
 import type { Catalogue } from './catalogue.ts';
 import { checkMeaning } from './check/scenario.ts';
@@ -26,9 +26,9 @@ export type Loaded =
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
 /**
- * Reads a scenario. All problems are found at once, in the order of the file: of the text (then
- * nothing else is looked at), of the shape, and of the meaning of every section whose shape is
- * right. Never throws, whatever the text.
+ * Loads a scenario and never throws. Problems are returned in file order. If there are syntax
+ * errors, only those are reported. Otherwise the result has all schema errors, and the semantic
+ * errors of every well-formed section.
  */
 export function loadScenario(text: string, { file, catalogue }: LoadOptions): Loaded {
   const source = readSource(text, file);
@@ -115,7 +115,7 @@ export function filesNamedIn(text: string): string[] {
   ].flatMap((name) => name ?? []);
 }
 
-/** Where a protocol's transport keeps order, links do unless the scenario says otherwise. */
+/** If a protocol's transport preserves order, links default to `fifo: true`. */
 function assumeTransport(data: Record<string, unknown>, { protocols }: Catalogue): void {
   const { protocol, network_assumptions: network = {} } = data;
   if (typeof protocol !== 'string' || protocols.get(protocol)?.fifo !== true) return;
@@ -144,7 +144,7 @@ function isMeaningful(data: object, scenario: Scenario, catalogue: Catalogue): b
   return checkMeaning(data as Record<string, unknown>, scenario, parts, catalogue).length === 0;
 }
 
-/** Checks what can be checked: each section, entry and step whose own shape is right. */
+/** Runs the semantic checks on each section, entry and step that matches the schema. */
 function meaningProblems(data: object, catalogue: Catalogue): Located[] {
   const raw = data as Record<string, unknown>;
   const sections: Record<string, unknown> = {};
@@ -165,7 +165,7 @@ interface Parser<T> {
   safeParse(value: unknown): { success: true; data: T } | { success: false };
 }
 
-/** The items of a list whose shape is right, at their places; null where it is not. */
+/** Parses each item of a list. An invalid item becomes null, so indexes stay the same. */
 function parsedItems<T>(list: unknown, schema: Parser<T>): (T | null)[] {
   if (!Array.isArray(list)) return [];
   return list.map((item) => {
@@ -174,7 +174,7 @@ function parsedItems<T>(list: unknown, schema: Parser<T>): (T | null)[] {
   });
 }
 
-/** The fields of a mapping whose shape is right. */
+/** Returns the fields of a mapping that match the schema. */
 function parsedFields<T>(mapping: unknown, schema: Parser<T>): Map<string, T> {
   const found = new Map<string, T>();
   if (typeof mapping !== 'object' || mapping === null) return found;

@@ -29,7 +29,7 @@ function clientCount({ concurrency = 0, node_count: nodes }: MaelstromConfig): n
   return Math.max(concurrency, nodes);
 }
 
-/** The data with what its `maelstrom` section implies; other data as it is. */
+/** Adds the sections that a `maelstrom` section implies. Other data is returned unchanged. */
 export function withMaelstrom(data: Data): Data {
   if (data['maelstrom'] === undefined) return data;
   const { data: config } = maelstromConfig.safeParse(data['maelstrom']);
@@ -61,7 +61,7 @@ const replaced = {
   retry: 'its clients never retry',
 };
 
-/** Sections that would have no effect beside it, and clients that do not exist. */
+/** Reports sections that conflict with `maelstrom`, and clients that do not exist. */
 export function maelstromProblems(raw: Data, config: MaelstromConfig | undefined): Located[] {
   if (config === undefined) return [];
   const implied = sectionsOf(config);
@@ -78,7 +78,7 @@ export function maelstromProblems(raw: Data, config: MaelstromConfig | undefined
   return [...sections, ...clients];
 }
 
-/** Services are reliable: nodes are entitled to count on that. */
+/** Faults never hit Maelstrom's services, because nodes may assume that they are reliable. */
 export function withoutServices(model: FaultModel): FaultModel {
   const entries = Object.entries(model).map(
     ([kind, hosts]) => [kind, hosts.filter((id) => !maelstromServices.includes(id))] as const,
@@ -86,7 +86,7 @@ export function withoutServices(model: FaultModel): FaultModel {
   return Object.fromEntries(entries.filter(([, hosts]) => hosts.length > 0));
 }
 
-/** Faults and quiet in turn. There is at least one fault, and all end by the time limit. */
+/** Alternates faults and quiet periods. There is at least one fault; all end by the time limit. */
 export function drawNemesis(model: FaultModel, config: MaelstromConfig, draw: Draw): TimedFault[] {
   const kinds = Object.keys(model) as FaultName[];
   const limitMs = Math.floor(config.time_limit / 1000);

@@ -22,7 +22,7 @@ export function hasPhases({ programs = {}, setup, client, quiet }: Keys): boolea
   return [...own, setup, client, quiet].some((value) => value !== undefined);
 }
 
-/** The programs with one more for the clients, so that their machines are nodes like any other. */
+/** Adds a program for the clients, so that their machines are ordinary nodes. */
 export function withClients<Programs>(
   programs: Programs,
   { client, clients }: { readonly client?: unknown; readonly clients?: unknown },
@@ -74,7 +74,7 @@ function orderProblems(programs: Ordered): Located[] {
 
 const isClient = (program: object | undefined) => Reflect.get(program ?? {}, 'run') === CLIENT;
 
-/** A program and all that it waits for, directly or not. */
+/** Returns a program and everything that it waits for, directly or indirectly. */
 export function awaitedBy(programs: Ordered, name: string): Set<string> {
   const found = new Set([name]);
   for (const one of found) for (const other of programs[one]?.after ?? []) found.add(other);
@@ -83,7 +83,7 @@ export function awaitedBy(programs: Ordered, name: string): Set<string> {
 
 export interface SetupProgram {
   readonly name: string;
-  /** The program whose variables, folder and container it gets. */
+  /** The program whose environment, folder and container the setup inherits. */
   readonly like: string | undefined;
   readonly config: ProgramConfig;
 }

@@ -1,25 +1,25 @@
-/** Which invariants a scenario's run is held to: chosen ones, or what its protocol promises. */
+/** Selects the invariants to check: those that the scenario names, or the protocol's defaults. */
 import type { Invariant } from '../engine/index.ts';
 import { coreMakesProgress } from '../faults/index.ts';
 import type { Catalogue, ProtocolEntry } from './catalogue.ts';
 import type { Scenario } from './schema/scenario.ts';
 import { inFull } from './schema/clients.ts';
 
-/** As much of a scenario as the choice depends on; what is left out may be unreadable. */
+/** The sections that the selection depends on. Any of them may be missing or invalid. */
 export type Wanted = Partial<
   Pick<Scenario, 'invariants' | 'skip' | 'consistency_requirement' | 'workload' | 'options'> &
     Pick<Scenario, 'mutants' | 'expect'>
 >;
 
-/** Everything that can be checked of this protocol. */
+/** All invariants that are available for this protocol. */
 export function knownInvariants(entry: ProtocolEntry, catalogue: Catalogue): readonly Invariant[] {
   const { invariants, unpromised = [] } = entry;
   return [...invariants, ...unpromised, ...catalogue.historyInvariants, coreMakesProgress];
 }
 
 /**
- * The ids that are checked. Left out: all that the protocol promises with these options; and of
- * what clients see the level that is required, else the one that the protocol promises.
+ * Returns the ids to check. The default is every invariant that the protocol guarantees with these
+ * options, plus the required consistency level, or else the level that the protocol guarantees.
  */
 export function chosenIds(
   wanted: Wanted,

@@ -1,7 +1,7 @@
 /** "Did you mean …?": the known word that is nearest to an unknown one. */
 import { distance } from 'fastest-levenshtein';
 
-/** The nearest word, when it is near enough to be a slip of the pen. */
+/** Returns the closest known word, if the difference is small enough to be a typo. */
 export function nearest(word: string, known: readonly string[]): string | null {
   let best: string | null = null;
   let least = Math.max(2, Math.floor(word.length / 3)) + 1;
@@ -15,7 +15,7 @@ export function nearest(word: string, known: readonly string[]): string | null {
   return best ?? known.find((candidate) => candidate.endsWith(`/${word}`)) ?? null;
 }
 
-/** Words of the specification that have another place here: the key that is meant, and how. */
+/** Keys that users may expect from the advisor's format, with the actual key and advice. */
 const renamed: ReadonlyMap<string, readonly [key: string, advice: string]> = new Map([
   ['retry_config', ['retry', 'write retry, with the keys of consensus_operations directly in it']],
   ['consensus_operations', ['max_attempts', 'write its keys directly into retry']],
@@ -23,7 +23,7 @@ const renamed: ReadonlyMap<string, readonly [key: string, advice: string]> = new
   ['configuration', ['options', 'write options, with the names that the protocol gives them']],
 ]);
 
-/** `; did you mean raft?`, or what there is, or nothing when that would be a long list. */
+/** Returns `; did you mean raft?`, or else the first few known words. */
 export function hint(word: string, known: readonly string[], what = 'known'): string {
   const [meant, advice] = renamed.get(word) ?? [];
   if (meant !== undefined && known.includes(meant)) return `; ${advice}`;

@@ -1,4 +1,4 @@
-/** A scenario of ordinary programs says neither its protocol nor how many nodes it has. */
+/** Derives the protocol and the number of nodes for a scenario with programs. */
 import { z } from 'zod';
 import { takeAsMeant } from './check/as-meant.ts';
 import { withMaelstrom } from './maelstrom.ts';
@@ -21,7 +21,7 @@ export const PROGRAMS = 'programs';
 
 type Data = Record<string, unknown>;
 
-/** The data with what follows from its programs; other data as it is. */
+/** Adds the keys that follow from `programs`. Other data is returned unchanged. */
 export function withPrograms(written: unknown): unknown {
   if (typeof written !== 'object' || written === null || Array.isArray(written)) return written;
   const data = withMaelstrom(written as Data);
@@ -59,12 +59,12 @@ const section = z.object({
   invariants: z.array(z.string()).catch([]),
   consistency_requirement: consistencyRequirement.catch('linearizable'),
 });
-/** What a scenario says of programs. */
+/** The sections of a scenario that concern programs. */
 export type ProgramsSection = z.output<typeof section>;
 
-/** The programs that a text names; null: none, or none that can be read. */
+/** Returns the programs in a text, or null if there are none or they are invalid. */
 export function programsIn(text: string): ProgramsSection | null {
-  // Asked of every scenario, several times: most need not be parsed for it.
+  // This runs several times for every scenario, so avoid parsing where possible.
   if (!/program|maelstrom|\\/.test(text)) return null;
   const known = section.safeParse(withPrograms(readSource(text, '').data));
   return known.success ? known.data : null;
@@ -72,7 +72,7 @@ export function programsIn(text: string): ProgramsSection | null {
 
 interface ComposeSection {
   readonly compose: ComposeConfig;
-  /** As they are written, and not yet checked. */
+  /** The programs as written, not yet validated. */
   readonly programs: Data;
   /** A problem at the key `compose`. */
   readonly problem: (message: string) => Problem;

@@ -1,13 +1,14 @@
 /**
- * A delay of the machine shifts all later events. Without it, a fault misses the event that it was
- * aimed at, and the delay would seem to be needed. So faults are moved along with their events.
+ * A machine delay shifts all later events. If the shrinker removes the delay, a fault misses the
+ * event that it was aimed at, and the delay wrongly appears necessary. This file therefore moves
+ * faults along with their events.
  */
 import type { TimedFault } from '../../faults/index.ts';
 import type { Moment } from '../simpler-timelines.ts';
 
 /**
- * `before`: the events of the run that has `faults`. `run` gives the events of the changed machine
- * under the faults that have been moved so far.
+ * `before` holds the events of the original run with `faults`. `run` returns the events on the
+ * changed machine, given the faults that have been moved so far.
  */
 export function* realign(
   faults: readonly TimedFault[],

@@ -1,4 +1,4 @@
-/** Removes the harsh behaviours of the machine that a failure does not need; names the others. */
+/** Removes the harsh machine behaviours that a failure does not need, and lists the rest. */
 import { ModuleError, NotSimulatedError, timed, World } from '../../engine/index.ts';
 import { EventKind, eventStem, type Observer } from '../../engine/index.ts';
 import type { TimedFault } from '../../faults/index.ts';
@@ -18,7 +18,7 @@ import type { TimelineShrink } from '../shrink-timeline.ts';
 import type { Moment } from '../simpler-timelines.ts';
 import { realign } from './realign.ts';
 
-/** One time that a machine behaved harshly. */
+/** One occurrence of a harsh behaviour. */
 interface Occasion {
   readonly behaviour: MachineBehaviour;
   readonly host: string;
@@ -30,22 +30,22 @@ interface Run {
   readonly failure: Failure;
   readonly plan: MachinePlan;
   readonly occasions: readonly Occasion[];
-  /** Its messages and syncs: the machine's delays add timer events. */
+  /** The run's messages and syncs. Timers are excluded because machine delays add some. */
   readonly moments: readonly Moment[];
-  /** Null: a rule or a program could not run. */
+  /** Null if a rule or a program could not run. */
   readonly world: World | null;
 }
 
 type Work<Result> = Generator<void, Result, unknown>;
 
-/** A report names this many occasions of a behaviour. */
+/** A report lists at most this many occurrences of a behaviour. */
 const NAMED = 3;
-/** Moving faults costs a run for each, so it is tried only with this many. */
+/** Moving faults costs one run per fault, so it is tried only up to this many faults. */
 const MOST_MOVED = 4;
 
 /**
- * The failure on a milder machine, or the same object if there is none. Whole behaviours are
- * removed first, and with `byOccasion` single occasions of the others. Yields between runs.
+ * Returns the failure on a milder machine, or the same object if no milder one fails. Removes whole
+ * behaviours first and then, with `byOccasion`, single occurrences. Yields between runs.
  */
 export function* shrinkMachine(
   failure: Failure,
@@ -137,7 +137,7 @@ function withMachine(subject: Subject, plan: MachinePlan): Subject {
   return { ...subject, ...subjectOf(text, subject.file, subject.catalogue) };
 }
 
-/** Runs the failure's timeline, or follows its steps. */
+/** Runs the failure's timeline, or replays its steps. */
 function* runAgain(failure: Failure, interrupted: () => boolean): Work<Omit<Run, 'plan'>> {
   const { subject, seed, timeline, steps, atEnd } = failure;
   const seen = { failure, occasions: [] as Occasion[], moments: [] as Moment[] };
@@ -175,7 +175,7 @@ function occasionsIn({ event, context }: { event: string; context?: unknown }): 
   return event === 'machine' ? [context as Occasion] : [];
 }
 
-/** Each process of a host counts from 1, and a plan names a number for all of them. */
+/** Each process of a host counts from 1, and a number in a plan applies to all of them. */
 function distinct(occasions: readonly Occasion[]): Occasion[] {
   const named = occasions.map((one) => [`${one.behaviour} ${one.host} ${one.nth}`, one] as const);
   return [...new Map(named).values()];

@@ -1,4 +1,4 @@
-/** Removes from a failure of a Maelstrom test the requests that it does not need. */
+/** Removes the requests that a failure of a Maelstrom test does not need. */
 import { ModuleError, NotSimulatedError } from '../../engine/index.ts';
 import { plannedOperations } from '../../maelstrom/index.ts';
 import { subjectOf } from '../../run/index.ts';

@@ -1,24 +1,24 @@
-/** What can mean only one thing is taken as meant: `"5"` for a number, `Causal` for `causal`. */
+/** Coerces unambiguous values: `"5"` to a number, `Causal` to `causal`. */
 import type { z } from 'zod';
 import { valueAt, type Path } from './issues.ts';
 
-/** Without leading zeros or groups of three behind a point, which people read in several ways. */
+/** Excludes ambiguous forms: leading zeros, and three digits after a point, as in 1.000. */
 const NUMBER = /^(?![1-9]\d{0,2}\.\d{3}$)-?(?:0|[1-9]\d{0,14})(?:\.\d+)?$/;
 
-/** Mends, in place, the texts in `data` that `schema` refuses only for their spelling. */
+/** Coerces, in place, the strings in `data` that `schema` rejects only for their spelling. */
 export function takeAsMeant(schema: z.ZodType, data: unknown): void {
-  // A mended word may decide which fields the schema looks at next.
+  // A corrected word may change which fields the schema checks next.
   while (mend(schema.safeParse(data).error?.issues ?? [], data, []));
 }
 
-/** The known word that differs from `word` only in capitals, width, or blanks around it. */
+/** The known word that differs from `word` only in case, character width or outer whitespace. */
 export function wordMeant<Word>(word: string, known: readonly Word[]): Word | undefined {
   const plain = word.normalize('NFKC').trim().toLowerCase();
   const same = known.filter((one) => String(one).toLowerCase() === plain);
   return same.length === 1 ? same[0] : undefined;
 }
 
-/** Whether anything has changed. */
+/** Returns whether it changed anything. */
 function mend(issues: readonly z.core.$ZodIssue[], data: unknown, root: Path): boolean {
   const changes = issues.map((issue) => {
     const path = [...root, ...(issue.path as Path)];
@@ -36,7 +36,7 @@ function mend(issues: readonly z.core.$ZodIssue[], data: unknown, root: Path): b
 
 function meant(issue: z.core.$ZodIssue, text: string): unknown {
   if (issue.code === 'invalid_value') return wordMeant(text, issue.values);
-  // The word that tells the kinds of a union apart.
+  // The discriminator of a union.
   if ('options' in issue) return wordMeant(text, issue.options ?? []);
   if (issue.code !== 'invalid_type') return undefined;
   if (issue.expected === 'boolean') return wordMeant(text, [true, false]);

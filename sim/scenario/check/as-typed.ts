@@ -1,7 +1,7 @@
-/** An environment and arguments hold only text, also where YAML sees a number. */
+/** Environment variables and arguments are strings, even where YAML parses a number. */
 import { isAlias, isCollection, isMap, isPair, isScalar, Scalar, type Document } from 'yaml';
 
-/** Turns `1.10`, `01234` and `True` in the `env` and `args` of programs into that text. */
+/** Keeps `1.10`, `01234` and `True` in a program's `env` and `args` exactly as typed. */
 export function keepAsTyped(document: Document): void {
   const resolved = (node: unknown) => (isAlias(node) ? node.resolve(document) : node);
   const programs = resolved(document.get('programs', true));
@@ -20,7 +20,7 @@ export function keepAsTyped(document: Document): void {
   }
 }
 
-/** Null where YAML changes nothing. */
+/** Returns null if YAML parsing preserves the text anyway. */
 function typedText(node: unknown): Scalar | null {
   if (!isScalar(node)) return null;
   const { value, source } = node;

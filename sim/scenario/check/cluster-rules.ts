@@ -1,14 +1,14 @@
-/** The specification's validation rules: how many nodes a tolerance takes. Their only home. */
+/** The rules for how many nodes a failure tolerance needs. They are defined only here. */
 
 export interface ClusterSize {
   readonly nodes: number;
   /** f: how many nodes may fail at a time. */
   readonly failures: number;
-  /** Whether nodes may lie. */
+  /** Whether nodes may be Byzantine. */
   readonly byzantine: boolean;
 }
 
-/** Under the names of the specification and with its messages. */
+/** The names and messages of these rules are part of the public API. */
 export const validationRules = [
   {
     name: 'quorum_possible',
@@ -25,13 +25,13 @@ export const validationRules = [
 /** A rule that a cluster breaks. */
 export interface BrokenRule {
   readonly name: (typeof validationRules)[number]['name'];
-  /** The specification's message. */
+  /** The rule's general message. */
   readonly error: string;
   /** The message with the numbers that break it. */
   readonly sentence: string;
 }
 
-/** All rules that a cluster breaks, in the order of the specification. */
+/** Returns all rules that a cluster breaks, in the order of `validationRules`. */
 export function brokenRules(size: ClusterSize): BrokenRule[] {
   return validationRules
     .filter((rule) => !rule.holds(size))

@@ -1,13 +1,13 @@
-/** Where the value of a fault names nodes or regions. */
+/** Finds the node and region names in the value of a fault. */
 import type { WritableKind } from '../../faults/index.ts';
 
-/** A name in a fault's value, and where it stands in it. */
+/** A name and its path within the fault's value. */
 export interface NameAt {
   readonly path: readonly (string | number)[];
   readonly name: string;
 }
 
-/** Kinds whose text is something else: a duration, what to heal. */
+/** Kinds whose value is not a name but a duration or what to heal. */
 const NAMELESS: readonly WritableKind[] = ['delay', 'heal'];
 
 /** Fields whose texts are names of nodes, in every kind of fault but a request. */

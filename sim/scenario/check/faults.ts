@@ -1,4 +1,4 @@
-/** Checks of the timeline and of the schedule: one fault an entry, nodes that exist, order. */
+/** Validates the timeline and the schedule: one fault per entry, existing nodes, valid times. */
 import { nodeName } from '../../engine/index.ts';
 import { faultKinds, writableKinds, type NodeRef, type WritableKind } from '../../faults/index.ts';
 import type { ProtocolEntry, ScriptCommand } from '../catalogue.ts';
@@ -11,7 +11,7 @@ import type { TimelineEntryConfig } from '../schema/faults.ts';
 import type { ScheduleStepConfig } from '../schema/schedule.ts';
 import { parseStep } from '../schema/script-grammar.ts';
 
-/** The raw value beside each entry tells where the names stand. */
+/** `raw` is the data as written, which gives the location of each name. */
 export function checkFaults(
   raw: Record<string, unknown>,
   entries: readonly (TimelineEntryConfig | null)[],
@@ -54,7 +54,7 @@ export function checkSteps(
   });
 }
 
-/** What a protocol says to the commands that the timeline and the schedule put into its hands. */
+/** Asks the protocol to validate the commands in the timeline and the schedule. */
 export function checkRequests(
   parts: {
     readonly faults: readonly (TimelineEntryConfig | null)[];
@@ -77,7 +77,7 @@ export function checkRequests(
   ];
 }
 
-/** Only what has several versions can be updated while it runs. */
+/** Only a protocol with several versions can be upgraded. */
 export function checkUpgrades(
   parts: Parameters<typeof checkRequests>[0],
   entry: ProtocolEntry | undefined,
@@ -97,7 +97,7 @@ export function checkUpgrades(
   return updated.map((path) => ({ path, at: 'value', message }));
 }
 
-/** The command of a request; null for anything else, and for what is reported elsewhere. */
+/** Returns the command of a request. Null for other items and for malformed ones. */
 function commandOf(item: object | string | null, names?: Names): ScriptCommand | null {
   if (typeof item === 'string') {
     const step = names === undefined ? item : parseStep(item, names);
@@ -183,7 +183,7 @@ function checkFault(kind: WritableKind, value: unknown, path: Path, names: Names
   return [...problems, ...checkSides(value, path), ...checkDisk(kind, value, path)];
 }
 
-/** A node cannot be on two sides of a cut. */
+/** A node cannot be on two sides of a partition. */
 function checkSides(value: unknown, path: Path): Located[] {
   const inMap = !Array.isArray(value) && typeof value === 'object' && value !== null;
   const sides = inMap ? (value as Record<string, unknown>)['sides'] : value;

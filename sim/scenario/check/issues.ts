@@ -1,21 +1,21 @@
-/** zod's issues in our words: what was expected, what was found, the nearest right word. */
+/** Rewords zod's issues: what was expected, what was found, and the closest valid word. */
 import type { z } from 'zod';
 import { loneKey, placeholders, printable, show } from '../../values/index.ts';
 import { hint, nearest } from '../suggest.ts';
 
 export type Path = readonly (string | number)[];
 
-/** A problem that knows where it is by path, not yet by line. */
+/** A problem located by its path in the data, before that is resolved to a line. */
 export interface Located {
   readonly path: Path;
-  /** Whether the key is meant, not its value. */
+  /** Whether the problem is in the key or in its value. */
   readonly at: 'key' | 'value';
   readonly message: string;
 }
 
 type Issue = z.core.$ZodIssue;
 
-/** Everything that is wrong with the shape of a value. `root` is where the value stands. */
+/** Returns all schema violations of a value. `root` is the path of the value. */
 export function shapeProblems(schema: z.ZodType, value: unknown, root: Path = []): Located[] {
   const result = schema.safeParse(value);
   if (result.success) return [];
@@ -83,7 +83,7 @@ function missing(path: Path, wanted: string): Located {
   return { path: path.slice(0, -1), at: 'key', message };
 }
 
-/** zod's own sentences begin with "Invalid"; ours with what was expected. */
+/** zod's default messages start with "Invalid", and our custom messages do not. */
 function isOurs(issue: Issue): boolean {
   return !issue.message.startsWith('Invalid');
 }
@@ -95,7 +95,7 @@ function withFound(message: string, value: unknown): string {
     : `${message}, found ${show(value)}`;
 }
 
-/** What someone meant who wrote `10ms` for a bare number, `yes` for true, {leder} for {leader}. */
+/** Suggests a fix for `10ms` instead of a number, `yes` for true, or {leder} for {leader}. */
 function guess(issues: readonly Issue[], value: unknown): string {
   const meant = guesses(issues, value);
   return meant === null ? '' : `; did you mean ${meant}?`;
@@ -188,7 +188,7 @@ function child(schema: z.core.$ZodType, key: string | number): z.core.$ZodType[]
   return field === undefined ? [] : [field];
 }
 
-/** The schemas inside of optional, default, transform and union; of a union, those that fit. */
+/** Unwraps optional, default, transform and union schemas. Keeps only matching union branches. */
 function unwrap(schema: z.core.$ZodType, value: unknown): z.core.$ZodType[] {
   const { def } = schema._zod;
   if (def.type === 'union') {

@@ -1,4 +1,4 @@
-/** Checks of initial logs and of lessons: nodes that exist, terms that never fall. */
+/** Validates initial logs and lessons: nodes must exist, and terms must never decrease. */
 import type { Located, Path } from './issues.ts';
 import { plainNodeProblem, type Names } from '../schema/nodes.ts';
 import type { BeatConfig } from '../schema/lesson.ts';

@@ -1,20 +1,20 @@
-/** What is wrong with a file: where, what was expected, and the lines around it with a caret. */
+/** Problems in a file, and their formatting with the source line and a caret. */
 import { printable } from '../../values/index.ts';
 
 export interface Problem {
   readonly file: string;
-  /** From 1. */
+  /** Starts at 1. */
   readonly line: number;
   readonly column: number;
-  /** How many characters are meant; the carets below them. */
+  /** The number of characters to underline. */
   readonly length: number;
-  /** What was expected and the nearest right word. */
+  /** What was expected, and the closest valid word. */
   readonly message: string;
   /** The line itself, for the code frame. */
   readonly source: string;
 }
 
-/** In the order of the file; of problems with one place and text only one is kept. */
+/** Sorts problems by position and removes duplicates. */
 export function sortProblems(problems: readonly Problem[]): Problem[] {
   const sorted = problems.toSorted(
     (a, b) => a.line - b.line || a.column - b.column || compare(a.message, b.message),
@@ -29,7 +29,7 @@ export function sortProblems(problems: readonly Problem[]): Problem[] {
   });
 }
 
-/** All problems as text: `file:line:column message`, the line, and carets below what is meant. */
+/** Formats each problem as `file:line:column message`, the source line, and carets. */
 export function formatProblems(problems: readonly Problem[]): string {
   const blocks = problems.slice(0, SHOWN).map(({ file, line, column, length, message, source }) => {
     const head = `${file}:${line}:${column} ${message}`;
@@ -45,13 +45,13 @@ export function formatProblems(problems: readonly Problem[]): string {
   return `${blocks.join('\n')}\n${count}${more}\n`;
 }
 
-/** More of them nobody reads at once. */
+/** The maximum number of problems to print. */
 const SHOWN = 100;
 
 /** How much of a line is shown. */
 const WIDTH = 96;
 
-/** The part of a long line around the place that is meant, in printable characters. */
+/** Cuts a long line to the part around the problem, with printable characters only. */
 function window(source: string, column: number, length: number) {
   const clean = printable(source);
   const from = column - 1 < WIDTH - 20 ? 0 : column - 20;

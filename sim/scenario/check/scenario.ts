@@ -1,4 +1,4 @@
-/** What a schema cannot see: names that do not exist, contradictions, the specification's rules. */
+/** Semantic checks that a schema cannot do: unknown names, contradictions and cluster sizes. */
 import type { Catalogue, ProtocolEntry } from '../catalogue.ts';
 import { checkFaults, checkRequests, checkSteps, checkUpgrades } from './faults.ts';
 import { brokenRules } from './cluster-rules.ts';
@@ -19,10 +19,10 @@ import type { InitialNodeConfig, ScheduleStepConfig } from '../schema/schedule.t
 import { hint } from '../suggest.ts';
 import { PROGRAMS } from '../with-programs.ts';
 
-/** The sections whose shape is right; others are absent. */
+/** The sections that match the schema. The others are absent. */
 export type Sections = Partial<Scenario>;
 
-/** The parts of lists and mappings whose own shape is right; null for an item where it is not. */
+/** The items of lists and mappings that match the schema. An invalid list item is null. */
 export interface Parts {
   readonly faults: readonly (TimelineEntryConfig | null)[];
   readonly schedule: readonly (ScheduleStepConfig | null)[];
@@ -30,7 +30,7 @@ export interface Parts {
   readonly beats: readonly (BeatConfig | null)[];
 }
 
-/** All problems of meaning in the sections that have a shape. `raw` is the data as written. */
+/** Returns all semantic problems of the well-formed sections. `raw` is the data as written. */
 export function checkMeaning(
   raw: Record<string, unknown>,
   sections: Sections,

@@ -1,4 +1,4 @@
-/** A YAML text with the places of its parts: from a path in the data to a line and a column. */
+/** Parses YAML and maps a path in the data to a line and a column. */
 import {
   isAlias,
   isMap,
@@ -19,22 +19,22 @@ import { printable } from '../../values/index.ts';
 import { typographyIn } from './typography.ts';
 import { firstAbyss, firstJunk, PARSABLE } from './unparsable.ts';
 
-/** A text of a scenario is not longer than this many characters. */
+/** The maximum length of a scenario, in characters. */
 export const LONGEST_TEXT = 4_000_000;
 
 export interface Source {
-  /** The data, as plain values; undefined when the text has no usable one. */
+  /** The data as plain values, or undefined if the text cannot be parsed. */
   readonly data: unknown;
   /** Problems of the text itself: syntax, duplicate keys, tabs, aliases without anchors. */
   readonly problems: readonly Problem[];
-  /** Turns a path into a place. */
+  /** Resolves a problem's path to a line and a column. */
   locate(located: Located): Problem;
 }
 
-/** Opening a scenario asks for its data several times. The syntax tree is too large to keep. */
+/** Opening a scenario reads its data several times. The syntax tree is too large to cache. */
 let last: { readonly text: string; readonly data: unknown } | undefined;
 
-/** Reads a text; whatever it is, nothing is thrown. The caller may change the data. */
+/** Parses any text without throwing. The caller may modify the data. */
 export function readSource(text: string, file: string): Source {
   let source: Source | undefined;
   const parsed = () => (source ??= parse(text, file));
@@ -76,7 +76,7 @@ function parse(text: string, file: string): Source {
   const counter = new LineCounter();
   let document: Document.Parsed;
   try {
-    // The parser would compare each key with all before it.
+    // The parser's own check for duplicate keys takes quadratic time.
     const options = { prettyErrors: false, merge: false, uniqueKeys: false };
     document = parseDocument(text, { lineCounter: counter, ...options });
   } catch (error) {
@@ -101,7 +101,7 @@ function syntaxProblems(document: Document.Parsed, text: string, at: At): Proble
   const told = new Set(problems.map(({ line }) => line));
   for (const { code, message, pos } of [...document.errors, ...document.warnings]) {
     const problem = at(pos[0], pos[0], syntaxMessage(code, message));
-    // One slip makes a parser stumble over the rest of the line.
+    // One typo causes follow-up errors in the rest of the line, so report only the first.
     if (told.has(problem.line)) continue;
     told.add(problem.line);
     problems.push(problem);
@@ -153,7 +153,7 @@ function lower(message: string): string {
   return message.charAt(0).toLowerCase() + message.slice(1);
 }
 
-/** The document as plain values; aliases that lead nowhere or explode are problems. */
+/** Converts the document to plain values. Reports undefined aliases and alias bombs. */
 function toData(document: Document.Parsed, at: At, problems: Problem[]): unknown {
   const anchors = new Set<string>();
   const aliases: (readonly [number, number])[] = [];
@@ -175,7 +175,7 @@ function toData(document: Document.Parsed, at: At, problems: Problem[]): unknown
   if (problems.length > 0) return undefined;
   try {
     keepAsTyped(document);
-    // The parser would count plain aliases, too; what matters is how much there is behind them.
+    // The parser's limit also counts harmless aliases, so limit the expanded size instead.
     return normalise(document.toJS({ maxAliasCount: -1 }), { left: MOST_VALUES }, 0);
   } catch (error) {
     const what = error instanceof Error ? error.message : String(error);
@@ -192,8 +192,8 @@ const GROUP = /^(?:leader|followers|minority|majority|any|region:.+)$/;
 const MOST_VALUES = LONGEST_TEXT / 2;
 
 /**
- * Turns `{leader: null}`, which YAML reads in an unquoted {leader}, back into '{leader}'. `room`:
- * how many values may still come.
+ * YAML parses an unquoted {leader} as `{leader: null}`. This turns it back into '{leader}'. `room`
+ * counts how many more values are allowed.
  */
 function normalise(value: unknown, room: { left: number }, depth: number): unknown {
   if (depth > DEEPEST) throw new Error(`It is nested more than ${DEEPEST} levels deep`);
@@ -208,7 +208,7 @@ function normalise(value: unknown, room: { left: number }, depth: number): unkno
 
 const DEEPEST = 30;
 
-/** The place of a path: of the value, of its key, or of the nearest thing above that is there. */
+/** Locates the value or key at a path, or its closest existing ancestor. */
 function locate(document: Document.Parsed, { path, at: which, message }: Located, at: At): Problem {
   let node: unknown = document.contents;
   let range = rangeOf(node);
@@ -221,7 +221,7 @@ function locate(document: Document.Parsed, { path, at: which, message }: Located
       node = pair.value;
       const keyRange = rangeOf(pair.key);
       const valueRange = rangeOf(node);
-      // An empty value has no place of its own.
+      // An empty value has no position of its own.
       const empty = valueRange === null || valueRange[0] === valueRange[1];
       range = (isLast && which === 'key') || empty ? keyRange : valueRange;
     } else if (isSeq(node)) {
@@ -235,7 +235,7 @@ function locate(document: Document.Parsed, { path, at: which, message }: Located
   return at(from, to, message);
 }
 
-/** A mapping may have a problem at each of very many keys. */
+/** An index of keys, because a large mapping may have a problem at every key. */
 const indexes = new WeakMap<YAMLMap, ReadonlyMap<string, Pair>>();
 
 function pairsOf(map: YAMLMap): ReadonlyMap<string, Pair> {

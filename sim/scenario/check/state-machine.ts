@@ -1,4 +1,4 @@
-/** What a scenario with a `state_machine` cannot have. */
+/** Rejects the settings that conflict with a `state_machine`. */
 import type { Catalogue } from '../catalogue.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import type { Located, Path } from './issues.ts';

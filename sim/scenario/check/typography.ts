@@ -1,4 +1,4 @@
-/** What word processors and web pages put into a text, and YAML would take for letters. */
+/** Finds characters from word processors and web pages that YAML would treat as letters. */
 import { isPair, isScalar, visit, type Document } from 'yaml';
 
 /** Sections in which a sentence may well begin with a quotation. */
@@ -20,7 +20,7 @@ const slips = [
   [/^\/[/*]\s/, 'expected a comment to begin with #, also in JSON'],
 ] as const;
 
-/** The offsets of such characters in keys and values without quotes, each with what is wrong. */
+/** Returns the offset of each such character in unquoted keys and values, with a message. */
 export function typographyIn(document: Document.Parsed, text: string): [number, string][] {
   const found: [number, string][] = [];
   visit(document, {

@@ -1,11 +1,11 @@
-/** What is looked for in a text before the YAML parser gets it. */
+/** Checks that run before the YAML parser sees a text. */
 
-/** So many levels the parser can take without running out of stack. */
+/** The nesting depth that the parser handles without a stack overflow. */
 export const PARSABLE = 500;
 
 /**
- * Line and column from which the text is nested deeper than that, in brackets, by indentation or in
- * items that begin on one line (`- - - x`). Quoted text counts too: none goes so deep.
+ * Returns the line and column at which nesting exceeds `PARSABLE`, through brackets, indentation or
+ * items on one line (`- - - x`). Brackets in quotes count too, since no real text nests that deep.
  */
 export function firstAbyss(lines: readonly string[]): [number, number] | null {
   let brackets = 0;
@@ -29,7 +29,7 @@ export function firstAbyss(lines: readonly string[]): [number, number] | null {
   return null;
 }
 
-/** Line and column of the first character that no YAML text has. */
+/** Returns the line and column of the first character that is invalid in YAML. */
 export function firstJunk(lines: readonly string[]): [number, number] | null {
   for (const [i, line] of lines.entries()) {
     // oxlint-disable-next-line no-control-regex -- control characters are what is looked for

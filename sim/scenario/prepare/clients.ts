@@ -1,4 +1,4 @@
-/** A scenario's clients: workload, behaviour and retries, in the shapes that the engine takes. */
+/** Converts a scenario's workload and retry settings to the engine's client configuration. */
 import type { ClientProtocol, ClientsConfig, HistorySink, Plain } from '../../engine/index.ts';
 import { createWorkload } from '../../history/index.ts';
 import type { ArrivalsConfig, OperationsConfig as Operations } from '../../history/index.ts';
@@ -28,7 +28,7 @@ export function clientsOf(
   };
 }
 
-/** What every client is started with: `ClientOptions` of protocols/common/client.ts. */
+/** The options of every client: `ClientOptions` in protocols/common/client.ts. */
 function clientOptions(scenario: Scenario): Plain {
   const { retry, network_assumptions: network } = scenario;
   return {
@@ -46,7 +46,7 @@ function clientOptions(scenario: Scenario): Plain {
   };
 }
 
-/** Whether a fault or a step of the script may bring a request twice. */
+/** Whether a fault or a step of the schedule may duplicate a request. */
 function duplicatesRequests({ faults, schedule }: Scenario): boolean {
   const doubles = (entry: object) => 'duplicate' in entry || 'replay-old' in entry;
   return (

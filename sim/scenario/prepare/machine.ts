@@ -5,12 +5,12 @@ import type { MachineBehaviour, MachinePlan } from '../schema/machine.ts';
 import type { Scenario } from '../schema/scenario.ts';
 
 /**
- * A timeline that a user has written means its times, and a `kill` in it means a refused
- * connection. So these are drawn only where the faults are drawn too.
+ * A hand-written timeline relies on exact times, and on `kill` causing refused connections. These
+ * behaviours would break that, so they are chosen at random only under a fault model.
  */
 const ONLY_WITH_MODEL: readonly MachineBehaviour[] = ['late_chunks', 'proxied_ports'];
 
-/** Each behaviour has a draw of its own, so that a new one does not change the others. */
+/** Each behaviour has its own random key, so adding one does not change the others. */
 export function drawMachine(scenario: Scenario, seed: string): MachinePlan {
   const { machine = 'harsh', allowed_faults: model } = scenario;
   const decide = (name: MachineBehaviour) => {

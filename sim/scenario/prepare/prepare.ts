@@ -1,4 +1,4 @@
-/** From a checked scenario to a world that can run: pure, and the same for the same input. */
+/** Converts a validated scenario to a world configuration. The conversion is pure. */
 import {
   type HistorySink,
   type Invariant,
@@ -23,7 +23,7 @@ import { drawMachine } from './machine.ts';
 import { scriptSteps } from './script.ts';
 import { directorOf, drawnTimeline, faultModelOf, faultOf } from './timeline.ts';
 
-/** One word that counts for every invariant, or one for each that is named. */
+/** One expected outcome for all invariants, or one for each named invariant. */
 export type Expectation =
   | { readonly type: 'all'; readonly outcome: 'holds' | 'violates' }
   | { readonly type: 'each'; readonly of: ReadonlyMap<string, 'holds' | 'violates'> };
@@ -32,11 +32,11 @@ export interface Prepared {
   readonly scenario: Scenario;
   readonly entry: ProtocolEntry;
   readonly world: WorldConfig;
-  /** The script: to be performed by `runPrefix` before anything else. */
+  /** The schedule, which `runPrefix` performs before anything else. */
   readonly prefix: readonly PrefixStep[];
-  /** The script as data, step for step what `prefix` does, for messages about a step. */
+  /** The steps of `prefix` as data, for error messages. */
   readonly steps: readonly ScriptStep[];
-  /** Whether the run goes on when the script has been performed. */
+  /** Whether the run continues after the schedule. */
   readonly continues: boolean;
   readonly limits: Limits;
   readonly expectation: Expectation;
@@ -48,9 +48,9 @@ export interface PrepareOptions {
   /** The seed of the run; it overrides the scenario's own. */
   readonly seed: string;
   readonly catalogue: Catalogue;
-  /** Takes down what clients see; null: nobody does; left out: a recorder. */
+  /** Records the client history. Null disables recording. Default: a new `Recorder`. */
   readonly history?: HistorySink | null;
-  /** Freezes messages on their way, so that a handler that changes one is found out. */
+  /** Freezes messages in flight, to detect a handler that mutates one. */
   readonly careful?: boolean;
 }
 
@@ -123,7 +123,7 @@ function pausableIn(scenario: Scenario, { hosts }: ProtocolEntry): Pick<WorldCon
   return { pausable: Array.from({ length: scenario.cluster_config.nodes }, isPausable) };
 }
 
-/** What default options are derived from. */
+/** Extracts the cluster properties from which default options are derived. */
 export function factsOf(scenario: Scenario): ClusterFacts {
   const { cluster_config: cluster, network_assumptions: network, retry } = scenario;
   const byzantine = mayLie(network);

@@ -1,4 +1,4 @@
-/** A schedule as steps that act on a world, for `runPrefix`, before a run goes on freely. */
+/** Converts a schedule to the steps that `runPrefix` performs at the start of a run. */
 import {
   actorName,
   eventIdentity,
@@ -16,8 +16,8 @@ import type { ScriptStep } from '../schema/script-grammar.ts';
 import { nearest } from '../suggest.ts';
 
 /**
- * The steps of a script, then one that releases what is still held. Each returns null, or says why
- * it cannot be done. `run` steps go in the order of virtual time and never beyond `untilUs`.
+ * Returns the steps, followed by one that releases held messages. Each step returns null, or the
+ * reason why it cannot be performed. `run` steps follow virtual time and stop at `untilUs`.
  */
 export function scriptSteps(steps: readonly ScriptStep[], untilUs: number): PrefixStep[] {
   const prefix = steps.map(
@@ -53,7 +53,7 @@ function performStep(world: World, step: ScriptStep, untilUs: number): string | 
   }
 }
 
-/** A hash that an earlier version has written cannot match: it will do where there is no choice. */
+/** A hash saved by an earlier version cannot match, so ignore it if only one event fits. */
 function findRevised(world: World, name: string): PendingEvent | null {
   const [, stem = '', type = ''] = /^(\S+ (\S+))#[0-9a-f]{8}$/.exec(name) ?? [];
   const oldest = world.protocol.revised?.includes(type) === true ? findPending(world, stem) : null;
@@ -80,7 +80,7 @@ function actOn(
       return null;
     case 'drop':
     case 'duplicate': {
-      // As a fault it is an event: a trace of the run knows of it, and can be replayed.
+      // Performing it as a fault makes it an event, so the trace records it and can replay it.
       const kind = action === 'drop' ? 'lose' : 'repeat';
       return performNow(world, { kind, message: eventIdentity(world, event) });
     }
@@ -90,7 +90,7 @@ function actOn(
 function performNow(world: World, fault: Fault): null {
   world.perform(world.scheduleFault(world.now, fault));
   if (fault.kind !== 'request' || world.violation !== null) return null;
-  // A script's request is in the node's hands at once; a node that is down never sees it.
+  // A scheduled request reaches the node immediately. A node that is down never sees it.
   const request = findPending(world, `${fault.node}<-script ${fault.command.type}`);
   if (request !== null) world.perform(request);
   return null;
@@ -122,7 +122,7 @@ function runUntil(world: World, condition: Condition, untilUs: number): string |
   return null;
 }
 
-/** How many pending events a complaint lists. */
+/** The number of pending events that an error message lists. */
 const LISTED = 6;
 
 function notPending(world: World, name: string): string {

@@ -1,4 +1,4 @@
-/** From a scenario's faults, as written, to what the fault engine takes. */
+/** Converts a scenario's faults to the input of the fault engine. */
 import {
   combine,
   drawTimeline,
@@ -45,7 +45,7 @@ function timelineEntries(entries: readonly TimelineEntryConfig[]): TimelineEntry
   });
 }
 
-/** Everything that goes wrong in a scenario: its timeline, and a random plan if it has one. */
+/** Builds the director that injects a scenario's timeline and its random faults. */
 export function directorOf(scenario: Scenario): Director | null {
   const { faults, random_faults: random, network_assumptions: network } = scenario;
   const planned = plannedFaults(scenario);
@@ -64,13 +64,13 @@ export function faultModelOf(scenario: Scenario): FaultModel | null {
   return scenario.maelstrom === undefined ? model : withoutServices(model);
 }
 
-/** The model of a search. Faults that ignore time would hit clients, and programs that start. */
+/** The model of a search. Untimed faults would hit clients and programs that are starting. */
 export function searchedModelOf(scenario: Scenario): FaultModel | null {
   if (scenario.allowed_faults !== undefined || !hasPhases(scenario)) return faultModelOf(scenario);
   return faultModelOf({ ...scenario, allowed_faults: [...USUAL_FAULTS] });
 }
 
-/** That a protocol has versions to upgrade to is checked elsewhere. */
+/** `checkFaultModel` has already verified that an upgrade has a version to go to. */
 function clusterOf({ programs, cluster_config: { nodes } }: Scenario): Cluster {
   return { programs, nodes, versions: 2 };
 }
@@ -86,7 +86,7 @@ export function drawnTimeline(scenario: Scenario, seed: string): TimedFault[] {
   return drawTimeline(model, nodesOf(clusterOf(scenario)), scenario.duration * FAULTY_SHARE, draw);
 }
 
-/** As `random_faults.every` has it. */
+/** The default of `random_faults.every`. */
 const DEFAULT_EVERY_US = 5_000_000;
 
 function plannedFaults(scenario: Scenario): PlannedFault[] {
@@ -100,7 +100,7 @@ function plannedFaults(scenario: Scenario): PlannedFault[] {
   const seconds = random.every / 1_000_000;
   const parts = [...planParts, ...processParts].filter((part) => random.kinds.includes(part));
   const { nodes } = scenario.cluster_config;
-  // Programs have no majority that would have to be spared.
+  // Programs have no majority that must stay up.
   const limit = scenario.programs === undefined ? undefined : nodes;
   planned.push(...ordinaryFaults(nodes, parts, seconds, limit));
   if (random.kinds.includes('partitions')) planned.push(randomPartitions(Math.min(1, 1 / seconds)));

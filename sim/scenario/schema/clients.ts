@@ -25,7 +25,7 @@ const values = z
   .optional()
   .describe('How many different values are written; left out: every written value is unique.');
 
-/** The mixes of operations, as `sim/history/workloads` has them. */
+/** The operation mixes that `sim/history/workloads` implements. */
 const operations = z.discriminatedUnion(
   'kind',
   [
@@ -154,7 +154,7 @@ export const workloadConfig = z
 export type OperationsConfig = z.output<typeof operations>;
 export type WorkloadConfig = z.output<typeof workloadConfig>;
 
-/** A kind named alone has its defaults. */
+/** Expands the name of a kind to its default settings. */
 export function inFull(config: WorkloadConfig['operations']): OperationsConfig {
   return typeof config === 'string' ? operations.parse({ kind: config }) : config;
 }

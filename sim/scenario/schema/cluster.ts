@@ -2,7 +2,6 @@
 import { z } from 'zod';
 import { latencyShape, probability } from '../../values/index.ts';
 
-/** The specification's limits: 1 to 1000 nodes. */
 export const clusterConfig = z
   .strictObject({
     nodes: z.int().min(1).max(1000).describe('How many nodes there are; they are n1, n2, …'),

@@ -1,8 +1,8 @@
-/** What a timeline entry may wait for, in words: `leader elected in n3 n4`, `decided 5`. */
+/** Conditions that a timeline entry can wait for: `leader elected in n3 n4`, `decided 5`. */
 import type { Condition } from '../../faults/index.ts';
 import { nearest } from '../suggest.ts';
 
-/** How the conditions are written. */
+/** An example of each form of condition. */
 export const conditionForms = [
   'leader elected',
   'leader elected in n3 n4',
@@ -15,7 +15,7 @@ export const conditionForms = [
 
 export const conditionHelp = `write one of: ${conditionForms.join(' · ')}`;
 
-/** The condition, or a sentence that says what is wrong with it. */
+/** Returns the condition, or an error message. */
 export function parseCondition(text: string): Condition | string {
   const words = text
     .replaceAll(/[[\],]/g, ' ')
@@ -44,7 +44,7 @@ export function parseCondition(text: string): Condition | string {
   return `unknown condition "${text}";${hint} ${conditionHelp}`;
 }
 
-/** What is wrong with a text that is no condition. */
+/** Returns the error message for an invalid condition. */
 export function conditionProblem(text: string): string {
   const parsed = parseCondition(text);
   return typeof parsed === 'string' ? parsed : '';

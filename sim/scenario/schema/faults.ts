@@ -1,4 +1,4 @@
-/** What goes wrong, and when: the timeline (`faults`) and drawn faults (`random_faults`). */
+/** The schema of the fault timeline (`faults`). */
 import { z } from 'zod';
 import { besideFields, faultKinds, writableKinds, type WritableKind } from '../../faults/index.ts';
 import { conditionForms, conditionProblem, parseCondition } from './condition.ts';

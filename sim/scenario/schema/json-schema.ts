@@ -1,4 +1,4 @@
-/** The schema for editors: the loader's own, as JSON Schema of draft 7, which all of them know. */
+/** The loader's schema as JSON Schema for editors. Draft 7 has the widest support. */
 import { z } from 'zod';
 import { coreMakesProgress } from '../../faults/index.ts';
 import type { Catalogue } from '../catalogue.ts';
@@ -51,7 +51,7 @@ export function jsonSchema(catalogue: Catalogue): Json {
   };
 }
 
-/** What a scenario of ordinary programs leaves out: it follows from them. */
+/** A scenario with programs omits these keys, because they are derived from the programs. */
 const ofProtocols = ['protocol', 'cluster_config'];
 
 function toJson(schema: z.ZodType): Json {
@@ -70,7 +70,7 @@ function toJson(schema: z.ZodType): Json {
   }) as Json;
 }
 
-/** Suggested, not demanded: a user's own module has names of its own. */
+/** Names are suggestions rather than an enum, because a user's module has its own names. */
 function suggest(schema: Json | undefined, examples: readonly string[]): void {
   if (schema !== undefined && examples.length > 0) schema['examples'] = examples;
 }

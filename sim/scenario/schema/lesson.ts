@@ -1,4 +1,4 @@
-/** A lesson around a scenario: what to ask, what to say when, what to try (`lesson`). */
+/** The schema of `lesson`: a question, a narration and exercises for a scenario. */
 import { z } from 'zod';
 import { condition } from './faults.ts';
 import { duration, nodeRef, prose } from '../../values/index.ts';

@@ -1,4 +1,4 @@
-/** A node for Maelstrom and the test that it gets (`maelstrom`). */
+/** The schema of `maelstrom`: a node that speaks Maelstrom's protocol, and its test. */
 import { z } from 'zod';
 import { duration } from '../../values/index.ts';
 

@@ -1,17 +1,17 @@
-/** Names of nodes and groups: which there are in a cluster, and what is wrong with one. */
+/** Validates the names of nodes, groups, regions and clients. */
 import { placeholders } from '../../values/index.ts';
 import { hint } from '../suggest.ts';
 
 /** What names may refer to. */
 export interface Names {
   readonly nodes: number;
-  /** What the nodes are called, when not n1, n2, … */
+  /** The node names, if they are not n1, n2, … */
   readonly hosts?: readonly string[] | undefined;
   readonly regions: readonly string[];
   readonly clients: number;
 }
 
-/** Null when `name` is a node or a group of this cluster; else what is wrong. */
+/** Returns an error message, or null if `name` is a node or a group of this cluster. */
 export function nodeProblem(name: string, names: Names): string | null {
   const { nodes, regions, hosts } = names;
   if (isNode(name, names)) return null;

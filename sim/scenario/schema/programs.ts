@@ -1,4 +1,4 @@
-/** Ordinary programs as nodes (`programs`): what runs, how often, and with which environment. */
+/** The schema of `programs`: what runs on each node, in how many copies and which environment. */
 import { z } from 'zod';
 import { duration } from '../../values/index.ts';
 

@@ -1,4 +1,4 @@
-/** The words of a schedule: one step as text becomes one step as data, or a sentence why not. */
+/** Parses the steps of a schedule. */
 import { faultKinds, verbKinds, type Condition, type Fault } from '../../faults/index.ts';
 import { conditionHelp, parseCondition } from './condition.ts';
 import { durationAdvice, parseDuration } from '../../values/index.ts';
@@ -26,7 +26,7 @@ const COMMANDS: Readonly<Record<string, readonly string[]>> = {
   add: ['key', 'by'],
 };
 
-/** The step that the text means, or what is wrong with it. */
+/** Returns the parsed step, or an error message. */
 export function parseStep(text: string, names: Names): ScriptStep | string {
   const [verb, ...rest] = text.trim().split(/\s+/) as [string, ...string[]];
   if (isOneOf(EVENT_VERBS, verb)) return parseEvent(verb, rest, names);
@@ -161,7 +161,7 @@ function firstProblem(
   return null;
 }
 
-/** Numbers are numbers: a state machine distinguishes 1 and "1". */
+/** Parses digits as a number, because a state machine distinguishes 1 from "1". */
 function numberOr(text: string): string | number {
   return /^-?\d{1,15}$/.test(text) ? Number(text) : text;
 }

@@ -1,19 +1,19 @@
-/** Changes to the text of a scenario that leave the rest of it, and its comments, as they are. */
+/** Edits the text of a scenario, preserving its comments and everything else. */
 import { parseDocument } from 'yaml';
 import { keepAsTyped } from '../check/as-typed.ts';
 
-/** A value at a path of keys; undefined: nothing is there any more. */
+/** Sets the value at a path of keys. An undefined value deletes the key. */
 export interface Edit {
   readonly path: readonly string[];
   readonly value: unknown;
 }
 
-/** Whether the text says anything at this path; what it leaves out has a default. */
+/** Whether the text sets this path explicitly. */
 export function isWritten(text: string, path: readonly string[]): boolean {
   return parseDocument(text).hasIn(path);
 }
 
-/** The text must be that of a scenario that has passed its checks. */
+/** The text must be a valid scenario. */
 export function editScenario(text: string, edits: readonly Edit[]): string {
   const document = parseDocument(text);
   keepAsTyped(document);

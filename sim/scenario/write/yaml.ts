@@ -1,4 +1,4 @@
-/** Data as the YAML that scenarios are written in. */
+/** Serializes data in the YAML style of scenarios. */
 import { stringify } from 'yaml';
 
 /** Fields stay in the order in which they are given; undefined ones are left out. */
