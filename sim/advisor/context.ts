@@ -9,7 +9,7 @@ import {
   readSource,
   shapeProblems,
   sortProblems,
-  takeAsMeant,
+  coerceSpelling,
 } from '../scenario/index.ts';
 import type { Located, Path, Problem } from '../scenario/index.ts';
 import { show } from '../values/index.ts';
@@ -54,7 +54,7 @@ const WRAPPER = 'distributed_context';
 export function loadContext(text: string, file: string): LoadedContext {
   const source = readSource(text, file);
   if (source.problems.length > 0) return { ok: false, problems: sortProblems(source.problems) };
-  takeAsMeant(contextSchema, unwrapped(source.data).value);
+  coerceSpelling(contextSchema, unwrapped(source.data).value);
   const located = problemsOf(source.data, text);
   if (located.length > 0) {
     return { ok: false, problems: sortProblems(located.map((problem) => source.locate(problem))) };

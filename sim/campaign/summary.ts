@@ -17,7 +17,7 @@ export interface Coverage extends Tally {
   readonly states: StateSample;
   /** Those that held at the end of some run: of how many. */
   readonly probes: Map<string, number>;
-  /** What happened in its runs; see `doubtsOf`. */
+  /** What happened in its runs; see `inconclusiveReasons`. */
   readonly happened: Record<string, number>;
   isRetired: boolean;
 }

@@ -15,11 +15,11 @@ export function boundsText(subject: Subject, { scope, portfolio }: Search): stri
     const faults = kinds.length === 0 ? 'no faults' : `faults: ${kinds.join(', ')}`;
     return `${formatDuration(duration)} a timed run; ${faults}`;
   }
-  const told = mayLie(network) ? `, ${lies} lies` : '';
+  const byzantine = mayLie(network) ? `, ${lies} lies` : '';
   const hasPhases = portfolio.arms.some(({ arm }) => arm.name.startsWith('phases'));
   return (
     `${horizon} events a run; ${crashes} crashes, ${drops} lost and ${duplicates} repeated ` +
-    `messages, ${partitions} cuts${told}` +
+    `messages, ${partitions} cuts${byzantine}` +
     (hasPrograms(subject) ? '' : `, ${operations} operations, epochs up to ${maxEpoch}`) +
     (hasPhases ? '; phases go further' : '')
   );

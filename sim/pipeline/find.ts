@@ -1,7 +1,7 @@
 /** Searches for a failure, shrinks it, and optionally tries further failures. */
 import { BLOCK, type Found } from '../search/index.ts';
 import { failureOf } from './failure.ts';
-import type { Ledger } from './ledger.ts';
+import type { SearchTotals } from './totals.ts';
 import { lengthOf, minimize, type Minimized, type MinimizeOptions } from './minimize.ts';
 import { search, type SearchOptions } from './search.ts';
 import type { Target } from './target.ts';
@@ -12,7 +12,7 @@ export interface FindOptions extends SearchOptions {
   /** Limits for shrinking. The search's `isOutOfTime` does not apply to it. */
   readonly shrink?: Pick<MinimizeOptions, 'budget' | 'isOutOfTime' | 'onShrink'>;
   /** Called between the search and the shrink. */
-  readonly onSearched?: (ledger: Ledger) => void;
+  readonly onSearched?: (ledger: SearchTotals) => void;
 }
 
 export interface Shortest extends Minimized {
@@ -25,7 +25,7 @@ export interface Shortest extends Minimized {
 export async function find(
   target: Target,
   options: FindOptions,
-): Promise<{ readonly ledger: Ledger; readonly shortest: Shortest | null }> {
+): Promise<{ readonly ledger: SearchTotals; readonly shortest: Shortest | null }> {
   const ledger = await search(target, options);
   options.onSearched?.(ledger);
   const { found } = ledger;

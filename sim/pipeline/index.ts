@@ -5,10 +5,10 @@ export { failureOf, shrinkRequestOf, type Failure } from './failure.ts';
 export { withFaultModel } from './fault-model.ts';
 export { find, improve, type Shortest } from './find.ts';
 export { failureIn, openTrace } from './from-trace.ts';
-export { Ledger } from './ledger.ts';
+export { SearchTotals } from './totals.ts';
 export { lengthOf, minimize, minimizeNow, type Minimized } from './minimize.ts';
 export { begin, Notes, type RecordedRun } from './notes.ts';
-export { keepFailure, keepWhole, replayKept, type Kept } from './record.ts';
+export { recordFailure, recordWholeRun, replayRecorded, type Kept } from './record.ts';
 export { reopen, sourceOf, type SubjectSource } from './reopen.ts';
 export { drawRunSeed, integerSeed } from './run-seeds.ts';
 export {
@@ -19,7 +19,7 @@ export {
   saveLimit,
   stemOf,
   throwWithTrace,
-  writeKept,
+  writeArtifacts,
   type Place,
   type Saved,
 } from './save.ts';
@@ -33,7 +33,7 @@ export {
   unsearchable,
   type Target,
 } from './target.ts';
-export { coveredIn, doubtsIn, summaryOf } from './summary.ts';
+export { coveredIn, inconclusiveSearchReasons, summaryOf } from './summary.ts';
 export { tuned } from './tuning.ts';
 export { variantWorld } from './variants.ts';
 export { lateServersOf } from './target.ts';

@@ -7,7 +7,7 @@ import { shrinkMachine } from './machine/shrink.ts';
 import { shrinkInThreads, shrinkUntil, type InThreads } from './shrink-threads.ts';
 import { shrinkRequests } from './maelstrom/shrink.ts';
 import { shrinkTimeline, type TimelineShrink } from './shrink-timeline.ts';
-import { asStandstill } from './standstill.ts';
+import { asLivenessFailure } from './liveness.ts';
 import { hasPrograms, settlerOf } from './target.ts';
 
 export interface Minimized {
@@ -117,8 +117,8 @@ function* shrinkEvents(
   { signal }: MinimizeOptions,
 ): Work<{ readonly failure: Failure; readonly shrunk: Shrunk } | null> {
   const { timeline: _, ...found } = given;
-  for (const isStandstill of needsTime(found) ? [true, false] : [false, true]) {
-    const failure = isStandstill ? asStandstill(found) : found;
+  for (const isLiveness of needsTime(found) ? [true, false] : [false, true]) {
+    const failure = isLiveness ? asLivenessFailure(found) : found;
     const shrunk = failure && (yield failure);
     if (failure && shrunk) return { failure, shrunk };
     if (signal?.aborted === true) break;

@@ -44,27 +44,27 @@ export interface Kept {
 }
 
 /** The scenario and the trace of a failure; null when no scenario leads to the violation. */
-export function keepFailure({ failure, shrunk }: Minimized): Kept | null {
+export function recordFailure({ failure, shrunk }: Minimized): Kept | null {
   const { subject, seed, steps, violation, timeline } = failure;
-  if (timeline !== undefined) return keepTimeline(failure, timeline);
+  if (timeline !== undefined) return recordTimeline(failure, timeline);
   const { variant } = shrinkRequestOf(failure);
   const { faultFree } = failure;
   // An interrupted shrink may leave steps that depend on the timing of removed events.
   return (
-    (shrunk && keep(subject, { ...shrunk, faultFree }, seed)) ??
-    keep(subject, { steps, violation, variant, faultFree }, seed)
+    (shrunk && recordRun(subject, { ...shrunk, faultFree }, seed)) ??
+    recordRun(subject, { steps, violation, variant, faultFree }, seed)
   );
 }
 
 /** Replays a recorded run and returns its final world. */
-export function replayKept({ text, trace }: Kept, { file, catalogue }: Subject): World {
+export function replayRecorded({ text, trace }: Kept, { file, catalogue }: Subject): World {
   return followPrepared(trace, subjectOf(text, file, catalogue).prepare(trace.header.seed)).world;
 }
 
 /** The scenario keeps its `expect`, so it fails until the bug is fixed. */
-function keepTimeline({ subject, seed, violation }: Failure, timeline: RunTimeline): Kept | null {
+function recordTimeline({ subject, seed, violation }: Failure, timeline: RunTimeline): Kept | null {
   const written = withTimeline(subject, seed, timeline);
-  const kept = written && keepWhole(written, seed);
+  const kept = written && recordWholeRun(written, seed);
   return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
 }
 
@@ -101,15 +101,17 @@ export interface Run extends Pick<Shrunk, 'variant' | 'violation'> {
  * Writes the run as a standalone scenario, runs it once, and records the steps. Returns null if the
  * scenario alone does not reproduce the violation, because the run needs a random fault plan.
  */
-export function keep(searched: Subject, run: Run, seed: string): Kept | null {
-  if (run.faultFree !== undefined) return keepGoing(searched, run, run.faultFree, seed);
+export function recordRun(searched: Subject, run: Run, seed: string): Kept | null {
+  if (run.faultFree !== undefined)
+    return recordWithFaultFreePhase(searched, run, run.faultFree, seed);
   const subject = withoutIdleTuning(searched, run, seed);
   // A schedule can skip time, so an invariant with a deadline may fail before this one.
   const only = [{ path: ['invariants'], value: [run.violation.invariant] }];
   const text = editScenario(subject.text, only);
   const narrow = trySubject(text, subject.file, subject.catalogue);
   return (
-    keepAs(subject, run, seed) ?? (typeof narrow === 'string' ? null : keepAs(narrow, run, seed))
+    recordAsSchedule(subject, run, seed) ??
+    (typeof narrow === 'string' ? null : recordAsSchedule(narrow, run, seed))
   );
 }
 
@@ -122,12 +124,12 @@ function withoutIdleTuning(searched: Subject, run: Run, seed: string): Subject {
     // Other options change the messages, so the same steps may now overtake events that are due.
     const config = variantWorld(plainer, run.variant, seed, run.violation)?.config;
     if (config !== undefined && !isWithinModel(config, run.steps)) return subject;
-    return keepAs(plainer, run, seed)?.hasSchedule === true ? plainer : subject;
+    return recordAsSchedule(plainer, run, seed)?.hasSchedule === true ? plainer : subject;
   }, searched);
 }
 
 /** Runs the scenario unchanged and records its trace. */
-export function keepWhole(subject: Subject, seed: string): Kept | null {
+export function recordWholeRun(subject: Subject, seed: string): Kept | null {
   const { text, file, scenario } = subject;
   const parts: Uint8Array[] = [];
   const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
@@ -139,7 +141,12 @@ export function keepWhole(subject: Subject, seed: string): Kept | null {
 }
 
 /** Records a liveness failure as a schedule after which the scenario continues. */
-function keepGoing(subject: Subject, run: Run, phase: FaultFreePhase, seed: string): Kept | null {
+function recordWithFaultFreePhase(
+  subject: Subject,
+  run: Run,
+  phase: FaultFreePhase,
+  seed: string,
+): Kept | null {
   const { variant, violation } = run;
   const write = (schedule: readonly WrittenStep[], ...edits: Edit[]) => {
     const text = variantText(subject, variant, violation, schedule, seed);
@@ -167,10 +174,11 @@ function keepGoing(subject: Subject, run: Run, phase: FaultFreePhase, seed: stri
   const timeline = { path: ['faults'], value: closing.map((fault) => writeEntry(fault, 0)) };
   const inSchedule = isEarly ? [] : closing.map((fault) => writeFault(fault as Fault));
   const schedule = written && [...written, ...inSchedule, ...requests, ...probes];
-  const told = schedule && write(schedule, duration, ...(isEarly ? [timeline] : []));
-  const kept = told === null || typeof told === 'string' ? null : keepWhole(told, seed);
+  const scheduled = schedule && write(schedule, duration, ...(isEarly ? [timeline] : []));
+  const kept =
+    scheduled === null || typeof scheduled === 'string' ? null : recordWholeRun(scheduled, seed);
   if (kept?.trace.footer?.violation?.invariant === violation.invariant) return kept;
-  return isEarly ? null : keepEveryEvent(subject, run, phase, seed);
+  return isEarly ? null : recordEveryEvent(subject, run, phase, seed);
 }
 
 /**
@@ -200,7 +208,7 @@ function isViolatedBy(subject: Subject, steps: readonly Step[], seed: string): b
 }
 
 /** For steps that a schedule cannot express exactly, such as a fault at a certain time. */
-function keepEveryEvent(
+function recordEveryEvent(
   subject: Subject,
   run: Run,
   phase: FaultFreePhase,
@@ -213,10 +221,10 @@ function keepEveryEvent(
   notes.watch(world);
   followSteps(world, run.steps);
   passTime(world, phase, violation.invariant);
-  return keepAs(subject, { variant, violation, steps: notes.steps }, seed);
+  return recordAsSchedule(subject, { variant, violation, steps: notes.steps }, seed);
 }
 
-function keepAs(subject: Subject, run: Run, seed: string): Kept | null {
+function recordAsSchedule(subject: Subject, run: Run, seed: string): Kept | null {
   const { variant, violation } = run;
   const { file, catalogue } = subject;
   const write = (schedule: readonly WrittenStep[]) =>
@@ -227,11 +235,11 @@ function keepAs(subject: Subject, run: Run, seed: string): Kept | null {
   const steps = withPauses(bare.prepare(seed).world, run.steps);
   const fresh = new World(bare.prepare(seed).world, timed);
   const schedule = scheduleOf(fresh, nameable(fresh, steps));
-  const told = schedule === null ? null : write(schedule);
+  const scheduled = schedule === null ? null : write(schedule);
   // A step may name a node that the variant has removed, which makes the schedule invalid.
-  const isTold = told !== null && typeof told !== 'string';
-  const hasSchedule = isTold && isViolated(runScenario(told.prepare(seed)).violation);
-  const kept = hasSchedule ? told : bare;
+  const isValid = scheduled !== null && typeof scheduled !== 'string';
+  const hasSchedule = isValid && isViolated(runScenario(scheduled.prepare(seed)).violation);
+  const kept = hasSchedule ? scheduled : bare;
   const { text } = kept;
   const about = { engine: packageVersion(), file, text, mutants: subject.scenario.mutants };
   // A schedule may move a step (a request is written where it arrives), so record what it does.

@@ -7,7 +7,12 @@ import { RunError } from '../io/index.ts';
 import { packageVersion } from '../package/index.ts';
 import { plannedOperations } from '../maelstrom/index.ts';
 import { movedText } from '../registry/index.ts';
-import { replayStory, writeHtmlReport, type KeptPaths, type Reported } from '../report/index.ts';
+import {
+  replayStory,
+  writeHtmlReport,
+  type ArtifactPaths,
+  type Reported,
+} from '../report/index.ts';
 import { mayViolate, type Subject } from '../run/index.ts';
 import type { Catalogue } from '../scenario/index.ts';
 import { runsOfErrors, type Found } from '../search/index.ts';
@@ -16,12 +21,12 @@ import { joinParts, runScenario } from '../trace/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import type { Shortest } from './find.ts';
 import type { Minimized } from './minimize.ts';
-import { keepFailure, withTimeline, type Kept } from './record.ts';
+import { recordFailure, withTimeline, type Kept } from './record.ts';
 import { machineNeeds } from './machine/shrink.ts';
 import { hasPrograms, type Target } from './target.ts';
 import { tunedOptionsIn } from './tuning.ts';
 
-interface KeptRun extends Pick<Kept, 'text' | 'hasSchedule' | 'bytes'> {
+interface Artifacts extends Pick<Kept, 'text' | 'hasSchedule' | 'bytes'> {
   /** The story for the HTML report, or null for none. If absent, a replay computes it. */
   readonly storyData?: StoryData | null;
   readonly catalogue?: Catalogue;
@@ -41,25 +46,25 @@ export function stemOf({ name, out }: Place): string {
   return isFile ? out.replace(/\.msgpack$/, '') : join(out ?? 'out', file);
 }
 
-function keptPaths(place: Place) {
+function artifactPaths(place: Place) {
   return { scenario: `${stemOf(place)}.yaml`, trace: `${stemOf(place)}.msgpack` };
 }
 
 /** Throws if the files cannot be written or would replace `input`. Call it before the work. */
 export function checkPlace(place: Place, input: string): void {
-  for (const path of Object.values(keptPaths(place))) discard(openOutput(path, [input]));
+  for (const path of Object.values(artifactPaths(place))) discard(openOutput(path, [input]));
 }
 
 /**
  * Writes the files and returns their paths. The scenario is written only if it reproduces the run.
  * If writing fails, prints a note and returns null, so that the failure is still reported.
  */
-export function writeKept(
-  { text, hasSchedule, bytes, storyData, catalogue }: KeptRun,
+export function writeArtifacts(
+  { text, hasSchedule, bytes, storyData, catalogue }: Artifacts,
   place: Place,
   style: Style,
-): KeptPaths | null {
-  const { trace, scenario: beside } = keptPaths(place);
+): ArtifactPaths | null {
+  const { trace, scenario: beside } = artifactPaths(place);
   const scenario = hasSchedule ? beside : null;
   try {
     if (scenario !== null) writeWhole(scenario, movedText(text, '.', dirname(scenario)));
@@ -87,14 +92,14 @@ export function placeOf(file: string, seed: string, out: string | undefined): Pl
 export interface Saved extends Reported {
   readonly found: Found | null;
   readonly kept: Kept | null;
-  readonly paths: KeptPaths | null;
+  readonly paths: ArtifactPaths | null;
 }
 
 /** Records a failure and builds its story without writing any file. */
 export function describe(shortest: Minimized & Partial<Shortest>, expecting: Subject): Saved {
   const { failure, shrunk, found = null, lengths = [] } = shortest;
   const { subject, seed, timeline } = failure;
-  const kept = keepFailure(shortest);
+  const kept = recordFailure(shortest);
   const violation = (shrunk ?? failure).violation;
   const { world, expectation } = expecting.prepare(seed);
   const countFaults = (all: readonly TimedFault[]) =>
@@ -131,7 +136,7 @@ export function save(shortest: Shortest, expecting: Subject, place: Place, style
   const { kept, storyData } = saved;
   return {
     ...saved,
-    paths: kept && writeKept({ ...kept, ...(storyData && { storyData }) }, place, style),
+    paths: kept && writeArtifacts({ ...kept, ...(storyData && { storyData }) }, place, style),
   };
 }
 
@@ -167,7 +172,7 @@ export function saveLimit(
     if (!(again instanceof EndlessError) || !hasBegun) return null;
   }
   const kept = { text, hasSchedule: true, bytes: joinParts(parts), storyData: null };
-  return writeKept(kept, place, style)?.trace ?? null;
+  return writeArtifacts(kept, place, style)?.trace ?? null;
 }
 
 /** Rethrows an error from a search. If it is about a limit, adds the path of its trace. */

@@ -3,7 +3,7 @@ import { RunError, UsageError } from '../io/index.ts';
 import { BLOCK, runBatch } from '../search/index.ts';
 import type { Exploration, IsWanted, Probe, Search } from '../search/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../threads/index.ts';
-import { Ledger } from './ledger.ts';
+import { SearchTotals } from './totals.ts';
 import { reopen, sourceOf, type SubjectSource } from './reopen.ts';
 import { searchFor, settlerOf, type Target } from './target.ts';
 
@@ -18,7 +18,7 @@ export interface SearchOptions {
   /** Whether the time for the search is used up. The first run is completed regardless. */
   readonly isOutOfTime?: () => boolean;
   /** Called after each block. */
-  readonly onProgress?: (ledger: Ledger) => void;
+  readonly onProgress?: (ledger: SearchTotals) => void;
   /** Called when a worker dies. `part` names its runs, which this thread repeats. */
   readonly onDeath?: (why: string, part: string | null) => void;
   /** Called for each run in this thread. Returns whether its violation ends the search. */
@@ -39,7 +39,7 @@ export const DEFAULT_RUNS = 20_000;
 const oneThread: Jobs = { threads: 1, isLazy: true };
 
 /** The result's `found` is the lowest-numbered failing run, for any number of threads. */
-export async function search(target: Target, options: SearchOptions): Promise<Ledger> {
+export async function search(target: Target, options: SearchOptions): Promise<SearchTotals> {
   const { runs, firstBlock = 0, jobs = oneThread, signal, isOutOfTime, probes = [] } = options;
   const input = { ...target, subject: sourceOf(target.subject), firstBlock, runs };
   const own = searchFor(target);
@@ -61,7 +61,7 @@ export async function search(target: Target, options: SearchOptions): Promise<Le
       options.onDeath?.(why, index === null ? null : part);
     },
   });
-  const ledger = new Ledger();
+  const ledger = new SearchTotals();
   for await (const block of blocks) {
     ledger.take(block);
     options.onProgress?.(ledger);

@@ -14,10 +14,10 @@ import { UsageError } from '../io/index.ts';
 export const EXHAUSTIVE = 'exhaustive';
 
 /** The names of the random strategies, the default first. */
-const byChance: readonly string[] = [defaultPortfolio.name, ...arms.map((arm) => arm.name)];
+const randomStrategies: readonly string[] = [defaultPortfolio.name, ...arms.map((arm) => arm.name)];
 
 /** The strategies that respect a fault model. */
-export const strategiesWithinModel = byChance.filter((name) =>
+export const strategiesWithinModel = randomStrategies.filter((name) =>
   strategiesIgnoringModel.every((arm) => arm.name !== name),
 );
 
@@ -29,7 +29,7 @@ export function portfolioNamed(name: string, others: readonly string[] = []): Po
   if (name === EXHAUSTIVE) {
     throw new UsageError(`--strategy: ${EXHAUSTIVE} is for schism search only`);
   }
-  const names = [...byChance, ...others];
+  const names = [...randomStrategies, ...others];
   const near = nearest(name, names);
   const hint = near === null ? '' : `; did you mean ${near}?`;
   throw new UsageError(

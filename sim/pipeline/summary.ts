@@ -1,13 +1,13 @@
 /** The result of a search as data: what `schism search --json` prints and `search()` returns. */
-import { countsOf, coveredBy, doubtsOf, type Covered } from '../run/index.ts';
+import { countsOf, coveredBy, inconclusiveReasons, type Covered } from '../run/index.ts';
 import { blockStrategyOf } from '../search/index.ts';
-import type { Ledger } from './ledger.ts';
+import type { SearchTotals } from './totals.ts';
 import { fastCheckPlace, integerSeed, type FastCheckPlace } from './run-seeds.ts';
 import type { Saved } from './save.ts';
 import { expectsViolation, hasPrograms, lateServersOf, searchFor, type Target } from './target.ts';
 
 interface Result {
-  readonly ledger: Ledger;
+  readonly ledger: SearchTotals;
   readonly saved: Saved | null;
   readonly isInterrupted: boolean;
 }
@@ -28,7 +28,7 @@ export function summaryOf(
     arms: Object.fromEntries(ledger.arms),
     probes: Object.fromEntries(ledger.probes),
     covered: coveredIn(target, ledger),
-    doubts: saved === null ? doubtsIn(target, ledger) : [],
+    doubts: saved === null ? inconclusiveSearchReasons(target, ledger) : [],
     fastCheck: placeInFastCheck(target, ledger),
     // A released field: no block is lost, because a dead worker's block is run again.
     lost: [],
@@ -49,23 +49,23 @@ export function summaryOf(
 }
 
 /** Returns the reasons why a search without a violation is inconclusive; none if it passed. */
-export function doubtsIn(target: Target, { runs, tally }: Ledger): string[] {
+export function inconclusiveSearchReasons(target: Target, { runs, tally }: SearchTotals): string[] {
   if (!expectsViolation(target)) {
     const late = [...lateServersOf(target.subject)].map(
       ([name, port]) => `${name} listens only after most faults; give it ready: { port: ${port} }`,
     );
-    return [...doubtsOf(target.subject.scenario, tally), ...late];
+    return [...inconclusiveReasons(target.subject.scenario, tally), ...late];
   }
   return [`what it expects was not shown in ${runs} runs of seed ${target.seed}`];
 }
 
-export function coveredIn({ subject }: Target, { runs, tally, lastNewAt }: Ledger): Covered {
+export function coveredIn({ subject }: Target, { runs, tally, lastNewAt }: SearchTotals): Covered {
   const hasStates = !hasPrograms(subject) || Object.keys(countsOf(tally, 'shown')).length > 0;
   return coveredBy(tally, hasStates ? lastNewAt > 0.9 * runs : null);
 }
 
 /** A run of a block strategy depends on its number, which a fast-check arbitrary lacks. */
-function placeInFastCheck(target: Target, { found }: Ledger): FastCheckPlace {
+function placeInFastCheck(target: Target, { found }: SearchTotals): FastCheckPlace {
   if (found !== null && blockStrategyOf(searchFor(target).portfolio, found.run) === undefined) {
     return fastCheckPlace(target.seed, found.run);
   }

@@ -71,7 +71,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     ...(scenario.maelstrom && {
       faultsOf: (worldSeed: string) => drawnTimeline({ ...scenario, drawsFaults: true }, worldSeed),
     }),
-    ...(about.leansOnClocks ? patience(subject) : {}),
+    ...(about.leansOnClocks ? leaseOperations(subject) : {}),
     ...(about.assumesSynchrony ? synchrony : {}),
   };
   return {
@@ -115,7 +115,7 @@ function hasTimeline({ scenario }: Subject): boolean {
 }
 
 /** An expired lease shows only if clients keep reading, so they get more operations. */
-function patience({ scenario }: Subject): Partial<Scope> {
+function leaseOperations({ scenario }: Subject): Partial<Scope> {
   const clients = scenario.workload?.clients ?? 0;
   return clients > 2 ? { operations: defaultScope.operations * clients } : {};
 }

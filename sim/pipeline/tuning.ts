@@ -27,12 +27,12 @@ export function tuned(written: Subject, worldSeed: string): Subject {
   if (needs === null || subject.scenario.schedule.length > 0) return subject;
   const known = made.get(subject) ?? new Map<readonly string[], Subject>();
   made.set(subject, known);
-  const found = known.get(needs) ?? turned(subject, needs);
+  const found = known.get(needs) ?? applyTuning(subject, needs);
   known.set(needs, found);
   return found;
 }
 
-function turned(subject: Subject, needs: readonly string[]): Subject {
+function applyTuning(subject: Subject, needs: readonly string[]): Subject {
   const { text, file, catalogue, scenario } = subject;
   const options = catalogue.protocols.get(scenario.protocol)?.searchOptions?.(needs) ?? {};
   const wanted = [
@@ -51,6 +51,6 @@ function turned(subject: Subject, needs: readonly string[]): Subject {
 
 /** The tuned options that remain in this text, such as `max_entries: 1`. */
 export function tunedOptionsIn({ tunedOptions = [], scenario }: Subject, text: string): string[] {
-  const turnedOptions = tunedOptions.filter((path) => path.length > 1 && isWritten(text, path));
-  return turnedOptions.map(([, name = '']) => `${name}: ${JSON.stringify(scenario.options[name])}`);
+  const changed = tunedOptions.filter((path) => path.length > 1 && isWritten(text, path));
+  return changed.map(([, name = '']) => `${name}: ${JSON.stringify(scenario.options[name])}`);
 }

@@ -20,11 +20,11 @@ export function variantText(
   const invariant = expected?.invariant ?? '';
   const whole = editScenario(subject.text, [
     ...withoutNodes(subject.scenario, variant.nodes),
-    ...withNamedLiars(subject.scenario),
+    ...withNamedByzantineNodes(subject.scenario),
   ]);
   const foundIn = { ...variant, nodes: subject.scenario.cluster_config.nodes };
-  const told = { variant, foundIn, violation: { invariant } };
-  const text = shrunkScenario(whole, told, schedule, seed);
+  const shrunk = { variant, foundIn, violation: { invariant } };
+  const text = shrunkScenario(whole, shrunk, schedule, seed);
   const known = subject.prepare(seed).world.invariants.some(({ id }) => id === invariant);
   if (known) return text;
   // A handler that throws violates an invariant that a scenario cannot name.
@@ -40,7 +40,7 @@ function withoutNodes({ initial = {} }: Scenario, nodes: number): Edit[] {
 }
 
 /** Names the Byzantine nodes explicitly, because the timeline that names them is removed. */
-export function withNamedLiars(scenario: Scenario): Edit[] {
+export function withNamedByzantineNodes(scenario: Scenario): Edit[] {
   const isNamed = scenario.faults.some(({ byzantine }) => byzantine !== undefined);
   const { named, drawn } = liarsIn(scenario);
   if (!isNamed || drawn > 0) return [];
@@ -48,7 +48,7 @@ export function withNamedLiars(scenario: Scenario): Edit[] {
 }
 
 /** A smaller cluster tolerates fewer Byzantine nodes, so it would test a different claim. */
-function isOtherQuestion({ scenario }: Subject, { nodes }: Variant): boolean {
+function changesTolerance({ scenario }: Subject, { nodes }: Variant): boolean {
   const { network_assumptions: network, cluster_config: cluster } = scenario;
   return mayLie(network) && !scenario.beyond_tolerance && nodes !== cluster.nodes;
 }
@@ -82,7 +82,7 @@ export function variantWorld(
   violation: Expected,
   observer: Observer | null = null,
 ): World | null {
-  if (isOtherQuestion(subject, variant)) return null;
+  if (changesTolerance(subject, variant)) return null;
   const found = variantOfSubject(subject, variant, violation);
   if (found === null) return null;
   const world = new World(found.prepare(seed).world, timed, observer);

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import type { Violation, World } from '../engine/index.ts';
 import { historyOf, type ClientHistory } from '../history/index.ts';
-import { describe, keepFailure, Notes, replayKept, variantWorld } from '../pipeline/index.ts';
+import { describe, recordFailure, Notes, replayRecorded, variantWorld } from '../pipeline/index.ts';
 import type { Failure, Kept, Minimized, RecordedRun, Saved } from '../pipeline/index.ts';
 import type { Subject } from '../run/index.ts';
 import { variantOf, type Variant } from '../shrink/index.ts';
@@ -136,9 +136,9 @@ export function scheduleOf(minimized: Minimized): Schedule | null {
   const { failure, shrunk } = minimized;
   if (shrunk === null) return null;
   const { subject, seed } = failure;
-  const kept = keepFailure(minimized);
+  const kept = recordFailure(minimized);
   if (kept === null) return null;
-  const world = replayKept(kept, subject);
+  const world = replayRecorded(kept, subject);
   const labels = shrunk.steps.map(({ label }) => label);
   const steps = shrunk.steps.map(({ label: _label, need: _need, ...step }) => step);
   const tell = () => ({ steps, labels, atEnd: failure.atEnd });

@@ -36,7 +36,7 @@ export interface Reported {
   readonly storyData: StoryData | null;
 }
 
-export interface KeptPaths {
+export interface ArtifactPaths {
   /** Null if only the trace, and no scenario, reproduces the violation. */
   readonly scenario: string | null;
   readonly trace: string;
@@ -89,7 +89,7 @@ export function shrinkProgressText({ before, now, replays }: ShrinkProgress): st
 }
 
 /** The paths of the saved files, and commands that are ready to copy. */
-export function keptText({ scenario, trace, page }: KeptPaths, { call }: Style): string {
+export function keptText({ scenario, trace, page }: ArtifactPaths, { call }: Style): string {
   const path = quoted(trace);
   const rows = [
     ['Trace', trace],

@@ -1,16 +1,16 @@
 /** One scenario, from its text to a verdict. */
 export { coveredBy, coveredRows, type Covered } from './covered.ts';
-export { doubtsOf, missingRules } from './doubts.ts';
+export { inconclusiveReasons, missingRules } from './inconclusive.ts';
 export { addTally, countsOf, tallyRun, type Tally } from './tally.ts';
 export {
-  doubtsOfRun,
+  inconclusiveRunReasons,
   endingOf,
   mayViolate,
-  openIn,
+  undecidedIn,
   outcomeOf,
   wantsViolation,
   type RunEnding,
-} from './judge.ts';
+} from './outcome.ts';
 export { openScenario } from './open.ts';
 export { obstacleWarning } from './obstacles.ts';
 export { openRepeatable } from './repeatable.ts';

@@ -59,13 +59,13 @@ export async function openRepeatable(
     const own = shared.length === 0 ? first : difference(truth);
     if (own !== null) return refusal(open, own);
 
-    const guilty = await smallest(
+    const stateful = await smallest(
       shared,
       async (names) => difference(beginning(await openWith(names))) === null,
     );
     const why = `evaluated for each node, for it keeps something between turns (${first})`;
-    const remarks = guilty.length === 0 ? [] : [`${guilty.join(', ')}: ${why}`];
-    return await accept(guilty, remarks);
+    const remarks = stateful.length === 0 ? [] : [`${stateful.join(', ')}: ${why}`];
+    return await accept(stateful, remarks);
   } catch (error) {
     // The run itself reaches the same limit at once, and reports it.
     if (error instanceof NotSimulatedError) return { ok: true, open };

@@ -42,8 +42,8 @@ export function tallyRun(scenario: Scenario, world: World, tally: Tally = {}): T
     else if (scenario.faults.length > 0) add(tally, `missed ${action.kind}`);
   }
   for (const { kind } of struck) add(tally, `fault ${kind}`);
-  const hasLiars = world.correctNodes.length < world.nodes.length;
-  if (hasLiars && struck.some(({ kind }) => LIES.has(kind))) add(tally, 'lied');
+  const hasByzantineNodes = world.correctNodes.length < world.nodes.length;
+  if (hasByzantineNodes && struck.some(({ kind }) => LIES.has(kind))) add(tally, 'lied');
   scenario.faults.forEach((entry, i) => {
     const fault = faultOf(entry);
     const place = struck.findIndex((action) => isSame(fault, action));

@@ -9,13 +9,13 @@ export type {
   ProtocolEntry,
   ScriptCommand,
 } from './catalogue.ts';
-export { takeAsMeant } from './check/as-meant.ts';
+export { coerceSpelling } from './check/coerce.ts';
 export { brokenRules, validationRules, type ClusterSize } from './check/cluster-rules.ts';
 export { shapeProblems, type Located, type Path } from './check/issues.ts';
 export { formatProblems, sortProblems, type Problem } from './check/problems.ts';
 export { LONGEST_TEXT, readSource } from './check/source.ts';
 export { resolveFaults, statedFaults, type StatedFaults } from './fault-model.ts';
-export { liarsIn, mayLie } from './liars.ts';
+export { liarsIn, mayLie } from './byzantine.ts';
 export {
   filesNamedIn,
   loadScenario,

@@ -1,5 +1,5 @@
 /** Parses YAML text into a scenario, or returns all of its problems. */
-import { takeAsMeant, wordMeant } from './check/as-meant.ts';
+import { coerceSpelling, matchWord } from './check/coerce.ts';
 import type { Catalogue } from './catalogue.ts';
 import { checkMeaning } from './check/scenario.ts';
 import { isFaultModel } from './fault-model.ts';
@@ -48,7 +48,7 @@ export function loadScenario(text: string, { file, catalogue }: LoadOptions): Lo
   if (first.success && isMeaningful(data, first.data, catalogue)) {
     return { ok: true, scenario: { ...first.data, ...drawn } };
   }
-  mendSpelling(data as Record<string, unknown>, catalogue);
+  fixSpelling(data as Record<string, unknown>, catalogue);
   const located = [...shapeProblems(scenarioSchema, data), ...meaningProblems(data, catalogue)];
   if (located.length > 0) {
     const asWritten = (problem: Located): Located =>
@@ -123,14 +123,14 @@ function assumeTransport(data: Record<string, unknown>, { protocols }: Catalogue
   if (isMapping) data['network_assumptions'] = { fifo: true, ...network };
 }
 
-function mendSpelling(data: Record<string, unknown>, { protocols }: Catalogue): void {
-  takeAsMeant(scenarioSchema, data);
+function fixSpelling(data: Record<string, unknown>, { protocols }: Catalogue): void {
+  coerceSpelling(scenarioSchema, data);
   const { protocol, options } = data;
   if (typeof protocol !== 'string') return;
-  const name = wordMeant(protocol, [...protocols.keys()]) ?? protocol;
+  const name = matchWord(protocol, [...protocols.keys()]) ?? protocol;
   data['protocol'] = name;
   const entry = protocols.get(name);
-  if (entry !== undefined && options !== undefined) takeAsMeant(entry.optionsSchema, options);
+  if (entry !== undefined && options !== undefined) coerceSpelling(entry.optionsSchema, options);
 }
 
 function isMeaningful(data: object, scenario: Scenario, catalogue: Catalogue): boolean {

@@ -1,6 +1,6 @@
 /** Derives the protocol and the number of nodes for a scenario with programs. */
 import { z } from 'zod';
-import { takeAsMeant } from './check/as-meant.ts';
+import { coerceSpelling } from './check/coerce.ts';
 import { withMaelstrom } from './maelstrom.ts';
 import { maelstromConfig } from './schema/maelstrom.ts';
 import { withClients } from './phases.ts';
@@ -29,7 +29,7 @@ export function withPrograms(written: unknown): unknown {
   const whole: Data =
     typeof program === 'string' ? { programs: { program: { run: program } }, ...rest } : data;
   if (whole['programs'] === undefined) return data;
-  takeAsMeant(section, whole);
+  coerceSpelling(section, whole);
   const programs = withClients(whole['programs'], whole);
   const known = schema.safeParse(programs);
   const nodes = known.success ? hostNames(known.data).length : 1;

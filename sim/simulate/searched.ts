@@ -4,7 +4,7 @@ import { chooseSeed, decodeText, plainStyle, readBytes, UsageError } from '../io
 import {
   checkPlace,
   DEFAULT_RUNS,
-  doubtsIn,
+  inconclusiveSearchReasons,
   find,
   placeOf,
   save,
@@ -69,7 +69,7 @@ export async function searched(file: string, options: SearchOptions): Promise<Se
   const saved = shortest && save(shortest, subject, place, style);
   if (saved === null) {
     signal?.throwIfAborted();
-    const doubts = doubtsIn(target, ledger).join('\n');
+    const doubts = inconclusiveSearchReasons(target, ledger).join('\n');
     if (doubts !== '') throw new SimulationError(`inconclusive: ${file}: ${doubts}`);
   } else if (!saved.isExpected) {
     const { invariant, message } = saved.violation;

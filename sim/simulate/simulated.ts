@@ -6,7 +6,7 @@ import { ModuleError, NotSimulatedError } from '../engine/index.ts';
 import { plainStyle, RunError } from '../io/index.ts';
 import {
   coveredIn,
-  doubtsIn,
+  inconclusiveSearchReasons,
   find,
   integerSeed,
   saveLimit,
@@ -104,7 +104,7 @@ export async function simulated(
   // The test has not asked for each of the default faults.
   const { allowed_faults: _, ...unasked } = subject.scenario;
   const asked = options.hasOwnFaults ? subject : { ...subject, scenario: unasked };
-  const doubts = doubtsIn({ ...target, subject: asked }, ledger);
+  const doubts = inconclusiveSearchReasons({ ...target, subject: asked }, ledger);
   doubts.push(...misspeltNotes(subject.scenario, ledger.tally));
   if (ledger.runs === 1 && runs > 1) doubts.push(`there was time for one run only. ${MORE_TIME}`);
   if (doubts.length > 0) throw new SimulationError(`inconclusive: ${doubts.join('\n')}`);

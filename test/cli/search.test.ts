@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { Ledger } from '../../sim/pipeline/index.ts';
+import { SearchTotals } from '../../sim/pipeline/index.ts';
 import { progressText } from '../../sim/cli/search/progress.ts';
 import { unreachedProbes } from '../../sim/report/unreached.ts';
 import { cli, temporaryFolder } from './harness.ts';
@@ -280,7 +280,7 @@ seed: 5
 });
 
 test('the line of progress says how fast it is and how much is left', () => {
-  const ledger = new Ledger();
+  const ledger = new SearchTotals();
   ledger.runs = 5000;
   ledger.events = 500_000;
   expect(progressText({ runs: 20_000, timeMs: Infinity }, ledger, 1000)).toBe(

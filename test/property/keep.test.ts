@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { timed, World } from '../../sim/engine/index.ts';
 import { shrinkRequestOf } from '../../sim/pipeline/index.ts';
-import { keep } from '../../sim/pipeline/record.ts';
+import { recordRun } from '../../sim/pipeline/record.ts';
 import { begin } from '../../sim/pipeline/notes.ts';
 import { subject } from '../../sim/run/subject.ts';
 import { scheduleOf } from '../../sim/shrink/index.ts';
@@ -33,9 +33,9 @@ test('a request that names a node which the smaller cluster lacks is no reason t
   const plain = subject(cluster(4));
   const caught = { subject: plain, seed: '1', steps, violation, atEnd: false };
   const { variant } = shrinkRequestOf(caught);
-  expect(keep(plain, { steps, violation, variant }, '1')?.hasSchedule).toBe(true);
+  expect(recordRun(plain, { steps, violation, variant }, '1')?.hasSchedule).toBe(true);
   // In words of three servers there is no n4 to be removed.
-  const smaller = keep(plain, { steps, violation, variant: { ...variant, nodes: 3 } }, '1');
+  const smaller = recordRun(plain, { steps, violation, variant: { ...variant, nodes: 3 } }, '1');
   expect(smaller?.hasSchedule).toBe(false);
 });
 

@@ -1,7 +1,7 @@
 /** Makes regression traces: finds violations of each mutant, shrinks them, keeps the shortest. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { failureOf, searchOf, shrinkRequestOf, type Failure } from '../../sim/pipeline/index.ts';
-import { keep, type Kept } from '../../sim/pipeline/record.ts';
+import { recordRun, type Kept } from '../../sim/pipeline/record.ts';
 import { begin } from '../../sim/pipeline/notes.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
 import { editScenario } from '../../sim/scenario/index.ts';
@@ -45,7 +45,7 @@ function make(one: Case, args: readonly string[]): void {
     if (shrunk === null) continue;
     lengths.push(shrunk.steps.length);
     if (best !== null && shrunk.steps.length >= best.shrunk.steps.length) continue;
-    const kept = keep(caught.subject, shrunk, caught.seed);
+    const kept = recordRun(caught.subject, shrunk, caught.seed);
     if (kept?.hasSchedule === true) best = { shrunk, kept };
   }
   const path = `${folderOf(protocol)}/${id}.msgpack`;

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { PROGRESS } from '../../sim/faults/index.ts';
-import { failureIn, failureOf, keepFailure, keepWhole } from '../../sim/pipeline/index.ts';
+import { failureIn, failureOf, recordFailure, recordWholeRun } from '../../sim/pipeline/index.ts';
 import { begin, minimizeNow, search, type Failure, type Kept } from '../../sim/pipeline/index.ts';
-import { asStandstill } from '../../sim/pipeline/standstill.ts';
+import { asLivenessFailure } from '../../sim/pipeline/liveness.ts';
 import { schedules } from '../../sim/property/index.ts';
 import { subject, subjectOf, type Subject, type SubjectInput } from '../../sim/run/subject.ts';
 import { editScenario } from '../../sim/scenario/index.ts';
@@ -15,7 +15,7 @@ import * as fixedLeader from './fixed-leader.ts';
 const shipped = (name: string) => subject(readFileSync(`scenarios/${name}.yaml`, 'utf8'));
 
 async function failureOfRun(scenario: Subject): Promise<Failure> {
-  return (await failureIn((keepWhole(scenario, '1') as Kept).trace)) as Failure;
+  return (await failureIn((recordWholeRun(scenario, '1') as Kept).trace)) as Failure;
 }
 
 async function failureOfSearch(scenario: Subject, strategy: string): Promise<Failure> {
@@ -29,7 +29,7 @@ function expectShrunk(failure: Failure, most: number, fix = 'mutants'): Kept {
   const minimized = minimizeNow(failure);
   expect(minimized.failure.faultFree).toBeDefined();
   expect(minimized.shrunk?.steps.length).toBeLessThanOrEqual(most);
-  const kept = keepFailure(minimized) as Kept;
+  const kept = recordFailure(minimized) as Kept;
   const { file, catalogue } = failure.subject;
   const prepare = (text: string) => subjectOf(text, file, catalogue).prepare(failure.seed);
   expect(runScenario(prepare(kept.text)).violation?.invariant).toBe(failure.violation.invariant);
@@ -93,7 +93,7 @@ describe('the fault-free phase', () => {
     const failure = await failureOfRun(
       subject({ ...dueling, cluster_config: { nodes: 3 }, faults }),
     );
-    const closing = asStandstill(failure)?.faultFree?.faults ?? [];
+    const closing = asLivenessFailure(failure)?.faultFree?.faults ?? [];
     expect(closing).toContainEqual({ kind: 'restart', nodes: ['n1', 'n2', 'n3'] });
     expect(closing.filter(({ kind }) => kind === 'isolate')).toEqual([
       { kind: 'isolate', nodes: ['n3'] },
@@ -102,13 +102,13 @@ describe('the fault-free phase', () => {
   });
 
   test('is not checked before the faults of a long schedule have ended', async () => {
-    const failure = asStandstill(await failureOfRun(subject(splitVotes))) as Failure;
+    const failure = asLivenessFailure(await failureOfRun(subject(splitVotes))) as Failure;
     const schedule = ['isolate n1 n2 n3', 'run 4s'];
     const { steps } = begin(
       subject({ ...splitVotes, invariants: ['raft/election-safety'], schedule }),
       '1',
     );
-    const kept = keepFailure({ failure: { ...failure, steps }, shrunk: null });
+    const kept = recordFailure({ failure: { ...failure, steps }, shrunk: null });
     expect(kept?.hasSchedule).toBe(true);
     expect(kept?.trace.footer?.violation?.at).toBeGreaterThan(6_000_000);
   });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { scenarioFiles } from '../../sim/registry/index.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 import { openScenario } from '../../sim/run/open.ts';
-import { wantsViolation } from '../../sim/run/judge.ts';
+import { wantsViolation } from '../../sim/run/outcome.ts';
 import { ask } from '../helpers/doctor.ts';
 import type { Soak } from './soak.ts';
 

@@ -4,15 +4,15 @@ import { basename, join } from 'node:path';
 import { goneOf, holderOf, noveltyOf } from '../../campaign/index.ts';
 import type { Coverage, Finding, Job, Novelty, Summary } from '../../campaign/index.ts';
 import { ExitCode, quoted, type Session } from '../terminal/index.ts';
-import { writeKept } from '../../pipeline/index.ts';
-import type { KeptPaths } from '../../report/index.ts';
-import { doubtsOf } from '../../run/index.ts';
+import { writeArtifacts } from '../../pipeline/index.ts';
+import type { ArtifactPaths } from '../../report/index.ts';
+import { inconclusiveReasons } from '../../run/index.ts';
 import { count } from '../../story/index.ts';
 import type { Baseline } from './history.ts';
 
 export interface Reviewed extends Finding {
   readonly novelty: Novelty;
-  readonly paths: KeptPaths | null;
+  readonly paths: ArtifactPaths | null;
   /** The command that reproduces it: a replay, or a search of its batch if there is no trace. */
   readonly replay: string;
 }
@@ -108,7 +108,7 @@ export class Review {
     if (kept !== null) {
       const place = { name: finding.id, out: `${this.stemOf(finding)}.msgpack` };
       const bytes = Buffer.from(kept.trace, 'base64');
-      writeKept(
+      writeArtifacts(
         { ...kept, bytes, ...(kept.tale && { storyData: kept.tale }) },
         place,
         this.session,
@@ -126,7 +126,7 @@ export class Review {
   }
 
   /** Null unless the trace on disk matches the one in the journal. */
-  private pathsOf(finding: Finding): KeptPaths | null {
+  private pathsOf(finding: Finding): ArtifactPaths | null {
     const [trace, scenario = null, page = null] = ['msgpack', 'yaml', 'html']
       .map((ending) => `${this.stemOf(finding)}.${ending}`)
       .map((path) => (existsSync(path) ? path : undefined));
@@ -165,5 +165,5 @@ function inconclusiveReason(
   if (runs === 0) return 'no run was completed';
   if (target.expectsViolation) return isMet ? null : 'the expected violation was not found';
   if (failures > 0 || target.scenario === undefined) return null;
-  return doubtsOf(target.scenario, happened).join('; ') || null;
+  return inconclusiveReasons(target.scenario, happened).join('; ') || null;
 }

@@ -2,7 +2,14 @@
 import { basename } from 'node:path';
 import type { World } from '../../engine/index.ts';
 import { statisticsOf } from '../../maelstrom/index.ts';
-import { checkPlace, doubtsIn, find, integerSeed, save, summaryOf } from '../../pipeline/index.ts';
+import {
+  checkPlace,
+  inconclusiveSearchReasons,
+  find,
+  integerSeed,
+  save,
+  summaryOf,
+} from '../../pipeline/index.ts';
 import { catalogue } from '../../registry/index.ts';
 import { causeText, keptText, shrinkProgressText, shrinkText } from '../../report/index.ts';
 import { openScenario } from '../../run/index.ts';
@@ -58,7 +65,7 @@ export async function maelstromCommand(
   if (last !== undefined) printLogs(subject.prepare(last.config.seed), flags, io);
   const statistics = last === undefined ? null : statisticsOf(last, config);
   const saved = shortest && save(shortest, subject, place, session);
-  const doubts = saved === null ? doubtsIn(target, ledger) : [];
+  const doubts = saved === null ? inconclusiveSearchReasons(target, ledger) : [];
   const { isOn: isInterrupted } = interruption;
   if (flags.json) {
     const valid = saved === null ? (doubts.length > 0 || isInterrupted ? 'unknown' : true) : false;

@@ -3,7 +3,7 @@ import {
   addTally,
   coveredBy,
   coveredRows,
-  doubtsOf,
+  inconclusiveReasons,
   endingOf,
   mayViolate,
   tallyRun,
@@ -107,7 +107,7 @@ export async function runMany(
   interruption.ignore();
   const violations = [...found.values()].toSorted((a, b) => b.runs - a.runs);
   const isMissing = violations.length === 0 && wantsViolation(expectation);
-  const doubts = violations.length === 0 ? doubtsOf(open.scenario, tally) : [];
+  const doubts = violations.length === 0 ? inconclusiveReasons(open.scenario, tally) : [];
   const covered = coveredBy(tally);
   if (flags.json === true) {
     const result = { scenario: file, runs: done, seed: first, violations, covered, doubts };

@@ -1,5 +1,5 @@
 /** The result of a run as JSON. */
-import { coveredBy, doubtsOfRun, tallyRun } from '../../run/index.ts';
+import { coveredBy, inconclusiveRunReasons, tallyRun } from '../../run/index.ts';
 import type { RunReport } from './run-one.ts';
 
 /** The format is documented in docs/commands.md. */
@@ -15,7 +15,7 @@ export function jsonOf({ plan, run, outcome, prepared }: RunReport): object {
     trace: plan.trace?.path ?? null,
     invariants: run.verdicts.map(({ id, outcome: verdict }) => ({ id, outcome: verdict })),
     covered: coveredBy(tallyRun(prepared.scenario, run.world)),
-    doubts: doubtsOfRun(run, prepared),
+    doubts: inconclusiveRunReasons(run, prepared),
     violation:
       violation === null
         ? null

@@ -1,6 +1,6 @@
 /** The verdict of each invariant, and the summary line. */
 import { handlersDoNotThrow } from '../../engine/index.ts';
-import { doubtsOfRun, mayViolate, openIn } from '../../run/index.ts';
+import { inconclusiveRunReasons, mayViolate, undecidedIn } from '../../run/index.ts';
 import type { RunReport } from './run-one.ts';
 import type { Verdict } from '../../trace/index.ts';
 import { wrapper, type Session } from '../terminal/index.ts';
@@ -89,7 +89,7 @@ export function whyOf({ outcome, run, prepared }: RunReport): string {
       return `the scenario expects ${expected(prepared.expectation)} to be violated, but it is not`;
     }
     case 'inconclusive': {
-      const doubts = run.reason === 'events' ? [] : doubtsOfRun(run, prepared);
+      const doubts = run.reason === 'events' ? [] : inconclusiveRunReasons(run, prepared);
       return doubts.join('\n  ') || openText(run, prepared);
     }
     case 'interrupted':
@@ -102,7 +102,7 @@ export function whyOf({ outcome, run, prepared }: RunReport): string {
 /** Says why the run is inconclusive. Invariants that were never evaluated are listed first. */
 function openText(run: RunReport['run'], prepared: RunReport['prepared']): string {
   const { verdicts, reason, events, violation, world } = run;
-  const open = openIn(prepared, verdicts, reason !== 'events');
+  const open = undecidedIn(prepared, verdicts, reason !== 'events');
   const never = open.filter((id) => world.unjudged.includes(id));
   const names = some([...never, ...open.filter((id) => !never.includes(id))], NAMED);
   const are = open.length === 1 ? 'is' : 'are';

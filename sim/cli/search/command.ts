@@ -1,5 +1,12 @@
 /** `schism search`: runs the search pipeline and prints the result. */
-import { checkPlace, doubtsIn, find, placeOf, save, summaryOf } from '../../pipeline/index.ts';
+import {
+  checkPlace,
+  inconclusiveSearchReasons,
+  find,
+  placeOf,
+  save,
+  summaryOf,
+} from '../../pipeline/index.ts';
 import { throwWithTrace } from '../../pipeline/index.ts';
 import { ExitCode, Interruption, LiveLine, noteDeath, type Session } from '../terminal/index.ts';
 import { shrinkProgressText } from '../../report/index.ts';
@@ -49,5 +56,5 @@ export async function searchCommand(
 function exitCodeOf({ saved, isInterrupted, plan, ledger }: SearchResult): ExitCode {
   if (isInterrupted) return ExitCode.interrupted;
   if (saved !== null) return saved.isExpected ? ExitCode.ok : ExitCode.violated;
-  return doubtsIn(plan, ledger).length > 0 ? ExitCode.inconclusive : ExitCode.ok;
+  return inconclusiveSearchReasons(plan, ledger).length > 0 ? ExitCode.inconclusive : ExitCode.ok;
 }

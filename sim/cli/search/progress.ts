@@ -1,11 +1,11 @@
 /** The progress line of a search. */
-import type { Ledger } from '../../pipeline/index.ts';
+import type { SearchTotals } from '../../pipeline/index.ts';
 import type { SearchPlan } from './plan.ts';
 
 /** `12,288 of 20,000 runs  9,012 runs/s  0.88 M events/s  40,211 states  no violation  1 s left` */
 export function progressText(
   { runs, timeMs }: Pick<SearchPlan, 'runs' | 'timeMs'>,
-  ledger: Ledger,
+  ledger: SearchTotals,
   passedMs: number,
 ): string {
   const number = (value: number) => Math.round(value).toLocaleString('en');

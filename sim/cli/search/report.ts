@@ -4,12 +4,12 @@ import {
   begin,
   boundsText,
   coveredIn,
-  doubtsIn,
+  inconclusiveSearchReasons,
   expectsViolation,
   hasPrograms,
   searchFor,
 } from '../../pipeline/index.ts';
-import type { Ledger, Saved } from '../../pipeline/index.ts';
+import type { SearchTotals, Saved } from '../../pipeline/index.ts';
 import { causeText, keptText, shrinkText, unreachedProbes } from '../../report/index.ts';
 import { coveredRows } from '../../run/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
@@ -20,7 +20,7 @@ import type { SearchPlan } from './plan.ts';
 
 export interface SearchResult {
   readonly plan: SearchPlan;
-  readonly ledger: Ledger;
+  readonly ledger: SearchTotals;
   readonly saved: Saved | null;
   readonly isInterrupted: boolean;
   readonly isOutOfTime: boolean;
@@ -78,7 +78,7 @@ function verdict(result: SearchResult, { paint }: Session): string {
     return `${paint.warn(`${paint.open} ${why || 'inconclusive'}`)}: ${text}`;
   }
   if (why !== '' && isInterrupted) return `${paint.warn(`${paint.open} ${why}`)}: ${nothing}`;
-  const doubts = doubtsIn(plan, result.ledger).join('\n  ');
+  const doubts = inconclusiveSearchReasons(plan, result.ledger).join('\n  ');
   if (doubts !== '') return `${paint.warn(`${paint.open} inconclusive`)}: ${doubts}`;
   return `${paint.good(paint.yes)} ${nothing}`;
 }

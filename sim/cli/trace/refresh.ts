@@ -1,5 +1,5 @@
 /** `schism trace refresh`: updates stored traces after a protocol has changed. */
-import { failureIn, keepFailure, minimize, openTrace } from '../../pipeline/index.ts';
+import { failureIn, recordFailure, minimize, openTrace } from '../../pipeline/index.ts';
 import type { Subject } from '../../run/index.ts';
 import { packageVersion } from '../../package/index.ts';
 import { joinParts, replayPrepared, runScenario, type Trace } from '../../trace/index.ts';
@@ -71,7 +71,7 @@ async function refreshed(trace: Trace, signal: AbortSignal): Promise<Refreshed> 
     const text = `replaying its events no longer violates ${invariant}: ${divergence.message}`;
     return { outcome: 'lost', text, bytes: null };
   }
-  const kept = keepFailure(minimized);
+  const kept = recordFailure(minimized);
   if (kept === null)
     return {
       outcome: 'lost',

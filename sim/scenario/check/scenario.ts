@@ -4,7 +4,7 @@ import { checkFaults, checkRequests, checkSteps, checkUpgrades } from './faults.
 import { brokenRules } from './cluster-rules.ts';
 import { shapeProblems, type Located, type Path } from './issues.ts';
 import { resolveFaults } from '../fault-model.ts';
-import { checkLiars, mayLie } from '../liars.ts';
+import { checkByzantineNodes, mayLie } from '../byzantine.ts';
 import { maelstromProblems } from '../maelstrom.ts';
 import { phaseProblems } from '../phases.ts';
 import { checkStateMachine } from './state-machine.ts';
@@ -44,7 +44,7 @@ export function checkMeaning(
     ...checkMachine(raw, sections),
     ...maelstromProblems(raw, sections.maelstrom),
     ...checkStateMachine(raw, sections, catalogue),
-    ...checkLiars({ sections, ...parts }),
+    ...checkByzantineNodes({ sections, ...parts }),
     ...checkProtocol(raw, sections, catalogue),
   ];
   const cluster = sections.cluster_config;

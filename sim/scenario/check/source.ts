@@ -17,7 +17,7 @@ import type { Located } from './issues.ts';
 import type { Problem } from './problems.ts';
 import { printable } from '../../values/index.ts';
 import { typographyIn } from './typography.ts';
-import { firstAbyss, firstJunk, PARSABLE } from './unparsable.ts';
+import { firstTooDeep, firstInvalidCharacter, PARSABLE } from './unparsable.ts';
 
 /** The maximum length of a scenario, in characters. */
 export const LONGEST_TEXT = 4_000_000;
@@ -62,16 +62,16 @@ function parse(text: string, file: string): Source {
   };
   if (text.length > LONGEST_TEXT)
     return only(`the text has ${text.length} characters; expected at most ${LONGEST_TEXT}`);
-  const junk = firstJunk(lines);
+  const junk = firstInvalidCharacter(lines);
   if (junk !== null)
     return only(
       'expected YAML in UTF-8 or UTF-16, found a control character or another encoding: ' +
         'is this a YAML file? Then save the file as UTF-8',
       ...junk,
     );
-  const abyss = firstAbyss(lines);
-  if (abyss !== null)
-    return only(`expected at most ${PARSABLE} levels inside of one another`, ...abyss);
+  const tooDeep = firstTooDeep(lines);
+  if (tooDeep !== null)
+    return only(`expected at most ${PARSABLE} levels inside of one another`, ...tooDeep);
 
   const counter = new LineCounter();
   let document: Document.Parsed;
@@ -98,12 +98,12 @@ type At = (from: number, to: number, message: string) => Problem;
 
 function syntaxProblems(document: Document.Parsed, text: string, at: At): Problem[] {
   const problems = typographyIn(document, text).map(([from, message]) => at(from, from, message));
-  const told = new Set(problems.map(({ line }) => line));
+  const reportedLines = new Set(problems.map(({ line }) => line));
   for (const { code, message, pos } of [...document.errors, ...document.warnings]) {
     const problem = at(pos[0], pos[0], syntaxMessage(code, message));
     // One typo causes follow-up errors in the rest of the line, so report only the first.
-    if (told.has(problem.line)) continue;
-    told.add(problem.line);
+    if (reportedLines.has(problem.line)) continue;
+    reportedLines.add(problem.line);
     problems.push(problem);
     if (code === 'MULTIPLE_DOCS') break;
   }
@@ -117,7 +117,7 @@ function syntaxProblems(document: Document.Parsed, text: string, at: At): Proble
           const word = firstKey(text.slice(from, from + 100));
           const message = `the key "${word}" is already there: a key may stand only once`;
           const problem = at(from, from, message);
-          if (!told.has(problem.line)) problems.push(problem);
+          if (!reportedLines.has(problem.line)) problems.push(problem);
         }
         seen.add(key.value);
       }

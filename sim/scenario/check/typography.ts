@@ -4,7 +4,7 @@ import { isPair, isScalar, visit, type Document } from 'yaml';
 /** Sections in which a sentence may well begin with a quotation. */
 const PROSE = new Set<unknown>(['name', 'description', 'lesson']);
 
-const slips = [
+const mistakes = [
   [/^[“”„‘’‚«»]/, `expected a straight quote (" or '), found a smart quote`],
   [
     /^[\u00a0\u3000]|(?<=^-|:)[\u00a0\u3000]|[\u00a0\u3000]$/,
@@ -29,7 +29,7 @@ export function typographyIn(document: Document.Parsed, text: string): [number, 
       const isProse = role !== 'key' && isScalar(section) && PROSE.has(section.value);
       if (type !== 'PLAIN' || !range || isProse) return;
       const written = text.slice(range[0], range[1]);
-      for (const [pattern, message] of slips) {
+      for (const [pattern, message] of mistakes) {
         const at = written.search(pattern);
         if (at >= 0) found.push([range[0] + at, message]);
       }

@@ -7,7 +7,7 @@ export const PARSABLE = 500;
  * Returns the line and column at which nesting exceeds `PARSABLE`, through brackets, indentation or
  * items on one line (`- - - x`). Brackets in quotes count too, since no real text nests that deep.
  */
-export function firstAbyss(lines: readonly string[]): [number, number] | null {
+export function firstTooDeep(lines: readonly string[]): [number, number] | null {
   let brackets = 0;
   /** The columns at which the open blocks begin. */
   const blocks: number[] = [];
@@ -30,7 +30,7 @@ export function firstAbyss(lines: readonly string[]): [number, number] | null {
 }
 
 /** Returns the line and column of the first character that is invalid in YAML. */
-export function firstJunk(lines: readonly string[]): [number, number] | null {
+export function firstInvalidCharacter(lines: readonly string[]): [number, number] | null {
   for (const [i, line] of lines.entries()) {
     // oxlint-disable-next-line no-control-regex -- control characters are what is looked for
     const column = line.search(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f\ufffd]/);

@@ -12,7 +12,7 @@ import { createAdversary, performFault, withTimeline } from '../../faults/index.
 import { Recorder } from '../../history/index.ts';
 import type { Catalogue, ClusterFacts, InitialNode, ProtocolEntry } from '../catalogue.ts';
 import { clientsOf, largestLatencyMs } from './clients.ts';
-import { liarsIn, mayLie } from '../liars.ts';
+import { liarsIn, mayLie } from '../byzantine.ts';
 import type { Names } from '../schema/nodes.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import { ppm } from '../../values/index.ts';

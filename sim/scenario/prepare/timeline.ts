@@ -19,7 +19,7 @@ import { nodesOf, resolveFaults, USUAL_FAULTS, type Cluster } from '../fault-mod
 import { kindsOf } from '../check/faults.ts';
 import { hasPhases } from '../phases.ts';
 import { parseCondition } from '../schema/condition.ts';
-import { liesByChance } from '../liars.ts';
+import { hasRandomByzantineFaults } from '../byzantine.ts';
 import { drawNemesis, withoutServices } from '../maelstrom.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import type { TimelineEntryConfig } from '../schema/faults.ts';
@@ -93,7 +93,7 @@ function plannedFaults(scenario: Scenario): PlannedFault[] {
   const { random_faults: random, network_assumptions: network } = scenario;
   const probability = network.partition_probability;
   const planned = probability === 0 ? [] : [randomPartitions(probability)];
-  if (liesByChance(scenario)) {
+  if (hasRandomByzantineFaults(scenario)) {
     planned.push(...randomLies((random?.every ?? DEFAULT_EVERY_US) / 1_000_000));
   }
   if (random === undefined) return planned;

@@ -2,7 +2,7 @@
 import { addTally, type Tally } from '../run/index.ts';
 import type { Account, Exploration, Found } from '../search/index.ts';
 
-export class Ledger {
+export class SearchTotals {
   runs = 0;
   events = 0;
   found: Found | null = null;

@@ -8,7 +8,7 @@ import { isSameKind, resolvedFault } from '../shrink/index.ts';
 import { followSteps, type Step } from '../trace/index.ts';
 import { shrinkRequestOf, type Failure } from './failure.ts';
 import { Notes } from './notes.ts';
-import { withNamedLiars } from './variants.ts';
+import { withNamedByzantineNodes } from './variants.ts';
 
 const FEWEST_EVENTS = 100_000;
 
@@ -17,7 +17,7 @@ const FEWEST_EVENTS = 100_000;
  * shrunk, so no candidate fails just because a fault never ended or time ran out. Returns null if
  * the violation does not reproduce in this form.
  */
-export function asStandstill(found: Failure): Failure | null {
+export function asLivenessFailure(found: Failure): Failure | null {
   const { seed, violation, atEnd } = found;
   const subject = withoutTimeline(found.subject, violation.invariant);
   if (subject === null) return null;
@@ -55,7 +55,7 @@ function withoutTimeline(subject: Subject, invariant: string): Subject | null {
   const { scenario, file, catalogue } = subject;
   const isPartitioned = scenario.network_assumptions.partition_probability > 0;
   const text = editScenario(subject.text, [
-    ...withNamedLiars(scenario),
+    ...withNamedByzantineNodes(scenario),
     ...['faults', 'random_faults', 'expect'].map((key) => ({ path: [key], value: undefined })),
     ...(isPartitioned
       ? [{ path: ['network_assumptions', 'partition_probability'], value: 0 }]

@@ -17,13 +17,13 @@ interface Written {
 
 const KINDS = ['byzantine', 'lie', 'amnesia', 'twin'] as const;
 
-interface NamedLiar {
+interface NamedNode {
   readonly name: string;
   readonly path: Path;
 }
 
 /** The number of Byzantine nodes allowed: f, or the largest f with 3f+1 ≤ nodes. */
-function toleratedLiars({
+function toleratedByzantineNodes({
   nodes,
   failure_tolerance: failures,
 }: Scenario['cluster_config']): number {
@@ -46,24 +46,25 @@ export function liarsIn(scenario: Scenario): {
   const { faults, schedule, network_assumptions: network } = scenario;
   const { byzantine } = network;
   if (byzantine === false) return { named: [], drawn: 0 };
-  const all = namedLiars({ sections: scenario, faults, schedule }).map(({ name }) => name);
+  const all = namedByzantineNodes({ sections: scenario, faults, schedule }).map(({ name }) => name);
   const listed = byzantine === true ? [] : byzantine;
   const named = [...new Set([...listed, ...all.filter((name) => /^n\d+$/.test(name))])];
-  const told = faults.flatMap(({ byzantine: nodes = [] }) => nodes);
-  const isDrawn = byzantine === true && (told.length === 0 || told.some(isByzantineGroup));
-  return { named, drawn: isDrawn ? toleratedLiars(scenario.cluster_config) : 0 };
+  const inTimeline = faults.flatMap(({ byzantine: nodes = [] }) => nodes);
+  const isDrawn =
+    byzantine === true && (inTimeline.length === 0 || inTimeline.some(isByzantineGroup));
+  return { named, drawn: isDrawn ? toleratedByzantineNodes(scenario.cluster_config) : 0 };
 }
 
 /** Whether Byzantine nodes misbehave at random times and in random ways. */
-export function liesByChance(scenario: Scenario): boolean {
+export function hasRandomByzantineFaults(scenario: Scenario): boolean {
   const { faults, schedule, random_faults: random, network_assumptions: network } = scenario;
   if (random?.kinds.includes('liars') === true) return true;
   if (network.byzantine !== true) return false;
-  return namedLiars({ sections: scenario, faults, schedule }).length === 0;
+  return namedByzantineNodes({ sections: scenario, faults, schedule }).length === 0;
 }
 
 /** Byzantine faults must be enabled, and must not involve more nodes than are tolerated. */
-export function checkLiars(written: Written): Located[] {
+export function checkByzantineNodes(written: Written): Located[] {
   const { sections, faults, schedule } = written;
   const { cluster_config: cluster, network_assumptions: network } = sections;
   const beside = [...misplaced(faults, 'faults'), ...misplaced(schedule, 'schedule')];
@@ -71,10 +72,10 @@ export function checkLiars(written: Written): Located[] {
   const listed = Array.isArray(byzantine)
     ? byzantine.map((name, i) => ({ name, path: ['network_assumptions', 'byzantine', i] }))
     : [];
-  const liars = [...listed, ...namedLiars(written)];
+  const named = [...listed, ...namedByzantineNodes(written)];
   const random = sections.random_faults?.kinds.indexOf('liars') ?? -1;
   const places = [
-    ...liars.map(({ path }) => path),
+    ...named.map(({ path }) => path),
     ...(random < 0 ? [] : [['random_faults', 'kinds', random]]),
   ];
   const [first] = places;
@@ -88,9 +89,9 @@ export function checkLiars(written: Written): Located[] {
     if (message !== null) beside.push({ path, at: 'value', message });
   }
   if (sections.beyond_tolerance === true) return beside;
-  const tolerated = toleratedLiars(cluster);
+  const tolerated = toleratedByzantineNodes(cluster);
   const seen = new Set<string>();
-  for (const { name, path } of liars) {
+  for (const { name, path } of named) {
     if (!isByzantineGroup(name)) seen.add(name);
     if (seen.size <= tolerated) continue;
     const message =
@@ -112,11 +113,11 @@ function misplaced(items: readonly Item[], section: string): Located[] {
   });
 }
 
-function namedLiars({ faults, schedule }: Written): NamedLiar[] {
+function namedByzantineNodes({ faults, schedule }: Written): NamedNode[] {
   const inSection = (items: readonly Item[], section: string) =>
     items.flatMap((item, i) => {
       if (item === null || typeof item === 'string') return [];
-      return KINDS.flatMap((kind): NamedLiar[] => {
+      return KINDS.flatMap((kind): NamedNode[] => {
         const value = item[kind];
         const path = [section, i, kind];
         if (value === undefined) return [];

@@ -6,13 +6,13 @@ import { entriesOf, type FaultName } from '../faults/index.ts';
 import { faultModelOf, faultOf, liarsIn, mayLie, type Scenario } from '../scenario/index.ts';
 import { formatDuration } from '../values/index.ts';
 import { faultsIn, requestsText } from './covered.ts';
-import { raftDoubts } from './raft-doubts.ts';
+import { raftReasons } from './raft-inconclusive.ts';
 import { countsOf, type Tally } from './tally.ts';
 
 type Check = (scenario: Scenario, tally: Readonly<Tally>) => readonly string[];
 
 /** Lists what the scenario asked for but never happened, each with a likely cause and a fix. */
-export function doubtsOf(scenario: Scenario, tally: Readonly<Tally>): string[] {
+export function inconclusiveReasons(scenario: Scenario, tally: Readonly<Tally>): string[] {
   const missing = missingRules(scenario);
   if (missing !== null) return [missing];
   if ((tally['runs'] ?? 0) === 0) return ['no run was completed'];
@@ -26,11 +26,11 @@ export function doubtsOf(scenario: Scenario, tally: Readonly<Tally>): string[] {
     stateMachine,
     faults,
     faultKinds,
-    liars,
+    byzantineNodes,
     rules,
     hangs,
     values,
-    raftDoubts,
+    raftReasons,
   ];
   return checks.flatMap((check) => check(scenario, tally));
 }
@@ -153,7 +153,7 @@ const hangs: Check = ({ duration }, tally) => {
   ].map((what) => `${what}; raise the duration`);
 };
 
-const liars: Check = (scenario, tally) => {
+const byzantineNodes: Check = (scenario, tally) => {
   if (!mayLie(scenario.network_assumptions) || tally['lied'] !== undefined) return [];
   const { named, drawn } = liarsIn(scenario);
   const remedy =

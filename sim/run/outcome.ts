@@ -1,14 +1,14 @@
 /** Compares the results of the invariants with the scenario's `expect`. */
 import type { Expectation, Prepared } from '../scenario/index.ts';
 import type { ScenarioRun } from '../trace/index.ts';
-import { doubtsOf } from './doubts.ts';
+import { inconclusiveReasons } from './inconclusive.ts';
 import { tallyRun } from './tally.ts';
 
 /** What a scenario asks for. */
 export type Asked = Pick<Prepared, 'expectation' | 'named'>;
 
 /** The result of one invariant. `unknown` means that the run ended before it was decided. */
-export interface Judged {
+export interface InvariantResult {
   readonly id: string;
   readonly outcome: 'holds' | 'violated' | 'unknown';
 }
@@ -17,25 +17,29 @@ export interface Judged {
  * `passed`: every result is as expected. `failed`: an invariant that should hold was violated, or
  * an expected violation did not occur. `inconclusive`: the run ended before that was decided.
  */
-type Judgement = 'passed' | 'failed' | 'inconclusive';
+type RunOutcome = 'passed' | 'failed' | 'inconclusive';
 
 /**
  * `complete` means that the run was not interrupted and did not reach `max_events`. Only then does
  * a missing violation count as a failure.
  */
-function judge(asked: Asked, verdicts: readonly Judged[], complete: boolean): Judgement {
+function compareWithExpectation(
+  asked: Asked,
+  verdicts: readonly InvariantResult[],
+  complete: boolean,
+): RunOutcome {
   const { expectation } = asked;
   const violated = verdicts.filter(({ outcome }) => outcome === 'violated');
   if (!violated.every(({ id }) => mayViolate(expectation, id))) return 'failed';
   const isMissing = violated.length === 0 && wantsViolation(expectation);
   if (isMissing) return complete ? 'failed' : 'inconclusive';
-  return openIn(asked, verdicts, complete).length > 0 ? 'inconclusive' : 'passed';
+  return undecidedIn(asked, verdicts, complete).length > 0 ? 'inconclusive' : 'passed';
 }
 
 /** Returns the ids of the invariants that the run had to decide but did not. */
-export function openIn(
+export function undecidedIn(
   { expectation, named }: Asked,
-  verdicts: readonly Judged[],
+  verdicts: readonly InvariantResult[],
   complete: boolean,
 ): readonly string[] {
   const isViolated = verdicts.some(({ outcome }) => outcome === 'violated');
@@ -64,22 +68,27 @@ export function wantsViolation(expectation: Expectation): boolean {
 }
 
 /** `unusable` means that a step of the schedule cannot be performed. */
-export type RunEnding = Judgement | 'interrupted' | 'unusable';
+export type RunEnding = RunOutcome | 'interrupted' | 'unusable';
 
 /** The outcome of one run among many. Another run may cover what this one left untested. */
 export function endingOf({ script, reason, verdicts }: ScenarioRun, prepared: Prepared): RunEnding {
   if (script !== null) return 'unusable';
   if (reason === 'interrupted') return 'interrupted';
-  return judge(prepared, verdicts, reason !== 'events');
+  return compareWithExpectation(prepared, verdicts, reason !== 'events');
 }
 
 /** The outcome of a single run, which must cover everything that the scenario asks for. */
 export function outcomeOf(run: ScenarioRun, prepared: Prepared): RunEnding {
   const ending = endingOf(run, prepared);
-  return ending === 'passed' && doubtsOfRun(run, prepared).length > 0 ? 'inconclusive' : ending;
+  return ending === 'passed' && inconclusiveRunReasons(run, prepared).length > 0
+    ? 'inconclusive'
+    : ending;
 }
 
 /** A violation ends a run, so what had not happened by then does not make it inconclusive. */
-export function doubtsOfRun({ violation, world }: ScenarioRun, { scenario }: Prepared): string[] {
-  return violation === null ? doubtsOf(scenario, tallyRun(scenario, world)) : [];
+export function inconclusiveRunReasons(
+  { violation, world }: ScenarioRun,
+  { scenario }: Prepared,
+): string[] {
+  return violation === null ? inconclusiveReasons(scenario, tallyRun(scenario, world)) : [];
 }

@@ -9,12 +9,12 @@ const reasons: Readonly<Record<string, string>> = {
   commit: 'no commitIndex rose above 0; add a client that sends commands, or fix the commit rule',
 };
 
-export function raftDoubts(
+export function raftReasons(
   { invariants = [], protocol }: Scenario,
   tally: Readonly<Tally>,
 ): string[] {
   const marks = Object.entries(countsOf(tally, 'lacks'));
-  const doubts = Object.entries(reasons).flatMap(([what, why]) => {
+  const found = Object.entries(reasons).flatMap(([what, why]) => {
     const ids = marks.flatMap(([mark, runs]) => {
       const [id = '', lacking] = mark.split(' ');
       return lacking === what && runs === tally['runs'] ? [id] : [];
@@ -24,10 +24,10 @@ export function raftDoubts(
   // The shipped Raft has a liveness check of its own, which knows its timeouts.
   const isNamed = protocol !== 'raft' && invariants.includes('raft/liveness');
   if (isNamed && tally['open raft/liveness'] === tally['runs']) {
-    doubts.push(
+    found.push(
       'no run tested raft/liveness: it needs 10 election timeouts after the last fault, with a ' +
         'majority running; raise the duration, or observe `electionTimeoutMs`',
     );
   }
-  return doubts;
+  return found;
 }
