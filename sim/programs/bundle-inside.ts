@@ -28,7 +28,11 @@ const pathOf = (name: string) =>
 const own: Plugin = {
   name: 'own',
   setup({ onResolve }) {
-    onResolve({ filter: /\/turn\.[jt]s$/ }, () => ({ path: 'schism:turn', external: true }));
+    onResolve({ filter: /\/runtime\.[jt]s$/ }, ({ path, resolveDir }) =>
+      resolve(resolveDir, path) === pathOf('../runtime')
+        ? { path: 'schism:runtime', external: true }
+        : null,
+    );
     onResolve({ filter: /util\/timers(?:\.js)?$/ }, ({ importer }) =>
       /[\\/]undici[\\/]/.test(importer) ? { path: pathOf('web/timers') } : null,
     );

@@ -4,8 +4,8 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { NodeId } from '../engine/index.ts';
-import type { Act, Deeds, Input } from './history.ts';
-import type { Retold } from './life.ts';
+import type { Act, Outputs, Input } from './history.ts';
+import type { Retold } from './incarnation.ts';
 import type { ProgramState } from './protocol.ts';
 
 interface ProgramNode {
@@ -22,8 +22,8 @@ export function differenceIn(nodes: readonly ProgramNode[]): string | null {
   return null;
 }
 
-function tell({ entry, deeds }: Retold): string {
-  const [was, is] = firstDifference(entry.deeds, deeds);
+function tell({ entry, outputs }: Retold): string {
+  const [was, is] = firstDifference(entry.outputs, outputs);
   const when = `at ${Math.round(entry.moment.steady)} ms, ${occasion(entry.input)}`;
   return `${when}: the first time it ${was}, the second time it ${is}`;
 }
@@ -52,7 +52,7 @@ function occasion(input: Input): string {
 }
 
 /** What is different, in words for each of the two. */
-function firstDifference(first: Deeds, second: Deeds): readonly [string, string] {
+function firstDifference(first: Outputs, second: Outputs): readonly [string, string] {
   const most = Math.max(first.said.length, second.said.length);
   for (let i = 0; i < most; i++) {
     const texts = [first.said[i], second.said[i]] as const;
@@ -76,7 +76,7 @@ function firstDifference(first: Deeds, second: Deeds): readonly [string, string]
     return inWords([ends[0], ends[1]], 'ended with', 'went on');
   }
   if (first.diskDigest !== second.diskDigest) return ['wrote to its disk', 'wrote something else'];
-  const waits = ({ wakeAt }: Deeds) =>
+  const waits = ({ wakeAt }: Outputs) =>
     wakeAt === null || wakeAt === Infinity ? 'set no timer' : `set a timer for ${wakeAt} ms`;
   return [waits(first), waits(second)];
 }

@@ -8,7 +8,7 @@ import vm from 'node:vm';
 import { EndlessError, NotSimulatedError } from '../engine/index.ts';
 import { abandonBuild } from './code/index.ts';
 import { watchAllocation } from './limits/allocation.ts';
-import { turn } from './turn.ts';
+import { runtime } from './runtime.ts';
 
 /** Real milliseconds. A slice ends by itself after `slice`; a step may take `patience` longer. */
 export const limits = { slice: 1000, patience: 30_000, profile: 1000 };
@@ -20,8 +20,8 @@ let isLimited = false;
 
 /** Whether `work` came to its end within so many milliseconds; if not, it was cut off anywhere. */
 function endsWithin(ms: number, work: () => void): boolean {
-  const before = turn.current;
-  const { settling } = turn;
+  const before = runtime.current;
+  const { settling } = runtime;
   const asyncId = executionAsyncId();
   host[slot] = work;
   try {
@@ -29,8 +29,8 @@ function endsWithin(ms: number, work: () => void): boolean {
     return true;
   } catch (error) {
     if ((error as { code?: unknown }).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
-    turn.current = before;
-    turn.settling = settling;
+    runtime.current = before;
+    runtime.settling = settling;
     if (executionAsyncId() !== asyncId) leaveAsyncContexts(error);
     return false;
   }
@@ -56,8 +56,8 @@ export function takeStepsInTime(step: () => boolean, explain: () => string): voi
   isLimited = true;
   watchAllocation();
   // The caller's ticks are put off once for all steps, not anew after each turn.
-  const { settling } = turn;
-  turn.settling = true;
+  const { settling } = runtime;
+  runtime.settling = true;
   try {
     let isOver = false;
     const slice = () => {
@@ -71,8 +71,8 @@ export function takeStepsInTime(step: () => boolean, explain: () => string): voi
     }
   } finally {
     isLimited = false;
-    turn.settling = settling;
-    if (!settling) turn.settled();
+    runtime.settling = settling;
+    if (!settling) runtime.settled();
   }
 }
 
@@ -117,7 +117,7 @@ function busiest({ nodes }: Profiler.Profile): string | null {
     const [line] = (node.positionTicks ?? []).toSorted((a, b) => b.ticks - a.ticks);
     // A function that only calls others is known by its beginning.
     const at = line === undefined ? [lineNumber + 1, columnNumber + 1] : [line.line, LAST_COLUMN];
-    const place = turn.sourcePlace(file, at[0] as number, at[1] as number);
+    const place = runtime.sourcePlace(file, at[0] as number, at[1] as number);
     if (place === null || place.startsWith('node_modules')) continue;
     places.push({ place: place.replace(/:\d+$/, ''), ticks: below(node) });
   }

@@ -8,9 +8,9 @@ import type { AnyMessage, Effects, LogEvent, NodeId, Plain } from '../engine/ind
 import type { Disk } from './disk/disk.ts';
 import { StoredDisk } from './disk/stored.ts';
 import { HeapWatch } from './limits/heap.ts';
-import { nameOfPart } from './words/parts.ts';
+import { nameOfPart } from './decoders/parts.ts';
 import type { Instance } from './inside/instance.ts';
-import type { Birth } from './inside/running.ts';
+import type { StartOptions } from './inside/running.ts';
 import type { Datagram, End, HarshReport, Item, Part, World } from './inside/part.ts';
 import type { Note, Report } from './operations.ts';
 import { NO_REQUESTS, type Request } from './service/requests.ts';
@@ -64,13 +64,13 @@ export type Act =
   | { readonly kind: 'disk'; readonly synced: StoredDisk; readonly waiting: StoredDisk | null };
 
 /** What a program did in one turn. */
-export class Deeds implements World {
+export class Outputs implements World {
   readonly acts: Act[] = [];
   readonly said: string[] = [];
   /** What it did as a client. */
   readonly notes: Note[] = [];
   readonly reports: Report[] = [];
-  /** Whether it listens as its `Birth.readyPort` asks. */
+  /** Whether it listens as its `StartOptions.readyPort` asks. */
   isListening = false;
   hasServer = false;
   requests: readonly Request[] = NO_REQUESTS;
@@ -135,7 +135,7 @@ export interface Entry {
   readonly number: number;
   readonly input: Input;
   readonly moment: Moment;
-  readonly deeds: Deeds;
+  readonly outputs: Outputs;
   /** What was given next, in all runs so far. */
   readonly next: Entry[];
   /** The program that has come so far and no further. */
@@ -146,9 +146,14 @@ export interface Entry {
 
 const NEVER: Moment = { wall: 0, steady: 0, diskError: null, dns: null };
 
-export function entryOf(before: Entry | null, input: Input, moment: Moment, deeds: Deeds): Entry {
+export function entryOf(
+  before: Entry | null,
+  input: Input,
+  moment: Moment,
+  outputs: Outputs,
+): Entry {
   const number = before === null ? 0 : before.number + 1;
-  return { before, number, input, moment, deeds, next: [], it: null, lanes: null };
+  return { before, number, input, moment, outputs, next: [], it: null, lanes: null };
 }
 
 /** What is known to follow when this is given at this moment, or null. */
@@ -181,7 +186,7 @@ const MOST_ENTRIES = 50_000;
 const SPARE_PROGRAMS = 200;
 
 interface Root {
-  readonly birth: Birth;
+  readonly startOptions: StartOptions;
   readonly entry: Entry;
 }
 
@@ -195,21 +200,24 @@ export class Memory {
   underWay: (() => string) | null = null;
   readonly heap = new HeapWatch();
   /** The programs that have read the stack of an error in any run. */
-  readonly stackReaders = new Set<Birth['program']>();
+  readonly stackReaders = new Set<StartOptions['program']>();
 
   constructor(nodes: number) {
     this.mostPrograms = 2 * nodes + SPARE_PROGRAMS;
   }
 
   /** The beginning of a life: a known one when a program was born just so before. */
-  begin(birth: Birth): Root {
-    const key = `${birth.id} ${birth.incarnation} ${birth.seed} ${JSON.stringify(birth.harsh)}`;
+  begin(startOptions: StartOptions): Root {
+    const { id, incarnation, seed, harsh } = startOptions;
+    const key = `${id} ${incarnation} ${seed} ${JSON.stringify(harsh)}`;
     const alike = this.roots.get(key) ?? [];
     const found = alike.find(
-      (root) => root.birth.program === birth.program && isSameDisk(root.birth.disk, birth.disk),
+      (root) =>
+        root.startOptions.program === startOptions.program &&
+        isSameDisk(root.startOptions.disk, startOptions.disk),
     );
     if (found !== undefined) return found;
-    const root = { birth, entry: entryOf(null, { kind: 'start' }, NEVER, new Deeds()) };
+    const root = { startOptions, entry: entryOf(null, { kind: 'start' }, NEVER, new Outputs()) };
     this.roots.set(key, [...alike, root]);
     return root;
   }

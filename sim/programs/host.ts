@@ -3,8 +3,8 @@ import type { Step } from '../compose/index.ts';
 import { bundleInside } from './bundle-inside.ts';
 import { codeOf, cwdIn, noteOpened, type Code, type Command } from './code/index.ts';
 import type { Instance } from './inside/instance.ts';
-import type { Birth, Shared } from './inside/running.ts';
-import { nobody, Realm } from './realm.ts';
+import type { StartOptions, Shared } from './inside/running.ts';
+import { silentWorld, Realm } from './realm.ts';
 import { alonePackages, EVERY_PACKAGE, noteShared, STATEFUL } from './sharing.ts';
 
 let realm: Promise<Realm> | null = null;
@@ -15,12 +15,12 @@ export function theRealm(): Promise<Realm> {
 
 /** A program that can be started on any node. */
 export interface Ready extends Pick<
-  Birth,
+  StartOptions,
   'program' | 'shared' | 'file' | 'folders' | 'isStandIn' | 'cwd'
 > {
   readonly realm: Realm;
   /** The variables and arguments that a command gives it, in place of those of its seat. */
-  readonly given?: Pick<Birth, 'env' | 'args'>;
+  readonly given?: Pick<StartOptions, 'env' | 'args'>;
   /** The processes that its command runs before it, as in `migrate && start`. */
   readonly before?: readonly (Ready & { readonly onFailure: number | undefined })[];
   /** Whether it records what it does as a client of others. */
@@ -34,7 +34,7 @@ export interface Ready extends Pick<
 /** Compiles a file, and evaluates the packages that its lives share: with these `settings`. */
 export async function makeReady(
   path: string,
-  settings: Partial<Pick<Birth, 'env' | 'args'>> = {},
+  settings: Partial<Pick<StartOptions, 'env' | 'args'>> = {},
   command?: Command,
 ): Promise<Ready> {
   const host = await theRealm();
@@ -45,10 +45,10 @@ export async function makeReady(
   const { preloads } = code;
   const program = (from = 0): unknown => {
     const [source, waits] = preloads[from] ?? [];
-    if (source === undefined) return host.doors.evaluate(main, null);
+    if (source === undefined) return host.inside.evaluate(main, null);
     const next = () => program(from + 1);
-    if (waits) return (host.doors.evaluate(source, main.place) as Promise<unknown>).then(next);
-    host.doors.load(source, main.place);
+    if (waits) return (host.inside.evaluate(source, main.place) as Promise<unknown>).then(next);
+    host.inside.load(source, main.place);
     return next();
   };
   const cwd = command && { cwd: cwdIn(command, folders) };
@@ -89,7 +89,7 @@ function share(host: Realm, code: Code, shared: Shared): string[] {
     if (alone.has(EVERY_PACKAGE) && !source.isOurs) continue;
     host.run(keeper, keeper.wall, 0, () => {
       try {
-        host.doors.load(source, code.main.place);
+        host.inside.load(source, code.main.place);
       } catch (error) {
         if (source.package === null) throw error;
         // The program hears of it, if it ever asks for this package.
@@ -107,7 +107,7 @@ function share(host: Realm, code: Code, shared: Shared): string[] {
 function footprintOf(it: Instance): () => string {
   const { id, own } = it;
   let uses = 0;
-  it.world = { ...nobody, print: () => void uses++ };
+  it.world = { ...silentWorld, print: () => void uses++ };
   Object.defineProperty(it, 'id', {
     get() {
       uses++;

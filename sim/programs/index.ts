@@ -8,7 +8,15 @@ export type { Disk } from './disk/disk.ts';
 export { filesOf } from './disk/stored.ts';
 export { programsEntry, type Cluster } from './entry.ts';
 export { inspectPrograms } from './inspect.ts';
-export type { Programs, Rule, Rules, RuleTime, Shown, TimedRule, TimedRules } from './judges.ts';
+export type {
+  Programs,
+  Rule,
+  Rules,
+  RuleTime,
+  Shown,
+  TimedRule,
+  TimedRules,
+} from './invariants.ts';
 export { writeToInput, type ProgramState, type Seat } from './protocol.ts';
 export {
   alonePackages,
@@ -21,7 +29,7 @@ export {
 export { findCallers, type Callers } from './places/callers.ts';
 export type { Statement } from './stand-ins/postgres-server/statements.ts';
 export { findWaits } from './waits.ts';
-export type { Item } from './words/parts.ts';
+export type { Item } from './decoders/parts.ts';
 export { clientFile } from './phases/client-file.ts';
 export type { ClientTools } from './inside/phases/client.ts';
 export { findExit } from './service/exit.ts';

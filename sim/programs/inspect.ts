@@ -3,7 +3,7 @@
  * The inspector listens on the loopback address only.
  */
 import inspector from 'node:inspector';
-import { turn } from './turn.ts';
+import { runtime } from './runtime.ts';
 
 const LOOPBACK = '127.0.0.1';
 const PORT = 9229;
@@ -28,7 +28,7 @@ export function inspectPrograms(port = PORT): Inspection {
   if (inspector.url() === undefined) throw new Error('the inspector of Node.js cannot be opened');
   // At once: a debugger that is faster would not say a second time that it is there.
   inspector.waitForDebugger();
-  turn.isInspected = true;
+  runtime.isInspected = true;
   const own: string[] = [];
   const session = new inspector.Session();
   session.connect();
@@ -40,15 +40,15 @@ export function inspectPrograms(port = PORT): Inspection {
     stop(node) {
       let isArmed = true;
       const stops = () => {
-        if (!isArmed || turn.current?.id !== node) return false;
+        if (!isArmed || runtime.current?.id !== node) return false;
         isArmed = false;
         return true;
       };
-      Object.defineProperty(turn.context, QUESTION, { value: stops, configurable: true });
+      Object.defineProperty(runtime.context, QUESTION, { value: stops, configurable: true });
       for (const scriptId of own) breakEverywhere(session, scriptId);
     },
     end() {
-      turn.isInspected = false;
+      runtime.isInspected = false;
       session.disconnect();
       inspector.close();
     },

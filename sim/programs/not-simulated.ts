@@ -2,13 +2,13 @@
 import { ModuleError, NotSimulatedError, type Invariant } from '../engine/index.ts';
 import type { Ready } from './host.ts';
 import type { End } from './inside/part.ts';
-import type { Life } from './life.ts';
+import type { Incarnation } from './incarnation.ts';
 
 /** A stand-in may also end as its service does, on a full disk. These errors are our bugs. */
 const BUG = /^(?:Type|Range|Reference)Error\b.*/;
 
 interface Process {
-  readonly life: Life;
+  readonly life: Incarnation;
   readonly shown: Readonly<Record<string, unknown>>;
 }
 
@@ -30,7 +30,7 @@ export function collectObstacles(
 }
 
 /** One error names them all, so that the user does not meet them one at a time. */
-function others({ shared }: Life, refused: string): string {
+function others({ shared }: Incarnation, refused: string): string {
   const all = (shared && obstacles.get(shared)) ?? [];
   if (all.every((line) => line.endsWith(refused))) return '';
   return ['\nThese imports cannot run in a simulation:', ...all].join('\n  ');

@@ -17,7 +17,7 @@ import type * as Inside from './inside/index.ts';
 import type { Running } from './inside/running.ts';
 import { during, swap, type Work } from './patches/swap.ts';
 import { patchValues } from './patches/values.ts';
-import { running, turn } from './turn.ts';
+import { running, runtime } from './runtime.ts';
 
 type Table = Record<PropertyKey, Work>;
 type Promises = (typeof Inside)['promises'];
@@ -39,7 +39,7 @@ export function patchHost(
   inside.patchChannels();
   patchCompression(inside.afterWork);
   patchProcess();
-  shutDoors();
+  blockRealIo();
 }
 
 /**
@@ -66,18 +66,18 @@ function patchTicks(OwnPromise: typeof Promise, hostPromise: symbol): void {
   const hold = (call: () => void) => held.push(AsyncResource.bind(call));
   // The caller's ticks come when its own code is done, in front of its promises.
   const goOn = () => {
-    if (!turn.settling) for (const call of held.splice(0)) nextTick.call(process, call);
+    if (!runtime.settling) for (const call of held.splice(0)) nextTick.call(process, call);
   };
-  turn.settled = () => {
+  runtime.settled = () => {
     if (held.length > 0) nextTick.call(process, goOn);
   };
   const ours = function (call: (...given: unknown[]) => void, ...given: unknown[]) {
-    const { current } = turn;
+    const { current } = runtime;
     if (typeof call !== 'function') nextTick.call(process, call);
     else if (current !== null) current.nextTick(call, given);
     else {
       nextTick.call(process, () => {
-        if (turn.settling) hold(() => call(...given));
+        if (runtime.settling) hold(() => call(...given));
         else call(...given);
       });
     }
@@ -102,23 +102,23 @@ function patchTicks(OwnPromise: typeof Promise, hostPromise: symbol): void {
     const [reason, promise] = given;
     if (event === 'unhandledRejection') {
       if (isOwn(promise)) {
-        turn.last?.rejected(reason, promise);
+        runtime.last?.rejected(reason, promise);
         return true;
       }
       // Whoever awaited it has been told.
       if (hostPromise in Object(reason) || hostPromise in Object(promise)) return true;
-      if (turn.settling) {
+      if (runtime.settling) {
         late.set(promise, reason);
         setImmediate(release);
         return true;
       }
     }
     if (event === 'rejectionHandled' && late.delete(reason)) return true;
-    if (event === 'rejectionHandled' && isOwn(reason)) return tell(turn.last, event, reason);
-    if (event === 'warning' && turn.current !== null) {
+    if (event === 'rejectionHandled' && isOwn(reason)) return tell(runtime.last, event, reason);
+    if (event === 'warning' && runtime.current !== null) {
       // Node gives most other warnings once in a process, so they would not repeat.
       const { name } = reason as Error;
-      return name !== 'MaxListenersExceededWarning' || tell(turn.current, event, reason);
+      return name !== 'MaxListenersExceededWarning' || tell(runtime.current, event, reason);
     }
     return emitAny.call(this, event, ...given);
   } as typeof process.emit;
@@ -203,7 +203,7 @@ function patchStacks({ getStackWriter, setStackWriter }: typeof Inside): void {
     configurable: true,
     enumerable: true,
     get(this: Event) {
-      return turn.current === null ? stamp?.call(this) : turn.current.uptime();
+      return runtime.current === null ? stamp?.call(this) : runtime.current.uptime();
     },
   });
 }
@@ -227,7 +227,7 @@ function patchCompression(afterWork: (typeof Inside)['afterWork']): void {
       return init.apply(this, given);
     };
     native['write'] = function (...given) {
-      if (turn.current === null) return write.apply(this, given);
+      if (runtime.current === null) return write.apply(this, given);
       writeSync.apply(this, given);
       afterWork('a step of zlib', () => (this as Table)[after]?.call(this));
       return undefined;
@@ -236,10 +236,10 @@ function patchCompression(afterWork: (typeof Inside)['afterWork']): void {
 }
 
 /** What finds its way to the real world in spite of all is stopped here, and ends the program. */
-function shutDoors(): void {
+function blockRealIo(): void {
   const guarded = (open: Work, name: string): Work => {
     const guard: Work = function (this: unknown, ...given: unknown[]) {
-      const { current } = turn;
+      const { current } = runtime;
       if (current === null) return open.apply(this, given);
       const error = new Error(`a program reached the real ${name}, outside of the simulation`);
       current.finish({ code: 1, error: error.message });

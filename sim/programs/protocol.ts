@@ -6,7 +6,7 @@ import type { Observation, Plain, PowerLoss } from '../engine/index.ts';
 import type { MachinePlan } from '../scenario/index.ts';
 import { losePower } from './disk/machine.ts';
 import { StoredDisk } from './disk/stored.ts';
-import { describePart } from './words/parts.ts';
+import { describePart } from './decoders/parts.ts';
 import { takeStepsInTime } from './endless.ts';
 import { isolated } from './patches/isolation.ts';
 import type { Ready } from './host.ts';
@@ -14,7 +14,7 @@ import { planFor } from './inside/harsh.ts';
 import type { Hosts } from './inside/running.ts';
 import { needsReset, type Datagram, type End, type Part } from './inside/part.ts';
 import { Memory, momentOf, type Input } from './history.ts';
-import type { Life } from './life.ts';
+import type { Incarnation } from './incarnation.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';
 import { checkSimulated } from './not-simulated.ts';
 import { Operations, type Note } from './operations.ts';
@@ -22,7 +22,7 @@ import { begin, placeOf, stepAfter } from './phases/processes.ts';
 import { advancePhase, firstPhase, healthUrlOf } from './phases/state.ts';
 import type { PhaseState, Role } from './phases/state.ts';
 import { beforeSync, serverObservation, type BeforeSync } from './raft/servers.ts';
-import { shortText } from './words/index.ts';
+import { shortText } from './decoders/index.ts';
 
 /** What runs on one node. */
 export interface Seat {
@@ -44,7 +44,7 @@ export interface Seat {
 
 /** A node's state; what the program itself holds, nobody can look at. */
 export interface ProgramState extends PhaseState {
-  life: Life;
+  life: Incarnation;
   readonly program: string;
   /** A supervisor starts it again so long after its end; null: nobody does. */
   readonly restartMs: number | null;
@@ -223,9 +223,9 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
 function take(state: ProgramState, input: Input, effects: Actions): void {
   if (state.ended !== null || state.phase === 'waiting') return;
   const moment = momentOf(effects, state.setupMs);
-  const deeds = state.life.take(input, moment);
-  const { acts, said, wakeAt, end, shown, notes, harsh, logs } = deeds;
-  if (state.reports !== undefined) advancePhase(state, deeds);
+  const outputs = state.life.take(input, moment);
+  const { acts, said, wakeAt, end, shown, notes, harsh, logs } = outputs;
+  if (state.reports !== undefined) advancePhase(state, outputs);
   for (const act of acts) {
     if (act.kind === 'part') effects.send(act.to, act.message);
     else if (act.kind === 'stdout')

@@ -8,16 +8,16 @@ import { promiseHooks } from 'node:v8';
 import vm from 'node:vm';
 import type * as Inside from './inside/index.ts';
 import type { Instance } from './inside/instance.ts';
-import type { Birth, Program } from './inside/running.ts';
-import { nobody, type World } from './inside/part.ts';
+import type { StartOptions, Program } from './inside/running.ts';
+import { silentWorld, type World } from './inside/part.ts';
 import type { Bundle, InsideBundle } from './bundle-inside.ts';
 import { newDisk } from './disk/disk.ts';
 import { patchCwd, patchHost } from './patch.ts';
 import { asKeeper, enter, isolated, leave } from './patches/isolation.ts';
 import { watch } from './patches/watched.ts';
 import { mapForDebuggers, scriptName, sourcePlace } from './source-places.ts';
-import * as turns from './turn.ts';
-import { turn } from './turn.ts';
+import * as runtimeModule from './runtime.ts';
+import { runtime } from './runtime.ts';
 
 /**
  * Binary types have no literals: taken from the host, they agree with its Buffer, zlib and http.
@@ -48,13 +48,13 @@ const NOTHING = new vm.Script('');
 type Names = Record<string, unknown>;
 type Factory = (...names: unknown[]) => Program;
 
-export { nobody };
+export { silentWorld };
 
 export class Realm {
   private readonly context = vm.createContext({}, { microtaskMode: 'afterEvaluate' });
   /** V8 reads the depth of the stacks of its own errors from this class. */
   private readonly OwnError = vm.runInContext('Error', this.context) as ErrorConstructor;
-  private readonly inside: typeof Inside;
+  readonly inside: typeof Inside;
   /** Names that are parameters of each bundle. */
   private readonly names: Names;
   private readonly script: vm.Script;
@@ -62,13 +62,14 @@ export class Realm {
 
   constructor(inside: InsideBundle) {
     const { context } = this;
-    turn.context = context;
-    turn.sourcePlace = sourcePlace;
+    runtime.context = context;
+    runtime.sourcePlace = sourcePlace;
     const host = globalThis as unknown as Names;
     const shared = Object.fromEntries([...binary, ...errors].map((name) => [name, host[name]]));
     const own = vm.runInContext(`({ ${language.join(', ')} })`, context) as Names;
     const load = createRequire(import.meta.url);
-    const require = (name: string): unknown => (name === 'schism:turn' ? turns : load(name));
+    const require = (name: string): unknown =>
+      name === 'schism:runtime' ? runtimeModule : load(name);
     for (const name of errors) this.joinErrors(name);
     Object.assign(context, shared);
     const first = { ...own, ...shared, process };
@@ -80,14 +81,14 @@ export class Realm {
       Object.defineProperty(context, name, { value, writable: true, configurable: true });
     }
     lendLateGlobals();
-    turn.loadPart = this.partLoader(inside);
-    const step = () => turn.current?.step();
+    runtime.loadPart = this.partLoader(inside);
+    const step = () => runtime.current?.step();
     context['__step'] = step;
     // A lexical name is found at once, a property of the global object is not.
     vm.runInContext('const __turn = __step; delete globalThis.__step;', context);
     this.script = new vm.Script('__turn()', { filename: 'schism:turn' });
     patchHost(this.inside, context, own);
-    Object.assign(turn, { watch, asKeeper });
+    Object.assign(runtime, { watch, asKeeper });
     for (const one of [{ ...this.names }, inspect.defaultOptions]) watch(one);
   }
 
@@ -121,7 +122,7 @@ export class Realm {
   compile(bundle: Bundle): Program {
     const { names, compiled } = this;
     const name = scriptName(bundle);
-    const known = turn.isInspected ? undefined : compiled.get(name);
+    const known = runtime.isInspected ? undefined : compiled.get(name);
     if (known !== undefined) return known;
     const factory = this.factory(bundle.code, name, Object.keys(names), mapForDebuggers(bundle));
     const program = factory(...Object.values(names));
@@ -129,12 +130,12 @@ export class Realm {
     return program;
   }
   /** A life on no node, for code that is evaluated once for many. */
-  createKeeper(birth: Partial<Birth> = {}): Instance {
+  createKeeper(startOptions: Partial<StartOptions> = {}): Instance {
     const hosts = { address: () => null, node: () => null };
     const who = { id: 'packages', program() {}, shared: null, seed: 1, hosts, env: {}, args: [] };
     const it = this.create(
-      { ...who, file: '/app', disk: newDisk(), folders: [], ...birth },
-      nobody,
+      { ...who, file: '/app', disk: newDisk(), folders: [], ...startOptions },
+      silentWorld,
     );
     it.wall = Date.UTC(2026, 0, 1);
     return it;
@@ -145,8 +146,8 @@ export class Realm {
       if (!parts.has(name)) {
         // While it is evaluated it may look whether its own names are there: they are not yet.
         parts.set(name, null);
-        turns.asNobody(() => {
-          turn.current = this.createKeeper();
+        runtimeModule.asHost(() => {
+          runtime.current = this.createKeeper();
           parts.set(name, this.evaluate(bundles.get(name) as Bundle, this.names, this.inside.find));
           watch(parts.get(name));
         });
@@ -155,38 +156,35 @@ export class Realm {
     };
   }
 
-  create(birth: Birth, world: World): Instance {
-    return new this.inside.Instance(birth, world);
-  }
-  get doors(): typeof Inside {
-    return this.inside;
+  create(startOptions: StartOptions, world: World): Instance {
+    return new this.inside.Instance(startOptions, world);
   }
 
   /** Lets a program do `act` at a moment of its clocks, and all that follows from it. */
   run(it: Instance, wall: number, steady: number, act: () => void): void {
-    if (it.end === null) isolated(() => this.takeTurn(it, wall, steady, act));
+    if (it.end === null) isolated(() => this.runTick(it, wall, steady, act));
   }
-  private takeTurn(it: Instance, wall: number, steady: number, act: () => void): void {
+  private runTick(it: Instance, wall: number, steady: number, act: () => void): void {
     it.begin(wall, steady, act);
-    const before = turn.current;
+    const before = runtime.current;
     const { stackTraceLimit } = Error;
     Error.stackTraceLimit = this.OwnError.stackTraceLimit = it.stacks === 'captured' ? FRAMES : 0;
     enter(it);
     patchCwd();
-    turn.current = turn.last = it;
+    runtime.current = runtime.last = it;
     try {
       do {
         this.script.runInContext(this.context);
         if (it.own.contexts.length > 0) this.settleContexts(it.own.contexts);
         if (it.hasTicks || !it.isBusy) continue;
         // An immediate is next.
-        turn.current = before;
+        runtime.current = before;
         this.findRejections();
-        turn.current = it;
+        runtime.current = it;
       } while (it.isBusy);
       it.flush();
     } finally {
-      turn.current = before;
+      runtime.current = before;
       Error.stackTraceLimit = stackTraceLimit;
       leave(it);
     }
@@ -209,13 +207,13 @@ export class Realm {
   }
   /** Node looks for unhandled rejections whenever ticks and microtasks have run out. */
   private findRejections(): void {
-    const before = turn.settling;
-    turn.settling = true;
+    const before = runtime.settling;
+    runtime.settling = true;
     try {
       (process as unknown as { _tickCallback?(): void })._tickCallback?.();
     } finally {
-      turn.settling = before;
-      if (!before) turn.settled();
+      runtime.settling = before;
+      if (!before) runtime.settled();
     }
   }
 }

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Bundle } from './bundle-inside.ts';
 import { placeOf } from './code/located.ts';
-import { turn } from './turn.ts';
+import { runtime } from './runtime.ts';
 
 interface Script extends Bundle {
   /** Parsed when somebody first asks: few programs throw. */
@@ -28,7 +28,7 @@ export function scriptName(bundle: Bundle): string {
 
 /** The end of a script that tells debuggers of the files of which it is made; '' if nobody asks. */
 export function mapForDebuggers({ map, folders: [root = ''] = [] }: Bundle): string {
-  if (map === undefined || !turn.isInspected) return '';
+  if (map === undefined || !runtime.isInspected) return '';
   const data = JSON.parse(map) as { sources: string[] };
   const sources = data.sources.map((source) =>
     NO_FILE.test(source) ? source : pathToFileURL(resolve(root, source)).href,

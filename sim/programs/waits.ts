@@ -3,9 +3,9 @@
  * the program is replayed after the run, with promise hooks on.
  */
 import { promiseHooks } from 'node:v8';
-import type { Life } from './life.ts';
+import type { Incarnation } from './incarnation.ts';
 import { sourcePlace } from './source-places.ts';
-import { turn } from './turn.ts';
+import { runtime } from './runtime.ts';
 
 interface Wait {
   /** `worker.ts:12` */
@@ -51,7 +51,7 @@ interface Mark {
 }
 
 /** `before`: waits that began later, in milliseconds, belong to code that still makes progress. */
-export function findWaits(life: Life, before: number): Waits {
+export function findWaits(life: Incarnation, before: number): Waits {
   // Few marks are left at the end. The first replay finds them, the second captures their stacks.
   const first = replay(life, new Set());
   const left = [...first.pending, ...first.resumed, ...[...first.uses.values()].flat()];
@@ -68,7 +68,7 @@ export function findWaits(life: Life, before: number): Waits {
   };
 }
 
-function replay(life: Life, wanted: ReadonlySet<number>) {
+function replay(life: Incarnation, wanted: ReadonlySet<number>) {
   const pending = new Map<Promise<unknown>, Mark>();
   const uses = new Map<{ readonly key: string }, Mark[]>();
   let resumed: Mark[] = [];
@@ -78,7 +78,7 @@ function replay(life: Life, wanted: ReadonlySet<number>) {
     return { number, since, sites };
   };
   const init = (promise: Promise<unknown>, parent: Promise<unknown> | undefined) => {
-    if (turn.current === null) return;
+    if (runtime.current === null) return;
     const made = mark(init, AWAIT_FRAMES);
     if (parent !== undefined) made.awaits = pending.get(parent) ?? null;
     pending.set(promise, made);
@@ -98,14 +98,14 @@ function replay(life: Life, wanted: ReadonlySet<number>) {
     },
     settled: (promise) => void pending.delete(promise),
   }) as () => void;
-  turn.onSocketUse = onSocketUse;
+  runtime.onSocketUse = onSocketUse;
   try {
     life.replay(({ steady }) => {
       since = steady;
       resumed = [];
     });
   } finally {
-    turn.onSocketUse = null;
+    runtime.onSocketUse = null;
     stop();
   }
   return { pending: [...pending.values()], resumed, uses };

@@ -2,7 +2,7 @@
 import type { AnyMessage, StreamPart } from '../engine/index.ts';
 import { ms } from '../faults/index.ts';
 import type { Item } from '../programs/index.ts';
-import { StreamDecoder, type Saying } from '../programs/words/index.ts';
+import { StreamDecoder, type DecodedMessage } from '../programs/decoders/index.ts';
 import { Exchange } from './exchange.ts';
 import type { Line, Timeline } from './timeline.ts';
 
@@ -34,7 +34,12 @@ interface Side {
 /** A connection that is closed after this much silence was closed for being idle. */
 const IDLE_US = 100_000;
 
-const step = (name: string, text: string, part: Saying['part'], isRoutine: boolean): Saying => ({
+const step = (
+  name: string,
+  text: string,
+  part: DecodedMessage['part'],
+  isRoutine: boolean,
+): DecodedMessage => ({
   name,
   words: '',
   text: () => text,
@@ -174,7 +179,7 @@ export class Connection {
     return up ? [this.client, this.server] : [this.server, this.client];
   }
 
-  private decode(item: Item, up: boolean): readonly Saying[] {
+  private decode(item: Item, up: boolean): readonly DecodedMessage[] {
     if (typeof item === 'string') return this.decoder.read(item, up);
     if (item === null) return [];
     if (item !== true) return [step('Connect', 'connect', 'ask', true)];

@@ -1,6 +1,6 @@
 /** One message between two programs, its outcome, and its story line. */
 import { ms } from '../faults/index.ts';
-import type { Saying } from '../programs/words/index.ts';
+import type { DecodedMessage } from '../programs/decoders/index.ts';
 import type { Line, Timeline } from './timeline.ts';
 
 /** A message or reply that takes this long is reported as late. */
@@ -14,10 +14,10 @@ export class Exchange {
   readonly from: number;
   readonly to: number;
   readonly line: Line;
-  readonly saying: Saying;
+  readonly saying: DecodedMessage;
   readonly sentAt: number;
   /** What the server replied, whether or not the client got it. */
-  reply: Saying | null = null;
+  reply: DecodedMessage | null = null;
   /** The indexes of the events in which it was sent and answered. */
   readonly events: { readonly sent: number; answered?: number };
   private readonly timeline: Timeline;
@@ -28,7 +28,7 @@ export class Exchange {
   private answeredAt: number | null = null;
   private failure: string | null = null;
 
-  constructor(timeline: Timeline, from: number, to: number, saying: Saying) {
+  constructor(timeline: Timeline, from: number, to: number, saying: DecodedMessage) {
     this.timeline = timeline;
     this.from = from;
     this.to = to;

@@ -7,7 +7,7 @@ import { subjectOf } from '../run/index.ts';
 import type { Reported } from '../simulate/index.ts';
 import { runScenario } from '../trace/index.ts';
 
-type Life = ProgramState['life'];
+type Incarnation = ProgramState['life'];
 
 export interface Cause {
   readonly text: string;
@@ -31,7 +31,7 @@ export function causeOf(reported: Reported): Cause {
     const why = place === null ? 'its handler sends no response' : 'it waits without a timeout';
     return { text: `${node} never answers ${request} ${when}: ${why}`, place };
   }
-  const end = life.lastTurn.end;
+  const end = life.lastTick.end;
   if (invariant === 'service/graceful-shutdown') {
     const place = end === null ? null : findExit(life).place;
     const how = end === null ? 'closes the connection' : 'exits';
@@ -55,11 +55,15 @@ export function causeOf(reported: Reported): Cause {
 }
 
 /** The latest process of a node in the shrunk run, which is run once more for this. */
-function lifeAtEnd({ saved, shortest }: Reported, violation: Violation, id: string): Life | null {
+function lifeAtEnd(
+  { saved, shortest }: Reported,
+  violation: Violation,
+  id: string,
+): Incarnation | null {
   if (saved.kept?.hasSchedule !== true) return null;
   const { subject, seed } = shortest.failure;
   const prepared = subjectOf(saved.kept.text, subject.file, subject.catalogue).prepare(seed);
-  let life: Life | null = null;
+  let life: Incarnation | null = null;
   let world: World;
   const observer = {
     begin: (begun: World) => void (world = begun),

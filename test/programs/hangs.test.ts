@@ -1,7 +1,7 @@
 /** Hangs have verdicts of their own, and limits of Schism have none. */
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { always } from '../../sim/programs/judges.ts';
+import { always } from '../../sim/programs/invariants.ts';
 import type { WorldView } from '../../sim/engine/index.ts';
 import { checkSimulated } from '../../sim/programs/not-simulated.ts';
 import { simulate } from '../../sim/index.ts';

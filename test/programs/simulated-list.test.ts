@@ -15,9 +15,9 @@ function fill(page: string, section: string, text: string): string {
 }
 
 test('docs/simulated.md names every module that is simulated or refused', async () => {
-  const { doors } = await theRealm();
+  const { inside } = await theRealm();
   const refused = Object.entries(refusals);
-  const names = doors.simulatedNames.filter((name) => !(name in refusals));
+  const names = inside.simulatedNames.filter((name) => !(name in refusals));
   const sorted = names.toSorted((a, b) => (a < b ? -1 : 1)).map((name) => `\`${name}\``);
   const rows = refused.map(([name, reason]) => `| \`${name}\` | ${reason} |`);
   const table = ['| module | why, and what to do |', '| --- | --- |', ...rows].join('\n');

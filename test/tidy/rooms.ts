@@ -18,7 +18,7 @@ const sideDoors = [
   /^protocols\/.*(?:\/entry|\/panel|\.generated)\.ts$/,
   /^sim\/cli\/[^/]+\/command\.ts$/,
   /^sim\/maelstrom\/entry\.ts$/,
-  /^sim\/programs\/(?:observe|(?:words|stand-ins)\/index)\.ts$/,
+  /^sim\/programs\/(?:observe|(?:decoders|stand-ins)\/index)\.ts$/,
 ];
 
 export function checkRooms(files: readonly Source[]): Finding[] {

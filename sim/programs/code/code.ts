@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { cached } from './bundle-cache.ts';
 import type { Program, Source, Sources } from '../inside/running.ts';
 import type { Realm } from '../realm.ts';
-import { asNobody } from '../turn.ts';
+import { asHost } from '../runtime.ts';
 import { BundleError, observePath, withHiddenImports, type Text } from './build.ts';
 import { bundleWaiting, bundleWhole } from './bundle.ts';
 import { foldersFor, type Command } from './command.ts';
@@ -178,7 +178,7 @@ export class Code implements Sources {
     if (known === undefined) this.answers.set(from, (known = new Map()));
     let source = known.get(name);
     if (source === undefined) {
-      const path = asNobody(() => this.lookUp(name, from));
+      const path = asHost(() => this.lookUp(name, from));
       known.set(name, (source = path === null ? null : this.sourceAt(path)));
     }
     return source;
@@ -226,8 +226,8 @@ export class Code implements Sources {
       isOurs,
       package: isOurs ? null : packageOf(path, folders),
       isModern: false,
-      compiled: () => (program ??= asNobody(compile)),
-      callHasher: (call) => asNobody(() => callHasher(path, call)),
+      compiled: () => (program ??= asHost(compile)),
+      callHasher: (call) => asHost(() => callHasher(path, call)),
     };
     this.sources.set(path, source);
     this.paths.set(place, path);

@@ -1,7 +1,7 @@
 /** The disk of a node at the two moments when no program runs: a start, and a power cut. */
 import type { Effects, AnyMessage, PowerLoss } from '../../engine/index.ts';
 import { Harsh, type HostPlan } from '../inside/harsh.ts';
-import { nobody, type HarshReport } from '../inside/part.ts';
+import { silentWorld, type HarshReport } from '../inside/part.ts';
 import type { Disk } from './disk.ts';
 import { afterPowerCut } from './power-cut.ts';
 import { StoredDisk } from './stored.ts';
@@ -40,7 +40,10 @@ export function losePower(
   const seed = effects.choose(0x1_0000_0000);
   const reportHarsh = (report: HarshReport) =>
     effects.log({ event: 'machine', context: { host: effects.self, ...report } });
-  const harsh = new Harsh({ world: { ...nobody, reportHarsh }, birth: { seed, harsh: plan } });
+  const harsh = new Harsh({
+    world: { ...silentWorld, reportHarsh },
+    startOptions: { seed, harsh: plan },
+  });
   const draw = (bound: number) => effects.choose(bound);
   // What follows a synchronous sync that is in flight has not happened yet.
   const reached = waiting[harsh.isOn('partial_write_back') ? draw(waiting.length) : 0] ?? written;

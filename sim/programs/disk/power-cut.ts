@@ -1,5 +1,5 @@
 /** What a machine finds on its disk after it has lost power. */
-import { shortText } from '../words/index.ts';
+import { shortText } from '../decoders/index.ts';
 import { BLOCK, bytesOf, SECTOR, type Content } from './content.ts';
 import { inodeOf, pathsOf, record, ROOT, updateInode, type Disk, type Inode } from './disk.ts';
 import { cleanData, writtenBack, type FileData } from './file-data.ts';

@@ -4,7 +4,7 @@
  * whole process, so a program's hooks hear only that program, and end with it.
  */
 import hooks, { type HookCallbacks } from 'node:async_hooks';
-import { running, turn } from '../turn.ts';
+import { running, runtime } from '../runtime.ts';
 import { perProcess } from './overlay.ts';
 import type { Running } from './running.ts';
 import type { Call } from './timer-queue.ts';
@@ -57,7 +57,7 @@ export function ownHook(hook: (...given: never[]) => unknown): Call {
   const it = running();
   it.own.changes++;
   const guarded = guard(it, hook as Call);
-  return (...given) => (turn.current === it && it.end === null ? guarded(...given) : undefined);
+  return (...given) => (runtime.current === it && it.end === null ? guarded(...given) : undefined);
 }
 
 type Stores = ReadonlyMap<object, unknown>;
@@ -116,7 +116,7 @@ class AsyncLocalStorage<Store> {
 }
 
 const disabled = () =>
-  (turn.current?.own.modules.get('async_hooks') as Tracker | undefined)?.disabled;
+  (runtime.current?.own.modules.get('async_hooks') as Tracker | undefined)?.disabled;
 
 function withStore(storage: object, store: unknown): Stores {
   useCarrier();

@@ -1,7 +1,7 @@
 /** What belongs to one program alone: its process, its modules, its agents. */
 import { EventEmitter } from 'node:events';
 import { Readable, Writable } from 'node:stream';
-import { running } from '../turn.ts';
+import { running } from '../runtime.ts';
 import type { Builtins, OwnProcess, Running } from './running.ts';
 
 type Output = 'stdout' | 'stderr';
@@ -16,12 +16,12 @@ const asText: ProxyHandler<object> = {
 };
 
 export function createBuiltins(it: Running): Builtins {
-  const { birth } = it;
+  const { startOptions } = it;
   const events = new EventEmitter();
   const process: OwnProcess = {
     emit: (event, ...given) => events.emit(event, ...given),
-    env: new Proxy({ ...birth.env }, asText),
-    argv: ['/usr/bin/node', birth.file, ...birth.args],
+    env: new Proxy({ ...startOptions.env }, asText),
+    argv: ['/usr/bin/node', startOptions.file, ...startOptions.args],
     execArgv: [],
     exitCode: undefined,
   };
@@ -31,7 +31,7 @@ export function createBuiltins(it: Running): Builtins {
   return {
     events,
     process,
-    cwd: birth.cwd ?? '/app',
+    cwd: startOptions.cwd ?? '/app',
     contexts: [],
     captureUncaught: null,
     agents: new Map(),

@@ -1,7 +1,7 @@
 /** `console`, one object for all programs: each has a console of Node's own behind it. */
 import { Console } from 'node:console';
 import type { Writable } from 'node:stream';
-import { running } from '../turn.ts';
+import { running } from '../runtime.ts';
 import { emitWarning } from './loop/warnings.ts';
 import { overlay, perProcess } from './overlay.ts';
 import type { Call } from './timer-queue.ts';

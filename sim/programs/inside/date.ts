@@ -1,5 +1,5 @@
 /** Date by the program's own wall clock, in UTC: every machine has a time zone of its own. */
-import { turn } from '../turn.ts';
+import { runtime } from '../runtime.ts';
 
 const RealDate = Date;
 const { parse: realParse, UTC } = RealDate;
@@ -18,7 +18,8 @@ function parse(text: unknown): number {
 
 /** The arguments of the real constructor that mean the same moment. */
 function moment(given: readonly unknown[]): unknown[] {
-  if (given.length === 0) return turn.current === null ? [] : [Math.floor(turn.current.now())];
+  if (given.length === 0)
+    return runtime.current === null ? [] : [Math.floor(runtime.current.now())];
   if (given.length > 1) return [(UTC as (...parts: unknown[]) => number)(...given)];
   const [only] = given;
   return [typeof only === 'string' ? parse(only) : only];
@@ -72,7 +73,7 @@ function define(name: string, method: (...given: never[]) => unknown): void {
 useUniversalTime();
 Object.defineProperties(SimulatedDate, Object.getOwnPropertyDescriptors(RealDate));
 Object.assign(SimulatedDate, {
-  now: () => (turn.current === null ? 0 : Math.floor(turn.current.now())),
+  now: () => (runtime.current === null ? 0 : Math.floor(runtime.current.now())),
   parse,
 });
 define('constructor', SimulatedDate);

@@ -3,7 +3,7 @@
  * same. Stacks name the program's own frames only.
  */
 import { inspect } from 'node:util';
-import { running, turn } from '../turn.ts';
+import { running, runtime } from '../runtime.ts';
 
 type Class = abstract new (...given: never[]) => unknown;
 const ordinary = Function.prototype[Symbol.hasInstance];
@@ -35,16 +35,16 @@ export function recognizeHostValues(host: Readonly<Record<string, Class>>): void
   }
 }
 
-/** `Life` then plays the turn again, in a process whose errors have their stacks. */
+/** `Incarnation` then plays the turn again, in a process whose errors have their stacks. */
 function noteStackUse(): void {
-  if (turn.current?.stacks === 'skipped') turn.current.stacks = 'missed';
+  if (runtime.current?.stacks === 'skipped') runtime.current.stacks = 'missed';
 }
 
 /** Null for frames of Node and of the simulator, which differ from machine to machine. */
 function frameText(frame: NodeJS.CallSite): string | null {
   const file = frame.getFileName();
   if (file === null || file === undefined) return null;
-  const place = turn.sourcePlace(file, frame.getLineNumber() ?? 1, frame.getColumnNumber() ?? 1);
+  const place = runtime.sourcePlace(file, frame.getLineNumber() ?? 1, frame.getColumnNumber() ?? 1);
   if (place === null) return null;
   const name = frame.getFunctionName();
   // The bundler calls the function around a CommonJS file by the path of that file.

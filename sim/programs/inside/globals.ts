@@ -1,5 +1,5 @@
 /** The names that every program finds without asking for them. */
-import { turn, running } from '../turn.ts';
+import { runtime, running } from '../runtime.ts';
 import { SimulatedBlob, SimulatedFile } from './web/blob.ts';
 import { simulatedConsole } from './console.ts';
 import { simulatedDate } from './date.ts';
@@ -120,12 +120,12 @@ const lent = new Set<string>();
 
 /** `globalThis.x = 1` is found as bare `x`: the realm's global object asks whose turn it is. */
 function lend(name: PropertyKey): void {
-  if (typeof name !== 'string' || lent.has(name) || name in turn.context) return;
+  if (typeof name !== 'string' || lent.has(name) || name in runtime.context) return;
   lent.add(name);
-  Object.defineProperty(turn.context, name, {
+  Object.defineProperty(runtime.context, name, {
     configurable: true,
     get() {
-      const own = turn.current?.own.globals ?? {};
+      const own = runtime.current?.own.globals ?? {};
       return Object.hasOwn(own, name) ? own[name] : lateGlobals.get(name)?.();
     },
     set(value: unknown) {
@@ -155,7 +155,7 @@ const common: object = new Proxy(globalThis, {
 
 /** The global object of the program that asks: its own names before those of the realm. */
 export const globalObject: object = overlay(common, {
-  read: () => turn.current?.own.globals,
+  read: () => runtime.current?.own.globals,
   write(key) {
     lend(key);
     return running().own.globals;

@@ -24,7 +24,7 @@ export interface Occasion {
 
 interface Process {
   readonly world: World;
-  readonly birth: { readonly seed: number; readonly harsh?: HostPlan };
+  readonly startOptions: { readonly seed: number; readonly harsh?: HostPlan };
 }
 
 export class Harsh {
@@ -36,7 +36,7 @@ export class Harsh {
   }
 
   isOn(behaviour: MachineBehaviour): boolean {
-    return this.process.birth.harsh?.[behaviour] !== undefined;
+    return this.process.startOptions.harsh?.[behaviour] !== undefined;
   }
 
   /**
@@ -45,12 +45,12 @@ export class Harsh {
    */
   occasion(behaviour: MachineBehaviour, odds = 1): Occasion | null {
     const { process, counts } = this;
-    const setting = process.birth.harsh?.[behaviour];
+    const setting = process.startOptions.harsh?.[behaviour];
     if (setting === undefined) return null;
     const nth = (counts.get(behaviour) ?? 0) + 1;
     counts.set(behaviour, nth);
     if (setting !== true && !setting.includes(nth)) return null;
-    const source = new Machine(seedOf(process.birth.seed, `${behaviour} ${nth}`));
+    const source = new Machine(seedOf(process.startOptions.seed, `${behaviour} ${nth}`));
     const draw = (bound: number) => Math.floor(source.random() * bound);
     if (draw(odds) !== 0 && setting === true) return null;
     return {

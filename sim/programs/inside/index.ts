@@ -2,11 +2,11 @@
 import './errors.ts';
 import './date.ts';
 import './language.ts';
-import './door.ts';
+import './bridge.ts';
 import './loop/then.ts';
-import { turn } from '../turn.ts';
+import { runtime } from '../runtime.ts';
 
-Math.random = () => (turn.current === null ? 0.5 : turn.current.random());
+Math.random = () => (runtime.current === null ? 0.5 : runtime.current.random());
 // Node 20 gives these to its first realm only.
 for (const name of ['dispose', 'asyncDispose']) {
   if (!(name in Symbol))

@@ -6,16 +6,16 @@ import { constants } from 'node:os';
 import type { NodeId, Plain } from '../../engine/index.ts';
 import type { Disk } from '../disk/disk.ts';
 import { Syncs } from '../disk/sync.ts';
-import { turn } from '../turn.ts';
+import { runtime } from '../runtime.ts';
 import { createBuiltins } from './builtins.ts';
-import type { Birth, Builtins, Holding, Listening, OpenSocket, Running } from './running.ts';
+import type { StartOptions, Builtins, Holding, Listening, OpenSocket, Running } from './running.ts';
 import { asUncaught, stackOf } from './errors.ts';
 import { Harsh } from './harsh.ts';
 import { isWaiting } from './idle.ts';
 import { limits, type Limit } from './limits.ts';
 import { EventLoop } from './loop/event-loop.ts';
 import { emit } from './process.ts';
-import { nobody, type End, type World } from './part.ts';
+import { silentWorld, type End, type World } from './part.ts';
 
 /** Thrown by process.exit(): whatever catches it, the program has ended. */
 const EXIT = Symbol('the process has ended');
@@ -24,7 +24,7 @@ const EXIT = Symbol('the process has ended');
 const HARMLESS = /^SIG(?:CHLD|CONT|PIPE|URG|USR1|WINCH)$/;
 
 export class Instance extends EventLoop implements Running {
-  readonly birth: Birth;
+  readonly startOptions: StartOptions;
   readonly id: NodeId;
   world: World;
   /** Its machine's disk, with the page cache. */
@@ -58,12 +58,12 @@ export class Instance extends EventLoop implements Running {
   private main: 'not started' | 'running' | 'over' = 'not started';
   private hasSaidGoodbye = false;
 
-  constructor(birth: Birth, world: World) {
-    super(birth.seed);
-    this.birth = birth;
-    this.id = birth.id;
+  constructor(startOptions: StartOptions, world: World) {
+    super(startOptions.seed);
+    this.startOptions = startOptions;
+    this.id = startOptions.id;
     this.world = world;
-    this.disk = { ...birth.disk };
+    this.disk = { ...startOptions.disk };
     this.own = createBuiltins(this);
   }
 
@@ -108,7 +108,7 @@ export class Instance extends EventLoop implements Running {
     }, []);
   }
   exit(code: number): never {
-    turn.onExit?.();
+    runtime.onExit?.();
     this.finish({ code });
     throw EXIT;
   }
@@ -122,7 +122,7 @@ export class Instance extends EventLoop implements Running {
   print(stream: 'stdout' | 'stderr', text: string, end = '\n'): void {
     this.checkLimit('printed', (this.printed += text.length));
     this.checkLimit('lines', ++this.lines);
-    if (stream === 'stdout' && this.birth.isPiped === true) this.world.pipe?.(text + end);
+    if (stream === 'stdout' && this.startOptions.isPiped === true) this.world.pipe?.(text + end);
     else this.world.print(stream, text);
   }
   /** The program ends by itself, and hears of it. */
@@ -162,14 +162,14 @@ export class Instance extends EventLoop implements Running {
     this.dispose();
     world.ended(end);
     // Promises that were under way still settle: nobody hears of them.
-    this.world = nobody;
+    this.world = silentWorld;
   }
 
   /** Runs the program's file from its top. */
   start(): void {
     this.started = this.wall;
     this.startedSteady = this.steady;
-    const running = this.birth.program();
+    const running = this.startOptions.program();
     this.main = 'running';
     const over = () => {
       this.main = 'over';

@@ -1,6 +1,6 @@
 /** `require` and `import.meta`: each file is evaluated once in a life, or once for all lives. */
 import { posix } from 'node:path';
-import { running, turn } from '../turn.ts';
+import { running, runtime } from '../runtime.ts';
 import { findSubstitute, guardDriver, packageAt } from './packages/index.ts';
 import { addOnProblem } from './packages/unsupported.ts';
 import { refusal } from './refusal.ts';
@@ -32,7 +32,7 @@ export class Loader {
     const require = (name: string) => this.load(name);
     const resolve = (name: string, { paths = [] }: { readonly paths?: string[] } = {}): string => {
       if (builtin(name) !== undefined) return name;
-      const { shared } = running().birth;
+      const { shared } = running().startOptions;
       const starts = paths.map((folder) => posix.resolve(folder, 'index.js'));
       const start = starts.find((one) => shared?.sources.resolve(name, one)) ?? starts[0];
       return (start === undefined ? this : this.at(start)).find(name).place;
@@ -82,7 +82,7 @@ export class Loader {
       if (builtin(name) !== undefined) return name.replace(/^(?:node:)?/, 'node:');
       return new URL(/^[./]/.test(name) ? name : this.find(name).place, url).href;
     };
-    const main = filename === running().birth.file;
+    const main = filename === running().startOptions.file;
     return (this.ownMeta ??= { url, filename, dirname: posix.dirname(filename), main, resolve });
   }
   private find(name: string, how = ''): Source {
@@ -98,7 +98,7 @@ export class Loader {
 }
 
 const resolveAt = (name: string, place: string): Source | null =>
-  running().birth.shared?.sources.resolve(name, place) ?? null;
+  running().startOptions.shared?.sources.resolve(name, place) ?? null;
 
 let isAskingHook = false;
 
@@ -134,17 +134,17 @@ export function load(source: Source, parent: string): unknown {
   const substitute = findSubstitute(source);
   if (substitute !== undefined) return substitute;
   const it = running();
-  const { keeper, packages, watch } = it.birth.shared as Shared;
+  const { keeper, packages, watch } = it.startOptions.shared as Shared;
   const isShared = source.isOurs || (source.package !== null && packages.has(source.package));
   const owner = isShared && keeper !== null ? keeper : it;
   const { files, isLoadingPackage, refusals } = owner.own;
   if (!files.has(source)) {
     const work = () => void evaluate(source, parent);
     // No life may notice that it is the first to ask for a shared file.
-    turn.current = owner;
+    runtime.current = owner;
     owner.own.isLoadingPackage = source.package !== null;
     try {
-      if (owner !== it) turn.asKeeper(owner, work);
+      if (owner !== it) runtime.asKeeper(owner, work);
       else if (watch === null) work();
       else watch(source, work);
     } catch (error) {
@@ -152,11 +152,11 @@ export function load(source: Source, parent: string): unknown {
       if (source.package === null || isLoadingPackage || owner.own.refusals === refusals)
         throw error;
       // The package has failed after a refusal, which its own error may not mention.
-      turn.current = it;
+      runtime.current = it;
       owner.own.isLoadingPackage = false;
       throw refusal(owner.own.refused ?? '');
     } finally {
-      turn.current = it;
+      runtime.current = it;
       owner.own.isLoadingPackage = isLoadingPackage;
     }
   }

@@ -1,5 +1,5 @@
 /** Objects that all programs have in common, though what one changes on them only that one sees. */
-import { running, turn } from '../turn.ts';
+import { running, runtime } from '../runtime.ts';
 import { advise } from './refusal.ts';
 
 type Table = Record<PropertyKey, unknown>;
@@ -16,7 +16,8 @@ const overlays = new WeakSet();
 const { defineProperty, defineProperties, getOwnPropertyDescriptor } = Object;
 const isRemovable = (owner: object, key: PropertyKey) =>
   overlays.has(owner) ||
-  (turn.sharedObjects.has(owner) && getOwnPropertyDescriptor(owner, key)?.configurable !== false);
+  (runtime.sharedObjects.has(owner) &&
+    getOwnPropertyDescriptor(owner, key)?.configurable !== false);
 Object.defineProperty = (owner, key, how) =>
   defineProperty(
     owner,
@@ -24,14 +25,14 @@ Object.defineProperty = (owner, key, how) =>
     isRemovable(owner as object, key) ? { ...how, configurable: true } : how,
   );
 Object.defineProperties = (owner, all) => {
-  if (!turn.sharedObjects.has(owner as object)) return defineProperties(owner, all);
+  if (!runtime.sharedObjects.has(owner as object)) return defineProperties(owner, all);
   for (const key of Reflect.ownKeys(all)) Object.defineProperty(owner, key, all[key] ?? {});
   return owner;
 };
 for (const name of ['freeze', 'seal', 'preventExtensions'] as const) {
   const real: (object: object) => object = Object[name];
   const guarded = (object: object) => {
-    if (!turn.sharedObjects.has(object)) return real(object);
+    if (!runtime.sharedObjects.has(object)) return real(object);
     advise(`Object.${name} has no effect on built-in objects: all simulated programs share them`);
     return object;
   };
@@ -39,7 +40,7 @@ for (const name of ['freeze', 'seal', 'preventExtensions'] as const) {
 }
 
 function changesOf(common: object): Changes {
-  const read = () => turn.current?.own.patches.get(common);
+  const read = () => runtime.current?.own.patches.get(common);
   const write = () => {
     const own = read() ?? {};
     running().own.patches.set(common, own);

@@ -73,7 +73,7 @@ export interface World {
   /** The earliest moment of the steady clock at which the program wants to run again. */
   wake(at: number): void;
   print(stream: 'stdout' | 'stderr', text: string): void;
-  /** Its standard output, byte for byte, where `Birth.isPiped`. */
+  /** Its standard output, byte for byte, where `StartOptions.isPiped`. */
   pipe?(text: string): void;
   ended(end: End): void;
   observe(view: Readonly<Record<string, Plain>>): void;
@@ -91,7 +91,7 @@ export interface World {
 }
 
 /** A world in which nothing happens: for packages that are evaluated, and for inputs told again. */
-export const nobody: World = {
+export const silentWorld: World = {
   send() {},
   sendDatagram() {},
   wake() {},

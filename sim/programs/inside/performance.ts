@@ -1,5 +1,5 @@
 /** `performance` and its observers, by the program's steady clock. */
-import { running } from '../turn.ts';
+import { running } from '../runtime.ts';
 import { perProcess } from './overlay.ts';
 import { structuredClone } from './structured-clone.ts';
 import { setImmediate } from './timers.ts';

@@ -7,7 +7,7 @@ import type * as Fs from 'node:fs';
 import { constants } from 'node:os';
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import { running, turn } from '../turn.ts';
+import { running, runtime } from '../runtime.ts';
 import type { Builtins } from './running.ts';
 import { fsModule } from './fs/index.ts';
 import { emitWarning } from './loop/warnings.ts';
@@ -150,7 +150,7 @@ const common: Record<PropertyKey, unknown> = {
   debugPort: 9229,
   sourceMapsEnabled: true,
   get mainModule() {
-    return turn.current?.own.main;
+    return runtime.current?.own.main;
   },
   report: {
     // Packages read the header to choose between glibc and musl.
@@ -246,7 +246,7 @@ for (const name of emitterMethods) {
 Object.setPrototypeOf(common, EventEmitter.prototype);
 
 export const simulatedProcess: object = overlay(common, {
-  read: () => turn.current?.own.process,
+  read: () => runtime.current?.own.process,
   write: () => own().process,
 });
 

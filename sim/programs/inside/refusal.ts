@@ -1,5 +1,5 @@
 /** What the simulation cannot do is printed, too: packages catch errors and keep them secret. */
-import { running } from '../turn.ts';
+import { running } from '../runtime.ts';
 
 /** Prints a sentence once in each life. */
 export function advise(sentence: string): void {

@@ -14,7 +14,7 @@ import type { Call, Immediate, Timers } from './timer-queue.ts';
 export interface Running extends Machine {
   /** Whether its errors get their stacks. `missed`: they do not, and it has read one. */
   stacks: 'captured' | 'skipped' | 'missed';
-  readonly birth: Birth;
+  readonly startOptions: StartOptions;
   readonly id: NodeId;
   readonly world: World;
   readonly end: End | null;
@@ -89,7 +89,7 @@ export interface Forwarded {
 /** A compiled file: called once for each life, with what belongs to it. */
 export type Program = (...given: unknown[]) => unknown;
 
-export interface Birth {
+export interface StartOptions {
   readonly id: NodeId;
   readonly program: Program;
   /** A simulated service, not the user's code. */

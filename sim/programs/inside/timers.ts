@@ -1,5 +1,5 @@
 /** The functions that set and clear timers, for the program that calls them. */
-import { running } from '../turn.ts';
+import { running } from '../runtime.ts';
 import { emitWarning } from './loop/warnings.ts';
 import { expectFunction } from './wrong-argument.ts';
 import { Immediate, type Timer, type Call } from './timer-queue.ts';

@@ -1,31 +1,31 @@
 /**
- * Stops a loop that allocates without end within one turn, before Node aborts. No code of this
+ * Stops a loop that allocates without end within one tick, before Node aborts. No code of this
  * thread runs during such a loop, so a second thread watches the memory of the process. When it
- * grows within one turn, that thread interrupts the loop through the inspector and calls
+ * grows within one tick, that thread interrupts the loop through the inspector and calls
  * `inspect`. An interrupt cannot throw into the loop, so it can only say why and end the process.
  */
 import { writeSync } from 'node:fs';
 import { isMainThread, Worker } from 'node:worker_threads';
-import { heap, used, usedAfterCollecting, usedAfterLastTurn } from './heap.ts';
-import { asNobody, turn } from '../turn.ts';
+import { heap, used, usedAfterCollecting, usedAfterLastTick } from './heap.ts';
+import { asHost, runtime } from '../runtime.ts';
 
 const MB = 1024 * 1024;
 /** Below the 900 MB at which an array that grows makes Node abort, whatever the heap's limit. */
-const MOST_IN_A_TURN = 512 * MB;
+const MAX_PER_TICK = 512 * MB;
 /** The growth after which the watcher interrupts. */
 const STEP = 64 * MB;
 const INCONCLUSIVE = 3;
 
 const WATCHER = `
   const { Session } = require('node:inspector');
-  const { workerData: turns } = require('node:worker_threads');
+  const { workerData: ticks } = require('node:worker_threads');
   let [known, last] = [0, 0];
   let isAsking = false;
   setInterval(() => {
     const now = process.memoryUsage.rss();
-    const turn = Atomics.load(turns, 0);
-    known = turn === last && turn > 0 ? Math.min(known, now) : now;
-    last = turn;
+    const tick = Atomics.load(ticks, 0);
+    known = tick === last && tick > 0 ? Math.min(known, now) : now;
+    last = tick;
     if (isAsking || now < known + ${STEP}) return;
     known = now;
     isAsking = true;
@@ -38,14 +38,14 @@ const WATCHER = `
     });
   }, 25);`;
 
-/** The number of the turn that is running; 0 or negative between turns. */
-const turns = new Int32Array(new SharedArrayBuffer(4));
+/** The number of the tick that is running; 0 or negative between ticks. */
+const ticks = new Int32Array(new SharedArrayBuffer(4));
 
-export const turnBegins = (): void => void (turns[0] = (Math.abs(turns[0] as number) % 1e9) + 1);
-export const turnEnds = (): void => void (turns[0] = -Math.abs(turns[0] as number));
+export const beginTick = (): void => void (ticks[0] = (Math.abs(ticks[0] as number) % 1e9) + 1);
+export const endTick = (): void => void (ticks[0] = -Math.abs(ticks[0] as number));
 
 let isWatched = false;
-/** The host may have allocated much since the last turn. */
+/** The host may have allocated much since the last tick. */
 let usedBeforeSteps = 0;
 
 /** A worker thread needs none: when its heap is full, the main thread repeats its runs. */
@@ -54,19 +54,19 @@ export function watchAllocation(): void {
   if (isWatched || !isMainThread || !process.features.inspector) return;
   isWatched = true;
   Object.defineProperty(globalThis, Symbol.for('schism.allocation'), { value: inspect });
-  new Worker(WATCHER, { eval: true, execArgv: [], workerData: turns })
+  new Worker(WATCHER, { eval: true, execArgv: [], workerData: ticks })
     .on('error', () => {})
     .unref();
 }
 
 function inspect(): void {
-  const { current } = turn;
-  if (current === null || current.birth.isStandIn === true) return;
-  const before = Math.max(usedBeforeSteps, usedAfterLastTurn());
-  // A heap that fills over many turns is left to `HeapWatch`, which keeps the trace.
-  const most = before + Math.min(MOST_IN_A_TURN, Math.max(heap.most - before, STEP));
-  if (asNobody(() => used() <= most || usedAfterCollecting() <= most)) return;
-  turn.current = null;
+  const { current } = runtime;
+  if (current === null || current.startOptions.isStandIn === true) return;
+  const before = Math.max(usedBeforeSteps, usedAfterLastTick());
+  // A heap that fills over many ticks is left to `HeapWatch`, which keeps the trace.
+  const most = before + Math.min(MAX_PER_TICK, Math.max(heap.most - before, STEP));
+  if (asHost(() => used() <= most || usedAfterCollecting() <= most)) return;
+  runtime.current = null;
   const limit = Math.round((most - before) / MB);
   writeSync(
     2,

@@ -25,7 +25,7 @@ export function used(): number {
   return objects + buffers;
 }
 
-export const usedAfterLastTurn = (): number => usedThen;
+export const usedAfterLastTick = (): number => usedThen;
 
 export function usedAfterCollecting(): number {
   setFlagsFromString('--expose-gc');
@@ -41,7 +41,7 @@ export class HeapWatch {
   private readonly grown = new Map<string, number>();
 
   /** Call it after each turn. Says what is wrong when the heap is nearly full; else null. */
-  afterTurn(id: string): string | null {
+  afterTick(id: string): string | null {
     const now = performance.now();
     if (now - lookedAt < PAUSE) return null;
     lookedAt = now;

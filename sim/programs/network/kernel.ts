@@ -4,7 +4,7 @@ import type { MachinePlan } from '../../scenario/index.ts';
 import { planFor } from '../inside/harsh.ts';
 import { findListener } from '../inside/net/ports.ts';
 import { PROBE, type Item, type Opening, type Part } from '../inside/part.ts';
-import type { Life } from '../life.ts';
+import type { Incarnation } from '../incarnation.ts';
 
 type Message = AnyMessage & { readonly items?: readonly Item[]; readonly got?: number };
 
@@ -28,7 +28,7 @@ export const kernel: Kernel = {
   whilePaused(message: Message, state) {
     const { items = [] } = message;
     const opening = openingIn(items) as Opening;
-    const { life } = state as { readonly life: Life };
+    const { life } = state as { readonly life: Incarnation };
     const back = reversed(message);
     if (findListener(life.servers(), opening) === undefined) {
       return { reply: { type: 'Reset', stream: { ...back, reset: true } } };

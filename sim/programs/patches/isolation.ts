@@ -44,8 +44,8 @@ function changesOf(it: Running): Changes {
   }
   return own;
 }
-function checksOf({ birth }: Running): Checks {
-  const program = birth.shared ?? birth;
+function checksOf({ startOptions }: Running): Checks {
+  const program = startOptions.shared ?? startOptions;
   if (!checks.has(program)) checks.set(program, { start: 5, later: 50 });
   return checks.get(program) as Checks;
 }
@@ -74,7 +74,7 @@ export function enter(it: Running): void {
   if (entered !== null) leave(entered);
   entered = it;
   const own = changesOf(it);
-  const keeper = it.birth.shared?.keeper ?? it;
+  const keeper = it.startOptions.shared?.keeper ?? it;
   if (keeper !== it) {
     const { patches, settings } = changesOf(keeper);
     if (own.kind === 'start') own.settings = settings;
@@ -92,9 +92,9 @@ export function leave(it: Running, isChecked = false): void {
   own.kind = 'later';
   own.settings = exchangeSettings(own.hostSettings);
   for (const patch of own.patches) exchange(patch);
-  if (it.birth.isStandIn === true && !isChecked) return;
+  if (it.startOptions.isStandIn === true && !isChecked) return;
   unchecked.add(it);
-  if (isChecked || it === it.birth.shared?.keeper || checksOf(it)[kind]-- > 0) check(kind);
+  if (isChecked || it === it.startOptions.shared?.keeper || checksOf(it)[kind]-- > 0) check(kind);
 }
 
 /** Gives what has changed since the last check to the processes that may have changed it. */
@@ -102,7 +102,7 @@ function check(kind: Kind): void {
   const patches = undoChanges();
   for (const it of patches.length > 0 ? unchecked : []) {
     addPatches(changesOf(it), patches);
-    if (it === it.birth.shared?.keeper) continue;
+    if (it === it.startOptions.shared?.keeper) continue;
     checksOf(it).start = Infinity;
     if (kind === 'later' || unchecked.size > 1) checksOf(it).later = Infinity;
   }

@@ -1,5 +1,5 @@
 /** Replaces members of the host's objects: during a turn they are ours, otherwise unchanged. */
-import { turn } from '../turn.ts';
+import { runtime } from '../runtime.ts';
 
 export type Work = (this: unknown, ...given: unknown[]) => unknown;
 
@@ -16,11 +16,11 @@ export function during(
     configurable: true,
     enumerable: before?.enumerable ?? false,
     get(this: unknown) {
-      if (turn.current !== null) return ours();
+      if (runtime.current !== null) return ours();
       return before?.get === undefined ? value : before.get.call(this);
     },
     set(this: object, next: unknown) {
-      if (setOurs !== undefined && turn.current !== null) setOurs(next as never);
+      if (setOurs !== undefined && runtime.current !== null) setOurs(next as never);
       else if (this === owner) value = next;
       else {
         const how = { value: next, writable: true, configurable: true, enumerable: true };
@@ -37,7 +37,7 @@ export function swap(owner: object, name: PropertyKey, ours: Work): void {
   if (typeof real !== 'function') return;
   const swapped = {
     [name](this: unknown, ...given: unknown[]) {
-      return turn.current === null ? real.apply(this, given) : ours.apply(this, given);
+      return runtime.current === null ? real.apply(this, given) : ours.apply(this, given);
     },
   }[name as string] as Work;
   for (const key of Reflect.ownKeys(real)) {

@@ -1,6 +1,6 @@
 /** The classes, prototypes and modules that all programs share, and how they were left. */
 import { types } from 'node:util';
-import { asNobody, turn } from '../turn.ts';
+import { asHost, runtime } from '../runtime.ts';
 
 /** Undefined: the property does not exist. */
 type Property = PropertyDescriptor | undefined;
@@ -95,8 +95,8 @@ export function undoChanges(): Patch[] {
 function watchOne(object: object): void {
   // An overlay keeps the changes of each program itself.
   const isOverlay = typeof object === 'object' && types.isProxy(object);
-  if (isOverlay || turn.sharedObjects.has(object) || Object.isFrozen(object)) return;
-  turn.sharedObjects.add(object);
+  if (isOverlay || runtime.sharedObjects.has(object) || Object.isFrozen(object)) return;
+  runtime.sharedObjects.add(object);
   snapshots.push(new Snapshot(object));
 }
 
@@ -125,5 +125,5 @@ function visit(module: object, depth: number): void {
 /** Watches a module with its classes and namespaces, from when a program can reach it. */
 export function watch(module: unknown): void {
   if (Object(module) !== module || visited.has(module as object)) return;
-  asNobody(() => visit(module as object, 1));
+  asHost(() => visit(module as object, 1));
 }

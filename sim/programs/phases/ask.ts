@@ -1,7 +1,7 @@
 /** Puts questions to a copy of a stand-in. The run does not notice, and its trace has none. */
 import type { Effects, AnyMessage, Plain, World } from '../../engine/index.ts';
 import { momentOf, type Input, type Moment } from '../history.ts';
-import type { Life } from '../life.ts';
+import type { Incarnation } from '../incarnation.ts';
 import { checkSimulated } from '../not-simulated.ts';
 import { isolated } from '../patches/isolation.ts';
 import type { ProgramState } from '../protocol.ts';
@@ -12,7 +12,7 @@ export class QuestionError extends Error {}
 const PATIENCE_MS = 30_000;
 
 export class Asked {
-  readonly life: Life;
+  readonly life: Incarnation;
   private readonly id: string;
   private moment: Moment;
 
@@ -35,13 +35,13 @@ export class Asked {
       const passedMs = Math.max(0, wakeAt - this.moment.steady);
       const { wall, steady } = this.moment;
       this.moment = { ...this.moment, wall: wall + passedMs, steady: steady + passedMs };
-      const deeds = isolated(() => this.life.take(input, this.moment));
-      checkSimulated({ life: this.life, shown: deeds.shown ?? {} }, deeds.end, this.id);
-      const [kind, text = ''] = deeds.reports.at(-1) ?? [];
+      const outputs = isolated(() => this.life.take(input, this.moment));
+      checkSimulated({ life: this.life, shown: outputs.shown ?? {} }, outputs.end, this.id);
+      const [kind, text = ''] = outputs.reports.at(-1) ?? [];
       if (kind === 'answer') return JSON.parse(text);
       if (kind === 'refusal') throw new QuestionError(`${this.id}: ${text}`);
       // After a wake-up a process always says when it wants the next one, unless it wants none.
-      wakeAt = deeds.wakeAt ?? (input.kind === 'wake' ? Infinity : wakeAt);
+      wakeAt = outputs.wakeAt ?? (input.kind === 'wake' ? Infinity : wakeAt);
       input = { kind: 'wake' };
     }
     throw new QuestionError(`${this.id} does not answer; does the query wait for a lock?`);

@@ -4,5 +4,5 @@ import type { Shared } from '../inside/running.ts';
 
 export function asClient(ready: Ready): Ready {
   const { main } = (ready.shared as Shared).sources;
-  return { ...ready, program: () => ready.realm.doors.runClient(main) };
+  return { ...ready, program: () => ready.realm.inside.runClient(main) };
 }

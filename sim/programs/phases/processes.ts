@@ -6,12 +6,12 @@ import type { Memory } from '../history.ts';
 import type { Ready } from '../host.ts';
 import type { HostPlan } from '../inside/harsh.ts';
 import type { End } from '../inside/part.ts';
-import type { Birth } from '../inside/running.ts';
-import { Life } from '../life.ts';
+import type { StartOptions } from '../inside/running.ts';
+import { Incarnation } from '../incarnation.ts';
 import { readyPortOf, type Role } from './state.ts';
 
 /** The part of a seat that decides what starts. */
-interface Seat extends Pick<Birth, 'id' | 'env' | 'args' | 'hosts'> {
+interface Seat extends Pick<StartOptions, 'id' | 'env' | 'args' | 'hosts'> {
   readonly versions: readonly Ready[];
   readonly role?: Role;
   readonly pipe?: unknown;
@@ -27,14 +27,14 @@ interface Place {
 /** By the id of a life, because a state holds only data. */
 const places = new WeakMap<object, Place & { readonly before: NonNullable<Ready['before']> }>();
 
-export const placeOf = (life: Life): Place => places.get(life.id) as Place;
+export const placeOf = (life: Incarnation): Place => places.get(life.id) as Place;
 
 export function begin(
   place: Place,
   disk: Disk,
   plan: HostPlan,
   effects: Effects<AnyMessage, never>,
-): Life {
+): Incarnation {
   const { id, versions, env, hosts, pipe, role } = place.seat;
   const args = role?.prepared?.args ?? place.seat.args;
   const last = versions[Math.min(effects.version ?? 0, versions.length - 1)] as Ready;
@@ -42,16 +42,25 @@ export function begin(
   const { realm, given, ...ready } = before[place.step] ?? last;
   const seed = effects.choose(0x1_0000_0000);
   const harsh = ready.isStandIn === true ? withoutDiskBehaviours(plan) : plan;
-  const birth = { ...ready, id, env, args, hosts, seed, harsh, disk: diskAtStart(disk, harsh) };
+  const startOptions = {
+    ...ready,
+    id,
+    env,
+    args,
+    hosts,
+    seed,
+    harsh,
+    disk: diskAtStart(disk, harsh),
+  };
   const { incarnation = 0 } = effects;
   const more = { ...given, incarnation, isPiped: pipe !== undefined, ...readyPortOf(role) };
-  const life = Life.begin(realm, place.memory, { ...birth, ...more });
+  const life = Incarnation.begin(realm, place.memory, { ...startOptions, ...more });
   places.set(life.id, { ...place, before });
   return life;
 }
 
 /** The index of the process that starts after this one has ended; null if the command is over. */
-export function stepAfter(life: Life, { code }: Pick<End, 'code'>): number | null {
+export function stepAfter(life: Incarnation, { code }: Pick<End, 'code'>): number | null {
   const { before = [], step = 0 } = places.get(life.id) ?? {};
   const next = code === 0 ? step + 1 : (before[step]?.onFailure ?? Infinity);
   return next <= before.length ? next : null;

@@ -1,9 +1,9 @@
 /** Where a node is in its start-up: waiting for others, starting, or ready. */
 import { CLIENT, type ProgramConfig } from '../../scenario/index.ts';
 import type { StoredDisk } from '../disk/stored.ts';
-import type { Deeds } from '../history.ts';
+import type { Outputs } from '../history.ts';
 import type { End } from '../inside/part.ts';
-import type { Birth } from '../inside/running.ts';
+import type { StartOptions } from '../inside/running.ts';
 import { Operations, type Report } from '../operations.ts';
 
 export interface Role {
@@ -55,7 +55,7 @@ export function firstPhase(
   };
 }
 
-export function readyPortOf(role: Role | undefined): Pick<Birth, 'readyPort'> {
+export function readyPortOf(role: Role | undefined): Pick<StartOptions, 'readyPort'> {
   if (role?.ready === 'listens') return { readyPort: 0 };
   return typeof role?.ready === 'object' && 'port' in role.ready
     ? { readyPort: role.ready.port }
@@ -66,7 +66,7 @@ export function healthUrlOf(role: Role | undefined): string | null {
   return typeof role?.ready === 'object' && 'url' in role.ready ? role.ready.url : null;
 }
 
-export function advancePhase(state: PhaseState, { reports, isListening, said }: Deeds): void {
+export function advancePhase(state: PhaseState, { reports, isListening, said }: Outputs): void {
   for (const report of reports) state.reports?.add(report);
   if (state.phase !== 'starting') return;
   const line = said.at(-1);

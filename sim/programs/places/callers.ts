@@ -4,8 +4,8 @@
  */
 import { promiseHooks } from 'node:v8';
 import type { Call } from '../inside/timer-queue.ts';
-import type { Life } from '../life.ts';
-import { turn } from '../turn.ts';
+import type { Incarnation } from '../incarnation.ts';
+import { runtime } from '../runtime.ts';
 import { callSites, frameOf, isOwn } from '../waits.ts';
 
 /** Places such as `worker.ts:12`, the innermost first; empty: no code of the user is involved. */
@@ -25,7 +25,7 @@ const MOST_STACKS = 40_000;
 const NONE: Callers = [];
 
 /** One entry for each input of the life, in order. */
-export function findCallers(life: Life): InputCallers[] {
+export function findCallers(life: Incarnation): InputCallers[] {
   const inputs: InputCallers[] = [];
   const origins = new WeakMap<Promise<unknown>, Callers>();
   /** The origin of the promise reaction, tick or timer that is running. */
@@ -59,7 +59,7 @@ export function findCallers(life: Life): InputCallers[] {
     };
   };
   const init = (promise: Promise<unknown>) => {
-    const it = turn.current;
+    const it = runtime.current;
     if (it === null) return;
     origins.set(promise, origin(init));
     if (it.bound === bound) return;
@@ -81,14 +81,14 @@ export function findCallers(life: Life): InputCallers[] {
       if (isDirect && callers !== undefined) inputs.at(-1)?.settled.push(callers);
     },
   }) as () => void;
-  turn.onSocketUse = onSocketUse;
+  runtime.onSocketUse = onSocketUse;
   try {
     life.replay(() => {
       inputs.push({ writes: [], settled: [] });
       isDirect = true;
     });
   } finally {
-    turn.onSocketUse = null;
+    runtime.onSocketUse = null;
     stop();
   }
   return inputs;

@@ -5,7 +5,7 @@ import { BundleError } from '../code/index.ts';
 import { installedVersion, missingPeer } from '../stand-ins/peers.ts';
 import type { ServerSettings } from '../stand-ins/postgres-server/start.ts';
 import { postgresOptions, type PostgresSettings } from '../stand-ins/postgres/options.ts';
-import { turn } from '../turn.ts';
+import { runtime } from '../runtime.ts';
 import { hash, ServerError } from './cache.ts';
 import { findInstallation, HOW_TO_INSTALL, type Installation } from './installation.ts';
 import { setups } from './after-setup.ts';
@@ -102,7 +102,7 @@ function real(
   } catch (error) {
     throw error instanceof ServerError ? new BundleError(`postgres: ${error.message}`) : error;
   }
-  turn.takeStep = takeStep;
+  runtime.takeStep = takeStep;
   const engine = `Postgres ${installation.version}`;
   const served: ServerSettings = {
     port,

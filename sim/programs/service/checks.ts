@@ -11,7 +11,7 @@ import { Recovery } from './recovery.ts';
  * dependency is down. An uncaught error in a running service is neither.
  */
 class NoExit extends ServiceMonitor {
-  protected afterTurn(world: World, node: NodeView): Finding | null {
+  protected afterTick(world: World, node: NodeView): Finding | null {
     const state = stateOf(node);
     const process = this.processes.get(node.index);
     if (!state?.ended || process === undefined || world.isStarting) return null;
@@ -35,7 +35,7 @@ const SLOW_US = 1_000_000;
 class NoHang extends ServiceMonitor {
   judged = false;
 
-  protected afterTurn(): null {
+  protected afterTick(): null {
     return null;
   }
 
@@ -76,7 +76,7 @@ class GracefulShutdown extends ServiceMonitor {
   /** Makes a search aim faults at the moments at which a request is in flight. */
   reached = 0;
 
-  protected afterTurn(world: World, { id }: NodeView, requests: readonly Seen[]): Finding | null {
+  protected afterTick(world: World, { id }: NodeView, requests: readonly Seen[]): Finding | null {
     const { now, lastFaultAt, eventIndex } = world;
     if (requests.some((one) => one.outcome === 'open' && one.event === eventIndex)) this.reached++;
     const fault = world.lastFault as { kind: string; nodes?: readonly string[] } | null;

@@ -1,7 +1,7 @@
 /** Finds out which line of the user's code is behind the end of a process, by replaying it. */
 import { EventEmitter } from 'node:events';
-import type { Life } from '../life.ts';
-import { turn } from '../turn.ts';
+import type { Incarnation } from '../incarnation.ts';
+import { runtime } from '../runtime.ts';
 import { callSites, frameOf, isOwn } from '../waits.ts';
 
 export interface Exit {
@@ -15,7 +15,7 @@ const FRAMES = 30;
 
 type Method = (this: EventEmitter, ...given: unknown[]) => unknown;
 
-export function findExit(life: Life): Exit {
+export function findExit(life: Incarnation): Exit {
   const statics = EventEmitter as unknown as { init: Method };
   const prototype = EventEmitter.prototype as unknown as { emit: Method };
   const [{ init }, { emit }] = [statics, prototype];
@@ -31,7 +31,7 @@ export function findExit(life: Life): Exit {
     if (given[0] === 'error' && this.listenerCount('error') === 0) unheard = this;
     return emit.apply(this, given);
   };
-  turn.onExit = function record() {
+  runtime.onExit = function record() {
     exited ??= callSites(record, FRAMES);
   };
   try {
@@ -39,7 +39,7 @@ export function findExit(life: Life): Exit {
   } finally {
     statics.init = init;
     prototype.emit = emit;
-    turn.onExit = null;
+    runtime.onExit = null;
   }
   const emitter = exited === undefined ? unheard : undefined;
   const sites = emitter === undefined ? exited : created.get(emitter);

@@ -1,6 +1,6 @@
 /** The base of the service checks: follows each process of the user's and its open requests. */
 import type { Finding, Monitor, NodeView, World } from '../../engine/index.ts';
-import type { Life } from '../life.ts';
+import type { Incarnation } from '../incarnation.ts';
 import type { ProgramState } from '../protocol.ts';
 import type { Request } from './requests.ts';
 
@@ -18,7 +18,7 @@ export interface Seen extends Request {
 }
 
 export interface Process {
-  readonly life: Life;
+  readonly life: Incarnation;
   readonly version: number;
   readonly open: readonly Seen[];
   readonly hasListened: boolean;
@@ -34,13 +34,13 @@ export abstract class ServiceMonitor implements Monitor {
     const before = this.processes.get(node);
     const life = stateOf(world.nodes[node])?.life;
     // The engine takes a node down within the event in which its stopped process exits.
-    const turn = life === undefined ? before?.life.finalTurn : life.lastTurn;
+    const tick = life === undefined ? before?.life.finalTick : life.lastTick;
     const current = life ?? before?.life;
     if (current?.isUserCode !== true) return null;
     const same = before?.life.id === current.id ? before : undefined;
     const version = life?.version ?? Infinity;
     if (same?.version === version) return null;
-    const requests = (turn?.requests ?? []).map((request): Seen => {
+    const requests = (tick?.requests ?? []).map((request): Seen => {
       const known = same?.open.find(({ id }) => id === request.id);
       return { at: world.now, event: world.eventIndex, ...known, ...request };
     });
@@ -48,14 +48,14 @@ export abstract class ServiceMonitor implements Monitor {
       life: current,
       version,
       open: requests.filter(({ outcome }) => outcome === 'open' && life !== undefined),
-      hasListened: same?.hasListened === true || turn?.hasServer === true,
+      hasListened: same?.hasListened === true || tick?.hasServer === true,
       isFirst: same?.isFirst ?? before === undefined,
     };
     this.processes = new Map(this.processes).set(node, process);
-    return this.afterTurn(world, world.nodes[node] as NodeView, requests);
+    return this.afterTick(world, world.nodes[node] as NodeView, requests);
   }
 
-  protected abstract afterTurn(
+  protected abstract afterTick(
     world: World,
     node: NodeView,
     requests: readonly Seen[],

@@ -33,9 +33,9 @@ export class Recovery extends ServiceMonitor {
   /** For each node that has listened: since when it does not, or null while it does. */
   private deafSince: ReadonlyMap<number, number | null> = new Map();
 
-  protected afterTurn({ now }: World, node: NodeView, requests: readonly Seen[]): null {
+  protected afterTick({ now }: World, node: NodeView, requests: readonly Seen[]): null {
     const { index } = node;
-    const listens = stateOf(node)?.life.lastTurn.hasServer === true;
+    const listens = stateOf(node)?.life.lastTick.hasServer === true;
     const since = this.deafSince.get(index);
     if (listens ? since !== null : since === null) {
       this.deafSince = new Map(this.deafSince).set(index, listens ? null : now);

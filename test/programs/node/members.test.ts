@@ -46,15 +46,15 @@ const walk = (subjects: readonly string[]) => `
 
 test('no member of a module is absent', async ({ skip }) => {
   if (!process.versions.node.startsWith('20.')) skip('programs see the API of Node 20');
-  const { doors } = await theRealm();
-  const text = walk([...doors.simulatedNames.map((name) => `require('${name}')`), ...SAMPLES]);
+  const { inside } = await theRealm();
+  const text = walk([...inside.simulatedNames.map((name) => `require('${name}')`), ...SAMPLES]);
   const flags = ['--no-warnings', '-e', `const IS_SIMULATED = false; ${text}`];
   const real = execFileSync(process.execPath, flags, { encoding: 'utf8' }).trim().split('\n');
   const { said, violation } = await runPrograms({ one: `const IS_SIMULATED = true; ${text}` });
   expect(violation).toBe(null);
   const parse = (line: string) => JSON.parse(line.replace(/^one: /, '')) as [string, string[]];
   const ours = new Map(said.map(parse));
-  expect(real).toHaveLength(doors.simulatedNames.length + SAMPLES.length);
+  expect(real).toHaveLength(inside.simulatedNames.length + SAMPLES.length);
   const absent = real
     .map(parse)
     .flatMap(([subject, names]) =>

@@ -1,7 +1,7 @@
 /** node:crypto with randomness from the node's seed, and threads that take simulated time. */
 import crypto from 'node:crypto';
 import { promisify } from 'node:util';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { afterWork, cost, promisedWork } from '../modules/thread-pool.ts';
 import { refusing } from '../refusal.ts';
 import { expectFunction } from '../wrong-argument.ts';

@@ -1,6 +1,6 @@
 /** Keys and signatures whose chance comes from the node's seed: OpenSSL cannot be given one. */
 import crypto, { type JsonWebKey, type KeyObject } from 'node:crypto';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { refusal } from '../refusal.ts';
 
 export interface KeyOptions {

@@ -1,7 +1,7 @@
 /** The functions of `fs` that read and set the attributes of a file. */
 import { constants } from 'node:fs';
 import { record, updateInode, type Inode } from '../../disk/disk.ts';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { descriptorOf, integer, modeOf, pathOf, timeOf, type Options } from './arguments.ts';
 import { fileError } from './errors.ts';
 import { inodeBehind } from './files.ts';

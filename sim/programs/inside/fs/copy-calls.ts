@@ -2,7 +2,7 @@
 import { constants } from 'node:fs';
 import { posix } from 'node:path';
 import { updateInode, type Inode } from '../../disk/disk.ts';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { expectFunction, wrongType } from '../wrong-argument.ts';
 import { boolean, flagsOf, integer, pathOf, type Options } from './arguments.ts';
 import { fileError, nodeError, withBothPaths } from './errors.ts';

@@ -3,7 +3,7 @@ import { constants } from 'node:fs';
 import { readInto, withBytes, withSize, type Content } from '../../disk/content.ts';
 import { inodeOf, record, updateInode, type Inode } from '../../disk/disk.ts';
 import { cleanData, withContent, withFailedSync, writtenBack } from '../../disk/file-data.ts';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { SYNC_FLAGS, type Transfer } from './arguments.ts';
 import { fileError } from './errors.ts';
 import { contentOf, countOpen, create, expectSpace, locate, now } from './tree.ts';

@@ -1,7 +1,7 @@
 /** The functions of `fs` that make, list, move and remove names. */
 import { posix } from 'node:path';
 import type { Inode } from '../../disk/disk.ts';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { wrongType } from '../wrong-argument.ts';
 import { boolean, encoded, integer, modeOf, optionsOf, pathOf, type Options } from './arguments.ts';
 import { fileError, nodeError, withBothPaths } from './errors.ts';

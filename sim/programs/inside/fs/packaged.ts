@@ -1,14 +1,14 @@
 /** The files of a program's project, below /app. Nothing else of the host can be read. */
 import fs from 'node:fs';
 import { contentOf, type Content } from '../../disk/content.ts';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 
 const ROOT = '/app/';
 
 /** The places on the host that a path below /app may mean. */
 function placesOf(path: string): readonly string[] {
   const rest = path.slice(ROOT.length);
-  const { folders } = running().birth;
+  const { folders } = running().startOptions;
   const isPackaged = /^node_modules(?:\/|$)/.test(rest);
   return (isPackaged ? folders : folders.slice(0, 1)).map((one) => `${one}/${rest}`);
 }

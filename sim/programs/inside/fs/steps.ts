@@ -2,7 +2,7 @@
  * Each function of `fs` is written once, as a generator that checks its arguments and then yields
  * before each system call. The synchronous, callback and promise forms run it in different ways.
  */
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { drawDelay } from '../modules/thread-pool.ts';
 import { setImmediate } from '../timers.ts';
 import { expectFunction } from '../wrong-argument.ts';

@@ -3,7 +3,7 @@ import type { Content } from '../../disk/content.ts';
 import { addInode, dropInode, entriesIn, entryOf, inodeOf, ROOT } from '../../disk/disk.ts';
 import { setEntry, updateInode, type Edit, type Inode, type Kind } from '../../disk/disk.ts';
 import { changeNames } from '../../disk/names.ts';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { fileError } from './errors.ts';
 import { packagedContent, packagedKind, packagedNames } from './packaged.ts';
 import { reportChange } from './watchers.ts';

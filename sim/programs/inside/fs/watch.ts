@@ -1,7 +1,7 @@
 /** `fs.watch`. Only the program itself changes its disk, so it sees its own changes. */
 import { EventEmitter, on } from 'node:events';
 import { posix } from 'node:path';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { perProcess } from '../overlay.ts';
 import { setImmediate } from '../timers.ts';
 import { pathOf } from './arguments.ts';

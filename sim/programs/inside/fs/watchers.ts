@@ -1,5 +1,5 @@
 /** The open watchers of `fs.watch`, to which the system calls report their changes. */
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 
 export interface Change {
   readonly kind: 'rename' | 'change';

@@ -2,7 +2,7 @@
 import { EventEmitter } from 'node:events';
 import { constants, getDefaultSettings } from 'node:http2';
 import { addAbortSignal } from 'node:stream';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import type { Socket } from '../net/index.ts';
 import { refusing } from '../refusal.ts';
 import { setImmediate } from '../timers.ts';

@@ -1,5 +1,5 @@
 /** process.emitWarning */
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { expectType, wrongType } from '../wrong-argument.ts';
 
 interface Details {

@@ -1,7 +1,7 @@
 /** node:dgram: datagrams are messages of the engine, which may lose, double and reorder them. */
 import { EventEmitter } from 'node:events';
 import type { NodeId } from '../../../engine/index.ts';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import type { Options } from '../net/arguments.ts';
 import { networkError } from '../net/errors.ts';
 import { DELAY_MS } from '../net/loopback.ts';

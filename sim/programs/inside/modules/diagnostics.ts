@@ -1,7 +1,7 @@
 /** node:diagnostics_channel. Channels serve the whole process: a program hears only itself. */
 import channels, { type Channel } from 'node:diagnostics_channel';
 import { swap, type Work } from '../../patches/swap.ts';
-import { running, turn } from '../../turn.ts';
+import { running, runtime } from '../../runtime.ts';
 import { ownHook } from '../async-context.ts';
 import { perProcess } from '../overlay.ts';
 import { expectFunction } from '../wrong-argument.ts';
@@ -66,7 +66,7 @@ function patchActive(prototype: object): void {
   Object.defineProperty(prototype, 'hasSubscribers', {
     configurable: true,
     get(this: Channel) {
-      if (turn.current === null) return true;
+      if (runtime.current === null) return true;
       const attached = findAttached(this);
       return attached !== undefined && attached.listeners.length + attached.stores.size > 0;
     },

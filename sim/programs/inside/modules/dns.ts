@@ -8,7 +8,7 @@ import { addressesOf, isLoopback, lookUp, ownerOf } from '../net/names.ts';
 import { perProcess } from '../overlay.ts';
 import { advise } from '../refusal.ts';
 import { expectType, wrongValue } from '../wrong-argument.ts';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { cost, promisedWork } from './thread-pool.ts';
 
 type Callback = (error: unknown, ...found: unknown[]) => void;

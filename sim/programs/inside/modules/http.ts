@@ -2,7 +2,7 @@
 import http, { type RequestOptions } from 'node:http';
 import https from 'node:https';
 import { inherits } from 'node:util';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { makeListener, net, type Server as Listening, type Socket } from '../net/index.ts';
 import { overlay } from '../overlay.ts';
 import { secure, tls } from '../tls/index.ts';

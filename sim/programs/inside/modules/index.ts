@@ -14,7 +14,7 @@ import tty from 'node:tty';
 import url from 'node:url';
 import util from 'node:util';
 import zlib from 'node:zlib';
-import * as turns from '../../turn.ts';
+import * as runtimeModule from '../../runtime.ts';
 import { asyncHooksModule } from '../async-context.ts';
 import { simulatedConsole } from '../console.ts';
 import { fsModule, fsPromises } from '../fs/index.ts';
@@ -107,12 +107,12 @@ for (const name of ['crypto', 'dns', 'fs', 'net', 'os', 'tls']) {
 
 /** A module of Node; undefined: none has that name. */
 export function find(name: string): unknown {
-  if (name === 'schism:turn') return turns;
+  if (name === 'schism:runtime') return runtimeModule;
   // Without its prefix this is a package.
   if (name === 'sqlite') return undefined;
   const id = name.startsWith('node:') ? name.slice(5) : name;
   const found = id === 'stream/web' ? webStreams() : modules.get(id);
-  turns.turn.watch(found);
+  runtimeModule.runtime.watch(found);
   return found ?? refusedModule(id);
 }
 

@@ -2,7 +2,7 @@
 import module from 'node:module';
 import { posix } from 'node:path';
 import vm from 'node:vm';
-import { running, turn } from '../../turn.ts';
+import { running, runtime } from '../../runtime.ts';
 import { Loader, lookupPaths } from '../loader.ts';
 import { advise, refusing } from '../refusal.ts';
 
@@ -21,7 +21,7 @@ function Module(this: object, id = '', parent?: object): void {
   Object.assign(this, { ...place, exports: {}, loaded: false, children: [], paths: [] });
 }
 const requireFor = (parent?: Partial<Loaded> | null) =>
-  createRequire(parent?.filename || running().birth.file);
+  createRequire(parent?.filename || running().startOptions.file);
 Object.assign(Module.prototype as object, {
   require(this: Loaded, name: string) {
     return requireFor(this)(name);
@@ -66,7 +66,7 @@ function createContext(sandbox: Sandbox = {}, options?: object): Sandbox {
 
 class Script extends vm.Script {
   override runInThisContext(options?: object): unknown {
-    return this.runInContext(turn.context, options);
+    return this.runInContext(runtime.context, options);
   }
   override runInNewContext(sandbox?: Sandbox, options?: object): unknown {
     return this.runInContext(createContext(sandbox), options);
@@ -80,9 +80,9 @@ export const vmModule = {
   createScript: (code: string, options?: object) => new Script(code, options),
   ...refusing('vm', 'measureMemory', 'all simulated programs share one real heap'),
   runInThisContext: (code: string, options?: object): unknown =>
-    vm.runInContext(code, turn.context, options),
+    vm.runInContext(code, runtime.context, options),
   runInNewContext: (code: string, sandbox?: Sandbox, options?: object): unknown =>
     vm.runInContext(code, createContext(sandbox), options),
   compileFunction: (code: string, names: string[] = [], options: object = {}) =>
-    vm.compileFunction(code, names, { parsingContext: turn.context, ...options }),
+    vm.compileFunction(code, names, { parsingContext: runtime.context, ...options }),
 };

@@ -2,7 +2,7 @@
 import os from 'node:os';
 import perfHooks from 'node:perf_hooks';
 import v8 from 'node:v8';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { ownAddress } from '../net/index.ts';
 import { ownHook } from '../async-context.ts';
 import { perProcess } from '../overlay.ts';

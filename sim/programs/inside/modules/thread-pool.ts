@@ -1,5 +1,5 @@
 /** Work that Node gives to its threads (files, crypto, zlib, DNS) takes a random time. */
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { setImmediate } from '../timers.ts';
 
 /** How much longer than a system call some work takes. */

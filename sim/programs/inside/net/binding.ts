@@ -1,5 +1,5 @@
 /** Gives a server its address and port, or its path. */
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import type { Listening } from '../running.ts';
 import { isGiven, type Options } from './arguments.ts';
 import { networkError } from './errors.ts';
@@ -25,7 +25,7 @@ export function bind(server: Listening, { host, port, path, ipv6Only }: Options)
     return { key: path, address: path };
   }
   // The real services have a socket for each family, and so see IPv4 addresses as they are.
-  const found = addressesOf(host || (it.birth.isStandIn === true ? ANY_4 : ANY));
+  const found = addressesOf(host || (it.startOptions.isStandIn === true ? ANY_4 : ANY));
   if (!Array.isArray(found)) return found as Error;
   const address = found[0] as string;
   const own = address === ANY && ipv6Only === true ? ANY_6 : bindable(address);

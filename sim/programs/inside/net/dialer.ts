@@ -1,6 +1,6 @@
 /** One call of connect(): looks the name up, and tries its addresses in turn. */
 import { isIP } from 'node:net';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { perProcess } from '../overlay.ts';
 import type { Opening } from '../part.ts';
 import type { Timer } from '../timer-queue.ts';
@@ -128,7 +128,7 @@ export class Dialer {
     const localAddress = to === undefined ? ownAddress() : sourceOf(it.id, to);
     const ends = { remoteAddress: to ?? address, remotePort: port, localAddress, localPort };
     const isFree = to !== undefined && findListener(it.servers, { port, to }) === undefined;
-    const far = isFree ? it.birth.hosts.forward?.(port) : null;
+    const far = isFree ? it.startOptions.hosts.forward?.(port) : null;
     const keepsAddress = to !== undefined && far?.isLocal !== false;
     const opening = { port: far?.port ?? port, from: localPort, ...(keepsAddress && { to }) };
     socket.open(far?.node ?? peer, opening, ends);

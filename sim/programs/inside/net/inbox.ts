@@ -1,5 +1,5 @@
 /** A connection's receive buffer: the chunks that it gives to the socket need not be writes. */
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import type { Occasion } from '../harsh.ts';
 import type { Timer } from '../timer-queue.ts';
 import { setImmediate } from '../timers.ts';
@@ -152,6 +152,6 @@ const mayShiftTime = (): boolean => running().harsh.isOn('late_chunks');
 
 /** Stand-ins are not under test, so they are spared the cost. */
 function occasionOf(behaviour: 'joined_writes' | 'split_writes', odds: number): Occasion | null {
-  const { harsh, birth } = running();
-  return birth.isStandIn === true ? null : harsh.occasion(behaviour, odds);
+  const { harsh, startOptions } = running();
+  return startOptions.isStandIn === true ? null : harsh.occasion(behaviour, odds);
 }

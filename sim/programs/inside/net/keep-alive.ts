@@ -3,7 +3,7 @@
  * needs no answer: the engine ends the connection if the probe cannot get through, and a machine
  * that does not know the connection resets it.
  */
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import type { Timer } from '../timer-queue.ts';
 import type { SocketEnd } from './socket-end.ts';
 

@@ -3,7 +3,7 @@
  * and in order. Nothing is acknowledged but the bytes for which a writer may wait.
  */
 import type { NodeId, OpenStream } from '../../../engine/index.ts';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { PROBE, type Item, type Opening, type Part } from '../part.ts';
 import { networkError } from './errors.ts';
 import { Inbox } from './inbox.ts';

@@ -1,6 +1,6 @@
 /** What a program says to itself stays on its machine: no network delays, loses or cuts it. */
 import type { NodeId } from '../../../engine/index.ts';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import type { Part } from '../part.ts';
 
 /** In milliseconds: time passes, so that two sockets that answer each other never stop it. */

@@ -1,7 +1,7 @@
 /** From names to addresses and back: a node's name is its host name. */
 import { isIP } from 'node:net';
 import type { NodeId } from '../../../engine/index.ts';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { lookupError, notFound } from './errors.ts';
 import { ANY, ANY_4, OWN } from './ports.ts';
 
@@ -33,7 +33,7 @@ export function lookUp(host: string): readonly string[] | LookupFailure {
   const target = (one: string) => dns?.aliases.find(([alias]) => alias.toLowerCase() === one)?.[1];
   const address = addressOf(target(name) ?? name);
   if (address !== null) return [address];
-  const nodes = running().birth.hosts.nodesNamed?.(name) ?? [];
+  const nodes = running().startOptions.hosts.nodesNamed?.(name) ?? [];
   if (nodes.length === 0) return 'ENOTFOUND';
   // Like Docker's name server, which spreads clients over the replicas of a service.
   const first = nodes.length === 1 ? 0 : running().random32() % nodes.length;
@@ -52,18 +52,18 @@ export function addressesOf(host: string, family = 0): readonly string[] | Error
 
 /** A node's address now: each `new-address` fault counts up its second number. */
 function addressOf(node: NodeId): string | null {
-  const { birth, dns } = running();
-  const first = birth.hosts.address(node.toLowerCase());
+  const { startOptions, dns } = running();
+  const first = startOptions.hosts.address(node.toLowerCase());
   const moves = dns?.moved.filter((one) => one.toLowerCase() === node.toLowerCase()).length ?? 0;
   return first === null || moves === 0 ? first : first.replace('10.0.', `10.${moves % 256}.`);
 }
 
 /** The node that has an address; null: none in this cluster. */
 export function ownerOf(given: string): NodeId | null {
-  const { birth, id } = running();
+  const { startOptions, id } = running();
   const address = unmapped(given);
   if (isLoopback(address) || address === ANY_4 || address === ANY) return id;
-  const node = birth.hosts.node(address.replace(/^10\.\d+\./, '10.0.'));
+  const node = startOptions.hosts.node(address.replace(/^10\.\d+\./, '10.0.'));
   return node !== null && addressOf(node) === address ? node : null;
 }
 

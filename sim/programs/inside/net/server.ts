@@ -1,7 +1,7 @@
 /** Servers: what listens is found by its port when a connection opens. */
 import { EventEmitter } from 'node:events';
 import type { NodeId } from '../../../engine/index.ts';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { needsReset, type Opening, type Part } from '../part.ts';
 import type { Listening } from '../running.ts';
 import { refuseOptions } from '../refusal.ts';

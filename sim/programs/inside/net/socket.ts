@@ -1,6 +1,6 @@
 /** net.Socket over streams of the engine. */
 import { addAbortSignal, Duplex } from 'node:stream';
-import { running, turn } from '../../turn.ts';
+import { running, runtime } from '../../runtime.ts';
 import type { Opening } from '../part.ts';
 import { refuseOptions } from '../refusal.ts';
 import type { Timer } from '../timer-queue.ts';
@@ -73,7 +73,7 @@ export class Socket extends Duplex {
     }
     this.connecting = true;
     if (options.signal) addAbortSignal(options.signal, this);
-    turn.onSocketUse?.(this.link);
+    runtime.onSocketUse?.(this.link);
     if (options.keepAlive === true) this.setKeepAlive(true, options.keepAliveInitialDelay);
     if (options.timeout !== undefined) this.setTimeout(options.timeout);
     const dialer = (this.dialer = new Dialer(this, options));
@@ -156,7 +156,7 @@ export class Socket extends Duplex {
     return false;
   }
   override _write(chunk: Buffer | string, encoding: BufferEncoding, done: Done): void {
-    turn.onSocketUse?.(this.link);
+    runtime.onSocketUse?.(this.link);
     if (this.connecting) {
       const message = 'Socket closed before the connection was established';
       const fail = () => done(coded('ERR_SOCKET_CLOSED_BEFORE_CONNECTION', message));

@@ -1,7 +1,7 @@
 /** bcrypt and argon2. The project's own package computes, outside the simulation. */
 import { createHash } from 'node:crypto';
 import { deserialize, serialize } from 'node:v8';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { ownMap } from '../fs/tree.ts';
 import { afterWork, cost } from '../modules/thread-pool.ts';
 import { refusal } from '../refusal.ts';
@@ -22,10 +22,10 @@ const withUndefined = (_key: string, value: unknown) =>
  * two salts of a run are equal, and later runs find their hashes already computed.
  */
 function nextSalt(key: string): string {
-  const { id, birth } = running();
+  const { id, startOptions } = running();
   const counts = ownMap<string, number>('salts');
   counts.set(key, (counts.get(key) ?? 0) + 1);
-  return `${id} ${birth.incarnation ?? 0} ${counts.get(key)} ${key}`;
+  return `${id} ${startOptions.incarnation ?? 0} ${counts.get(key)} ${key}`;
 }
 
 function compute(source: Source, name: string | null, given: readonly unknown[]): Result {

@@ -1,5 +1,5 @@
 /** The few published packages that get special treatment; docs/frameworks.md lists them. */
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { normalize } from '../net/arguments.ts';
 import { perProcess } from '../overlay.ts';
 import { refusal } from '../refusal.ts';
@@ -46,9 +46,9 @@ export function guardDriver(name: string, module: unknown, place: string): unkno
     return { ...real, promises: { ...real.promises, resolveSrv: refuse, resolve: refuse } };
   }
   const connect: Connect = (...given) => {
-    const { id, birth } = running();
+    const { id, startOptions } = running();
     const [{ host = '' }] = normalize(given);
-    const peer = birth.hosts.node(birth.hosts.address(host) ?? host);
+    const peer = startOptions.hosts.node(startOptions.hosts.address(host) ?? host);
     return peer === null || peer === id ? refuse() : real.connect(...given);
   };
   return { ...real, connect, createConnection: connect };

@@ -3,7 +3,7 @@
  * the lines go to standard output as pino wrote them.
  */
 import { EventEmitter } from 'node:events';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 
 export class ThreadStream extends EventEmitter {
   readonly ready = true;

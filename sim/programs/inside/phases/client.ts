@@ -1,6 +1,6 @@
 /** Calls the client function of a test again and again, and reports how its requests ended. */
-import { running } from '../../turn.ts';
-import { plain } from '../door.ts';
+import { running } from '../../runtime.ts';
+import { plain } from '../bridge.ts';
 import { evaluate } from '../loader.ts';
 import type { Source } from '../running.ts';
 

@@ -1,6 +1,6 @@
 /** The health check of `ready: { url }`. As under Docker, it runs on the program's own machine. */
 import type * as Http from 'node:http';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { find } from '../modules/index.ts';
 
 const FIRST_PAUSE_MS = 20;

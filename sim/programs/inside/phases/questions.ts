@@ -1,6 +1,6 @@
 /** Calls the handler that a stand-in has registered for a question of the test. */
 import type { Plain } from '../../../engine/index.ts';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 
 /** Reports the result as JSON, at once or in a later turn. Without a handler it is null. */
 export function ask(name: string, given: readonly Plain[]): void {

@@ -1,6 +1,6 @@
 /** `once` and `on` of node:events with promises of the realm: the host's own would stand still. */
 import events, { type EventEmitter } from 'node:events';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { expectInteger, expectSignal, expectType, wrongType } from '../wrong-argument.ts';
 
 type Listener = (...given: unknown[]) => void;

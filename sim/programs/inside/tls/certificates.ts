@@ -2,7 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import type * as Fs from 'node:fs';
 import { rootCertificates, type SecureContextOptions } from 'node:tls';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { fsModule } from '../fs/index.ts';
 import { refuseOptions } from '../refusal.ts';
 

@@ -3,7 +3,7 @@ import type { X509Certificate } from 'node:crypto';
 import type { Duplex } from 'node:stream';
 import { checkServerIdentity, type ConnectionOptions, type PeerCertificate } from 'node:tls';
 import type { TlsOptions } from 'node:tls';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { Socket } from '../net/socket.ts';
 import { refusing } from '../refusal.ts';
 import { parse, SecureContext, verify } from './certificates.ts';

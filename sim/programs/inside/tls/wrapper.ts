@@ -3,7 +3,7 @@ import { Duplex } from 'node:stream';
 import { Socket } from '../net/socket.ts';
 import { setImmediate } from '../timers.ts';
 
-/** Begins each line of a handshake; `words/stream.ts` leaves them out of stories. */
+/** Begins each line of a handshake; `decoders/stream.ts` leaves them out of stories. */
 const MARK = '\x16TLS';
 type Done = (error?: Error | null) => void;
 

@@ -11,7 +11,7 @@ import {
   WebSocket,
   fetch as realFetch,
 } from 'undici';
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 
 /** Each program has a pool of connections of its own. */
 function ownAgent(): Agent {

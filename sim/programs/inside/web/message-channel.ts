@@ -1,5 +1,5 @@
 /** MessageChannel within one program: what is sent is copied, and arrives a moment later. */
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { structuredClone } from '../structured-clone.ts';
 import { setImmediate } from '../timers.ts';
 

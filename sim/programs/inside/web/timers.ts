@@ -2,7 +2,7 @@
  * In the place of undici's own timers, which keep one coarse clock for the whole process: here
  * each program has its clock.
  */
-import { running } from '../../turn.ts';
+import { running } from '../../runtime.ts';
 import { clearTimeout, setTimeout } from '../timers.ts';
 import type { Call, Timer } from '../timer-queue.ts';
 

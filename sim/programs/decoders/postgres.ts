@@ -1,6 +1,6 @@
 /** The protocol of Postgres (version 3): queries by their text, answers by what they did. */
-import { bytesText, cut, joined, LONGEST_BODY, numberAt, shortText, textOf } from './saying.ts';
-import type { Reader, Saying } from './saying.ts';
+import { bytesText, cut, joined, LONGEST_BODY, numberAt, shortText, textOf } from './message.ts';
+import type { Reader, DecodedMessage } from './message.ts';
 
 const LONGEST_QUERY = 120;
 const STARTUP = 196_608;
@@ -34,7 +34,7 @@ function messages(data: string, tags: string): Message[] | null {
   return place === data.length && all.length > 0 ? all : null;
 }
 
-function greeting(data: string): Saying[] | null {
+function greeting(data: string): DecodedMessage[] | null {
   if (data.length < 8 || numberAt(data, 0, 4) !== data.length) return null;
   const code = numberAt(data, 4, 4);
   const name = { [STARTUP]: 'Startup', [TLS]: 'SSLRequest', [CANCEL]: 'Cancel' }[code];
@@ -42,7 +42,7 @@ function greeting(data: string): Saying[] | null {
   return [{ name, words: '', text: () => name, part: 'ask', isRoutine: code !== CANCEL }];
 }
 
-function question(all: readonly Message[] | null): Saying[] | null {
+function question(all: readonly Message[] | null): DecodedMessage[] | null {
   if (all === null) return null;
   const queries = all.flatMap(({ tag, body }) => {
     if (tag === 'Q') return [queryText(body)];
@@ -100,7 +100,7 @@ function valuesAt(body: string, start: number): string[] {
   return values;
 }
 
-function answer(all: readonly Message[] | null): Saying[] | null {
+function answer(all: readonly Message[] | null): DecodedMessage[] | null {
   if (all === null) return null;
   const results: string[] = [];
   let isError = false;

@@ -1,12 +1,12 @@
 /** HTTP/2 as it is simulated. Answers come in any order, so each frame is told with its stream. */
-import { LONGEST_BODY, shortText, type Reader, type Saying } from './saying.ts';
+import { LONGEST_BODY, shortText, type Reader, type DecodedMessage } from './message.ts';
 
 const FRAME = /^\{"type":"(SETTINGS|HEADERS|DATA|TRAILERS|RST_STREAM|PING|PONG|GOAWAY)",/;
 const FIELD = /\["(?::method|:path|:status|(grpc-status))","([^"]*)"\]/g;
 
 export const readHttp2: Reader = (data, _up, most) => {
   if (!FRAME.test(data)) return null;
-  return data.split('\n', most).flatMap((line): Saying[] => {
+  return data.split('\n', most).flatMap((line): DecodedMessage[] => {
     const name = FRAME.exec(line)?.[1];
     if (name === undefined) return [];
     const id = /"id":(\d{1,10})/.exec(line)?.[1];

@@ -1,3 +1,3 @@
 /** What a text on a connection says, by the protocols that people know best. */
-export { shortText, type Saying } from './saying.ts';
+export { shortText, type DecodedMessage } from './message.ts';
 export { StreamDecoder } from './stream.ts';

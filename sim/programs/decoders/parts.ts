@@ -1,8 +1,8 @@
 /** What a part of a connection says, in words: the name of its event, and what stands behind. */
 import { PROBE, type Item, type Part } from '../inside/part.ts';
 import { redisName } from './redis.ts';
-import type { Saying } from './saying.ts';
-import { readSayings, unknownSaying } from './read.ts';
+import type { DecodedMessage } from './message.ts';
+import { decodeMessages, unknownMessage } from './read.ts';
 
 export type { Item };
 
@@ -13,7 +13,7 @@ export function nameOfPart({ items, up, reset, got }: Said): string {
   if (reset === true) return 'Reset';
   const data = items.findLast((item) => typeof item === 'string');
   if (data !== undefined)
-    return redisName(data, up) ?? readSayings(data, up, 1)?.[0]?.name ?? 'Data';
+    return redisName(data, up) ?? decodeMessages(data, up, 1)?.[0]?.name ?? 'Data';
   const last = items.at(-1);
   if (last === undefined) return got === PROBE ? 'KeepAlive' : 'Window';
   if (last === null) return 'End';
@@ -23,11 +23,11 @@ export function nameOfPart({ items, up, reset, got }: Said): string {
 /** What the part says, without the name that its event has already. */
 export function describePart(part: Said): string {
   const name = nameOfPart(part);
-  const sayings = part.items.flatMap((item) => sayingsOf(item, part.up));
-  const [first] = sayings;
-  if (sayings.length === 1 && first?.name === name) return first.words;
+  const decoded = part.items.flatMap((item) => decodeAll(item, part.up));
+  const [first] = decoded;
+  if (decoded.length === 1 && first?.name === name) return first.words;
   // An acceptance or an end beside something that was said is no news.
-  const told = sayings.filter((one) => one.name === name || !handshakes.includes(one.name));
+  const told = decoded.filter((one) => one.name === name || !handshakes.includes(one.name));
   const texts = told.map((one, i) =>
     i === 0 && one.name === name ? one.words : `${one.name} ${one.words}`.trimEnd(),
   );
@@ -37,8 +37,8 @@ export function describePart(part: Said): string {
 const handshakes: readonly string[] = ['Connect', 'Accept', 'End'];
 
 /** All that one item says. */
-function sayingsOf(item: Item, up: boolean): readonly Saying[] {
-  if (typeof item === 'string') return readSayings(item, up) ?? [unknownSaying(item, up)];
+function decodeAll(item: Item, up: boolean): readonly DecodedMessage[] {
+  if (typeof item === 'string') return decodeMessages(item, up) ?? [unknownMessage(item, up)];
   const routine = { part: 'notice', isRoutine: true, text: () => '' } as const;
   if (item === null) return [{ ...routine, name: 'End', words: '' }];
   if (item === true) return [{ ...routine, name: 'Accept', words: '' }];

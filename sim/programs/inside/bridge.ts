@@ -2,7 +2,7 @@
 import type { Plain } from '../../engine/index.ts';
 import { DOOR, type Door } from '../observe.ts';
 import { BRIDGE, type Bridge } from '../stand-ins/bridge.ts';
-import { asNobody, running, turn } from '../turn.ts';
+import { asHost, running, runtime } from '../runtime.ts';
 
 /** Data as a trace can keep it; what is no data is refused where it is shown. */
 export function plain(value: unknown, place: string, depth = 0): Plain {
@@ -65,12 +65,12 @@ Object.defineProperty(globalThis, DOOR, { value: door });
 
 const bridge: Bridge = {
   takeStep(...given) {
-    const { takeStep } = turn;
+    const { takeStep } = runtime;
     if (takeStep === null) throw new Error('no real server was prepared');
-    return asNobody(() => takeStep(...given));
+    return asHost(() => takeStep(...given));
   },
   answer: (handlers) => void (running().own.handlers = handlers),
-  hostOf: (address) => running().birth.hosts.node(address) ?? address,
+  hostOf: (address) => running().startOptions.hosts.node(address) ?? address,
   log(event, context) {
     running().world.log({ event, context: plain(context, event) as Record<string, Plain> });
   },

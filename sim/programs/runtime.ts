@@ -6,7 +6,7 @@ import type { Context } from 'node:vm';
 import type { Running } from './inside/running.ts';
 import type { TakeStep } from './stand-ins/bridge.ts';
 
-interface Turn {
+interface Runtime {
   /** The program that runs at this moment; null: nobody's, the host's own code. */
   current: Running | null;
   /** The one that ran last: a promise that nobody caught is found after its turn. */
@@ -35,7 +35,7 @@ interface Turn {
   onExit: (() => void) | null;
 }
 
-export const turn: Turn = {
+export const runtime: Runtime = {
   current: null,
   last: null,
   settling: false,
@@ -56,18 +56,18 @@ export const turn: Turn = {
 
 /** The program that asks. Only code of programs calls this. */
 export function running(): Running {
-  const { current } = turn;
+  const { current } = runtime;
   if (current === null) throw new Error('no program runs at this moment');
   return current;
 }
 
 /** Work of the simulator in the middle of a turn: Node's modules are the real ones for it. */
-export function asNobody<Result>(work: () => Result): Result {
-  const { current } = turn;
-  turn.current = null;
+export function asHost<Result>(work: () => Result): Result {
+  const { current } = runtime;
+  runtime.current = null;
   try {
     return work();
   } finally {
-    turn.current = current;
+    runtime.current = current;
   }
 }

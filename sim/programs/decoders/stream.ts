@@ -1,10 +1,10 @@
 /** Decodes one connection for a story. Earlier data tells how to read what follows. */
 import { bodyText, headAndBody, isUpgrade, readHttp } from './http.ts';
 import { opensPostgres, PostgresStream } from './postgres-stream.ts';
-import { readSayings } from './read.ts';
+import { decodeMessages } from './read.ts';
 import { isFromRedisServer, readBetweenServers } from './redis-servers.ts';
 import { opensS3, S3Stream } from './s3-stream.ts';
-import { LONGEST_BODY, shortText, textOf, type Saying } from './saying.ts';
+import { LONGEST_BODY, shortText, textOf, type DecodedMessage } from './message.ts';
 import { opensSmtp, SmtpStream } from './smtp-stream.ts';
 import { readWebSocket } from './web-socket.ts';
 
@@ -27,7 +27,7 @@ export class StreamDecoder {
   }
 
   /** The messages in some data; `up`: the client sent it. */
-  read(sent: string, up: boolean): readonly Saying[] {
+  read(sent: string, up: boolean): readonly DecodedMessage[] {
     const data = this.withoutHandshake(sent, up);
     if (data === '') return [];
     if (this.protocol === null) this.stream ??= streamOf(data, up);
@@ -42,7 +42,7 @@ export class StreamDecoder {
         return readBetweenServers(data, up, ALL);
       case 'known':
         // What cannot be decoded is the rest of a long message.
-        return readSayings(data, up, ALL) ?? [];
+        return decodeMessages(data, up, ALL) ?? [];
       case 'unknown':
         // Nothing says which message answers which, so each line is a message of its own.
         return (textOf(data) === null ? [data] : data.split('\n')).flatMap((line) =>
@@ -59,15 +59,15 @@ export class StreamDecoder {
     return end < 0 ? '' : data.slice(end + 1);
   }
 
-  private http(data: string, up: boolean): readonly Saying[] {
-    const sayings = readHttp(data, up, ALL);
-    if (sayings === null) return notice(bodyText(data));
+  private http(data: string, up: boolean): readonly DecodedMessage[] {
+    const decoded = readHttp(data, up, ALL);
+    if (decoded === null) return notice(bodyText(data));
     if (isUpgrade(data)) {
       this.protocol = 'websocket';
-      return [...sayings, ...this.read(headAndBody(data)[1], up)];
+      return [...decoded, ...this.read(headAndBody(data)[1], up)];
     }
     // `100 Continue` comes before the real response.
-    return sayings.filter(({ name }) => !name.startsWith('1'));
+    return decoded.filter(({ name }) => !name.startsWith('1'));
   }
 }
 
@@ -80,11 +80,11 @@ function streamOf(data: string, up: boolean): PostgresStream | S3Stream | SmtpSt
 function protocolOf(data: string, up: boolean): 'http' | 'redis servers' | 'known' | 'unknown' {
   if (readHttp(data, up, 1) !== null) return 'http';
   if (isFromRedisServer(data)) return 'redis servers';
-  const [first] = readSayings(data, up, 1) ?? [];
+  const [first] = decodeMessages(data, up, 1) ?? [];
   // In all known protocols the client begins with a request, except in HTTP/2.
   return (up && first?.part === 'ask') || first?.name === 'SETTINGS' ? 'known' : 'unknown';
 }
 
-function notice(text: string): Saying[] {
+function notice(text: string): DecodedMessage[] {
   return text === '' ? [] : [{ name: 'Data', words: text, text: () => text, part: 'notice' }];
 }

@@ -4,7 +4,7 @@ import { readHttp2 } from './http2.ts';
 import { readMqtt } from './mqtt.ts';
 import { readPostgres } from './postgres.ts';
 import { readRedis } from './redis.ts';
-import { shortText, textOf, type Reader, type Saying } from './saying.ts';
+import { shortText, textOf, type Reader, type DecodedMessage } from './message.ts';
 import { readWebSocket } from './web-socket.ts';
 
 const readers: readonly Reader[] = [
@@ -17,16 +17,20 @@ const readers: readonly Reader[] = [
 ];
 
 /** Null: no protocol that is known here; `up`: said by the end that connected. */
-export function readSayings(data: string, up: boolean, most = 20): readonly Saying[] | null {
+export function decodeMessages(
+  data: string,
+  up: boolean,
+  most = 20,
+): readonly DecodedMessage[] | null {
   for (const read of readers) {
-    const sayings = read(data, up, most);
-    if (sayings !== null) return sayings;
+    const decoded = read(data, up, most);
+    if (decoded !== null) return decoded;
   }
   return null;
 }
 
 /** Texts of other protocols by their first line, all else by its length. */
-export function unknownSaying(data: string, up: boolean): Saying {
+export function unknownMessage(data: string, up: boolean): DecodedMessage {
   const [line = ''] = data.split(/\r?\n/, 1);
   const isText = textOf(data) !== null;
   const words = shortText(isText ? line : data, 60);

@@ -1,6 +1,6 @@
 /** The protocol of Redis (RESP 2 and 3): commands as they are typed, answers by their value. */
-import { bytesText, cut, joined, LONGEST_BODY, shortText, textOf } from './saying.ts';
-import type { Reader, Saying } from './saying.ts';
+import { bytesText, cut, joined, LONGEST_BODY, shortText, textOf } from './message.ts';
+import type { Reader, DecodedMessage } from './message.ts';
 
 const LONGEST_WORD = 24;
 const LONGEST_VALUE = 40;
@@ -17,14 +17,14 @@ export function redisName(data: string, up: boolean): string | undefined {
   return /^(?::\d+|\+OK|\$-1)\r\n/.test(data) ? 'Reply' : undefined;
 }
 
-function commands(data: string, most: number): Saying[] | null {
+function commands(data: string, most: number): DecodedMessage[] | null {
   if (!/^\*\d+\r\n\$/.test(data)) return null;
-  const all: Saying[] = [];
+  const all: DecodedMessage[] = [];
   for (let place = 0; place < data.length && all.length < most;) {
     const [words, next] = commandAt(data, place);
     const [first] = words;
     if (first === undefined) break;
-    all.push(sayingOf(first, words.slice(1)));
+    all.push(decodeOne(first, words.slice(1)));
     place = next;
   }
   return all.length === 0 ? null : all;
@@ -51,7 +51,7 @@ function headAt(data: string, place: number, sign: string): [number, number] {
   return [Number(digits), end + 2];
 }
 
-function sayingOf(command: string, given: readonly string[]): Saying {
+function decodeOne(command: string, given: readonly string[]): DecodedMessage {
   const name = /^[\w.-]{1,30}$/.test(command) ? command.toUpperCase() : 'Command';
   const isRoutine = routine.has(name);
   const shown = (longest: number) => argumentsText(name, given, longest);
@@ -74,8 +74,8 @@ function shortWord(word: string, longest: number): string {
   return word === '' ? '""' : shortText(word, longest);
 }
 
-function replies(data: string, most: number): Saying[] | null {
-  const all: Saying[] = [];
+function replies(data: string, most: number): DecodedMessage[] | null {
+  const all: DecodedMessage[] = [];
   for (let place = 0; place < data.length && all.length < most;) {
     const value = valueAt(data, place, 0, LONGEST_VALUE);
     if (value === null) return all.length === 0 ? null : all;

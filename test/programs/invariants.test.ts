@@ -2,7 +2,7 @@
  * What is asked of programs without a line of the user's: each question has a run that fails it.
  */
 import { expect, test } from 'vitest';
-import { always } from '../../sim/programs/judges.ts';
+import { always } from '../../sim/programs/invariants.ts';
 import { runPrograms } from './run-programs.ts';
 
 const supervised = { programs: { one: { run: './one.ts', restart: '100ms' } } };

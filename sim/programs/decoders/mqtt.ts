@@ -1,6 +1,6 @@
 /** MQTT 3.1.1 and 5: packets by type, topic and payload. */
-import { joined, LONGEST_BODY, numberAt, shortText, textOf } from './saying.ts';
-import type { Reader, Saying } from './saying.ts';
+import { joined, LONGEST_BODY, numberAt, shortText, textOf } from './message.ts';
+import type { Reader, DecodedMessage } from './message.ts';
 
 const names: readonly string[] = [
   '',
@@ -26,7 +26,7 @@ const fromServers = ['CONNACK', 'SUBACK', 'UNSUBACK', 'PINGRESP'];
 const flagged = ['PUBREL', 'SUBSCRIBE', 'UNSUBSCRIBE'];
 
 export const readMqtt: Reader = (data, up, most) => {
-  const all: Saying[] = [];
+  const all: DecodedMessage[] = [];
   let place = 0;
   while (place < data.length) {
     const packet = packetAt(data, place, up);
@@ -46,7 +46,7 @@ function packetAt(data: string, place: number, up: boolean) {
   if ((up ? fromServers : fromClients).includes(name)) return null;
   if (name !== 'PUBLISH' && flags !== (flagged.includes(name) ? 2 : 0)) return null;
   const next = size.next + size.value;
-  const saying = sayingOf(name, data.slice(size.next, next), flags);
+  const saying = decodeOne(name, data.slice(size.next, next), flags);
   return saying === null ? null : { saying, next };
 }
 
@@ -61,8 +61,8 @@ function lengthAt(data: string, place: number): { value: number; next: number } 
   return null;
 }
 
-function sayingOf(name: string, body: string, flags: number): Saying | null {
-  const say = (part: Saying['part'], words: string, isRoutine = false): Saying => ({
+function decodeOne(name: string, body: string, flags: number): DecodedMessage | null {
+  const say = (part: DecodedMessage['part'], words: string, isRoutine = false): DecodedMessage => ({
     name,
     words,
     text: () => joined(name, words, detailOf(name, body, flags)),

@@ -1,7 +1,7 @@
 /** What people would say of a piece of a conversation between two programs. */
 import type { Statement } from '../stand-ins/postgres-server/statements.ts';
 
-export interface Saying {
+export interface DecodedMessage {
   /** One word that is the same from run to run: `EVALSHA`, `GET`, `200`, `PUBLISH`. */
   readonly name: string;
   /** What follows the name in a list of events: `e5a3 1 account`, `/orders`. */
@@ -24,9 +24,9 @@ export interface Saying {
 
 /**
  * Reads what one end has said in one turn; `up`: it is the end that connected. Null: this is no
- * text of the protocol. At most `most` sayings are read.
+ * text of the protocol. At most `most` decoded are read.
  */
-export type Reader = (data: string, up: boolean, most: number) => readonly Saying[] | null;
+export type Reader = (data: string, up: boolean, most: number) => readonly DecodedMessage[] | null;
 
 const decoder = new TextDecoder('utf-8', { fatal: true });
 

@@ -1,5 +1,5 @@
 /** HTTP/1: a request by method, path and body, a response by status and body. */
-import { bytesText, joined, LONGEST_BODY, shortText, type Reader } from './saying.ts';
+import { bytesText, joined, LONGEST_BODY, shortText, type Reader } from './message.ts';
 
 const LONGEST_PATH = 80;
 const MOST_HEADERS = 3;

@@ -7,7 +7,7 @@ import {
 import { errorField, MessageReader, textAt } from '../stand-ins/postgres/messages.ts';
 import { resultText } from '../stand-ins/postgres-server/texts.ts';
 import { readPostgres } from './postgres.ts';
-import { cut, joined, LONGEST_BODY, type Saying } from './saying.ts';
+import { cut, joined, LONGEST_BODY, type DecodedMessage } from './message.ts';
 
 export const opensPostgres = (data: string): boolean =>
   ['Startup', 'SSLRequest'].includes(readPostgres(data, true, 1)?.[0]?.name ?? '');
@@ -24,17 +24,17 @@ export class PostgresStream {
   private readonly results = new Map<number, StatementResult[]>();
 
   /** `up`: the client sent it. */
-  read(data: string, up: boolean): readonly Saying[] {
+  read(data: string, up: boolean): readonly DecodedMessage[] {
     const bytes = Buffer.from(data, 'latin1');
     if (this.phase !== 'greeting') return up ? this.requests(bytes) : this.replies(bytes);
     // The server declines encryption with one letter.
     if (!up) return [routine('Ready', 'no TLS', 'answer')];
-    const sayings = readPostgres(data, up, 1) ?? [];
-    if (sayings[0]?.name === 'Startup') this.phase = 'login';
-    return sayings;
+    const decoded = readPostgres(data, up, 1) ?? [];
+    if (decoded[0]?.name === 'Startup') this.phase = 'login';
+    return decoded;
   }
 
-  private requests(bytes: Buffer): Saying[] {
+  private requests(bytes: Buffer): DecodedMessage[] {
     this.statements.fromClient(bytes);
     return this.begun.splice(0).map((one) => {
       this.results.set(one.statement, []);
@@ -43,9 +43,9 @@ export class PostgresStream {
     });
   }
 
-  private replies(bytes: Buffer): Saying[] {
+  private replies(bytes: Buffer): DecodedMessage[] {
     this.statements.fromServer(bytes);
-    const sayings: Saying[] = [];
+    const decoded: DecodedMessage[] = [];
     const told = new Set<string>();
     for (const [number, results] of this.results) {
       if (this.statements.isOpen(number)) break;
@@ -54,31 +54,31 @@ export class PostgresStream {
       if (error !== undefined) told.add(error.code);
       const text = () =>
         shortened(results.map(({ outcome }) => outcome)).join(', ') || 'skipped after an error';
-      sayings.push({ name: 'Result', words: '', text, part: 'answer', isError: !!error });
+      decoded.push({ name: 'Result', words: '', text, part: 'answer', isError: !!error });
     }
     for (const { type, body } of this.reader.read(bytes)) {
       const isLogin = this.phase === 'login';
       // A primary answers its replica's greeting with data.
       if (isLogin && (type === 'Z' || type === 'd')) {
         this.phase = type === 'Z' ? 'ready' : 'replicating';
-        sayings.unshift(routine('Ready', 'ready', 'answer'));
+        decoded.unshift(routine('Ready', 'ready', 'answer'));
       }
       if (type === 'd' && this.phase === 'replicating' && body.length > 0) {
-        sayings.push({ name: 'WAL', words: '', text: () => 'WAL records', part: 'notice' });
+        decoded.push({ name: 'WAL', words: '', text: () => 'WAL records', part: 'notice' });
       } else if (type === 'A') {
         const channel = textAt(body, 4);
         const payload = cut(textAt(body, channel.end).text, LONGEST_BODY);
         const text = () => joined('notification', channel.text, payload).replaceAll(/\p{C}/gu, ' ');
-        sayings.push({ name: 'Notification', words: '', text, part: 'notice' });
+        decoded.push({ name: 'Notification', words: '', text, part: 'notice' });
       } else if (type === 'E' && !told.has(errorField(body, 'C'))) {
         // An error of no statement: a refused login, a timeout, a failure to prepare.
         const error = { code: errorField(body, 'C'), message: errorField(body, 'M') };
         const text = () => resultText({ error, rows: [] });
         const part = isLogin ? 'answer' : 'notice';
-        sayings.push({ name: 'Error', words: '', text, part, isError: true });
+        decoded.push({ name: 'Error', words: '', text, part, isError: true });
       }
     }
-    return sayings;
+    return decoded;
   }
 }
 
@@ -86,6 +86,6 @@ export class PostgresStream {
 const shortened = (all: readonly string[]) =>
   all.length <= 4 ? all : [all[0], '…', ...all.slice(-2)];
 
-function routine(name: string, text: string, part: Saying['part']): Saying {
+function routine(name: string, text: string, part: DecodedMessage['part']): DecodedMessage {
   return { name, words: '', text: () => text, part, isRoutine: true };
 }

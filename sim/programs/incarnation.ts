@@ -9,17 +9,17 @@ import { EndlessError, finish, hashPlain, mix, mixNumber } from '../engine/index
 import type { Forkable, OpenStream, Plain } from '../engine/index.ts';
 import type { Disk } from './disk/disk.ts';
 import { placeOfLoop } from './endless.ts';
-import { Deeds, entryOf, known, type Entry, type Input, type Memory } from './history.ts';
+import { Outputs, entryOf, known, type Entry, type Input, type Memory } from './history.ts';
 import type { Moment } from './history.ts';
 import type { HostPlan } from './inside/harsh.ts';
 import type { Instance } from './inside/instance.ts';
 import { listens } from './inside/net/ports.ts';
-import type { Birth } from './inside/running.ts';
+import type { StartOptions } from './inside/running.ts';
 import { isolated } from './patches/isolation.ts';
-import { turnBegins, turnEnds } from './limits/allocation.ts';
-import { nobody as silent, type Realm } from './realm.ts';
+import { beginTick, endTick } from './limits/allocation.ts';
+import { silentWorld, type Realm } from './realm.ts';
 import { reviewRequests } from './service/requests.ts';
-import { turn } from './turn.ts';
+import { runtime } from './runtime.ts';
 
 /** Clocks of programs begin on the first of January 2026. */
 const EPOCH = Date.UTC(2026, 0, 1);
@@ -28,11 +28,11 @@ const EPOCH = Date.UTC(2026, 0, 1);
 interface Origin {
   readonly realm: Realm;
   readonly memory: Memory;
-  readonly birth: Birth;
-  finalTurn?: Deeds;
+  readonly startOptions: StartOptions;
+  finalTick?: Outputs;
 }
 
-export class Life implements Forkable {
+export class Incarnation implements Forkable {
   private readonly origin: Origin;
   private last: Entry;
 
@@ -40,21 +40,21 @@ export class Life implements Forkable {
     this.origin = origin;
     this.last = last;
   }
-  static begin(realm: Realm, memory: Memory, born: Birth): Life {
-    const { birth, entry } = memory.begin(born);
-    return new Life({ realm, memory, birth }, entry);
+  static begin(realm: Realm, memory: Memory, born: StartOptions): Incarnation {
+    const { startOptions, entry } = memory.begin(born);
+    return new Incarnation({ realm, memory, startOptions }, entry);
   }
   get version(): number {
     return this.last.number;
   }
-  fork(): Life {
-    return new Life(this.origin, this.last);
+  fork(): Incarnation {
+    return new Incarnation(this.origin, this.last);
   }
   hash(lane: number): number {
     const unknown: Entry[] = [];
     let entry: Entry | null = this.last;
     for (; entry !== null && entry.lanes === null; entry = entry.before) unknown.push(entry);
-    const { seed } = this.origin.birth;
+    const { seed } = this.origin.startOptions;
     let lanes = entry?.lanes ?? ([mix(seed, 1), mix(seed, 2)] as const);
     for (const one of unknown.reverse()) {
       lanes = one.lanes = [stir(lanes[0], one), stir(lanes[1], one)];
@@ -63,51 +63,51 @@ export class Life implements Forkable {
   }
   /** The first call that the simulation has refused; null: none. */
   get refused(): string | null {
-    return this.last.deeds.refused;
+    return this.last.outputs.refused;
   }
-  get lastTurn(): Deeds {
-    return this.last.deeds;
+  get lastTick(): Outputs {
+    return this.last.outputs;
   }
   /** The turn in which a copy of this process has most recently ended. */
-  get finalTurn(): Deeds | undefined {
-    return this.origin.finalTurn;
+  get finalTick(): Outputs | undefined {
+    return this.origin.finalTick;
   }
   toPlain(): Plain {
     return { inputs: this.version };
   }
 
   /** Gives the program an input, and tells what it does with it. */
-  take(input: Input, moment: Moment): Deeds {
-    const found = turn.isInspected ? null : known(this.last, input, moment);
+  take(input: Input, moment: Moment): Outputs {
+    const found = runtime.isInspected ? null : known(this.last, input, moment);
     if (found !== null) {
-      if (found.deeds.endless !== null) throw new EndlessError(found.deeds.endless);
+      if (found.outputs.endless !== null) throw new EndlessError(found.outputs.endless);
       this.last = found;
-      if (found.deeds.end !== null) this.origin.finalTurn = found.deeds;
-      return found.deeds;
+      if (found.outputs.end !== null) this.origin.finalTick = found.outputs;
+      return found.outputs;
     }
     const { memory } = this.origin;
     const it = this.goOn();
     memory.underWay = () => this.explainLoop(input, moment);
-    const deeds = tryPlay(this.origin, it, input, moment);
+    const outputs = tryPlay(this.origin, it, input, moment);
     memory.underWay = null;
-    if (deeds === null) {
+    if (outputs === null) {
       // It has read a stack that was not captured: the turn is played again, with stacks.
-      memory.stackReaders.add(this.origin.birth.program);
+      memory.stackReaders.add(this.origin.startOptions.program);
       it.dispose();
       return this.take(input, moment);
     }
-    this.last = entryOf(this.last, input, moment, deeds);
-    if (deeds.end !== null) this.origin.finalTurn = deeds;
+    this.last = entryOf(this.last, input, moment, outputs);
+    if (outputs.end !== null) this.origin.finalTick = outputs;
     memory.add(this.last);
     memory.leave(it, this.last);
-    return deeds;
+    return outputs;
   }
 
   /** Its disk with all that has been written, synced or not. */
   written(): Disk {
-    const { disk } = this.origin.birth;
+    const { disk } = this.origin.startOptions;
     // Looking may have to run the program again.
-    const isUnchanged = (this.last.deeds.diskDigest ?? disk.digest) === disk.digest;
+    const isUnchanged = (this.last.outputs.diskDigest ?? disk.digest) === disk.digest;
     return isUnchanged ? disk : this.look((it) => ({ ...it.disk }));
   }
 
@@ -135,8 +135,8 @@ export class Life implements Forkable {
     try {
       return isolated(() => {
         for (const entry of since(null, this.last)) {
-          const deeds = play(this.origin, it, entry.input, entry.moment);
-          if (!isDeepStrictEqual(deeds, entry.deeds)) return { entry, deeds };
+          const outputs = play(this.origin, it, entry.input, entry.moment);
+          if (!isDeepStrictEqual(outputs, entry.outputs)) return { entry, outputs };
         }
         return null;
       });
@@ -149,24 +149,24 @@ export class Life implements Forkable {
   get id(): object {
     return this.origin;
   }
-  get shared(): Birth['shared'] {
-    return this.origin.birth.shared;
+  get shared(): StartOptions['shared'] {
+    return this.origin.startOptions.shared;
   }
   get diskAtStart(): Disk {
-    return this.origin.birth.disk;
+    return this.origin.startOptions.disk;
   }
   /** The harsh behaviours of its machine in this run. */
   get harsh(): HostPlan {
-    return this.origin.birth.harsh ?? {};
+    return this.origin.startOptions.harsh ?? {};
   }
   /** Whether it runs the user's code, not a simulated service. */
   get isUserCode(): boolean {
-    return this.origin.birth.isStandIn !== true;
+    return this.origin.startOptions.isStandIn !== true;
   }
 
   /** Runs a new instance through all inputs again; the run itself is not affected. */
   replay(beforeInput: (moment: Moment) => void): void {
-    const it = this.origin.realm.create(this.origin.birth, silent);
+    const it = this.origin.realm.create(this.origin.startOptions, silentWorld);
     try {
       isolated(() => {
         for (const { input, moment } of since(null, this.last)) {
@@ -181,21 +181,21 @@ export class Life implements Forkable {
 
   /** Says where a turn is that has no end, and remembers it. */
   private explainLoop(input: Input, moment: Moment): string {
-    const { memory, birth, realm } = this.origin;
+    const { memory, startOptions, realm } = this.origin;
     let place: string | null = null;
     // The profiler does not know code that became fast within a loop before it was there.
     for (let tries = 0; place === null && tries < 3; tries++) {
-      const it = realm.create(birth, silent);
+      const it = realm.create(startOptions, silentWorld);
       for (const entry of since(null, this.last)) play(this.origin, it, entry.input, entry.moment);
       place = placeOfLoop(() => play(this.origin, it, input, moment));
     }
-    const deeds = new Deeds();
+    const outputs = new Outputs();
     const where = place === null ? '' : `${place}: `;
-    deeds.endless =
-      `${where}${birth.id} does not come to an end at ${Math.round(moment.steady)} ms: ` +
+    outputs.endless =
+      `${where}${startOptions.id} does not come to an end at ${Math.round(moment.steady)} ms: ` +
       'is there a loop without an end?';
-    memory.add(entryOf(this.last, input, moment, deeds));
-    return deeds.endless;
+    memory.add(entryOf(this.last, input, moment, outputs));
+    return outputs.endless;
   }
 
   private look<Result>(see: (it: Instance) => Result): Result {
@@ -206,11 +206,15 @@ export class Life implements Forkable {
 
   /** Capturing a stack for each error is expensive, and most programs never read one. */
   private get needsStacks(): boolean {
-    const { memory, birth } = this.origin;
-    return turn.isInspected || birth.isStandIn === true || memory.stackReaders.has(birth.program);
+    const { memory, startOptions } = this.origin;
+    return (
+      runtime.isInspected ||
+      startOptions.isStandIn === true ||
+      memory.stackReaders.has(startOptions.program)
+    );
   }
   private create(): Instance {
-    const it = this.origin.realm.create(this.origin.birth, silent);
+    const it = this.origin.realm.create(this.origin.startOptions, silentWorld);
     if (!this.needsStacks) it.stacks = 'skipped';
     return it;
   }
@@ -236,7 +240,7 @@ export class Life implements Forkable {
 /** A turn that went another way than the first time. */
 export interface Retold {
   readonly entry: Entry;
-  readonly deeds: Deeds;
+  readonly outputs: Outputs;
 }
 
 /** What was given after `from`, up to `to`; null: from the beginning. */
@@ -250,50 +254,51 @@ function since(from: Entry | null, to: Entry): Entry[] {
 }
 
 /** Null if the program has missed a stack: what it did then, or threw, does not count. */
-function tryPlay(origin: Origin, it: Instance, input: Input, moment: Moment): Deeds | null {
+function tryPlay(origin: Origin, it: Instance, input: Input, moment: Moment): Outputs | null {
   try {
-    const deeds = play(origin, it, input, moment);
-    return it.stacks === 'missed' ? null : deeds;
+    const outputs = play(origin, it, input, moment);
+    return it.stacks === 'missed' ? null : outputs;
   } catch (error) {
     if (it.stacks === 'missed') return null;
     throw error;
   }
 }
 
-function play({ realm, memory }: Origin, it: Instance, input: Input, moment: Moment): Deeds {
-  const deeds = new Deeds();
-  it.world = deeds;
+function play({ realm, memory }: Origin, it: Instance, input: Input, moment: Moment): Outputs {
+  const outputs = new Outputs();
+  it.world = outputs;
   it.diskError = moment.diskError;
   it.dns = moment.dns;
-  turnBegins();
+  beginTick();
   if (input.kind === 'wake') it.woke();
   else realm.run(it, EPOCH + moment.wall, moment.steady, () => give(realm, it, input));
   // Node may read once before a timer that is overdue, but no more, in whatever order events come.
   if (input.kind === 'wake' || it.timers.next < moment.steady - 1) fire(realm, it, moment);
-  turnEnds();
+  endTick();
   it.plan();
-  deeds.diskDigest = it.disk.digest;
-  if (it.birth.readyPort !== undefined) deeds.isListening = listens(it.servers, it.birth.readyPort);
-  deeds.hasServer = it.servers.size > 0;
-  deeds.requests = reviewRequests(it);
-  it.world = silent;
-  deeds.refused = it.own.refusedInUse;
+  outputs.diskDigest = it.disk.digest;
+  if (it.startOptions.readyPort !== undefined)
+    outputs.isListening = listens(it.servers, it.startOptions.readyPort);
+  outputs.hasServer = it.servers.size > 0;
+  outputs.requests = reviewRequests(it);
+  it.world = silentWorld;
+  outputs.refused = it.own.refusedInUse;
   const excess =
     it.excess === null
-      ? memory.heap.afterTurn(it.id)
+      ? memory.heap.afterTick(it.id)
       : `${it.id} ${it.excess}, the limit for a program: look for a loop, or shorten the duration`;
-  if (excess === null) return deeds;
+  if (excess === null) return outputs;
   it.dispose();
   throw new EndlessError(`at ${Math.round(moment.steady)} ms ${excess}`);
 }
 
-function give({ doors }: Realm, it: Instance, input: Input): void {
-  if (input.kind === 'part') doors.receive(input.from, input.part);
-  else if (input.kind === 'datagram') doors.receiveDatagram(input.from, input.datagram);
+function give({ inside }: Realm, it: Instance, input: Input): void {
+  if (input.kind === 'part') inside.receive(input.from, input.part);
+  else if (input.kind === 'datagram') inside.receiveDatagram(input.from, input.datagram);
   else if (input.kind === 'stdin') (it.own.process['stdin'] as Readable).push(input.text);
   else if (input.kind === 'signal') it.signal(input.name);
-  else if (input.kind === 'health') doors.pollHealth(input.url);
-  else if (input.kind === 'ask') doors.ask(input.name, input.given);
+  else if (input.kind === 'health') inside.pollHealth(input.url);
+  else if (input.kind === 'ask') inside.ask(input.name, input.given);
   else if (input.kind === 'synced') it.syncs.complete();
   else if (input.kind === 'start') it.start();
   else it.hangUp({ code: 137 });

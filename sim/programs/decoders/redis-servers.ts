@@ -1,6 +1,6 @@
 /** Connections among Redis servers and Sentinels, where commands and replies do not alternate. */
 import { readRedis } from './redis.ts';
-import type { Saying } from './saying.ts';
+import type { DecodedMessage } from './message.ts';
 
 /** Whether these first bytes come from a replica or a Sentinel. */
 export const isFromRedisServer = (data: string): boolean =>
@@ -9,7 +9,7 @@ export const isFromRedisServer = (data: string): boolean =>
 /** What they say every second, whatever their clients do. */
 const CHATTER = /^(?:PING|REPLCONF|SELECT|MULTI|EXEC|PUBLISH __sentinel__:hello)\b/;
 
-const notice = (name: string, text: string): Saying => ({
+const notice = (name: string, text: string): DecodedMessage => ({
   name,
   words: '',
   text: () => text,
@@ -17,7 +17,11 @@ const notice = (name: string, text: string): Saying => ({
 });
 
 /** Only changes of roles, and the writes that a primary sends to a replica. */
-export function readBetweenServers(data: string, up: boolean, most: number): readonly Saying[] {
+export function readBetweenServers(
+  data: string,
+  up: boolean,
+  most: number,
+): readonly DecodedMessage[] {
   if (!up && data.includes('+FULLRESYNC ')) return [notice('Copy', 'sends a copy of its data')];
   return (readRedis(data, true, most) ?? []).flatMap(({ name, text }) => {
     if (up) return name === 'REPLICAOF' ? [notice(name, text())] : [];

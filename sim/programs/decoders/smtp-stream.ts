@@ -1,5 +1,5 @@
 /** SMTP: one line for each mail. Other commands appear only if they fail, and logins never. */
-import { cut, joined, shortText, type Saying } from './saying.ts';
+import { cut, joined, shortText, type DecodedMessage } from './message.ts';
 
 export const opensSmtp = (data: string): boolean => /^220[ -].*SMTP/.test(data);
 
@@ -14,23 +14,23 @@ export class SmtpStream {
   /** After 354 the client sends a message, and after 334 a secret. */
   private lastCode = '';
 
-  read(data: string, up: boolean): readonly Saying[] {
+  read(data: string, up: boolean): readonly DecodedMessage[] {
     const side = up ? 'up' : 'down';
     this.unread[side] += data;
-    const sayings: Saying[] = [];
+    const decoded: DecodedMessage[] = [];
     for (;;) {
       const isMessage = up && this.lastCode === '354';
       const separator = isMessage ? END : '\r\n';
       const end = this.unread[side].indexOf(separator);
-      if (end < 0) return sayings;
+      if (end < 0) return decoded;
       const text = this.unread[side].slice(0, end);
       this.unread[side] = this.unread[side].slice(end + separator.length);
-      if (!up) sayings.push(...this.reply(text));
-      else sayings.push(isMessage ? this.message(text) : this.command(text));
+      if (!up) decoded.push(...this.reply(text));
+      else decoded.push(isMessage ? this.message(text) : this.command(text));
     }
   }
 
-  private command(line: string): Saying {
+  private command(line: string): DecodedMessage {
     const isLogin = this.lastCode === '334' || /^AUTH\b/i.test(line);
     const text = isLogin ? 'AUTH' : shortText(line, 80);
     const name = text.split(' ', 1)[0]?.toUpperCase() ?? '';
@@ -39,7 +39,7 @@ export class SmtpStream {
     return { name, words: '', text: () => text, part: 'ask', isRoutine: true };
   }
 
-  private message(raw: string): Saying {
+  private message(raw: string): DecodedMessage {
     this.lastCode = '';
     this.pending.push('');
     const subject = subjectOf(raw);
@@ -50,7 +50,7 @@ export class SmtpStream {
     return { name: 'Mail', words: '', text: () => text, part: 'ask' };
   }
 
-  private reply(line: string): Saying[] {
+  private reply(line: string): DecodedMessage[] {
     // All lines of a reply but the last have a hyphen after the code.
     if (line[3] === '-') return [];
     const name = (this.lastCode = line.slice(0, 3));

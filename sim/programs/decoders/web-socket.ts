@@ -1,6 +1,6 @@
 /** Frames of WebSocket (RFC 6455), by opcode and content. */
-import { bytesText, joined, LONGEST_BODY, numberAt, shortText } from './saying.ts';
-import type { Reader, Saying } from './saying.ts';
+import { bytesText, joined, LONGEST_BODY, numberAt, shortText } from './message.ts';
+import type { Reader, DecodedMessage } from './message.ts';
 
 const opcodes: Readonly<Record<number, string>> = {
   0: 'continuation',
@@ -12,7 +12,7 @@ const opcodes: Readonly<Record<number, string>> = {
 };
 
 export const readWebSocket: Reader = (data, up, most) => {
-  const all: Saying[] = [];
+  const all: DecodedMessage[] = [];
   let place = 0;
   while (place < data.length) {
     const frame = frameAt(data, place, up);

@@ -1,7 +1,7 @@
 /** S3: one line for each call, by operation, bucket and key, and without its signature. */
 import { bucketInHost, operationOf, parseAddress } from '../stand-ins/s3/address.ts';
 import { bodyText, headAndBody, readHttp } from './http.ts';
-import { bytesText, cut, joined, shortText, type Saying } from './saying.ts';
+import { bytesText, cut, joined, shortText, type DecodedMessage } from './message.ts';
 
 export const opensS3 = (data: string): boolean =>
   /^[A-Z]+ \S+ HTTP\//.test(data) &&
@@ -14,7 +14,7 @@ export class S3Stream {
   private operation = '';
 
   /** Data that begins no message is the rest of a body, which the call's line stands for. */
-  read(sent: string, up: boolean): readonly Saying[] {
+  read(sent: string, up: boolean): readonly DecodedMessage[] {
     const data = sent.replace(/^HTTP\/1\.1 100 [^]*?\r\n\r\n/, '');
     const [saying] = readHttp(data, up, 1) ?? [];
     if (saying === undefined) return [];
@@ -45,7 +45,7 @@ export class S3Stream {
     return joined(this.operation, target, notes.length === 0 ? '' : `(${notes.join(', ')})`);
   }
 
-  private response({ name, isError }: Saying, data: string): string {
+  private response({ name, isError }: DecodedMessage, data: string): string {
     const [, body] = headAndBody(data);
     const all = (tag: string) => body.match(new RegExp(`(?<=<${tag}>)[^<]*`, 'g')) ?? [];
     if (isError === true) return joined(name, shortText(all('Code')[0] ?? '', 40));
