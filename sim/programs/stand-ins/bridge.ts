@@ -1,8 +1,8 @@
-/** How a stand-in reaches a real server outside the simulation. Times are microseconds. */
+/** The interface from a stand-in to a real server outside the simulation. Times are in µs. */
 
-/** One input to a server. Everything that the server does follows from the list of its steps. */
+/** One input to a server. The list of its steps determines everything that the server does. */
 export type Step = readonly [
-  /** `wake`: a deadline has come. `crash`: all its processes die, and it recovers. */
+  /** `wake`: a timer is due. `crash`: all server processes die, and the server recovers. */
   kind: 'open' | 'bytes' | 'close' | 'wake' | 'crash',
   connection: number,
   wall: number,
@@ -16,15 +16,15 @@ export type Output =
   | { readonly kind: 'data'; readonly connection: number; readonly bytes: string }
   | { readonly kind: 'closed'; readonly connection: number }
   | { readonly kind: 'blocked'; readonly connection: number; readonly by: readonly number[] }
-  /** The server cannot go on: a request exceeded a limit, or the driver failed. */
+  /** The server cannot continue: a request exceeded a limit, or the driver failed. */
   | { readonly kind: 'failed'; readonly connection: number; readonly why: string };
 
-/** What a server did in a step, until all of its processes waited. */
+/** What a server did in one step. A step ends when all server processes are waiting. */
 export interface Outcome {
   readonly outputs: readonly Output[];
-  /** When it needs a `wake` step, on the steady clock; 0: never. */
+  /** The monotonic time at which the server needs a `wake` step, or 0 if it needs none. */
   readonly wakeAt: number;
-  /** It has synced its log, so the steps up to here must survive a crash. */
+  /** The server has synced its log, so all steps up to this one must survive a crash. */
   readonly hasSynced: boolean;
 }
 
@@ -36,15 +36,15 @@ export interface State {
 /** `setup` names a prepared database; `before` is null for its first step. */
 export type TakeStep = (setup: string, host: string, before: State | null, step: string) => State;
 
-/** By the name of a question of the test. */
+/** Handlers for the test's requests to a stand-in, by request name. */
 export type Handlers = Readonly<Record<string, (...given: never[]) => unknown>>;
 
 export interface Bridge {
   /** See `questions.ts`. */
   readonly answer: (handlers: Handlers) => void;
-  /** Takes a step that is given as JSON. */
+  /** Runs a step that is given as JSON. */
   readonly takeStep: TakeStep;
-  /** The name of the node that has an address; else the address. */
+  /** Returns the name of the node with this address, or the address if no node has it. */
   readonly hostOf: (address: string) => string;
   /** Adds an event to the trace. */
   readonly log: (event: 'sql' | 'sql_wait' | 'sql_result' | 'sql_closed', context: object) => void;

@@ -1,4 +1,4 @@
-/** Files that survive a power cut on Linux: one that is replaced whole, and one that grows. */
+/** Files that survive a power cut on Linux: atomic replacement, and an append-only journal. */
 import {
   closeSync,
   existsSync,
@@ -15,14 +15,14 @@ import { crc32 } from 'node:zlib';
 export const readIfPresent = (path: string): Buffer | undefined =>
   existsSync(path) ? readFileSync(path) : undefined;
 
-/** After a power cut the file has the old content or the new one; after this call, the new one. */
+/** Replaces a file atomically. The new content is durable when the call returns. */
 export function replaceFile(path: string, content: Buffer | string): void {
   let folder = dirname(resolve(path));
   mkdirSync(folder, { recursive: true });
   sync(`${path}.new`, 'w', (file) => writeFileSync(file, content));
   renameSync(`${path}.new`, path);
   sync(folder, 'r');
-  // The folders above may be new too.
+  // The parent folders may be new too.
   while (folder !== process.cwd() && folder !== dirname(folder)) {
     folder = dirname(folder);
     sync(folder, 'r');
@@ -39,7 +39,7 @@ function sync(path: string, flags: string, write?: (file: number) => void): void
   }
 }
 
-/** A record's length and checksum. */
+/** The size of a record's header, which holds its length and checksum. */
 const HEAD = 8;
 
 /** The checksum covers the length, so that a run of zeros is not a valid empty record. */

@@ -1,4 +1,4 @@
-/** Services that run as nodes: each is a program, and these functions are its plain description. */
+/** Stand-ins are simulated services (fakes) that run as nodes. These functions configure them. */
 import { httpOptions, type HttpRoutes } from './http/options.ts';
 import { mqttOptions, type MqttOptions } from './mqtt/options.ts';
 import { postgresOptions, type PostgresOptions } from './postgres/options.ts';
@@ -9,7 +9,7 @@ import { smtpOptions, type SmtpOptions } from './smtp/options.ts';
 
 export interface StandIn {
   readonly standIn: string;
-  /** Complete: the program trusts them. */
+  /** Validated, with defaults filled in. The program does not check them again. */
   readonly options: Readonly<Record<string, unknown>>;
 }
 
@@ -42,7 +42,7 @@ export const http = (routes: HttpRoutes, port = 80): StandIn => ({
   options: httpOptions.parse({ port, routes }),
 });
 
-/** An MQTT broker; the package aedes has to be installed. */
+/** An MQTT broker. It needs the package aedes. */
 export const mqtt = (options: MqttOptions = {}): StandIn => ({
   standIn: 'mqtt',
   options: mqttOptions.parse(options),

@@ -1,13 +1,15 @@
-/** How a service says that it was asked what no real one would understand. */
+/** How a stand-in reports a request that it cannot serve. */
 import { observe } from '../observe.ts';
 
-/** On its console, and to the invariant `programs/no-misuse`. */
+/**
+ * Reports a request that the real service would not understand. This violates `programs/no-misuse`.
+ */
 export function misused(what: string): void {
   console.error(what);
   observe({ misuse: what });
 }
 
-/** Ends the run without a verdict, because the stand-in cannot answer as the service would. */
+/** Ends the run as inconclusive, because the stand-in cannot reply as the real service would. */
 export function inconclusive(why: string): void {
   console.error(why);
   observe({ inconclusive: why });

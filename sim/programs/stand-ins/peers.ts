@@ -1,6 +1,7 @@
 /**
- * Packages that stand-ins need. Their versions are checked here and not by npm, which would refuse
- * to install Schism beside an older one that a project has for its own use.
+ * Optional packages that stand-ins need. Schism checks their versions itself: with peer
+ * dependencies, npm would refuse to install Schism in a project that uses an older version for its
+ * own purposes.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -11,7 +12,9 @@ const peers: Readonly<Record<string, readonly [name: string, least: string]>> = 
   postgres: ['@electric-sql/pglite', '0.6.3'],
 };
 
-/** What has to be installed for a stand-in, in a sentence; null: nothing. */
+/**
+ * Returns a message that names the package to install for a stand-in, or null if none is missing.
+ */
 export function missingPeer(standIn: string, versionOf = installedVersion): string | null {
   const [name, least] = peers[standIn] ?? [];
   if (name === undefined || least === undefined) return null;

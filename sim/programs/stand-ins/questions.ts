@@ -1,5 +1,5 @@
 /**
- * How a stand-in answers the test, outside of the run: `finally` and the end of `setup` call these
+ * Lets the test query a stand-in outside the run. `finally` and the end of `setup` call these
  * handlers on a copy of the stand-in. Arguments and results are JSON. The test's side of each
  * stand-in is in `../phases/views.ts`.
  */

@@ -1,4 +1,4 @@
-/** An HTTP service as a program: its table is the first argument, as JSON. */
+/** Entry point of the HTTP stand-in. The first argument holds its routes, as JSON. */
 import type { HttpSettings } from './options.ts';
 import { start } from './start.ts';
 

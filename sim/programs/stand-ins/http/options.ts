@@ -1,12 +1,14 @@
-/** A table of answers: which request gets what, and when. */
+/** The options of the HTTP stand-in: a table of routes and their responses. */
 import { z } from 'zod';
 import { tlsPort } from '../port-options.ts';
 
 const fields = z.strictObject({
   status: z.int().min(200).max(599).describe('Default 200.'),
-  headers: z.record(z.string(), z.string()).describe('Beyond those that Node sets.'),
-  body: z.json().describe('A text as it is, anything else as JSON.'),
-  delay_ms: z.number().min(0).max(3_600_000).describe('How long the service thinks.'),
+  headers: z
+    .record(z.string(), z.string())
+    .describe('Response headers, in addition to those of Node.'),
+  body: z.json().describe('A string is sent as it is, any other value as JSON.'),
+  delay_ms: z.number().min(0).max(3_600_000).describe('The delay before the response.'),
 });
 const { status, headers, body, delay_ms } = fields.shape;
 
@@ -21,20 +23,20 @@ const route = z
   .strictObject({
     method: z
       .string()
-      .regex(/^(?:[A-Z]+|\*)$/, 'a method in capitals, or *')
+      .regex(/^(?:[A-Z]+|\*)$/, 'expected an upper-case HTTP method, or *')
       .default('GET')
-      .describe('Default GET; * is any.'),
-    host: z.string().optional().describe('Only requests for this host name; default: any.'),
+      .describe('Default GET; * matches any method.'),
+    host: z.string().optional().describe('Match only this host name; by default any.'),
     path: z
       .string()
       .startsWith('/')
-      .describe('/users/:id, where :id is any one part and a last * all that follows.'),
+      .describe('Such as /users/:id. :id matches one segment, and a final * matches the rest.'),
     ...fields.partial().shape,
     answers: z
       .array(answer)
       .min(1)
       .optional()
-      .describe('Instead of one answer: the first request gets the first, the last one stays.'),
+      .describe('Responses for successive requests. The last one is repeated.'),
   })
   .refine(
     ({ answers, ...rest }) =>
@@ -49,11 +51,11 @@ const route = z
   }));
 
 export const httpOptions = z.strictObject({
-  port: z.int().min(1).max(65_535).default(80).describe('Where it listens.'),
+  port: z.int().min(1).max(65_535).default(80).describe('The port to listen on.'),
   tls_port: tlsPort(443),
-  routes: z.array(route).describe('The first that fits a request answers it.'),
+  routes: z.array(route).describe('The first route that matches a request is used.'),
 });
 
 export type HttpRoutes = z.input<typeof httpOptions>['routes'];
-/** What the program is given. */
+/** The options with their defaults, as the program receives them. */
 export type HttpSettings = z.output<typeof httpOptions>;

@@ -1,4 +1,6 @@
-/** Answers requests from a table. What is not in it is a misuse of the service, and said aloud. */
+/**
+ * Serves requests from a table of routes. A request that matches no route is reported as misuse.
+ */
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { misused } from '../misuse.ts';
 import { serveHttp } from '../ports.ts';
@@ -10,7 +12,7 @@ type Answer = Route['answers'][number];
 export function start({ routes, ...ports }: HttpSettings): Server[] {
   const tables = routes.map((route) => ({ fits: matcher(route), next: inTurn(route.answers) }));
   return serveHttp(ports, (request, response) => {
-    // Nobody reads the body, and the connection is free for the next request only without it.
+    // Discard the body, so that the connection can carry the next request.
     request.resume();
     const found = tables.find(({ fits }) => fits(request));
     if (found === undefined) refuse(request, response);
@@ -22,7 +24,7 @@ export function start({ routes, ...ports }: HttpSettings): Server[] {
   });
 }
 
-/** Whether a request is meant by a route. */
+/** Returns a function that tests whether a request matches the route. */
 function matcher({ method, host, path }: Route): (request: IncomingMessage) => boolean {
   const isOpen = path.endsWith('*');
   const parts = (isOpen ? path.slice(0, -1) : path)
@@ -35,7 +37,7 @@ function matcher({ method, host, path }: Route): (request: IncomingMessage) => b
     expression.test((request.url ?? '').replace(/\?.*$/, ''));
 }
 
-/** One answer after the other; the last one stays. */
+/** Returns the answers one after another, and then repeats the last one. */
 function inTurn(answers: readonly Answer[]): () => Answer {
   let index = 0;
   return () => {

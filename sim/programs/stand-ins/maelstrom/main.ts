@@ -1,4 +1,4 @@
-/** A service of Maelstrom as a program. */
+/** Entry point of a Maelstrom service. */
 import { start } from './start.ts';
 
 start();

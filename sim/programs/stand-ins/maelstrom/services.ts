@@ -1,4 +1,4 @@
-/** lin-kv, seq-kv, lww-kv and lin-tso. Each uses all the freedom that its guarantee leaves. */
+/** lin-kv, seq-kv, lww-kv and lin-tso. Each is as inconsistent as its guarantee allows. */
 
 export type Body = Readonly<Record<string, unknown>>;
 export type Service = (request: Body, client: string) => Body;
@@ -23,7 +23,7 @@ const REPLICAS = 5;
 const error = (code: number, text: string): Body => ({ type: 'error', code, text });
 const unsupported = ({ type }: Body) => error(10, `unsupported request type ${String(type)}`);
 
-/** Equal for equal JSON values, whatever the order of their fields. */
+/** JSON with sorted keys, so that equal values have equal text. */
 function canonical(value: unknown): string {
   return JSON.stringify(value ?? null, (_, part: unknown) =>
     typeof part === 'object' && part !== null && !Array.isArray(part)
@@ -46,7 +46,9 @@ function perform(request: Body, held: { readonly value: unknown } | undefined): 
   return { reply: error(22, `expected ${canonical(from)}, found ${canonical(held.value)}`) };
 }
 
-/** A request that changes nothing may see a past state, but none older than its client saw. */
+/**
+ * A request that changes nothing may see a stale state, but none older than its client last saw.
+ */
 function versioned(lag: number, random: Random): Service {
   const versions = new Map<string, { readonly version: number; readonly value: unknown }[]>();
   const seen = new Map<string, number>();
@@ -70,7 +72,9 @@ function versioned(lag: number, random: Random): Service {
   };
 }
 
-/** Before each request one random replica learns of another; a third one answers. */
+/**
+ * Before each request, one random replica merges the state of another. A random replica replies.
+ */
 function lastWriteWins(random: Random): Service {
   const replicas = Array.from({ length: REPLICAS }, () => ({
     clock: 0,

@@ -1,4 +1,6 @@
-/** One of Maelstrom's services. It speaks the same protocol as a node; `init` says which it is. */
+/**
+ * Runs a Maelstrom service. It uses the same protocol as a node, and `init` selects the service.
+ */
 import { createInterface } from 'node:readline';
 import { serviceNamed, type Body, type Service } from './services.ts';
 

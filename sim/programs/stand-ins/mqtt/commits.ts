@@ -1,6 +1,6 @@
 /**
- * Holds a broker's output back until its changes are on disk. Aedes acknowledges a message before
- * it stores it, and stores one of QoS 2 in two steps; a crash in between would lose the message.
+ * Holds back the broker's output until its changes are on disk. Aedes acknowledges a message before
+ * it stores it, and stores a QoS 2 message in two steps. A crash in between would lose the message.
  */
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
@@ -22,14 +22,14 @@ export class Commits {
     this.touch();
   }
 
-  /** The connection to give to the broker in place of this socket. */
+  /** Wraps a socket so that its output waits for the next commit. The broker uses the wrapper. */
   guard(socket: Socket): Duplex {
     const later = (send: () => void) => {
       this.output.push(send);
       this.touch();
     };
     const guarded = new Duplex({
-      // Aedes would wait for a drain between an acknowledgement and the change that it promises.
+      // Otherwise Aedes would wait for `drain` between acknowledging a message and storing it.
       writableHighWaterMark: Number.MAX_SAFE_INTEGER,
       read: () => undefined,
       write(chunk: Buffer, _encoding, done) {
@@ -52,7 +52,7 @@ export class Commits {
     this.state = 'active';
   }
 
-  /** The steps of Aedes are at most one `setImmediate` apart. */
+  /** Commits after one `setImmediate` without activity. Aedes' steps are never further apart. */
   private commitIfQuiet(): void {
     if (this.state === 'active') {
       this.state = 'quiet';

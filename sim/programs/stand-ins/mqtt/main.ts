@@ -1,4 +1,4 @@
-/** An MQTT broker as a program: its options are the first argument, as JSON. */
+/** Entry point of the MQTT broker. The first argument holds its options, as JSON. */
 import type { MqttSettings } from './options.ts';
 import { start } from './start.ts';
 

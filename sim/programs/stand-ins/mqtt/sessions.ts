@@ -1,10 +1,10 @@
-/** Sessions that outlive the broker: each change goes to a file, and a restart makes it again. */
+/** Persistent MQTT sessions: each change is written to a journal, which a restart replays. */
 import { Journal } from '../durable.ts';
 import { Commits } from './commits.ts';
 
 type Change = (...args: unknown[]) => Promise<unknown>;
 
-/** Aedes' own memory of sessions, by the names of its methods. */
+/** Aedes' in-memory session store, as a record of its methods. */
 export type Persistence = Record<string, Change>;
 
 const changes = [
@@ -41,7 +41,7 @@ export async function keepSessions(persistence: Persistence, path: string): Prom
     (record) => JSON.parse(record.toString(), reviveBytes) as [string, ...unknown[]][],
   );
   for (const [name, ...args] of saved) {
-    // A change that was refused then is refused now.
+    // A change that failed originally fails again during the replay.
     await persistence[name]?.(...args).catch(() => undefined);
   }
   for (const name of changes) {
@@ -55,7 +55,7 @@ export async function keepSessions(persistence: Persistence, path: string): Prom
   return commits;
 }
 
-/** A client is its name; the rest of it is a connection. */
+/** Only a client's id is saved. Its other fields belong to the connection. */
 const plain = (value: unknown): unknown =>
   typeof value === 'object' && value !== null && 'id' in value && 'conn' in value
     ? { id: value.id }

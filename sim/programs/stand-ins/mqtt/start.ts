@@ -1,4 +1,4 @@
-/** Aedes as the broker; it speaks MQTT 3.1 and 3.1.1. */
+/** An MQTT 3.1 and 3.1.1 broker, based on Aedes. */
 import { createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { Aedes } from 'aedes';
@@ -7,10 +7,10 @@ import { unsupported } from '../unsupported.ts';
 import { keepSessions, tellReleasesApart, type Persistence } from './sessions.ts';
 import type { MqttSettings } from './options.ts';
 
-/** Other errors, such as a keep-alive that is late, are the network's. */
+/** Errors that the client causes. The network may cause the others, such as a late keep-alive. */
 const BAD_PACKET = /invalid|malformed|cannot parse|not supported|not allowed/i;
 
-/** Answers when the sessions of before are back; then it listens. */
+/** Restores the saved sessions, and then starts listening. */
 export async function start({ port, sessions, directory }: MqttSettings): Promise<Server> {
   const broker = await Aedes.createBroker({
     preConnect(_client, { protocolVersion }, done) {

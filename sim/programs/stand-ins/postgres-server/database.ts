@@ -1,4 +1,4 @@
-/** Gives steps to the real server, with this node's clocks and randomness, and keeps its timer. */
+/** Sends steps to the real server with this node's clocks and randomness, and runs its timer. */
 import { hostname } from 'node:os';
 import { bridge, type Output, type State, type Step } from '../bridge.ts';
 import type { StepLog } from './step-log.ts';
@@ -21,7 +21,10 @@ export class Database {
     this.onOutput = onOutput;
   }
 
-  /** Postgres' own crash recovery decides what remains of the logged steps. */
+  /**
+   * Replays the logged steps and then a crash, so that Postgres' own recovery decides what
+   * survives.
+   */
   recover(): void {
     if (this.log.steps.length === 0) return;
     for (const step of this.log.steps) {

@@ -1,6 +1,6 @@
-/** What to do when Postgres cannot create an extension. */
+/** Advice for when Postgres cannot create an extension. */
 
-/** The remedy, to be put after the error's message; null: the error is about something else. */
+/** Returns a remedy to append to the error message, or null if the error is unrelated. */
 export function extensionAdvice(message: string): string | null {
   if (message.startsWith('permission denied to create extension')) {
     return '; name it in the option "extensions" of postgres(), and a superuser creates it';

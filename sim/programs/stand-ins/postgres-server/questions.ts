@@ -1,11 +1,11 @@
-/** What a real Postgres server answers to the test, on connections that no program has. */
+/** Runs the test's own queries on a real Postgres server, using separate connections. */
 import type { Output, Step } from '../bridge.ts';
 import { parametersOf, startupMessage } from '../postgres/greeting.ts';
 import { decode } from '../postgres/messages.ts';
 import { answerQuestions } from '../questions.ts';
 import type { Database } from './database.ts';
 
-/** Returns the function that takes the outputs of these connections. */
+/** Returns the function that receives the outputs of these connections. */
 export function answerTest(database: Database, nextId: () => number): (output: Output) => void {
   let onOutput: (output: Output) => void = () => {};
   const exchange = (kind: 'open' | 'bytes', id: number, bytes: Buffer) =>

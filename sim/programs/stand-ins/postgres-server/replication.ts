@@ -1,6 +1,6 @@
 /**
- * Asynchronous replication. A replica holds a prefix of its primary's steps, and its promotion is a
- * crash recovery from them, so it lacks the commits that had not reached it.
+ * Asynchronous replication. A replica holds a prefix of its primary's steps. Promotion runs crash
+ * recovery on that prefix, so commits that had not reached the replica are lost.
  */
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
@@ -11,13 +11,13 @@ import { StepLog } from './step-log.ts';
 export interface Primary {
   readonly host: string;
   readonly port: number;
-  /** The replica takes over when it has heard nothing for this long. */
+  /** The replica promotes itself when it has received nothing for this long. */
   readonly silenceMs: number;
 }
 
 const [POSITION, HEARTBEAT] = ['schism.position', 'schism.heartbeat_ms'];
 const LONGEST_LAG_MS = 50;
-/** The protocol's message for data of a stream; ours holds steps, one on each line. */
+/** The protocol's CopyData message. Here it carries steps, one per line. */
 const COPY_DATA = 'd';
 
 export const isReplica = (greeting: Buffer): boolean => parametersOf(greeting).has(POSITION);
@@ -41,7 +41,7 @@ export function feedReplica(socket: Socket, greeting: Buffer, log: StepLog): voi
   send(log.steps.length);
 }
 
-/** The replica's side: follows until the primary is silent, and stays promoted after that. */
+/** The replica's side: follows the primary until it is silent. A promotion survives restarts. */
 export function standBy(
   { host, port, silenceMs }: Primary,
   directory: string,

@@ -18,11 +18,13 @@ export interface ServerSettings {
   readonly directory: string;
   /** Names the prepared database. */
   readonly setup: string;
-  /** `Postgres 15.18`. */
+  /** For example `Postgres 15.18`. */
   readonly engine: string;
-  /** The setting `tcp_keepalives_idle`; 0: the two hours of Linux, which no run reaches. */
+  /**
+   * The setting `tcp_keepalives_idle`. 0 means Linux's default of two hours, which no run reaches.
+   */
   readonly keepAliveMs: number;
-  /** Of a replica. */
+  /** Null unless this server is a replica. */
   readonly primary: Primary | null;
 }
 
@@ -48,10 +50,10 @@ export function start(settings: ServerSettings): void {
 }
 
 function refuseQuery(): never {
-  throw new Error('it is a standby, which takes no queries: ask its primary');
+  throw new Error('this server is a standby and accepts no queries: query its primary instead');
 }
 
-/** As a standby answers that has `hot_standby = off`. */
+/** Rejects the connection like a standby with `hot_standby = off`. */
 const refuseAsStandby: OnGreeting = (socket) => {
   const message = 'Mthe database system is not accepting connections';
   socket.end(encode('E', 'SFATAL', 'VFATAL', 'C57P03', message, ''));
@@ -106,7 +108,7 @@ function deliver(output: Output, client: Client | undefined): void {
   }
 }
 
-/** Errors that come from this machine or from our setup must not be blamed on the program. */
+/** Errors caused by the host machine or by Schism's setup must not be blamed on the program. */
 function checkError(body: Buffer, { parameters }: Client): void {
   const [code, message] = [errorField(body, 'C'), errorField(body, 'M')];
   const advice = extensionAdvice(message) ?? nameAdvice(message, parameters);
@@ -119,7 +121,7 @@ function checkError(body: Buffer, { parameters }: Client): void {
   }
 }
 
-/** The client could connect under this name, so it is right to assume that the name exists. */
+/** The client connected with this role or database name, so it may assume that the name exists. */
 function nameAdvice(message: string, parameters: Client['parameters']): string | null {
   if (message === `role "${parameters.get('user')}" does not exist`) {
     return '; the connection got the role postgres instead: create it in the option "schema"';

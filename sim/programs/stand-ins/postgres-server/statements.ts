@@ -1,4 +1,4 @@
-/** Follows the messages of one connection, and logs its statements for reports. */
+/** Parses the messages of one connection, and logs its statements for reports. */
 import { bridge } from '../bridge.ts';
 import { errorField, MessageReader, textAt, type Message } from '../postgres/messages.ts';
 import { cut, resultText, statementText, type Result, type Values } from './texts.ts';
@@ -7,7 +7,7 @@ import { cut, resultText, statementText, type Result, type Values } from './text
 export interface Statement {
   /** Numbered from 1 each time that the server starts. */
   readonly connection: number;
-  /** The client's address and port; in a trace its host name, `worker-1:49152`. */
+  /** The client's address and port. Traces have its host name instead: `worker-1:49152`. */
   readonly client: string;
   /** Numbered from 1 within the connection. */
   readonly statement: number;
@@ -15,7 +15,7 @@ export interface Statement {
   readonly parameters: Values;
   /** Text and parameters on one line. */
   readonly summary: string;
-  /** Whether a transaction block is open after it, judging by the texts so far. */
+  /** Whether a transaction block is open after this statement, judging by the SQL text so far. */
   readonly keepsOpen: boolean;
 }
 
@@ -38,7 +38,7 @@ const QUOTED = /'[^']*'|--.*|\/\*[^]*?\*\/|(\$\w*\$)[^]*?\1/g;
 const BLOCK_COMMANDS =
   /(?:^|;)\s*(?:(begin|start\s+transaction)|commit|end|abort|rollback(?![\s\w]*\sto\s))\b/gi;
 
-/** A request that awaits its answer. A simple query has a statement and is a sync, too. */
+/** A request that awaits its reply. A simple query counts as both a statement and a Sync. */
 interface Request {
   readonly statement: Statement | null;
   readonly isSync: boolean;
@@ -64,7 +64,7 @@ export class Statements {
     this.client = client;
   }
 
-  /** The statement that runs now. */
+  /** The statement that is running now. */
   get current(): Statement | null {
     return this.requests[0]?.statement ?? this.lastAnswered;
   }
@@ -90,7 +90,7 @@ export class Statements {
     }
   }
 
-  /** Answers the errors among these bytes. */
+  /** Returns the error messages in these bytes. */
   fromServer(bytes: Buffer): Message[] {
     const messages = this.readers.down.read(bytes);
     for (const { type, body } of messages) {
@@ -114,7 +114,7 @@ export class Statements {
     if (wait !== null) this.log('sql_wait', wait);
   }
 
-  /** The server has ended the connection, and with it any transaction. */
+  /** Logs that the server has closed the connection, which ends any open transaction. */
   closed(): void {
     bridge().log('sql_closed', { connection: this.connection });
   }
@@ -153,7 +153,7 @@ export class Statements {
 
 const countAt = (body: Buffer, at: number) => (at + 2 <= body.length ? body.readUInt16BE(at) : 0);
 
-/** A count, then each value after its length. Binary values are shown in hexadecimal. */
+/** Decodes a count followed by length-prefixed values. Binary values are shown in hexadecimal. */
 function valuesAt(body: Buffer, start: number): Values {
   const values: (string | null)[] = [];
   const count = Math.min(countAt(body, start), MOST_VALUES);

@@ -1,4 +1,7 @@
-/** The steps that a server has synced, on the simulated disk: they are its whole database. */
+/**
+ * The steps that a server has synced, stored on the simulated disk. They are its only durable
+ * state.
+ */
 import { createHash } from 'node:crypto';
 import { appendFileSync, closeSync, fsyncSync, mkdirSync, openSync } from 'node:fs';
 import { readFileSync, truncateSync } from 'node:fs';

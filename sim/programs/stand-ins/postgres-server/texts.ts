@@ -1,12 +1,12 @@
-/** A statement and its result on one line each, as reports and the viewer show them. */
+/** Formats a statement and its result as one line each, for reports and the viewer. */
 
 export type Values = readonly (string | null)[];
 
 export interface Result {
-  /** `UPDATE 1`; absent after an error. */
+  /** The command tag, such as `UPDATE 1`. Absent after an error. */
   readonly tag?: string;
   readonly error?: { readonly code: string; readonly message: string };
-  /** The first rows; `tag` has the number of all. */
+  /** Only the first few rows. `tag` has the total count. */
   readonly rows: readonly Values[];
 }
 
@@ -20,10 +20,10 @@ export const cut = (text: string, most: number): string =>
 
 const listed = (values: Values) => values.map((value) => value ?? 'null').join(', ');
 
-/** `UPDATE t SET n = $1 [7]`. A long statement keeps its end, where it filters and locks. */
+/** `UPDATE t SET n = $1 [7]`. A long statement keeps its end, which has WHERE and FOR UPDATE. */
 export function statementText(sql: string, parameters: Values): string {
   let text = oneLine(sql.replaceAll(/^[ \t]*--.*$/gm, ''));
-  // What ORMs write is mostly quotes and qualifiers.
+  // SQL from an ORM is mostly quotes and schema qualifiers, so remove those first.
   if (text.length > HEAD) text = text.replaceAll(/"public"\.|"(\w+)"/g, '$1');
   if (text.length > HEAD + TAIL) text = oneLine(`${text.slice(0, HEAD)} … ${text.slice(-TAIL)}`);
   if (parameters.length === 0) return text;

@@ -1,6 +1,7 @@
 /**
- * PGlite as a function of what it is asked: each request brings its own time and chance, and all of
- * them can be undone. Starting it takes seconds and undoing milliseconds, so a process has one.
+ * Makes PGlite deterministic: each request carries its own time and seed, and requests can be
+ * undone. Starting PGlite takes seconds and undoing takes milliseconds, so each process has one
+ * instance.
  */
 import { PGlite, type Extension } from '@electric-sql/pglite';
 import { createHash } from 'node:crypto';
@@ -14,15 +15,15 @@ interface Request {
 }
 
 export interface Backend {
-  /** `hasWritten`: to its log or its tables, as a commit does. */
+  /** `hasWritten`: the request wrote to the WAL or to tables, as a commit does. */
   answer(request: Request): { readonly bytes: Buffer; readonly hasWritten: boolean };
-  /** Remembers the present state, until a reset to an earlier one. */
+  /** Saves the current state. The mark is valid until a reset to an earlier one. */
   mark(): Mark;
-  /** Left out: an empty database again. */
+  /** Restores a mark, or the empty database if none is given. */
   reset(mark?: Mark): void;
 }
 
-/** What is allocated is copied by each reset. */
+/** Small buffers, because each reset copies all allocated memory. */
 const SMALL = ['shared_buffers=2MB', 'wal_buffers=64kB', 'max_connections=2'];
 /** A library that was loaded later would not survive a reset. */
 const LIBRARIES = "LOAD 'plpgsql'; LOAD 'dict_snowball'";
@@ -65,14 +66,14 @@ export async function openBackend(): Promise<Backend> {
       const { writes } = snapshot;
       chance = bytesOf(seed);
       const onRawData = (part: Uint8Array) => void parts.push(part.slice());
-      // Without a sync it has done all its work when it returns its promise.
+      // Without `syncToFs`, the call does all its work before it returns its promise.
       atTime(at, () => void database.execProtocolRawStream(bytes, { syncToFs: false, onRawData }));
       return { bytes: Buffer.concat(parts), hasWritten: snapshot.writes > writes };
     },
   };
 }
 
-/** How Emscripten lets others load its WebAssembly. */
+/** Emscripten's hook for custom instantiation of its WebAssembly module. */
 interface Loading {
   readonly instantiateWasm: (
     imports: { env: { _dlopen_js: (handle: number) => number; _setitimer_js: () => number } },
@@ -84,7 +85,7 @@ function* bytesOf(seed: number): Generator<number, never> {
   for (let block = 0; ; block++) yield* createHash('sha256').update(`${seed} ${block}`).digest();
 }
 
-/** Each look at the clocks takes a little, so that `pg_sleep` comes to an end. */
+/** Runs `work` with fake clocks. Each reading advances them slightly, so that `pg_sleep` ends. */
 function atTime(at: number, work: () => void): void {
   const clocks: { now: () => number }[] = [Date, performance];
   const own = clocks.map(({ now }) => now);

@@ -1,17 +1,17 @@
 /**
- * One server's database is the list of all that it was asked. The list is synced to the server's
- * disk before a commit is confirmed, and asked again of the backend after another server has used
- * it.
+ * A server's database is stored as the list of all its requests. The list is synced to the server's
+ * disk before a commit is confirmed. All servers share one backend, so a server replays its list
+ * after another server has used the backend.
  */
 import { appendFileSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Backend } from './backend.ts';
 import type { Mark } from './snapshot.ts';
 
-/** What each backend has been asked since it was empty. */
+/** The requests that each backend has run since it was empty. */
 const asked = new WeakMap<Backend, readonly string[]>();
 
-/** The line that ends the requests of the setup. */
+/** The log line that follows the last request of the test's `setup`. */
 const END_OF_SETUP = 'setup';
 /** The state of each backend after the last setup, so that runs do not repeat its requests. */
 const afterSetup = new WeakMap<
@@ -25,7 +25,7 @@ const beginsWith = (lines: readonly string[], first: readonly string[]) =>
 export class Database {
   private readonly backend: Backend;
   private readonly file: string;
-  /** A line a request: its time, its seed, its bytes. */
+  /** One line per request: its time, seed and bytes. */
   private readonly lines: string[];
   private synced: number;
 
@@ -82,7 +82,7 @@ export class Database {
     asked.set(backend, lines);
   }
 
-  /** Returns how many of its lines the backend has then been asked. */
+  /** Resets the backend. Returns how many of this server's lines the restored state includes. */
   private goBack(): number {
     const { backend, lines } = this;
     const setup = afterSetup.get(backend);

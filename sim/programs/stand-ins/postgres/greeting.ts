@@ -1,9 +1,9 @@
-/** The beginning of a connection to Postgres, which is the same for both engines. */
+/** The startup phase of a Postgres connection, shared by both engines. */
 import type { Socket } from 'node:net';
 import { misused } from '../misuse.ts';
 import { int32 } from './messages.ts';
 
-/** Numbers in the place of the protocol's version. */
+/** Request codes that a client sends in place of the protocol version. */
 const [SSL_REQUEST, GSS_REQUEST, CANCEL_REQUEST] = [80_877_103, 80_877_104, 80_877_102];
 const PROTOCOL_MAJOR = 3;
 const LONGEST_GREETING = 10_000;
@@ -33,8 +33,8 @@ export function refuseClient(socket: Socket): void {
 }
 
 /**
- * Declines encryption, and gives the startup message or cancel request to `onGreeting`. The
- * function that it returns receives all later bytes.
+ * Declines encryption, and passes the startup message or cancel request to `onGreeting`. The
+ * function that `onGreeting` returns receives all later bytes.
  */
 export function greet(
   socket: Socket,
@@ -58,6 +58,6 @@ export function greet(
     }
     if (rest.length > 0) onBytes?.(rest);
   });
-  // A connection that breaks ends like any other.
+  // A `close` event follows every error, so errors need no handling.
   socket.on('error', () => undefined);
 }

@@ -1,4 +1,4 @@
-/** What PGlite, with its one session and no clock of its own, cannot answer as Postgres would. */
+/** Detects SQL that PGlite cannot run as Postgres would, since it has one session and no clock. */
 
 const anyOf = (...patterns: readonly string[]) => new RegExp(patterns.join('|'), 'i');
 /** The beginning of a statement, also within the body of a function. */
@@ -29,21 +29,23 @@ const WRITE = /\b(?:insert|update|delete|merge|call|do)\b/i;
 export const withoutComments = (sql: string): string =>
   sql.replaceAll(/^\s*--.*|\/\*[^]*?\*\//gm, ' ');
 
-/** The feature in this SQL that PGlite lacks. */
+/** Returns the name of a feature that this SQL uses and PGlite lacks. */
 export const unsupportedIn = (sql: string): string | undefined =>
   UNSUPPORTED.find(([pattern]) => pattern.test(sql))?.[1];
 
-/** Whether the SQL leaves something in the session that cannot be put aside for another one. */
+/** Whether the SQL leaves session state that cannot be swapped out for another connection. */
 export const hasSessionState = (sql: string): boolean => SESSION_STATE.test(sql);
 
-/** SET and LISTEN can be repeated for their connection, unless a rollback could undo them. */
+/** SET and LISTEN can be replayed for their connection, unless a rollback could undo them. */
 export const hasSetting = (sql: string): boolean => SETTING.test(sql);
 
 export const definesRoutine = (sql: string): boolean => ROUTINE.test(sql);
 
 export const mayWrite = (sql: string): boolean => WRITE.test(sql);
 
-/** An error that Postgres might not have given: what it says about PGlite. */
+/**
+ * If a real Postgres might not have raised this error, returns the PGlite limit that explains it.
+ */
 export function doubtAbout(code: string, message: string): string | undefined {
   if (/^extension ".*" is not available|^could not (?:load|access file)/.test(message)) {
     return `PGlite has no extensions here (${message})`;

@@ -1,4 +1,4 @@
-/** PGlite as a program: its options are the first argument, as JSON. */
+/** Entry point of the PGlite server. The first argument holds its options, as JSON. */
 import { start, type EmbeddedSettings } from './start.ts';
 
 const given = JSON.parse(process.argv[2] ?? '{}') as Partial<EmbeddedSettings>;

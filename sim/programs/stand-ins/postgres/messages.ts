@@ -1,4 +1,4 @@
-/** Messages of the Postgres protocol: a letter, a length and a body. */
+/** Messages of the Postgres protocol. Each has a type letter, a length and a body. */
 
 export interface Message {
   readonly type: string;
@@ -17,7 +17,7 @@ export function encode(type: string, ...parts: readonly (string | Buffer)[]): Bu
   return Buffer.concat([header, body]);
 }
 
-/** The whole messages of a text, and how many bytes they take. */
+/** Returns the complete messages in `bytes`, and their total size. */
 export function decode(bytes: Buffer): { messages: Message[]; size: number } {
   const messages: Message[] = [];
   let at = 0;
@@ -31,7 +31,7 @@ export function decode(bytes: Buffer): { messages: Message[]; size: number } {
   return { messages, size: at };
 }
 
-/** A text that ends with a zero, and what is behind it. */
+/** Reads a null-terminated string. `end` is the offset after the terminator. */
 export function textAt(body: Buffer, start = 0): { text: string; end: number } {
   const zero = body.indexOf(0, start);
   const end = zero === -1 ? body.length : zero;
@@ -56,7 +56,7 @@ export class MessageReader {
   private size = 0;
   private needed = headerSize;
 
-  /** The letter of a message that has begun to arrive. */
+  /** The type letter of a partly received message. */
   get nextType(): string | null {
     return this.chunks[0]?.toString('latin1', 0, 1) ?? null;
   }

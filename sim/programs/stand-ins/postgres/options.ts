@@ -1,7 +1,7 @@
-/** Which options a Postgres server takes. */
+/** The options of the Postgres server. */
 import { z } from 'zod';
 
-/** Others could reach the host's files, or would let real time into the run. */
+/** The settings that a user may change. Others could expose the host's files or real time. */
 const SETTINGS = [
   'default_transaction_\\w+',
   '(?:statement|lock|deadlock|transaction|idle_session|idle_in_transaction_session)_timeout',
@@ -12,13 +12,13 @@ const isSetting = (name: string) => new RegExp(`^(?:${SETTINGS.join('|')})$`).te
 const name = z.string().regex(/^[^\0]{1,63}$/, 'a name of 1 to 63 characters');
 
 export const postgresOptions = z.strictObject({
-  port: z.int().min(1).max(65_535).default(5432).describe('Where it listens.'),
-  directory: z.string().default('data').describe('Where it keeps what was committed.'),
+  port: z.int().min(1).max(65_535).default(5432).describe('The port to listen on.'),
+  directory: z.string().default('data').describe('The folder for committed data.'),
   schema: z.string().default('').describe('SQL that runs once, when the database is new.'),
   engine: z
     .enum(['server', 'pglite'])
     .optional()
-    .describe('Demands an engine. By default the real server if one is installed, else PGlite.'),
+    .describe('The engine to use. By default the real server if one is installed, else PGlite.'),
   bin: z.string().optional().describe('The folder with the programs `postgres` and `initdb`.'),
   extensions: z
     .array(name)
@@ -38,7 +38,7 @@ export const postgresOptions = z.strictObject({
     .superRefine((settings, context) => {
       for (const key of Object.keys(settings).filter((one) => !isSetting(one))) {
         const message =
-          'not a setting that can be changed here; there are default_transaction_*, *_timeout, ' +
+          'not a setting that can be changed here; allowed are default_transaction_*, *_timeout, ' +
           'enable_*, synchronous_commit, tcp_keepalives_idle, timezone, search_path, work_mem, ' +
           'max_connections, max_prepared_transactions, max_locks_per_transaction';
         context.addIssue({ code: 'custom', path: [key], message });
@@ -49,7 +49,7 @@ export const postgresOptions = z.strictObject({
   replica_of: z
     .string()
     .optional()
-    .describe('The host of the primary. Its commits arrive here a little later.'),
+    .describe('The host of the primary. Replication is asynchronous.'),
   promote_after_ms: z
     .int()
     .min(100)
@@ -59,5 +59,5 @@ export const postgresOptions = z.strictObject({
 });
 
 export type PostgresOptions = z.input<typeof postgresOptions>;
-/** What the program is given. */
+/** The options with their defaults, as the program receives them. */
 export type PostgresSettings = z.output<typeof postgresOptions>;

@@ -1,6 +1,7 @@
 /**
- * PGlite is one session, which connections use in turn. That equals Postgres only while no two
- * transactions overlap and no connection leaves state behind; otherwise the run is inconclusive.
+ * PGlite has one session, which connections use in turn. This matches Postgres only while no two
+ * transactions overlap and no connection leaves session state behind. Otherwise the run is
+ * inconclusive.
  */
 import { inconclusive } from '../misuse.ts';
 import type { Database } from './database.ts';
@@ -12,7 +13,7 @@ export interface Connection {
   readonly id: number;
   readonly send: (bytes: Buffer) => void;
   readonly end: () => void;
-  /** What the connection has set for itself, to be set again when its turn comes. */
+  /** The connection's SET statements, which are replayed whenever it gets the session back. */
   readonly settings: string[];
   readonly channels: Set<string>;
   /** The text of its prepared statements, by name. */
@@ -28,13 +29,13 @@ const CHANGE_OF_TURN =
 export class Session {
   private readonly database: Database;
   private readonly connections = new Set<Connection>();
-  /** The connection that is within a transaction, and the one whose settings are in force. */
+  /** `holder` has an open transaction. `last` is the connection whose settings are in effect. */
   private holder: Connection | undefined;
   private last: Connection | undefined;
-  /** The connection that has left state in the session, and by which statement. */
+  /** The connection that has left state in the session, and the statement that did so. */
   private owner: { readonly connection: Connection; readonly sql: string } | undefined;
   private lastWrite: { readonly connection: Connection; readonly at: number } | undefined;
-  /** A function leaves state, and any statement may call it. */
+  /** A stored function leaves session state, and any statement might call it. */
   private hasStatefulRoutine = false;
 
   constructor(database: Database, schema: string) {
@@ -46,19 +47,22 @@ export class Session {
     this.connections.add(connection);
   }
 
-  /** After a restart nothing is left of the connections of before. */
+  /** Discards the transaction and session state of the connections from before a restart. */
   recover(): void {
     this.rollBack();
     this.run('DISCARD ALL');
   }
 
-  /** A Sync would commit what has not failed, and after a failure nothing is heard before one. */
+  /**
+   * ROLLBACK comes before Sync, which would commit. It also comes after Sync, because after an
+   * error the server ignores all messages until a Sync.
+   */
   private rollBack(): void {
     const rollback = encode('Q', 'ROLLBACK');
     for (const one of [rollback, encode('S'), rollback]) this.database.answer(one);
   }
 
-  /** An open transaction is undone, and the connection's state is dropped. */
+  /** Rolls back the connection's open transaction, and drops its session state. */
   leave(connection: Connection): void {
     if (!this.connections.delete(connection)) return;
     if (this.holder === connection) {
@@ -66,14 +70,14 @@ export class Session {
       this.holder = undefined;
     }
     if (this.owner?.connection !== connection) return;
-    // No other connection has been answered since, so no transaction is open.
+    // No other connection has been served since this one left state, so no transaction is open.
     const names = this.run('SELECT quote_ident(name) FROM pg_prepared_statements WHERE from_sql');
     const rows = names.filter(({ type }) => type === 'D');
     this.run([CLEAN_UP, ...rows.map((row) => `DEALLOCATE ${firstValue(row)}`)].join('; '));
     this.owner = undefined;
   }
 
-  /** Messages that ask for an answer together. */
+  /** Runs a group of messages that ends with one that expects a reply. */
   ask(connection: Connection, messages: readonly Message[]): void {
     if (!this.connections.has(connection)) return;
     const sql = withoutComments(messages.flatMap((one) => sqlOf(connection, one)).join(';'));
@@ -113,7 +117,9 @@ export class Session {
     this.hasStatefulRoutine ||= hasSessionState(sql) || unsupportedIn(sql) !== undefined;
   }
 
-  /** Answers a doubt instead, if the answer of PGlite raises one. */
+  /**
+   * Sends PGlite's reply. If Postgres might have replied differently, returns the reason instead.
+   */
   private answer(
     connection: Connection,
     messages: readonly Message[],
@@ -130,7 +136,7 @@ export class Session {
     this.holder = state === 'I' ? undefined : connection;
     if (hasWritten && state === 'I') this.lastWrite = { connection, at: performance.now() };
     this.noteRoutines(sql);
-    // A semicolon within quotes would cut a statement in the wrong place.
+    // A semicolon within quotes would make `remember` split a statement in the wrong place.
     const canRepeat = isPlain && !/\$\w*\$|\brollback\b|^[^']*(?:'[^']*'[^']*)*'[^']*;/i.test(sql);
     if (this.hasStatefulRoutine || hasSessionState(sql) || (hasSetting(sql) && !canRepeat)) {
       this.owner = { connection, sql: shortened(sql) };
@@ -144,7 +150,7 @@ export class Session {
     return undefined;
   }
 
-  /** Every listening connection gets it; the body has a process, the channel and the payload. */
+  /** Forwards a notification to every listener. The body has a process id, channel and payload. */
   private notify({ type, body }: Message): void {
     const channel = textAt(body, 4).text;
     for (const { channels, send } of this.connections) {
@@ -152,11 +158,11 @@ export class Session {
     }
   }
 
-  /** Names of prepared statements are the connection's own. */
+  /** Prefixes the names of prepared statements, so that each connection has its own namespace. */
   private translate(connection: Connection, { type, body }: Message): Buffer {
     const own = (name: string) => (name === '' ? '' : `c${connection.id}_${name}`);
     if (type === 'Q' && /^\s*unlisten\b/i.test(textAt(body).text)) {
-      // Others may still listen.
+      // Other connections may still be listening, so make this a no-op.
       return encode(type, 'UNLISTEN nobody');
     }
     if (type === 'P') {
@@ -188,10 +194,10 @@ function sqlOf({ prepared }: Connection, { type, body }: Message): string[] {
 
 const shortened = (sql: string) => sql.trim().replaceAll(/\s+/g, ' ').slice(0, 80);
 
-/** In a row, it stands behind the number of values and its own length. */
+/** The first value of a DataRow message. It follows the column count and its own length. */
 export const firstValue = ({ body }: Message): string => body.toString('utf8', 6);
 
-/** What a connection has asked for itself. */
+/** Records a connection's SET, LISTEN and UNLISTEN statements. */
 function remember({ settings, channels }: Connection, text: string): void {
   for (const sql of text.split(';')) {
     const [, word = '', rest = ''] = /^\s*(\w+)\s*([^]*?)\s*$/.exec(sql) ?? [];

@@ -1,6 +1,4 @@
-/**
- * The state of a program that Emscripten has compiled, to come back to: its memory and its files.
- */
+/** Saves and restores the memory and files of a program compiled with Emscripten. */
 
 interface FileNode {
   /** The bytes of a file, or the entries of a directory. */
@@ -26,17 +24,17 @@ export interface Emscripten {
 
 export interface Mark {
   readonly memory: Uint8Array;
-  /** Each object of the file system, with the fields that it had. */
+  /** Each object of the file system, with a copy of its fields. */
   readonly objects: readonly (readonly [object, object])[];
   readonly overwritten: number;
 }
 
 export class Snapshot {
-  /** How often a file has been written. */
+  /** The number of file writes so far. */
   writes = 0;
   private readonly module: Emscripten;
   private readonly usedBytes: () => number;
-  /** Files are too large to be copied back whole: what was overwritten in them, in order. */
+  /** An undo log of overwritten bytes, because files are too large to copy whole. */
   private readonly overwritten: (readonly [place: Uint8Array, was: Uint8Array])[] = [];
 
   constructor(module: Emscripten, usedBytes: () => number) {

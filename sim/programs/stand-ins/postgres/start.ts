@@ -1,4 +1,4 @@
-/** PGlite behind the protocol of Postgres: greetings are answered here, everything else there. */
+/** Serves PGlite over the Postgres protocol. This file handles startup, and PGlite the rest. */
 import { createServer, type Server, type Socket } from 'node:net';
 import { observe } from '../../observe.ts';
 import { inconclusive } from '../misuse.ts';
@@ -11,20 +11,20 @@ import { encode, errorField, int32, MessageReader, type Message } from './messag
 import type { PostgresSettings } from './options.ts';
 import { firstValue, Session, type Connection } from './session.ts';
 
-/** What a client may say after its greeting. */
+/** The message types that a client may send after startup. */
 const known = new Set('QPBECDSHFXdcf');
-/** After these the client waits for an answer. */
+/** After these message types the client waits for a reply. */
 const endsRequest = new Set(['Q', 'S', 'H', 'F', 'c', 'f']);
 
-/** Made when this module is loaded, which a simulation does once for all servers and runs. */
+/** Created when this module loads, which happens once for all servers and runs of a simulation. */
 const backend = openBackend();
 
 export interface EmbeddedSettings extends Pick<PostgresSettings, 'port' | 'directory' | 'schema'> {
-  /** `PGlite 0.6.3`. */
+  /** For example `PGlite 0.6.3`. */
   readonly engine?: string;
 }
 
-/** Answers when the database is ready; then it listens. */
+/** Prepares the database, and then starts listening. */
 export async function start(settings: EmbeddedSettings): Promise<Server> {
   const { port, directory, schema, engine } = settings;
   observe({ engine });
@@ -43,7 +43,7 @@ export async function start(settings: EmbeddedSettings): Promise<Server> {
   answerQuestions({
     keep: () => database.endSetup(),
     query(request: string) {
-      // This is a copy, so no program misses its open transaction.
+      // The test queries a copy of the server, so this rollback affects no program.
       if (!isAsked) session.recover();
       isAsked = true;
       return database.answer(Buffer.from(request, 'latin1')).bytes.toString('latin1');

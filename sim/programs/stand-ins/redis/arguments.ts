@@ -1,4 +1,4 @@
-/** Arguments of commands: numbers as Redis reads them, and options in any order. */
+/** Parses command arguments: numbers by Redis' rules, and options in any order. */
 import { Refusal } from './reply.ts';
 
 export const syntaxError = () => new Refusal('ERR syntax error');
@@ -7,7 +7,7 @@ const minInteger = -(2n ** 63n);
 const maxInteger = 2n ** 63n - 1n;
 const notInteger = 'ERR value is not an integer or out of range';
 
-/** A whole number of 64 bits, written as Redis would write it: no plus, no zeros in front. */
+/** Parses a 64-bit integer. Like Redis, it rejects a plus sign and leading zeros. */
 export function bigInteger(text: string, refusal = notInteger): bigint {
   if (!/^(?:0|-?[1-9]\d{0,18})$/.test(text)) throw new Refusal(refusal);
   const value = BigInt(text);
@@ -15,7 +15,7 @@ export function bigInteger(text: string, refusal = notInteger): bigint {
   return value;
 }
 
-/** The same for counts and positions, where digits beyond the fifteenth make no difference. */
+/** Like `bigInteger`, for counts and indexes, where precision beyond 15 digits does not matter. */
 export function integer(text: string, refusal = notInteger): number {
   if (/^(?:0|-?[1-9]\d{0,14})$/.test(text)) return Number(text);
   return Number(bigInteger(text, refusal));
@@ -41,8 +41,8 @@ export function float(text: string, refusal = notFloat): number {
 }
 
 /**
- * Reads options: `{ NX: 0, EX: 1 }` says how many values follow each name. What was not given is
- * missing in the answer; a name given twice counts once, the last time.
+ * Parses options. `known`, such as `{ NX: 0, EX: 1 }`, gives the number of values after each name.
+ * The result has only the options that were given. If an option is repeated, the last one wins.
  */
 export function options<Name extends string>(
   args: readonly string[],
@@ -59,7 +59,7 @@ export function options<Name extends string>(
   return found;
 }
 
-/** Items by twos: `a 1 b 2`. */
+/** Groups items into pairs: `a 1 b 2`. */
 export function pairs(items: readonly string[]): [string, string][] {
   const found: [string, string][] = [];
   for (let index = 0; index + 1 < items.length; index += 2) {
@@ -68,7 +68,7 @@ export function pairs(items: readonly string[]): [string, string][] {
   return found;
 }
 
-/** From a start to an end that counts, negative ones from the back, as a part of an array. */
+/** Converts an inclusive range to the arguments of `slice`. Negative indexes count from the end. */
 export function slice(start: string, end: string, length: number): [from: number, to: number] {
   const from = integer(start);
   const to = integer(end);
@@ -77,14 +77,14 @@ export function slice(start: string, end: string, length: number): [from: number
   return first > last ? [0, 0] : [first, last + 1];
 }
 
-/** The same for strings, where an end before the first place is the first place. */
+/** Like `slice`, for strings: an end before the first character is clamped to that character. */
 export function sliceOfText(start: string, end: string, length: number): [number, number] {
   const [from, to] = [integer(start), integer(end)];
   if (from < 0 && to < 0 && from > to) return [0, 0];
   return slice(start, to < -length ? '0' : end, length);
 }
 
-/** A pattern of Redis (`*`, `?`, `[a-c]`, `[^x]`, `\*`) as a test of a text. */
+/** Compiles a Redis glob pattern (`*`, `?`, `[a-c]`, `[^x]`, `\*`) to a predicate. */
 export function glob(pattern: string): (text: string) => boolean {
   if (pattern === '*') return () => true;
   if (!/[*?[\\]/.test(pattern)) return (text) => text === pattern;

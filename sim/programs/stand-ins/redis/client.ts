@@ -3,14 +3,14 @@ import { encode, type Reply, type Version } from './reply.ts';
 
 export interface Blocked {
   readonly keys: readonly string[];
-  /** Tries again with the keys that have changed; undefined means that there is still nothing. */
+  /** Retries the command with the keys that have changed. Returns undefined if it still blocks. */
   readonly attempt: (keys: readonly string[]) => Reply | undefined;
-  /** What the client hears when its time is over. */
+  /** The reply on timeout. */
   readonly otherwise: () => Reply;
   timer: ReturnType<typeof setTimeout> | undefined;
 }
 
-/** What a client needs of its connection. */
+/** The part of a socket that a client needs. */
 export interface Wire {
   readonly write: (text: string) => void;
   readonly end: () => void;
@@ -38,19 +38,19 @@ export class Client {
   readonly shardChannels = new Set<string>();
 
   blocked: Blocked | undefined;
-  /** Commands that came while the client was blocked or paused. */
+  /** Commands that arrived while the client was blocked or paused. */
   readonly held: string[][] = [];
-  /** CLIENT REPLY: whether answers are wanted, or only the next one is not. */
+  /** The CLIENT REPLY mode. `skip` suppresses only the next reply. */
   replies: 'on' | 'off' | 'skip' | 'skipping' = 'on';
   closing = false;
 
-  /** What is at the other end, in the words of CLIENT KILL. */
+  /** The client type, as CLIENT KILL names it. */
   kind: 'normal' | 'replica' | 'master' = 'normal';
   /** The replication offset after its last command, for WAIT. */
   offset = 0;
   /** When it last sent something or stopped being blocked, for `timeout`. */
   activeAt: number;
-  /** Where a replica says that it listens itself. */
+  /** The port that a replica has announced with REPLCONF. */
   listeningPort = 0;
 
   private outgoing = '';
@@ -79,7 +79,7 @@ export class Client {
     this.sendText(encode(reply, this.version));
   }
 
-  /** Bytes wait until the turn is over, so that many answers travel together. */
+  /** Output is buffered until the server flushes, so that several replies share one write. */
   sendText(text: string): void {
     if (text === '') return;
     if (this.outgoing === '') this.onOutput(this);
@@ -93,7 +93,7 @@ export class Client {
     if (this.closing) this.wire.end();
   }
 
-  /** Ends the connection when all answers have left. */
+  /** Closes the connection after all replies have been sent. */
   close(): void {
     this.closing = true;
     this.onOutput(this);

@@ -1,4 +1,4 @@
-/** Makes the rows of the table of commands. */
+/** Constructors for the entries of the command table. */
 import type { Command, Keys, Run } from './server.ts';
 
 const firstKey: Keys = [1, 1, 1];
@@ -12,7 +12,7 @@ export const reads = (arity: number, run: Run, keys = firstKey): Command => ({
   flags: ['readonly'],
 });
 
-/** A command that may change data: refused by replicas, told to them and to the file. */
+/** A command that may change data. Replicas reject it, and a primary propagates it. */
 export const writes = (arity: number, run: Run, keys = firstKey, ...flags: string[]): Command => ({
   arity,
   run,

@@ -1,10 +1,10 @@
-/** Keys, what they hold and when they expire. */
+/** One numbered database: its keys, their values and their expiry times. */
 import { Deadlines } from './deadlines.ts';
 import { Refusal } from './reply.ts';
 import { SortedSet } from './values/sorted-set.ts';
 import { Stream } from './values/stream.ts';
 
-/** What a key may hold. Strings are bytes, one character each. */
+/** The value types. Strings hold bytes, one per character. */
 interface Types {
   string: string;
   list: string[];
@@ -28,14 +28,14 @@ const empty: { readonly [Name in Exclude<TypeName, 'string'>]: () => Types[Name]
 
 const wrongType = 'WRONGTYPE Operation against a key holding the wrong kind of value';
 
-/** What a database tells the server that it belongs to. */
+/** The part of the server that a database uses. */
 export interface Surroundings {
   readonly now: () => number;
-  /** A key has changed: clients may watch it or wait for it. */
+  /** Called when a key has changed. Clients may be watching it or blocked on it. */
   readonly changed: (database: Database, key: string) => void;
   /**
-   * Time has run out for a key: it is removed; or hidden, for a replica waits for its primary's
-   * word; or kept, while what another server has decided is carried out.
+   * Decides what happens to an expired key. A primary removes it. A replica hides it until the
+   * primary's DEL arrives. The key is kept while replicated or replayed commands are applied.
    */
   readonly expired: (database: Database, key: string) => 'remove' | 'hide' | 'keep';
 }
@@ -43,9 +43,9 @@ export interface Surroundings {
 export class Database {
   readonly index: number;
   private readonly entries = new Map<string, Entry>();
-  /** The keys that expire, so that looking for them does not cost all keys. */
+  /** The keys that have an expiry, so that finding them needs no scan of all keys. */
   private readonly expiring = new Set<string>();
-  /** Their times. A time that a key no longer has is skipped when it comes first. */
+  /** Their expiry times. An outdated entry is skipped when it reaches the top of the heap. */
   private deadlines = new Deadlines();
   private readonly server: Surroundings;
 
@@ -67,12 +67,12 @@ export class Database {
     return this.deadlines.first?.at ?? Infinity;
   }
 
-  /** All keys that are alive. */
+  /** All keys that have not expired. */
   keys(): string[] {
     return [...this.entries.keys()].filter((key) => this.find(key) !== undefined);
   }
 
-  /** What a key holds, unless its time has run out. */
+  /** Returns the entry of a key, unless it has expired. */
   find(key: string): Entry | undefined {
     const entry = this.entries.get(key);
     if (entry?.expiresAt === undefined || entry.expiresAt > this.server.now()) return entry;
@@ -88,7 +88,9 @@ export class Database {
     return entry.value as Types[Name];
   }
 
-  /** For writing: what is missing is made. Afterwards the caller says `changed`. */
+  /**
+   * Returns a value for writing, and creates it if missing. The caller must then call `changed`.
+   */
   open<Name extends Exclude<TypeName, 'string'>>(key: string, type: Name): Types[Name] {
     const found = this.read(key, type);
     if (found !== undefined) return found;
@@ -97,7 +99,7 @@ export class Database {
     return value;
   }
 
-  /** Puts a new value in the place of any other, which takes its expiry along. */
+  /** Replaces a key's value and its expiry. */
   put<Name extends TypeName>(
     key: string,
     type: Name,
@@ -109,14 +111,14 @@ export class Database {
     this.changed(key);
   }
 
-  /** Puts an entry as it is under a name, expiry included. */
+  /** Stores a shallow copy of an entry under a key, including its expiry. */
   place(key: string, entry: Entry): void {
     this.entries.set(key, { ...entry });
     this.noteExpiry(key, entry.expiresAt);
     this.changed(key);
   }
 
-  /** After a change: a collection that has become empty is gone. */
+  /** Must be called after a change. Removes a collection that has become empty. */
   changed(key: string): void {
     const entry = this.entries.get(key);
     if (entry !== undefined && isEmpty(entry)) this.remove(key);
@@ -154,7 +156,7 @@ export class Database {
     for (const key of keys) this.server.changed(this, key);
   }
 
-  /** Exchanges what two databases hold. */
+  /** Swaps the contents of two databases. */
   swap(other: Database): void {
     const mine = [...this.entries];
     const theirs = [...other.entries];
@@ -196,7 +198,7 @@ export class Database {
   }
 }
 
-/** The same value again, sharing nothing that can change. */
+/** A copy that shares no mutable state with the original. */
 export function copyOf(entry: Entry): Entry {
   switch (entry.type) {
     case 'string':

@@ -1,4 +1,4 @@
-/** OBJECT ENCODING: how a real server would hold a value, by its default limits. */
+/** OBJECT ENCODING: the encoding that a real server would use, with its default limits. */
 import type { Entry } from './database.ts';
 
 const isShort = (text: string) => text.length <= 64;

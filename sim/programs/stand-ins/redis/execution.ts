@@ -1,4 +1,6 @@
-/** From a client's words to the answer: what may run now, and who hears of it. */
+/**
+ * Runs commands: checks whether they are allowed, propagates writes, and serves blocked clients.
+ */
 import type { Blocked, Client } from './client.ts';
 import type { TypeName } from './database.ts';
 import { refuseIfMissing } from './missing.ts';
@@ -6,7 +8,7 @@ import { maxDelayMs } from './settings.ts';
 import type { Call, Command, Server } from './server.ts';
 import { errorReply, nothing, Refusal, status, type Reply } from './reply.ts';
 
-/** What a client with few rights may still say. */
+/** The commands that run at once before AUTH, inside MULTI, and while subscribed. */
 const withoutPassword = new Set(['auth', 'hello', 'quit', 'reset']);
 const inTransaction = new Set(['multi', 'exec', 'discard', 'watch', 'quit', 'reset']);
 const whileSubscribed = new Set([
@@ -21,7 +23,7 @@ const whileSubscribed = new Set([
   'reset',
 ]);
 
-/** A command that has arrived. The caller flushes the server when it has no more of them. */
+/** Handles a command from a client. The caller flushes the server after the last one. */
 export function receive(server: Server, client: Client, args: string[]): void {
   if (client.blocked !== undefined || server.pause.holds(client)) {
     client.held.push(args);
@@ -39,7 +41,7 @@ export function receive(server: Server, client: Client, args: string[]): void {
   serveBlocked(server);
 }
 
-/** Undefined: the command has to wait for the end of a pause. */
+/** Returns undefined if the command has to wait for the end of a pause. */
 function answer(server: Server, client: Client, args: string[]): Reply | undefined {
   const name = (args[0] ?? '').toLowerCase();
   client.lastCommand = name;
@@ -77,7 +79,7 @@ export function unpause(server: Server): void {
   server.replication.primary?.resume();
 }
 
-/** The command's row, if it exists and has as many arguments as it needs. */
+/** Looks up a command. Throws if it is unknown or has the wrong number of arguments. */
 export function findCommand(server: Server, name: string, args: readonly string[]): Command {
   const { commands } = server;
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
@@ -123,7 +125,7 @@ export function checkWritable({ obeys, replication, dump }: Server): void {
   if (replication.lacksReplicas) throw new Refusal('NOREPLICAS Not enough good replicas to write.');
 }
 
-/** Runs a command that may run; what it has changed is told to replicas and to the file. */
+/** Runs a command that has passed all checks, and propagates its writes. */
 export function perform(
   server: Server,
   client: Client,
@@ -136,7 +138,7 @@ export function perform(
   );
 }
 
-/** Calls the body, and tells of it if it has written. */
+/** Calls `body`, and propagates the command if it changed any data. */
 function account(
   server: Server,
   client: Client,
@@ -153,12 +155,12 @@ function account(
   return reply;
 }
 
-/** Keys are served in the order of their changes, and a key's clients in order of arrival. */
+/** Serves keys in the order in which they changed, and each key's clients in order of arrival. */
 function serveBlocked(server: Server): void {
   // A replica loads its data as one transaction.
   if (server.isInTransaction) return;
   const served: Client[] = [];
-  // Serving a client can change further keys, which join the end of the list.
+  // Serving a client can change further keys, which are appended to the list.
   for (const [database, key] of server.ready) {
     for (const client of server.blocked) {
       if (server.database(client) !== database || !client.blocked?.keys.includes(key)) continue;
@@ -187,7 +189,7 @@ function attempted({ attempt }: Blocked, keys: readonly string[]): Reply | undef
   }
 }
 
-/** Ends a client's waiting with this reply, and runs the commands that it has sent meanwhile. */
+/** Unblocks a client with this reply, and runs the commands that it has sent meanwhile. */
 export function release(server: Server, client: Client, reply: Reply): void {
   unblock(server, client, reply);
   runHeld(server, client);
@@ -210,12 +212,13 @@ function runHeld(server: Server, client: Client): void {
   }
 }
 
-/** Undefined: there is nothing yet. After a wait, `keys` has only the key that has changed. */
+/** Returns undefined if the command must block. On a retry, `keys` has only the changed key. */
 export type Attempt = (call: Call, keys: readonly string[]) => Reply | undefined;
 
 /**
- * Replies as soon as `attempt` does, or with `otherwise` after the timeout; zero means none. With a
- * `type`, a key that comes to hold another type does not end the wait.
+ * Blocks the client until `attempt` returns a reply. After `timeoutMs` (0 means never), replies
+ * with `otherwise`. If `type` is given, a key that gets a value of another type does not unblock
+ * the client.
  */
 export function waitFor(
   call: Call,

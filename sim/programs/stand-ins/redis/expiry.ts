@@ -1,8 +1,8 @@
-/** Times at which keys expire, as the options of several commands give them. */
+/** Parses the expiry options that several commands share. */
 import { integer } from './arguments.ts';
 import { Refusal } from './reply.ts';
 
-/** Redis has 64 bits for a time. Beyond 2^53 ms, in 285,000 years, ours are rounded. */
+/** Redis stores times in 64 bits. Here, times beyond 2^53 ms (285,000 years) are rounded. */
 const limit = 2 ** 63;
 const furthest = limit - 1024;
 
@@ -17,7 +17,7 @@ const units = {
 export type ExpiryOption = keyof typeof units;
 const names = Object.keys(units) as ExpiryOption[];
 
-/** When the options say that a key expires, in milliseconds since 1970. */
+/** Returns the expiry time that the options specify, in milliseconds since 1970. */
 export function expiryFrom(
   given: Partial<Record<string, string[]>>,
   now: number,
@@ -45,6 +45,6 @@ export function expiryAt(
 export const invalid = (command: string) =>
   new Refusal(`ERR invalid expire time in '${command}' command`);
 
-/** How many of these options are given; more than one contradicts itself. */
+/** Counts how many of these options are given, to detect mutually exclusive ones. */
 export const countOf = (given: object, ...options: string[]): number =>
   options.filter((name) => name in given).length;

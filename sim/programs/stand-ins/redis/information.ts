@@ -1,4 +1,4 @@
-/** INFO: the sections that clients and monitors read. What a simulated server has not is 0. */
+/** INFO: the sections that clients and monitors read. Figures that are not simulated are 0. */
 import { version } from './version.ts';
 import type { Server } from './server.ts';
 

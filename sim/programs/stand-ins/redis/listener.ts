@@ -1,10 +1,10 @@
-/** Who hears of what a server has changed: its file and its replicas. */
+/** The interface through which a server propagates its writes. */
 
-/** Who hears of every write: replicas, and the append-only file. */
+/** Receives every write. Implemented by replication and by the append-only file. */
 export interface Listener {
-  /** One transaction or one command, in the form that does the same elsewhere. */
+  /** Receives one transaction or command, rewritten so that replaying it has the same effect. */
   readonly record: (database: number, commands: readonly (readonly string[])[]) => void;
-  /** Before answers leave the server. */
+  /** Called before the server sends its replies. */
   readonly beforeAnswers: () => void;
   readonly stop: () => void;
 }

@@ -1,4 +1,4 @@
-/** A Redis server as a program: its options are the first argument, as JSON. */
+/** Entry point of the Redis server. The first argument holds its options, as JSON. */
 import type { Settings } from './settings.ts';
 import { start } from './start.ts';
 

@@ -13,7 +13,7 @@ const commands = new Set(
 );
 const modules = /^(?:json|ft|ts|bf|cf|cms|topk|tdigest)\./;
 
-/** Each of them also lacks HELP. */
+/** The missing subcommands. HELP is also missing from every command. */
 const subcommands: Readonly<Record<string, string>> = {
   client: 'caching tracking trackinginfo',
   command: 'docs getkeys getkeysandflags',
@@ -23,7 +23,7 @@ const subcommands: Readonly<Record<string, string>> = {
     'config debug flushconfig info-cache monitor pending-scripts remove reset set simulate-failure',
 };
 
-/** "Unknown command" would blame the client for a gap of the stand-in. */
+/** Replying "unknown command" would blame the client for a gap in the stand-in. */
 export const notSimulated = (what: string): Refusal => new Refusal(`ERR ${unsupported(what)}`);
 
 export function refuseIfMissing(name: string): void {

@@ -1,4 +1,4 @@
-/** Runs commands that were accepted elsewhere: by a primary, or before a restart. */
+/** Applies commands that were already accepted, either by a primary or before a restart. */
 import type { Client } from './client.ts';
 import { receive } from './execution.ts';
 import { Requests } from './requests.ts';

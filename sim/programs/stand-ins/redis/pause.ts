@@ -13,7 +13,7 @@ export class Pause {
     return this.scope !== undefined;
   }
 
-  /** A second pause can make the first one longer or stricter, not shorter or milder. */
+  /** A second pause can extend the first one or make it stricter, but never the reverse. */
   begin(scope: 'write' | 'all', ms: number, onTimeout: () => void): void {
     if (this.scope !== 'all') this.scope = scope;
     const endsAt = performance.now() + ms;
@@ -33,7 +33,7 @@ export class Pause {
     return clients;
   }
 
-  /** Whether the client has to wait with its command. If so, it is added to those that wait. */
+  /** Whether the client's command has to wait. If so, the client is added to `waiting`. */
   postpones(client: Client, mayWrite: boolean): boolean {
     if (client.kind !== 'normal' || !(this.scope === 'all' || mayWrite)) return false;
     this.waiting.add(client);

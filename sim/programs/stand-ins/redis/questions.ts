@@ -1,4 +1,4 @@
-/** What a Redis server answers to the test. */
+/** Handles the test's own requests to a Redis server. */
 import { replaceFile } from '../durable.ts';
 import { answerQuestions } from '../questions.ts';
 import { parseReply } from '../sentinel/replies.ts';
@@ -15,7 +15,10 @@ function asText(reply: Reply): unknown {
   return Array.isArray(reply) ? reply.map(asText) : reply;
 }
 
-/** The data of the setup, for a server without persistence. Only its first start reads it. */
+/**
+ * The file with the data of `setup`, for a server without persistence. Only the first start reads
+ * it.
+ */
 export const setupDumpOf = ({ dump }: Server): string => `${dump.path}.setup`;
 
 export function answerTest(server: Server): void {
@@ -28,14 +31,15 @@ export function answerTest(server: Server): void {
       else replaceFile(setupDumpOf(server), Buffer.from(snapshot(server), 'latin1'));
     },
     command(...words: string[]) {
-      // One connection for all questions, so that SELECT lasts.
+      // All requests share one connection, so that SELECT stays in effect.
       client ??= server.connect('test', { write: (text) => (written += text), end() {} });
       client.authenticated = true;
       written = '';
       receive(server, client, words.map(asBytes));
       server.flush();
       const parsed = parseReply(written);
-      if (parsed === undefined) throw new Error(`${words[0]} blocks, which finally cannot do`);
+      if (parsed === undefined)
+        throw new Error(`${words[0]} would block, which is not allowed in finally`);
       return asText(parsed.reply);
     },
   });

@@ -1,21 +1,21 @@
-/** What a command answers, and how it is written on the wire. Text is bytes, one character each. */
+/** Command replies and their RESP encoding. Strings hold bytes, one per character. */
 
-/** A string is a bulk string, a number an integer, null a missing value, an array an array. */
+/** A string is sent as a bulk string, a number as an integer, and null as a missing value. */
 export type Reply = string | number | bigint | null | readonly Reply[] | Shaped;
 
 export type Shaped =
   | { readonly kind: 'status'; readonly text: string }
   | { readonly kind: 'error'; readonly text: string }
-  /** A missing array, which the second version of the protocol writes otherwise. */
+  /** A null array, which RESP2 encodes differently from a null string. */
   | { readonly kind: 'no-array' }
   | { readonly kind: 'double'; readonly value: number }
   | { readonly kind: 'boolean'; readonly value: boolean }
   | { readonly kind: 'set'; readonly items: readonly Reply[] }
-  /** Keys and values take turns. */
+  /** Keys and values alternate. */
   | { readonly kind: 'map'; readonly items: readonly Reply[] }
   | { readonly kind: 'push'; readonly items: readonly Reply[] }
   | { readonly kind: 'verbatim'; readonly text: string }
-  /** Several answers to one command, as SUBSCRIBE gives, or none. */
+  /** Zero or more replies to one command. SUBSCRIBE sends one per channel. */
   | { readonly kind: 'several'; readonly items: readonly Reply[] };
 
 export const status = (text: string): Reply => ({ kind: 'status', text });
@@ -31,10 +31,12 @@ export const set = (items: readonly Reply[]): Reply => ({ kind: 'set', items });
 export const push = (...items: Reply[]): Reply => ({ kind: 'push', items });
 export const errorReply = (text: string): Shaped => ({ kind: 'error', text });
 
-/** A command refuses. The text is the whole answer: `ERR syntax error`. */
+/**
+ * Thrown by a command to send an error reply. The message is the whole reply: `ERR syntax error`.
+ */
 export class Refusal extends Error {
   constructor(text: string) {
-    // It is an answer, and its stack would cost more than the command.
+    // Skip the stack trace, which is never used and would cost more than the command.
     const { stackTraceLimit } = Error;
     Error.stackTraceLimit = 0;
     super(text);
@@ -92,7 +94,7 @@ function encodeShaped(reply: Shaped, version: Version): string {
   }
 }
 
-/** A number as C's `%.17g` writes it, which is how scores and floats are told. */
+/** Formats a number like C's `%.17g`, which Redis uses for scores and floats. */
 export function formatNumber(value: number): string {
   if (Number.isInteger(value) && Math.abs(value) < 1e17)
     return Object.is(value, -0) ? '-0' : `${value}`;
@@ -102,7 +104,7 @@ export function formatNumber(value: number): string {
   const [digits = '', exponent] = value.toPrecision(17).split('e');
   const short = digits.includes('.') ? digits.replace(/\.?0+$/, '') : digits;
   if (exponent !== undefined) return `${short}e${exponent.replace(/^([+-])(\d)$/, '$10$2')}`;
-  // JavaScript writes out numbers down to 1e-7, C only down to 1e-4.
+  // JavaScript uses fixed notation down to 1e-7, but C only down to 1e-4.
   if (Math.abs(value) >= 1e-4) return short;
   const [mantissa = '', small = ''] = value.toExponential(16).split('e');
   return `${mantissa.replace(/\.?0+$/, '')}e${small.replace(/^-(\d)$/, '-0$1')}`;

@@ -1,6 +1,6 @@
-/** Commands out of the bytes of a connection, however the network has cut them. */
+/** Parses commands from the bytes of a connection, however they are split into chunks. */
 
-/** What is not the protocol at all, in the words of the server that closes the connection. */
+/** Input that is not valid RESP. The server sends the message and closes the connection. */
 export class ProtocolError extends Error {}
 
 const maxArguments = 1024 * 1024;
@@ -9,11 +9,11 @@ const maxBytes = 512 * 1024 * 1024;
 export class Requests {
   private text = '';
   private at = 0;
-  /** Arguments of the command that is on its way, and how many it has. */
+  /** The arguments of a partly received command, and the number that it will have. */
   private parts: string[] = [];
   private expected = 0;
 
-  /** How many bytes have been read in all, which is how replicas say where they are. */
+  /** The total number of bytes read. A replica computes its offset from this. */
   consumed = 0;
 
   add(chunk: Buffer): void {
@@ -21,7 +21,7 @@ export class Requests {
     this.at = 0;
   }
 
-  /** The next whole command, or undefined until more has come. */
+  /** Returns the next complete command, or undefined if more bytes are needed. */
   next(): string[] | undefined {
     for (;;) {
       if (this.expected === 0) {
@@ -47,7 +47,7 @@ export class Requests {
     }
   }
 
-  /** So many bytes as they are: a primary sends its data in one piece. */
+  /** Reads `length` raw bytes, such as the snapshot from a primary. */
   raw(length: number): string | undefined {
     if (this.text.length - this.at < length) return undefined;
     this.consumed += length;
@@ -92,6 +92,6 @@ function wholeNumber(line: string, limit: number, refusal: string): number {
   return Number(text);
 }
 
-/** A command as a client writes it. */
+/** Encodes a command as a client sends it. */
 export const request = (args: readonly string[]): string =>
   `*${args.length}\r\n${args.map((arg) => `$${arg.length}\r\n${arg}\r\n`).join('')}`;

@@ -1,8 +1,8 @@
-/** Random members, as commands of several types draw them. */
+/** Random sampling, for commands such as SPOP and HRANDFIELD. */
 
 /**
- * So many of the items, each at most once, in a random order; with a negative count as many draws
- * as it says, in which an item may come again.
+ * Returns up to `count` distinct items in random order. With a negative count, returns `-count`
+ * items, which may repeat.
  */
 export function some<Item>(items: readonly Item[], count: number): Item[] {
   const rest = [...items];

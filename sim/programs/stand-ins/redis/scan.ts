@@ -1,8 +1,10 @@
-/** Walks over keys and members in pages: what stays all the time is met once. */
+/** The SCAN commands. An element that exists throughout a scan is returned exactly once. */
 import { glob, options, positive, syntaxError } from './arguments.ts';
 import { Refusal, type Reply } from './reply.ts';
 
-/** Up to so many members a hash or a sorted set is one piece of memory, which is read at once. */
+/**
+ * Redis stores a hash or sorted set of up to this size as a listpack, and returns it in one page.
+ */
 export const compactSize = 128;
 
 export function scanOptions(rest: readonly string[], more: Readonly<Record<string, number>> = {}) {
@@ -14,8 +16,8 @@ export function scanOptions(rest: readonly string[], more: Readonly<Record<strin
 }
 
 /**
- * A page of names, each as what `show` makes of it. The cursor is a place in the order of the
- * names' hashes, which does not move when other names come and go.
+ * Returns one page of names, each formatted by `show`. The cursor is a position in the order of the
+ * names' hashes, so it stays valid when other names are added or removed.
  */
 export function scanPage(
   names: readonly string[],
@@ -25,21 +27,21 @@ export function scanPage(
   isSmall = false,
 ): Reply {
   if (!/^\d{1,20}$/.test(cursor)) throw new Refusal('ERR invalid cursor');
-  // What is small has one page, in its own order.
+  // A small collection is returned as one page, in its own order.
   if (cursor === '0' && isSmall) return ['0', names.flatMap((name) => show(name))];
   const from = Number(cursor);
   const rest = names
     .map((name) => ({ name, place: hash(name) }))
     .filter(({ place }) => place >= from)
     .sort((one, other) => one.place - other.place);
-  // Names with the same hash belong to one page, for the cursor could not stand between them.
+  // Names with the same hash must share a page, because no cursor can point between them.
   let end = Math.min(count, rest.length);
   while (end > 0 && end < rest.length && rest[end]?.place === rest[end - 1]?.place) end += 1;
   const next = rest[end]?.place ?? 0;
   return [String(next), rest.slice(0, end).flatMap(({ name }) => show(name))];
 }
 
-/** FNV-1a, of 32 bits; never 0, which is the cursor of a new walk. */
+/** 32-bit FNV-1a plus one, because 0 is the cursor that starts a scan. */
 function hash(name: string): number {
   let value = 0x811c9dc5;
   for (let index = 0; index < name.length; index++) {

@@ -1,4 +1,4 @@
-/** What a Redis server knows: databases, clients, subscriptions, and who hears of its writes. */
+/** The state of a Redis server: its databases, its clients, and the listeners to its writes. */
 import { Client, type Wire } from './client.ts';
 import { Database, type Surroundings } from './database.ts';
 import { Pause } from './pause.ts';
@@ -19,14 +19,16 @@ export class Server implements Surroundings {
   readonly listeners: Listener[] = [];
   /** Sources of scripts by their hash. */
   readonly scripts = new Map<string, string>();
-  /** The generator of scripts, as it is at every start. */
+  /** The random number generator of scripts. Its seed is the same at every start. */
   readonly random = { state: 0x1234abcd330en };
   readonly startedAt: number;
   /** How many writes have changed something. */
   changes = 0;
   commandCount = 0;
   expiredCount = 0;
-  /** While the commands of a primary or of the file are carried out, which are beyond doubt. */
+  /**
+   * True while commands from a primary or a file are applied. They bypass write checks and expiry.
+   */
   obeys = false;
   readonly runId = randomId();
   readonly replication: Replication;
@@ -34,7 +36,7 @@ export class Server implements Surroundings {
   readonly pause = new Pause();
 
   readonly watching = new Set<Client>();
-  /** Clients that wait, the longest wait first. */
+  /** Blocked clients, in the order in which they blocked. */
   readonly blocked = new Set<Client>();
   /** Keys that have changed since blocked clients were last tried, in that order. */
   readonly ready: (readonly [Database, string])[] = [];
@@ -83,7 +85,7 @@ export class Server implements Surroundings {
     this.replication.replicas.delete(client);
   }
 
-  /** Closes a connection from this side. Replies that it already has are still sent. */
+  /** Closes a connection from the server's side. Buffered replies are still sent. */
   drop(client: Client): void {
     client.close();
     this.disconnect(client);
@@ -121,7 +123,7 @@ export class Server implements Surroundings {
     }
   }
 
-  /** Tells replicas and the file, or keeps it until the transaction is complete. */
+  /** Propagates writes to replicas and the append-only file. In a transaction, buffers them. */
   tell(database: number, commands: readonly (readonly string[])[]): void {
     if (this.batch !== undefined) {
       this.selectInBatch(database);
@@ -135,7 +137,7 @@ export class Server implements Surroundings {
     return this.batch !== undefined;
   }
 
-  /** What is written meanwhile reaches the others as one transaction. */
+  /** Runs `body`, and propagates all its writes as one transaction. */
   together<Result>(database: number, body: () => Result): Result {
     if (this.batch !== undefined) return body();
     const batch: (readonly string[])[] = [];
@@ -155,7 +157,7 @@ export class Server implements Surroundings {
     this.batchDatabase = database;
   }
 
-  /** The end of a turn: data is made safe, then the answers leave, then old keys go. */
+  /** Ends a batch of commands: persists the writes, sends the replies, and then sets timers. */
   flush(): void {
     for (const listener of this.listeners) listener.beforeAnswers();
     for (const client of this.talkative) client.flush();
@@ -165,7 +167,7 @@ export class Server implements Surroundings {
     this.dump.plan();
   }
 
-  /** Leaves nothing behind that would still happen. */
+  /** Cancels all timers, and closes replication links and files. */
   stop(): void {
     clearTimeout(this.sweepTimer);
     clearTimeout(this.secondsTimer);
@@ -175,7 +177,7 @@ export class Server implements Surroundings {
     for (const listener of this.listeners) listener.stop();
   }
 
-  /** One timer, for the next key that expires. */
+  /** Sets a single timer for the next key that expires. */
   private planSweep(): void {
     if (!this.removesExpired) return;
     const next = this.nextExpiry;
@@ -191,7 +193,9 @@ export class Server implements Surroundings {
     }, delay);
   }
 
-  /** Periodic work. A server that has none sets no timer, which keeps runs short. */
+  /**
+   * Schedules the once-a-second work. Without such work no timer is set, which keeps runs short.
+   */
   private planSecond(): void {
     if (this.replication.replicas.size === 0 && this.settings.timeout === 0) return;
     this.secondsTimer ??= setTimeout(() => {
@@ -216,20 +220,22 @@ export interface Call {
   readonly server: Server;
   readonly client: Client;
   readonly database: Database;
-  /** Whether the client can be made to wait; not within a transaction or a script. */
+  /** Whether the command may block. False within a transaction or a script. */
   readonly mayWait: boolean;
-  /** What replicas and the file are told, if the command itself would do something else there. */
+  /**
+   * The commands to propagate instead of this one, if replaying it would have a different effect.
+   */
   instead: readonly (readonly string[])[] | undefined;
 }
 
-/** Its arguments without the name; there are as many as the arity demands. */
+/** `args` excludes the command name. Their number has been checked against the arity. */
 export type Run = (call: Call, ...args: string[]) => Reply;
 
 /** Positions of the first key, the last one (-1 is the end) and the step between them. */
 export type Keys = readonly [first: number, last: number, step: number];
 
 export interface Command {
-  /** With the name; a negative one says at least so many. */
+  /** The number of arguments, including the name. A negative value -n means at least n. */
   readonly arity: number;
   readonly flags: readonly string[];
   readonly keys: Keys;

@@ -1,4 +1,6 @@
-/** The settings of a Redis server. Plain data, and no library, for the program itself. */
+/**
+ * The settings of a Redis server. The program imports this file, so it avoids the schema library.
+ */
 export interface Settings {
   port: number;
   databases: number;
@@ -12,7 +14,7 @@ export interface Settings {
   replica_of: string | null;
   replica_priority: number;
   min_replicas_to_write: number;
-  /** This and the rest are seconds. */
+  /** This and the following settings are in seconds. */
   min_replicas_max_lag: number;
   repl_timeout: number;
   repl_ping_replica_period: number;

@@ -12,11 +12,11 @@ import { answerTest, setupDumpOf } from './questions.ts';
 import { Server } from './server.ts';
 import { defaults, parseAddress, type Settings } from './settings.ts';
 
-/** The default of `shutdown-timeout`, and how often Redis looks at its replicas meanwhile. */
+/** The default of `shutdown-timeout`, and how often Redis checks its replicas during that time. */
 const SHUTDOWN_MS = 10_000;
 const CHECK_MS = 100;
 
-/** The process, if the server is all that runs in it. */
+/** The `process` object. It is given only if the server has the process to itself. */
 interface Owner {
   on(signal: 'SIGTERM', listener: () => void): unknown;
   exit(code: number): void;
@@ -45,7 +45,9 @@ function loadDump(server: Server): void {
   server.disconnect(client);
 }
 
-/** Pauses writes until the replicas have caught up, then saves. If that fails, the server stays. */
+/**
+ * Pauses writes until the replicas have caught up, saves, and exits. If saving fails, it resumes.
+ */
 function shutDown(server: Server, exit: () => void): void {
   const { replication, dump } = server;
   const offset = replication.writeOffset;

@@ -1,2 +1,2 @@
-/** The version whose answers the stand-in gives. */
+/** The Redis version that the stand-in imitates. */
 export const version = '7.0.15';

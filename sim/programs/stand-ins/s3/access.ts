@@ -35,7 +35,7 @@ export function checkAccess(call: Call): void {
 
 const expired = () => new S3Error('AccessDenied', 'Request has expired');
 
-/** `lifetime`: of a presigned URL, in seconds. */
+/** `lifetime` is that of a presigned URL, in seconds. It is null for other requests. */
 function checkTime(date: string, lifetime: number | null): void {
   const signed = Date.parse(date.replace(/^(\d{4})(\d\d)(\d\dT\d\d)(\d\d)/, '$1-$2-$3:$4:'));
   if (Number.isNaN(signed)) throw new S3Error('AccessDenied', 'x-amz-date is not valid');

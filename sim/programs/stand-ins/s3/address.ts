@@ -1,4 +1,4 @@
-/** Which bucket, key and operation a request names. Stories use this too. */
+/** Finds the bucket, key and operation of a request. The story decoder also uses this. */
 
 export const BUCKET_NAME = /^(?!.*\.\.)(?!\d+\.\d+\.\d+\.\d+$)[a-z\d][a-z\d.-]{1,61}[a-z\d]$/;
 
@@ -9,7 +9,9 @@ const ENDPOINT = new RegExp(
     String.raw`storage\.googleapis\.com|host\.docker\.internal)$`,
 );
 
-/** The bucket in a Host header; '': it is in the path; null: the name could mean either. */
+/**
+ * Returns the bucket in a Host header, '' if the bucket is in the path, or null if that is unclear.
+ */
 export function bucketInHost(header: string, ownNames: readonly string[]): string | null {
   const host = header.toLowerCase().replace(/:\d+$/, '');
   for (const name of ownNames.map((one) => one.toLowerCase())) {
@@ -24,12 +26,12 @@ export function bucketInHost(header: string, ownNames: readonly string[]): strin
 export interface Address {
   readonly bucket: string;
   readonly key: string;
-  /** Decoded, with the bucket if the request has it there. */
+  /** The decoded path. It includes the bucket if the request is path-style. */
   readonly path: string;
   readonly query: URLSearchParams;
 }
 
-/** Null: invalid percent-encoding. `new URL` would remove the dot segments, which keys may have. */
+/** Returns null for invalid percent-encoding. Avoids `new URL`, which strips `..` from keys. */
 export function parseAddress(url: string, hostBucket: string): Address | null {
   const [, encoded = '', search = ''] = /^([^?]*)\??(.*)$/s.exec(url) ?? [];
   let path: string;

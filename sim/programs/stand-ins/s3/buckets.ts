@@ -1,4 +1,4 @@
-/** Buckets, and the documents that services set on them when they start. */
+/** Bucket operations, including the policy and CORS documents that services set at startup. */
 import { OWNER } from './listings.ts';
 import { isoTime } from './objects.ts';
 import { notSimulated, S3Error, xmlReply, type Reply } from './reply.ts';
@@ -26,7 +26,7 @@ export function deleteBucket({ store, bucket }: Call): Reply {
   return { status: 204 };
 }
 
-/** The policy and the CORS rules are stored and returned, and not enforced. */
+/** The policy and the CORS rules are stored and returned, but not enforced. */
 export function document({ store, bucket, method, query, body }: Call): Reply {
   const name = query.has('policy') ? 'policy' : 'cors';
   if (method === 'GET') {

@@ -35,7 +35,7 @@ const ALGORITHMS = new Map<string, (data: Buffer) => Buffer>([
 
 export const PREFIX = 'x-amz-checksum-';
 
-/** In base64. */
+/** Returns the checksum in base64. */
 export function checksum(algorithm: string, data: Buffer): string {
   const compute = ALGORITHMS.get(algorithm);
   if (compute === undefined) throw notSimulated(`the S3 checksum ${algorithm}`);

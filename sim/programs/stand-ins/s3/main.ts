@@ -1,4 +1,4 @@
-/** An object store as a program: its complete options are the first argument, as JSON. */
+/** Entry point of the object store. The first argument holds its complete options, as JSON. */
 import type { S3Settings } from './options.ts';
 import { start } from './start.ts';
 

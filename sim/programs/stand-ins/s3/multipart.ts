@@ -1,4 +1,4 @@
-/** Multipart uploads. The object appears, whole, when the upload is completed. */
+/** Multipart uploads. The object appears atomically when the upload is completed. */
 import { randomBytes } from 'node:crypto';
 import { checksum, checksumFields, checksumsIn, digest, PREFIX } from './checksums.ts';
 import { OWNER, PAGE, storageClassOf } from './listings.ts';
@@ -9,7 +9,7 @@ import type { Headers, Reply } from './reply.ts';
 import { countIn, type Call } from './request.ts';
 import type { Content, Part, Upload } from './store.ts';
 
-/** Of every part but the last. */
+/** The minimum size of every part but the last. */
 const MIN_PART_BYTES = 5 * 1024 * 1024;
 const MAX_PARTS = 10_000;
 

@@ -52,7 +52,7 @@ export const isoTime = (time: number): string => new Date(time).toISOString();
 export const matches = (list: string, etag: string): boolean =>
   list.split(',').some((one) => ['*', etag, etag.slice(1, -1)].includes(one.trim()));
 
-/** The conditions of a write. They are checked when the whole body has arrived. */
+/** Checks the preconditions of a write. This happens when the whole body has arrived. */
 export function checkWrite({ store, bucket, key, headers }: Call): void {
   const { 'if-match': expected, 'if-none-match': absent } = headers;
   if (absent !== undefined && absent !== '*') {
@@ -64,7 +64,7 @@ export function checkWrite({ store, bucket, key, headers }: Call): void {
 
 const failed = () => new S3Error('PreconditionFailed');
 
-/** The conditions of a read, with the precedence of RFC 9110. False: not modified. */
+/** Checks the preconditions of a read in the order of RFC 9110. False means 304 Not Modified. */
 function isModified({ etag, modified }: StoredObject, headers: Headers, prefix: string): boolean {
   const [match, noneMatch] = [headers[`${prefix}match`], headers[`${prefix}none-match`]];
   const time = (name: string) => Date.parse(headers[`${prefix}${name}-since`] ?? '');
@@ -80,7 +80,7 @@ export function putObject(call: Call): Reply {
   return { headers: { etag: object.etag, ...object.checksums } };
 }
 
-/** Start and end (exclusive). Null: the whole object, as S3 ignores a range that is malformed. */
+/** Returns start and exclusive end, or null for the whole object. S3 ignores a malformed range. */
 export function rangeOf(header: string | undefined, size: number): [number, number] | null {
   const [, first = '', last = ''] = /^bytes=(\d*)-(\d*)$/.exec(header ?? '') ?? [];
   if (last === '' ? first === '' : Number(first) > Number(last)) return null;
@@ -181,7 +181,7 @@ export function getTags({ store, bucket, key }: Call): Reply {
   return xmlReply('Tagging', { TagSet: { Tag } });
 }
 
-/** A DELETE sets none. */
+/** PUT replaces the tags, and DELETE removes them. */
 export function setTags({ store, bucket, key, method, body: xml }: Call): Reply {
   const { body, ...object } = store.object(bucket, key);
   const tags = (method === 'PUT' ? childrenOf(readXml(xml), 'TagSet') : [])

@@ -17,7 +17,7 @@ export const s3Options = z
       .string()
       .optional()
       .describe('The host name of the endpoint, so that BUCKET.domain addresses a bucket.'),
-    directory: z.string().default('.').describe('Where the file of the objects is.'),
+    directory: z.string().default('.').describe('The folder for the object file.'),
   })
   .refine((keys) => (keys.access_key === undefined) === (keys.secret_key === undefined), {
     path: ['secret_key'],

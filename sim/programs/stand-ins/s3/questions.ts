@@ -1,4 +1,4 @@
-/** What an object store answers to the test. */
+/** Handles the test's own requests to an object store. */
 import { answerQuestions } from '../questions.ts';
 import { BUCKET_NAME } from './address.ts';
 import { compareKeys, type Bucket, type Store } from './store.ts';

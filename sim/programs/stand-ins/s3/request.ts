@@ -1,4 +1,4 @@
-/** An HTTP request as a call of S3: its address, its headers and its decoded body. */
+/** Parses an HTTP request into an S3 call: its address, headers and decoded body. */
 import type { IncomingMessage } from 'node:http';
 import { hostname } from 'node:os';
 import { bucketInHost, parseAddress, type Address } from './address.ts';
@@ -9,7 +9,7 @@ import type { Store } from './store.ts';
 
 export interface Call extends Address {
   readonly method: string;
-  /** With the trailing checksum, and the x-amz-* parameters of a presigned URL. */
+  /** Includes the trailing checksum, and the x-amz-* parameters of a presigned URL. */
   readonly headers: Headers;
   readonly body: Buffer;
   /** The URL without its query. */
@@ -18,7 +18,7 @@ export interface Call extends Address {
   readonly store: Store;
 }
 
-/** The x-amz-* headers that are simulated, or that change no answer. */
+/** The x-amz-* headers that are simulated, or that do not affect any reply. */
 const KNOWN = new RegExp(
   '^x-amz-(?:meta-.*|checksum-.*|sdk-checksum-algorithm|content-sha256|decoded-content-length|' +
     'trailer|te|date|security-token|user-agent|algorithm|credential|expires|signedheaders|' +
@@ -82,7 +82,7 @@ function decodeBody(headers: Headers, raw: Buffer): { body: Buffer; trailers: He
   return decoded;
 }
 
-/** A parameter of the query that is a whole number. */
+/** Reads a query parameter that must be a non-negative integer. */
 export function countIn({ query }: Call, name: string, fallback: number): number {
   const text = query.get(name);
   if (text === null) return fallback;

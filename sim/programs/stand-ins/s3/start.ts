@@ -1,4 +1,6 @@
-/** An object store with the HTTP API of S3. Each call takes effect at once, when its body is in. */
+/**
+ * An object store with the HTTP API of S3. Each call takes effect as soon as its body has arrived.
+ */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { serveHttp } from '../ports.ts';
 import { checkAccess } from './access.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Journal } from '../durable.ts';
 import { S3Error, type Headers } from './reply.ts';
 
-/** What the writer of an object says about it. */
+/** The metadata that a client sets when it writes an object. */
 export interface Attributes {
   /** Content-Type, x-amz-meta-* and the other headers that a GET returns. */
   readonly headers: Headers;
@@ -19,7 +19,7 @@ export interface Content {
 }
 
 interface Description extends Attributes, Content {
-  /** The multipart upload that has made the object. */
+  /** The multipart upload that created the object. */
   readonly uploadId?: string;
 }
 
@@ -72,7 +72,7 @@ export class Store {
   private readonly hasEveryBucket: boolean;
   private readonly journal: Journal;
 
-  /** `initial` undefined: every bucket exists until it is deleted. */
+  /** If `initial` is undefined, every bucket exists until it is deleted. */
   constructor(directory: string, initial: readonly string[] | undefined) {
     this.hasEveryBucket = initial === undefined;
     for (const name of initial ?? []) this.buckets.set(name, emptyBucket(0));

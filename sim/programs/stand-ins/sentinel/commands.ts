@@ -78,7 +78,7 @@ function forceFailover(failover: Failover): Reply {
   return ok;
 }
 
-/** By name: the number of arguments, and the reply. */
+/** For each subcommand: its number of arguments, and its handler. */
 type Subcommands = Record<string, readonly [number, (...words: string[]) => Reply]>;
 
 function subcommandsOf(group: Group, failover: Failover): Subcommands {

@@ -4,7 +4,7 @@ import type { Group } from './group.ts';
 import type { Instance } from './instance.ts';
 
 const QUESTION_MS = 1000;
-/** How long a ping, an INFO or another Sentinel's opinion counts. */
+/** How long a ping reply, an INFO reply or another Sentinel's opinion stays valid. */
 const FRESH_MS = 5000;
 const LONGEST_ELECTION_MS = 10_000;
 /** Random delays keep Sentinels from splitting the vote again and again. */
@@ -12,7 +12,7 @@ const DESYNC_MS = 500;
 
 interface Attempt {
   readonly epoch: number;
-  /** Another Sentinel's failover changes the primary, and ends this attempt. */
+  /** The primary to replace. If another Sentinel replaces it first, this attempt ends. */
   readonly primary: Instance;
   readonly isElected: boolean;
   readonly chosen?: Instance;
@@ -46,7 +46,7 @@ export class Failover {
     if (group.primary.isDown) this.askOthers();
   }
 
-  /** `isForced`: by SENTINEL FAILOVER, which needs no agreement. */
+  /** `isForced` is set by SENTINEL FAILOVER, which needs no agreement. */
   start(isForced: boolean): void {
     const { group } = this;
     group.raiseEpoch(group.epoch + 1);
@@ -55,11 +55,11 @@ export class Failover {
     this.attempt = { epoch, primary, isElected: isForced, stepAt: now };
     this.vote(group.id, epoch);
     for (const other of group.sentinels) other.sentAt.question = -Infinity;
-    // The choice among them needs their offsets as they are now.
+    // Choosing the best replica needs their current offsets.
     for (const replica of group.replicas) replica.askInfo();
   }
 
-  /** Gives this Sentinel's one vote of an epoch to the first that asks. */
+  /** Gives this Sentinel's single vote in an epoch to the first Sentinel that requests it. */
   vote(id: string, epoch: number): void {
     const { group } = this;
     group.raiseEpoch(epoch);
@@ -114,7 +114,9 @@ export class Failover {
     this.postpone(0);
   }
 
-  /** During an attempt the question also asks for a vote. */
+  /**
+   * Asks the other Sentinels whether the primary is down. During an attempt, also requests votes.
+   */
   private askOthers(): void {
     const { group } = this;
     const { primary, now } = group;
@@ -177,5 +179,5 @@ export class Failover {
   }
 }
 
-/** A server that reports itself as a primary has the default. */
+/** A server that reports itself as a primary has the default priority. */
 export const priorityOf = (one: Instance): number => Number(one.info.get('slave_priority') ?? 100);

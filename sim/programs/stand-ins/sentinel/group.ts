@@ -1,4 +1,4 @@
-/** What a Sentinel knows and saves: the primary, its replicas, the other Sentinels, the epochs. */
+/** A Sentinel's persistent state: the primary, its replicas, the other Sentinels and the epochs. */
 import { join } from 'node:path';
 import { readIfPresent, replaceFile } from '../durable.ts';
 import { formatAddress, type Address } from '../redis/settings.ts';
@@ -64,7 +64,7 @@ export class Group implements Watcher {
     return this.settings.quorum ?? this.majority;
   }
 
-  /** If this fails, the Sentinel exits: it could otherwise vote twice in an epoch. */
+  /** If saving fails, the Sentinel exits, because it could otherwise vote twice in an epoch. */
   save(): void {
     const { id, epoch, configEpoch, vote } = this;
     const address = ({ host, port }: Address): Address => ({ host, port });

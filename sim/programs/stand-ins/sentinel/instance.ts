@@ -1,4 +1,4 @@
-/** A server or another Sentinel, as one Sentinel sees it: by pings, and by what INFO reports. */
+/** One Sentinel's view of a server or another Sentinel, built from pings and INFO replies. */
 import { isError, type Reply } from '../redis/reply.ts';
 import type { Address } from '../redis/settings.ts';
 import { Connection } from './connection.ts';
@@ -7,13 +7,15 @@ import type { SentinelSettings } from './options.ts';
 export const HELLO_CHANNEL = '__sentinel__:hello';
 
 const PING_MS = 1000;
-/** Redis asks every 10 s unless the primary is down: a short run would end without replicas. */
+/**
+ * Redis polls every 10 s while the primary is up. A short run would end before it found replicas.
+ */
 const INFO_MS = 1000;
 const HELLO_MS = 2000;
 /** A connection that is silent for this long, or for `down_after_ms`, is replaced. */
 const STALE_MS = 2000;
 
-/** What an instance uses of its Sentinel. */
+/** The part of the Sentinel that an instance uses. */
 export interface Watcher {
   readonly settings: SentinelSettings;
   readonly now: number;
@@ -34,14 +36,14 @@ export class Instance implements Address {
   readonly port: number;
   readonly isSentinel: boolean;
   id = '';
-  /** Subjectively down, in the words of Redis, and since when it last was. */
+  /** Whether it is subjectively down (SDOWN), and when it last became so. */
   isDown = false;
   downAt = -Infinity;
   repliedAt: number;
   /** The fields of its last INFO. */
   info: ReadonlyMap<string, string> = new Map();
   infoAt = -Infinity;
-  /** Since when INFO has reported the same role and the same primary. */
+  /** When the role or the primary that INFO reports last changed. */
   roleAt: number;
   opinion: Opinion | undefined;
   vote: { readonly id: string; readonly epoch: number } | undefined;
@@ -49,7 +51,7 @@ export class Instance implements Address {
   private readonly watcher: Watcher;
   private connection: Connection | undefined;
   private connectedAt = -Infinity;
-  /** Since when a ping has been without a valid reply. */
+  /** When the oldest ping without a valid reply was sent. */
   private silentAt: number | undefined;
 
   constructor(watcher: Watcher, { host, port }: Address, isSentinel: boolean) {
@@ -118,7 +120,7 @@ export class Instance implements Address {
     const onOpen = () => {
       const { password } = watcher.settings;
       if (!this.isSentinel) {
-        // Version 3 of the protocol lets one connection both subscribe and ask.
+        // RESP3 lets one connection both subscribe and send commands.
         this.ask(['HELLO', '3', ...(password === null ? [] : ['AUTH', 'default', password])]);
         this.connection?.subscribe(HELLO_CHANNEL);
       }

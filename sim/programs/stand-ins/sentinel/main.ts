@@ -1,4 +1,4 @@
-/** A Redis Sentinel as a program: its options are the first argument, as JSON. */
+/** Entry point of a Redis Sentinel. The first argument holds its options, as JSON. */
 import type { SentinelSettings } from './options.ts';
 import { start } from './start.ts';
 

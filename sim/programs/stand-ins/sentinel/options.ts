@@ -8,7 +8,7 @@ export const sentinelOptions = z.strictObject({
     .regex(/^[\w.-]+$/, 'letters, digits, dots, dashes and underscores')
     .describe('The name by which clients ask for the primary.'),
   primary: address.describe('The first primary, as host:port. Sentinel finds its replicas itself.'),
-  port: z.int().min(1).max(65_535).default(26_379).describe('Where it listens.'),
+  port: z.int().min(1).max(65_535).default(26_379).describe('The port to listen on.'),
   quorum: z
     .int()
     .min(1)
@@ -19,7 +19,7 @@ export const sentinelOptions = z.strictObject({
     .int32()
     .min(100)
     .default(1000)
-    .describe('How long a server may be silent. The 30 s of Redis would outlast most runs.'),
+    .describe('A server is down after this much silence. Redis uses 30 s, longer than most runs.'),
   failover_timeout_ms: z
     .int32()
     .min(100)
@@ -31,9 +31,9 @@ export const sentinelOptions = z.strictObject({
     .nullable()
     .default(null)
     .describe('The password of the Redis servers. Sentinel itself has none.'),
-  directory: z.string().default('.').describe('Where it saves what it knows.'),
+  directory: z.string().default('.').describe('The folder for its state file.'),
 });
 
 export type SentinelOptions = z.input<typeof sentinelOptions>;
-/** What the program is given. */
+/** The options with their defaults, as the program receives them. */
 export type SentinelSettings = z.output<typeof sentinelOptions>;

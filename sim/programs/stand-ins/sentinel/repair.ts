@@ -1,9 +1,11 @@
-/** Marks silent instances as down, and points stray servers back at the primary. */
+/** Marks silent instances as down, and points misconfigured servers back at the primary. */
 import { lookup } from 'node:dns';
 import type { Group } from './group.ts';
 import type { Instance } from './instance.ts';
 
-/** Four hellos: a Sentinel that has missed a failover hears of it before it would undo it. */
+/**
+ * Four hello periods, so that a Sentinel learns of a failover it missed before it would undo it.
+ */
 const CONVERT_MS = 8000;
 /** How long the primary may report that it is a replica, beyond `down_after_ms`. */
 const WRONG_ROLE_MS = 20_000;
@@ -24,7 +26,7 @@ export function repair(group: Group, replica: Instance): void {
   const { now, primary, settings } = group;
   const { role, info } = replica;
   if (primary.isDown || primary.role !== 'master') return;
-  // Only on a report that has just arrived.
+  // Act only on an INFO reply that has just arrived.
   if (replica.isDown || replica.infoAt < now || role === undefined) return;
   const steadyMs = now - Math.max(replica.downAt, replica.roleAt);
   if (steadyMs <= (role === 'master' ? CONVERT_MS : settings.failover_timeout_ms)) return;

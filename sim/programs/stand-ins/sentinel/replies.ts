@@ -1,4 +1,4 @@
-/** Reads the replies that a Sentinel gets from Redis, in version 3 of the protocol. */
+/** Parses the RESP3 replies that a Sentinel receives from Redis. */
 import { errorReply, type Reply } from '../redis/reply.ts';
 import { ProtocolError } from '../redis/requests.ts';
 
@@ -9,7 +9,7 @@ export interface Parsed {
   readonly end: number;
 }
 
-/** The reply that starts at this place; undefined if it is not complete yet. */
+/** Parses the reply at `start`. Returns undefined if it is not complete yet. */
 export function parseReply(text: string, start = 0): Parsed | undefined {
   const lineEnd = text.indexOf('\r\n', start);
   if (lineEnd === -1) return undefined;

@@ -6,12 +6,12 @@ import { Journal } from '../durable.ts';
 export interface Mail {
   /** The sender of the envelope (`MAIL FROM`). */
   readonly from: string;
-  /** The accepted recipients of the envelope (`RCPT TO`), so Cc and Bcc too. */
+  /** The accepted recipients of the envelope (`RCPT TO`), including Cc and Bcc. */
   readonly to: readonly string[];
   readonly subject: string;
   readonly text: string;
   readonly html: string;
-  /** As sent, by lower-case name. Of a repeated header, the first. */
+  /** The headers as sent, by lower-case name. A repeated header has its first value. */
   readonly headers: Readonly<Record<string, string>>;
   readonly attachments: readonly { filename: string; type: string; size: number }[];
 }

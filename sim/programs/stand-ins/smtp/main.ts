@@ -1,4 +1,4 @@
-/** A mail server as a program: its complete options are the first argument, as JSON. */
+/** Entry point of the mail server. The first argument holds its complete options, as JSON. */
 import type { SmtpSettings } from './options.ts';
 import { start } from './start.ts';
 

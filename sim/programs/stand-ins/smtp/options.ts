@@ -8,7 +8,7 @@ export const smtpOptions = z
     tls_port: tlsPort(465),
     starttls: z.boolean().default(true).describe('Whether the plain ports offer STARTTLS.'),
     user: z.string().optional().describe('With `password`: the login that clients must use.'),
-    password: z.string().optional().describe('Without it, any login works, and so does none.'),
+    password: z.string().optional().describe('Without it, login is optional and unchecked.'),
     reject: z
       .array(z.string().includes('@'))
       .default([])
@@ -20,7 +20,7 @@ export const smtpOptions = z
       .max(240_000)
       .default(0)
       .describe('The time between storing a message and confirming it.'),
-    directory: z.string().default('.').describe('Where the file of the messages is.'),
+    directory: z.string().default('.').describe('The folder for the message file.'),
   })
   .refine(({ user, password }) => (user === undefined) === (password === undefined), {
     path: ['password'],

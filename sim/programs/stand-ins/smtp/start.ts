@@ -1,4 +1,4 @@
-/** A mail server on the package smtp-server. It stores every message and relays none. */
+/** A mail server based on the package smtp-server. It stores every message and relays none. */
 import { buffer } from 'node:stream/consumers';
 import { SMTPServer, type SMTPServerOptions } from 'smtp-server';
 import { portsOf, serveHttp } from '../ports.ts';

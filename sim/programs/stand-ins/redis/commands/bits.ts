@@ -1,4 +1,4 @@
-/** Strings as rows of bits, the highest of each byte first. */
+/** Bitmap commands. The most significant bit of each byte comes first. */
 import * as read from '../arguments.ts';
 import { reads, writes } from '../command.ts';
 import type { Commands, Run } from '../server.ts';
@@ -31,7 +31,7 @@ const setBit: Run = ({ database }, key, offsetText, bit) => {
   return bitAt(value, offset);
 };
 
-/** A part of the string in bits; the last word says whether it counts bytes or bits. */
+/** Parses `start end [BYTE|BIT]` into a range of bits. */
 function partOf(value: string, words: readonly string[]): [from: number, to: number] {
   const [start = '0', end = '-1', unit = 'BYTE', ...more] = words;
   if (more.length > 0 || !/^(?:BYTE|BIT)$/i.test(unit)) throw read.syntaxError();
@@ -58,7 +58,7 @@ const position: Run = ({ database }, key, bit, ...words) => {
   for (let offset = from; offset < to; offset++) {
     if (bitAt(value, offset) === Number(bit)) return offset;
   }
-  // Without an end the string is followed by zeros.
+  // If no end is given, the string counts as padded with zeros.
   return bit === '0' && words.length < 2 && to > from ? to : -1;
 };
 

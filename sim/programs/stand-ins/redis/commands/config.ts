@@ -10,7 +10,9 @@ import { SAVE_POINTS, type Settings } from '../settings.ts';
 
 interface Parameter {
   readonly get: (settings: Settings) => string;
-  /** The change, or why the value is invalid. Without it, only the current value is accepted. */
+  /**
+   * Returns the change, or why the value is invalid. If absent, only the current value can be set.
+   */
   readonly set?: (value: string) => Partial<Settings> | string;
 }
 

@@ -1,4 +1,4 @@
-/** What clients say about themselves: who they are, how they speak, which database they use. */
+/** Connection commands, such as AUTH, HELLO, SELECT and CLIENT. */
 import type { Client } from '../client.ts';
 import { integer, options, syntaxError } from '../arguments.ts';
 import { other } from '../command.ts';
@@ -174,7 +174,7 @@ const clientCommands: Readonly<Record<string, Run>> = {
   reply,
   pause,
   unpause({ server, mayWait }) {
-    // The commands that have waited would run in the middle of it.
+    // The postponed commands would run in the middle of the transaction.
     if (!mayWait) throw notSimulated('CLIENT UNPAUSE in a transaction');
     unpause(server);
     return ok;

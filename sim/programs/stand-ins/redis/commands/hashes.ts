@@ -1,4 +1,4 @@
-/** Hashes: fields and their values below one key. */
+/** Hash commands. */
 import * as read from '../arguments.ts';
 import { reads, writes } from '../command.ts';
 import type { Commands, Run } from '../server.ts';

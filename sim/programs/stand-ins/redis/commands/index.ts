@@ -1,4 +1,4 @@
-/** All commands by their names. */
+/** The table of all commands, by name. */
 import type { Commands } from '../server.ts';
 import { configCommands } from './config.ts';
 import { connection } from './connection.ts';

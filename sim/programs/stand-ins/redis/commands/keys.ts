@@ -1,4 +1,4 @@
-/** Keys, whatever they hold: existence, expiry, names, and walks over all of them. */
+/** Commands for keys of any type: existence, expiry, renaming and scanning. */
 import * as read from '../arguments.ts';
 import { allKeys, noKeys, reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
@@ -25,7 +25,7 @@ const expire =
     if (given.XX !== undefined && before === undefined) return 0;
     if (given.GT !== undefined && expiresAt <= (before ?? Infinity)) return 0;
     if (given.LT !== undefined && expiresAt >= (before ?? Infinity)) return 0;
-    // In a file or from a primary, a later command may still extend the key's life.
+    // During replay or replication, a later command may still extend the key's TTL.
     if (expiresAt <= server.now() && !server.obeys) {
       database.delete(key);
       call.instead = [['DEL', key]];
@@ -49,7 +49,7 @@ function expiryConditions(rest: readonly string[]) {
   return given;
 }
 
-/** The time that is left, or the time of the end: -2 without the key, -1 without an expiry. */
+/** TTL and EXPIRETIME. Returns -2 if the key is missing, and -1 if it has no expiry. */
 const expiry =
   (tell: (expiresAt: number, now: number) => number): Run =>
   ({ database, server }, key) => {
@@ -128,7 +128,7 @@ const flushAll: Run = ({ server }, ...rest) => {
   checkFlush(rest);
   for (const database of server.databases) database.clear();
   server.changes += 1;
-  // A restart would bring the keys back from the old snapshot.
+  // Without a new snapshot, a restart would bring the keys back.
   if (server.dump.isEnabled && !server.obeys) server.dump.save();
   return ok;
 };

@@ -1,4 +1,4 @@
-/** Lists: queues from both ends. */
+/** List commands. */
 import * as read from '../arguments.ts';
 import { noKeys, reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
@@ -41,14 +41,14 @@ function endOf(text: string): End {
   return end;
 }
 
-/** From one list to the other, if there is anything. */
+/** Moves one item between lists. Returns undefined if the source is empty. */
 function move(call: Call, from: string, to: string, out: End, into: End): Reply | undefined {
   const { database } = call;
   const source = database.read(from, 'list');
   if (source === undefined) return undefined;
   database.read(to, 'list');
   const item = take(source, out) ?? '';
-  // Into the same list before it can be taken for empty.
+  // Put the item back before `changed` runs, which would delete the list if it were empty.
   if (from === to) put(source, into, item);
   database.changed(from);
   if (from !== to) {
@@ -59,7 +59,7 @@ function move(call: Call, from: string, to: string, out: End, into: End): Reply 
   return item;
 }
 
-/** A time to wait, in seconds. */
+/** Parses a timeout in seconds, and returns milliseconds. */
 export function timeout(text: string): number {
   const seconds = read.float(text, 'ERR timeout is not a float or out of range');
   if (seconds < 0) throw new Refusal('ERR timeout is negative');
@@ -98,7 +98,7 @@ const waitToPop =
     );
   };
 
-/** LMPOP and BLMPOP: the first list that has anything gives several of its items. */
+/** LMPOP and BLMPOP: pops several items from the first list that is not empty. */
 function popFromFirst(rest: readonly string[]) {
   const count = read.integer(rest[0] ?? '', 'ERR numkeys should be greater than 0');
   if (count < 1) throw new Refusal('ERR numkeys should be greater than 0');
@@ -131,7 +131,7 @@ const insert: Run = ({ database }, key, where, pivot, item) => {
   return items.length;
 };
 
-/** Removes so many items that are equal, from the end that the sign says; 0 removes all. */
+/** LREM: removes `count` equal items, from the tail if `count` is negative. 0 removes all. */
 const remove: Run = ({ database }, key, countText, item) => {
   const count = read.integer(countText);
   const items = database.read(key, 'list');

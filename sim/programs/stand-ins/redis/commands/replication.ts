@@ -1,4 +1,4 @@
-/** Changing a server's primary, and waiting until replicas have a write. */
+/** Replication commands, such as REPLICAOF, PSYNC and WAIT. */
 import * as read from '../arguments.ts';
 import { other } from '../command.ts';
 import { retry, waitFor } from '../execution.ts';
@@ -78,7 +78,7 @@ const synchronize: Run = ({ server: { replication }, client }) => {
   return nothing;
 };
 
-/** How many replicas have everything up to this client's last command. */
+/** WAIT: returns how many replicas have acknowledged this client's last command. */
 const wait: Run = (call, count, timeoutMs) => {
   const { replication } = call.server;
   if (replication.primary !== undefined) {

@@ -1,4 +1,4 @@
-/** Scripts: EVAL and its relatives. What a script writes reaches others as one transaction. */
+/** EVAL and related commands. A script's writes are propagated as one transaction. */
 import { integer } from '../arguments.ts';
 import { other } from '../command.ts';
 import type { Call, Commands, Run, Server } from '../server.ts';
@@ -12,9 +12,9 @@ import { errorReply, ok, Refusal, type Reply } from '../reply.ts';
 const shared = Symbol.for('schism.lua');
 
 /**
- * One Lua for all servers of a process: starting one costs more than a server, and no script can
- * leave anything in it. It is kept where every evaluation of this module finds it, and replaced
- * when it is full or was cut off while it ran.
+ * All servers of a process share one Lua interpreter, because it is expensive to start and scripts
+ * cannot leave state in it. It is stored where every evaluation of this module can find it. It is
+ * replaced when it is full, or when a script was interrupted.
  */
 const keeper = WebAssembly as { [shared]?: Interpreter };
 
@@ -26,7 +26,7 @@ function interpreter(): Interpreter {
   return made;
 }
 
-/** What a command of a script meets, in the words that scripts know. */
+/** Runs a command for a script, with the error messages that Redis gives to scripts. */
 function callFrom({ server, client }: Call, readOnly: boolean, args: string[]): Reply {
   const name = (args[0] ?? '').toLowerCase();
   try {

@@ -1,4 +1,4 @@
-/** What clients and their libraries ask about the server itself. */
+/** Server commands, such as INFO, COMMAND and SAVE. */
 import { options } from '../arguments.ts';
 import { noKeys, other, reads } from '../command.ts';
 import type { Command, Commands, Run } from '../server.ts';

@@ -1,4 +1,4 @@
-/** Sets: members without order, and what several sets have in common. */
+/** Set commands. */
 import * as read from '../arguments.ts';
 import { allKeys, reads, writes } from '../command.ts';
 import type { Commands, Run } from '../server.ts';
@@ -55,7 +55,7 @@ const pop: Run = (call, key, count, ...more) => {
   const members = some([...(present ?? [])], most);
   for (const member of members) present?.delete(member);
   if (members.length > 0) database.changed(key);
-  // Others remove the same members, not as many of their own choice.
+  // Propagate SREM, because SPOP would pick different random members on a replica.
   call.instead = members.length > 0 ? [['SREM', key, ...members]] : [];
   return count === undefined ? (members[0] ?? null) : set(members);
 };

@@ -1,11 +1,11 @@
-/** SORT: members by themselves or by what other keys hold for them. */
+/** SORT and SORT_RO. */
 import * as read from '../arguments.ts';
 import { reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
 import type { Database } from '../database.ts';
 import { Refusal } from '../reply.ts';
 
-/** GET may come several times; everything else once. */
+/** GET may be repeated. Every other option counts once. */
 function sortOptions(words: readonly string[]) {
   const patterns: string[] = [];
   const others: string[] = [];
@@ -20,7 +20,7 @@ function sortOptions(words: readonly string[]) {
   return { patterns, given: read.options(others, known) };
 }
 
-/** What a pattern finds for a member: `#` itself, `weight_*` a key, `user_*->name` a field. */
+/** Resolves a pattern: `#` is the member itself, `weight_*` a key, `user_*->name` a hash field. */
 function lookUp(database: Database, pattern: string, member: string): string | null {
   if (pattern === '#') return member;
   const star = pattern.indexOf('*');

@@ -1,4 +1,4 @@
-/** Several sorted sets at once: what they have in common, and the first that has anything. */
+/** Commands on several sorted sets (union, intersection, difference), and the pop commands. */
 import * as read from '../arguments.ts';
 import { noKeys, reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
@@ -18,7 +18,7 @@ const joins: Readonly<Record<string, (one: number, other: number) => number>> = 
   MAX: Math.max,
 };
 
-/** Members of a set, or of a sorted set, with the scores that they bring. */
+/** The members of a set or sorted set, with their scores multiplied by `weight`. */
 function weighed({ database }: Call, key: string, weight: number): Weighed {
   const entry = database.find(key);
   if (entry?.type === 'set') return new Map([...entry.value].map((member) => [member, weight]));
@@ -93,7 +93,7 @@ const common: Run = (call, ...words) => {
 
 type End = 'MIN' | 'MAX';
 
-/** Takes members from one end, and tells others to do the same. */
+/** Pops members from one end, and propagates that as ZPOPMIN or ZPOPMAX. */
 function take(call: Call, key: string, set: SortedSet, end: End, count: number): Scored[] {
   const members = end === 'MIN' ? set.ordered.slice(0, count) : set.ordered.slice(-count).reverse();
   for (const { member } of members) set.delete(member);
@@ -109,7 +109,7 @@ const pop =
     const most = count === undefined ? 1 : read.positive(count);
     const set = call.database.read(key, 'zset');
     const members = set === undefined || most === 0 ? [] : take(call, key, set, end, most);
-    // One member that nobody counted stands alone in both versions of the protocol.
+    // Without a count, the reply is a flat array in both RESP2 and RESP3.
     if (count !== undefined) return listed(call, members, true);
     return members.flatMap(({ member, score }) => [member, double(score)]);
   };

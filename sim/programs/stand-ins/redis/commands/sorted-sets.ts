@@ -1,4 +1,4 @@
-/** Sorted sets: members with scores. */
+/** Commands on a single sorted set. */
 import * as read from '../arguments.ts';
 import { reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
@@ -12,7 +12,7 @@ import { SortedSet, type Scored } from '../values/sorted-set.ts';
 const none = new SortedSet();
 const find = ({ database }: Call, key: string) => database.read(key, 'zset') ?? none;
 
-/** Members with their scores; the protocol's third version has an array for each pair. */
+/** Lists members, optionally with their scores. RESP3 has an array for each pair. */
 export function listed({ client }: Call, members: readonly Scored[], withScores: boolean): Reply {
   if (!withScores) return members.map(({ member }) => member);
   return client.version === 3

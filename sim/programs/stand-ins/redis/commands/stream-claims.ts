@@ -1,4 +1,4 @@
-/** Pending entries of streams: who has them, and how another consumer takes them over. */
+/** Commands that inspect streams and claim pending entries: XPENDING, XCLAIM, XAUTOCLAIM, XINFO. */
 import * as read from '../arguments.ts';
 import { reads, writes } from '../command.ts';
 import type { Commands, Run } from '../server.ts';
@@ -49,7 +49,7 @@ function summary({ pending }: Group): Reply {
   return [pending.length, formatId(first.id), formatId(last.id), counts];
 }
 
-/** Ids come first, options behind them. */
+/** The ids come before the options. */
 function claimOptions(words: readonly string[]) {
   const count = words.findIndex((word) => !/^\d/.test(word));
   const ids = (count === -1 ? words : words.slice(0, count)).map((id) => idFrom(id));
@@ -109,7 +109,7 @@ const claim: Run = (call, key, name, consumer, idle, ...words) => {
   return taken.map(({ id }) => entryOrId(stream, id, given.JUSTID !== undefined));
 };
 
-/** An entry that has been deleted is pending no longer. */
+/** Removes a deleted entry from the pending list. */
 function forget(group: Group, pending: Pending | undefined): [] {
   if (pending !== undefined) group.pending.splice(positionIn(group.pending, pending.id), 1);
   return [];
@@ -129,7 +129,7 @@ const claimIdle: Run = (call, key, name, consumer, idle, start, ...rest) => {
   const from = bound(start, false);
   const now = call.server.now();
   const later = group.pending.slice(positionIn(group.pending, from));
-  // Redis looks at ten entries at most for each that is wanted.
+  // Redis examines at most ten entries for each requested one.
   const chosen = later
     .slice(0, 10 * most)
     .filter(

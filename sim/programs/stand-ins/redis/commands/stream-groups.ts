@@ -1,4 +1,4 @@
-/** Groups of consumers: each entry goes to one of them, and stays pending until it says so. */
+/** Consumer groups. Each entry goes to one consumer, and is pending until that consumer's XACK. */
 import * as read from '../arguments.ts';
 import { noKeys, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
@@ -28,7 +28,7 @@ export function groupOf(call: Call, key: string, name: string, suffix = '') {
   return { stream, group };
 }
 
-/** The consumer's name becomes known, and the group has seen it. */
+/** Creates the consumer or updates its last-seen time. Returns whether it is new. */
 export function meet(group: Group, name: string, now: number): boolean {
   const known = group.consumers.get(name);
   if (known === undefined) group.consumers.set(name, { name, seenAt: now });
@@ -47,7 +47,7 @@ export function makePending(group: Group, pending: Pending): void {
   group.pending.splice(place, isThere ? 1 : 0, pending);
 }
 
-/** A delivery as others carry it out, at the same time and with the same count. */
+/** The XCLAIM that reproduces a delivery on a replica, with the same time and delivery count. */
 export const claimOf = (key: string, group: string, one: Pending, last: Id): string[] =>
   ['XCLAIM', key, group, one.consumer, '0', formatId(one.id)].concat(
     ['TIME', String(one.deliveredAt), 'RETRYCOUNT', String(one.deliveries)],
@@ -69,7 +69,7 @@ function introduce(call: Call, key: string, group: Group, reader: Reader): void 
   call.server.changes += 1;
 }
 
-/** Entries that nobody in the group has had. */
+/** Delivers entries that no consumer of the group has received yet. */
 function deliver(call: Call, key: string, reader: Reader): Reply[] {
   const { stream, group } = groupOf(call, key, reader.group, ' in XREADGROUP with GROUP option');
   const now = call.server.now();
@@ -93,7 +93,7 @@ function deliver(call: Call, key: string, reader: Reader): Reply[] {
   return entries.map(shown);
 }
 
-/** What the consumer has had and not acknowledged; deleted entries come without fields. */
+/** Redelivers the consumer's pending entries. Deleted entries have no fields. */
 function history(call: Call, key: string, after: Id, reader: Reader): Reply[] {
   const { stream, group } = groupOf(call, key, reader.group, ' in XREADGROUP with GROUP option');
   const now = call.server.now();
@@ -164,13 +164,13 @@ const create: Run = ({ database }, key = '', name = '', id = '', ...rest) => {
   return ok;
 };
 
-/** Where a group reads on, and how many entries lie behind it if the client knows that. */
+/** Parses a group's last delivered id, and its ENTRIESREAD count if the client gave one. */
 function readPosition(stream: Stream, id: string, count: string | undefined) {
   const lastId = id === '$' ? stream.lastId : idFrom(id);
   return { lastId, entriesRead: count === undefined ? undefined : read.positive(count) };
 }
 
-/** The same for XGROUP, which says it in words of its own. */
+/** Like `groupOf`, with the error messages of XGROUP. */
 function groupToChange({ database }: Call, key: string, name: string) {
   const stream = database.read(key, 'stream');
   if (stream === undefined) throw new Refusal(noKey);

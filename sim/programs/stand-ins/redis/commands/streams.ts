@@ -1,4 +1,4 @@
-/** Streams: logs that many may read, from wherever they are. */
+/** Stream commands that need no consumer group. */
 import * as read from '../arguments.ts';
 import { noKeys, reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
@@ -120,7 +120,7 @@ export function readOptions(words: readonly string[], name: string) {
   };
 }
 
-/** Answers by stream: an array, or a map for clients that know one. */
+/** A reply with one item per stream: an array in RESP2, a map in RESP3. */
 export const byStream = ({ client }: Call, found: readonly [string, Reply][]): Reply =>
   client.version === 3 ? map(found.flat()) : found;
 

@@ -1,4 +1,4 @@
-/** Strings: values, counters and parts of them. */
+/** String commands, including counters and substrings. */
 import * as read from '../arguments.ts';
 import { allKeys, reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
@@ -23,14 +23,14 @@ const set: Run = (call, key, value, ...rest) => {
   return given.GET === undefined ? ok : old;
 };
 
-/** Others hear of the time at which a key expires, never of a duration. */
+/** Propagates the expiry as an absolute time, never as a duration. */
 function store(call: Call, key: string, value: string, expiresAt?: number): void {
   call.database.put(key, 'string', value, expiresAt);
   const expiry = expiresAt === undefined ? [] : ['PXAT', String(expiresAt)];
   call.instead = [['SET', key, value, ...expiry]];
 }
 
-/** A changed value that stays as long as the old one would have. */
+/** Replaces the value and keeps the TTL. */
 function replace(call: Call, key: string, value: string): void {
   store(call, key, value, call.database.find(key)?.expiresAt);
 }

@@ -1,4 +1,4 @@
-/** Publish and subscribe: channels, patterns of channels, and their state. */
+/** Pub/sub commands. */
 import { glob } from '../arguments.ts';
 import type { Client } from '../client.ts';
 import { other } from '../command.ts';
@@ -11,7 +11,7 @@ type Kind = 'channels' | 'patterns' | 'shardChannels';
 const counted = (client: Client, kind: Kind) =>
   kind === 'shardChannels' ? client.shardChannels.size : client.subscriptionCount;
 
-/** The client hears of each name by itself. */
+/** The client gets a separate confirmation for each name. */
 const subscribe =
   (kind: Kind, word: string): Run =>
   ({ client }, ...names) => {
@@ -40,7 +40,7 @@ export function unsubscribeAll(client: Client): void {
   client.shardChannels.clear();
 }
 
-/** Says how many have received it. */
+/** Returns the number of receivers. */
 export function publish(server: Server, channel: string, message: string): number {
   let count = 0;
   const tell = (client: Client, reply: Reply) => {
@@ -67,7 +67,7 @@ const publishToShard: Run = ({ server }, channel, message) => {
   return listeners.length;
 };
 
-/** The subscribers of replicas receive it too, and are not counted. */
+/** Propagates the message to replicas. Their subscribers receive it, but are not counted. */
 const replicated =
   (name: string, run: Run): Run =>
   (call, channel, message) => {

@@ -5,7 +5,7 @@ import type { Commands, Run, Server } from '../server.ts';
 import { checkWritable, findCommand, perform } from '../execution.ts';
 import { errorReply, noArray, ok, Refusal, type Reply } from '../reply.ts';
 
-/** Ends a transaction and forgets what was watched for it. */
+/** Ends a transaction and unwatches its keys. */
 export function forgetTransaction(server: Server, client: Client): void {
   client.queue = undefined;
   client.queueFailed = false;
@@ -21,7 +21,7 @@ function unwatch(server: Server, client: Client): void {
 const exec: Run = ({ server, client, database }) => {
   const { queue, queueFailed } = client;
   if (queue === undefined) throw new Refusal('ERR EXEC without MULTI');
-  // A watched key whose time has run out since then has changed, too.
+  // A watched key that has expired counts as changed. `find` detects the expiry.
   for (const [index, keys] of client.watched) {
     for (const key of keys) server.databases[index]?.find(key);
   }

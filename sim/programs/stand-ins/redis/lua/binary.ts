@@ -1,8 +1,8 @@
-/** Lua 5.1 as a WebAssembly module: compiled once a process, started without a promise. */
+/** Lua 5.1 as a WebAssembly module. It is compiled once per process and starts synchronously. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 
-/** What the stand-in uses of Lua's C interface, under the names of its manual. */
+/** The functions of Lua's C API that the stand-in uses. */
 const names = [
   'free',
   'malloc',
@@ -47,13 +47,13 @@ type Interface = Readonly<Record<(typeof names)[number], (...args: number[]) => 
 
 export interface LuaBinary {
   readonly lua: Interface;
-  /** All of Lua's memory; a new view each time that it has grown. */
+  /** All of Lua's memory. The view is replaced whenever the memory has grown. */
   readonly bytes: () => Buffer;
-  /** Makes a function of the host callable as a `lua_CFunction`, and gives its pointer. */
+  /** Makes a JavaScript function callable as a `lua_CFunction`, and returns its pointer. */
   readonly expose: (body: (state: number) => number) => number;
 }
 
-/** Emscripten's signal for C's longjmp, which is how Lua gets from an error to its `pcall`. */
+/** The value that Emscripten throws for C's longjmp, which Lua uses to unwind to a `pcall`. */
 const longJump = Infinity;
 
 let compiled: WebAssembly.Module | undefined;
@@ -63,7 +63,7 @@ function compile(): WebAssembly.Module {
   return new WebAssembly.Module(readFileSync(path));
 }
 
-/** A fresh Lua with a memory of its own. */
+/** Starts a new Lua instance with its own memory. */
 export function startLua(): LuaBinary {
   compiled ??= compile();
   const { exports } = new WebAssembly.Instance(
@@ -95,10 +95,10 @@ interface Machine {
   readonly table: WebAssembly.Table;
 }
 
-/** The few things that Lua asks of its host; files, processes and time zones are not among them. */
+/** The few imports that Lua needs. Files, processes and time zones are not available. */
 function imports(module: WebAssembly.Module, machine: () => Machine): WebAssembly.Imports {
   const offered: Record<string, (...args: number[]) => number | undefined> = {
-    // A call inside C's setjmp: the signal ends here, everything else is an error of the host.
+    // A call inside C's setjmp. It catches a longjmp, and rethrows every other error.
     invoke_vii(pointer = 0, first = 0, second = 0) {
       const { call, table } = machine();
       const stack = call('stackSave');
@@ -128,7 +128,7 @@ function imports(module: WebAssembly.Module, machine: () => Machine): WebAssembl
         return 0;
       }
     },
-    // There are no variables of an environment, and they take no room.
+    // The environment is empty.
     environ_sizes_get(count = 0, size = 0) {
       const view = new DataView(machine().memory.buffer);
       view.setUint32(count, 0);
@@ -136,7 +136,7 @@ function imports(module: WebAssembly.Module, machine: () => Machine): WebAssembl
       return 0;
     },
     environ_get: () => 0,
-    // Only the seed of `os.time` and the like would ask, and scripts have no `os`.
+    // Only functions such as `os.time` would call this, and scripts have no `os`.
     emscripten_date_now: () => 0,
   };
   const found: Record<string, Record<string, WebAssembly.ImportValue>> = {};
@@ -151,8 +151,8 @@ const refused = (name: string) => () => {
 };
 
 /**
- * WebAssembly calls only WebAssembly through pointers: a module that does nothing but pass on one
- * imported function `e.f` of type (i32) → i32.
+ * A WebAssembly table can hold only WebAssembly functions. This module wraps a JavaScript function:
+ * it re-exports its import `e.f`, of type (i32) → i32.
  */
 const passOn = new Uint8Array(
   [

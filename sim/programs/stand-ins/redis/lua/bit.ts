@@ -1,7 +1,7 @@
-/** The table `bit` of scripts: operations on 32 bits, whose results have a sign. */
+/** Lua's `bit` library: 32-bit operations with signed results. */
 import type { HostFunction } from './machine.ts';
 
-/** A number's lowest 32 bits; it may have up to 53. */
+/** The lowest 32 bits of a number, which may have up to 53. */
 const bits = (value: number) => Number(BigInt.asIntN(32, BigInt(Math.round(value) || 0)));
 
 const swap = (value: number) =>

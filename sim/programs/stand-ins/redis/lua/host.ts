@@ -1,13 +1,12 @@
-/** What a script may ask of the server that runs it. */
+/** The interface from a script to the server that runs it. */
 import type { Reply, Version } from '../reply.ts';
 
-/** The server on whose behalf a script runs. */
 export interface Host {
-  /** Carries out a command and answers, errors included. */
+  /** Runs a command and returns its reply. Errors are returned, not thrown. */
   readonly call: (args: string[]) => Reply;
   readonly log: (level: number, text: string) => void;
-  /** The version of the protocol in which the script reads answers. */
+  /** The RESP version in which the script receives replies. */
   version: Version;
-  /** Where the server's generator for scripts has arrived. */
+  /** The state of the server's random number generator for scripts. */
   readonly random: { state: bigint };
 }

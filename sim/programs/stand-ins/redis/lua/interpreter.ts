@@ -1,4 +1,6 @@
-/** Runs scripts for all servers of a process: each is compiled once, and leaves nothing behind. */
+/**
+ * Runs the scripts of all servers in a process. Each is compiled once and leaves no state behind.
+ */
 import { errorReply, type Reply } from '../reply.ts';
 import { bitFunctions } from './bit.ts';
 import { jsonFunctions } from './json.ts';
@@ -16,7 +18,7 @@ export interface Script {
   readonly sha: string;
 }
 
-/** So many compiled scripts fill a machine; then a new one begins. */
+/** The interpreter is replaced once it holds this many compiled scripts. */
 const maxScripts = 5000;
 
 export class Interpreter {
@@ -30,17 +32,17 @@ export class Interpreter {
     const { machine } = this;
     const { lua, state } = machine;
     const failure = machine.load(prelude, '=prelude');
-    if (failure !== undefined) throw new Error(`the prelude of scripts: ${failure}`);
+    if (failure !== undefined) throw new Error(`the Lua prelude failed: ${failure}`);
     this.pushLibraries();
     if (lua.lua_pcall(state, 1, 3, 0) !== 0) {
-      throw new Error(`the prelude of scripts: ${machine.text(-1)}`);
+      throw new Error(`the Lua prelude failed: ${machine.text(-1)}`);
     }
     this.locate = lua.luaL_ref(state, registry);
     this.behind = lua.luaL_ref(state, registry);
     lua.lua_replace(state, globals);
   }
 
-  /** Whether this one can take another script: one that was cut off in the middle cannot. */
+  /** False if the interpreter is full, or if a script was interrupted while it ran. */
   get isUsable(): boolean {
     return this.host === undefined && this.compiled.size < maxScripts;
   }
@@ -73,11 +75,11 @@ export class Interpreter {
   }
 
   private current(): Host {
-    if (this.host === undefined) throw new Error('a script runs for no server');
+    if (this.host === undefined) throw new Error('a script is running without a server');
     return this.host;
   }
 
-  /** Compiles a script, if it is new, and says what is wrong with it. */
+  /** Compiles a script if it is new. Returns the error message if that fails. */
   compile({ source, sha }: Script): string | undefined {
     if (this.compiled.has(sha)) return undefined;
     // The first line may name the engine: `#!lua flags=no-writes`.
@@ -117,7 +119,7 @@ export class Interpreter {
     }
   }
 
-  /** The error on the stack, with the place in the script, as clients read it. */
+  /** Turns the error on the stack into a reply that names its location in the script. */
   private failure(sha: string): Reply {
     const { machine } = this;
     const field = (name: string) => {

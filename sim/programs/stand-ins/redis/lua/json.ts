@@ -1,4 +1,4 @@
-/** The table `cjson` of scripts. Text is bytes on both sides, so that UTF-8 passes as it is. */
+/** Lua's `cjson` library. Strings are bytes on both sides, so UTF-8 passes through unchanged. */
 import { luaType, ScriptError, type HostFunction, type LuaMachine } from './machine.ts';
 import { eachEntry, shapeOf } from './tables.ts';
 
@@ -25,7 +25,7 @@ const quote = (text: string): string =>
 
 const refuse = (what: string, why: string) => new ScriptError(`Cannot serialise ${what}: ${why}`);
 
-/** The value at the top of the stack, which stays there. */
+/** Encodes the value at the top of the stack, without popping it. */
 function encode(machine: LuaMachine, depth: number): string {
   const type = machine.type(-1);
   switch (type) {
@@ -72,11 +72,11 @@ function encodeTable(machine: LuaMachine, depth: number): string {
   return `{${members.join(',')}}`;
 }
 
-/** What JSON.parse reads otherwise: escapes that mean several bytes, and control characters. */
+/** What JSON.parse treats differently from cjson: multi-byte escapes and control characters. */
 // oxlint-disable-next-line no-control-regex -- it looks for them
 const unusual = /\\u|[\0-\x1f]/;
 
-const mended = (literal: string): string =>
+const normalized = (literal: string): string =>
   unusual.test(literal)
     ? literal
         .replace(/\\(?:u[dD][89abAB]..\\u[dD][c-fC-F]..|u[\da-fA-F]{4}|[^])/g, (escape) => {
@@ -89,7 +89,7 @@ const mended = (literal: string): string =>
     : literal;
 
 function parse(text: string): unknown {
-  const plain = unusual.test(text) ? text.replace(/"(?:[^"\\]|\\[^])*"/g, mended) : text;
+  const plain = unusual.test(text) ? text.replace(/"(?:[^"\\]|\\[^])*"/g, normalized) : text;
   try {
     return JSON.parse(plain);
   } catch {

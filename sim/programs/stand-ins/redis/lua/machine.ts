@@ -1,9 +1,9 @@
-/** Lua's stack in the host's words. Strings are bytes, one character each. */
+/** A wrapper around Lua's stack API. Strings hold bytes, one per character. */
 import { startLua, type LuaBinary } from './binary.ts';
 
 export const registry = -10_000;
 export const globals = -10_002;
-/** Where a function of the host finds its own number. */
+/** The pseudo-index of the upvalue that holds a host function's index in `functions`. */
 const firstUpvalue = -10_003;
 
 export const luaType = {
@@ -16,7 +16,10 @@ export const luaType = {
   function: 6,
 } as const;
 
-/** An error that a script may catch: the text with its place, unless another value is pushed. */
+/**
+ * An error that a script can catch. Lua gets the message with its location, or, if `pushed` is set,
+ * the value on the stack.
+ */
 export class ScriptError extends Error {
   readonly pushed: boolean;
 
@@ -26,12 +29,12 @@ export class ScriptError extends Error {
   }
 }
 
-/** Takes its arguments from the stack, from 1 on, and says how many results it left there. */
+/** Reads its arguments from the stack, starting at 1. Returns the number of results it pushed. */
 export type HostFunction = (machine: LuaMachine) => number;
 
 export class LuaMachine {
   readonly lua: LuaBinary['lua'];
-  /** The coroutine that runs. */
+  /** The running coroutine. */
   state: number;
   private readonly bytes: LuaBinary['bytes'];
   private readonly entry: number;
@@ -49,13 +52,13 @@ export class LuaMachine {
     lua.luaL_openlibs(this.state);
   }
 
-  /** The way from a script into the host. */
+  /** Dispatches a call from a script to a host function. */
   private enter(state: number): number {
     const outer = this.state;
     this.state = state;
     try {
       const body = this.functions[this.lua.lua_tointeger(state, firstUpvalue)];
-      if (body === undefined) throw new Error('a script called a function that was never given');
+      if (body === undefined) throw new Error('a script called an unregistered host function');
       return body(this);
     } catch (error) {
       if (!(error instanceof ScriptError)) throw error;
@@ -80,11 +83,11 @@ export class LuaMachine {
     this.lua.lua_pushlstring(this.state, this.write(text), length);
   }
 
-  /** The text of a string or number, or undefined. Only strings and numbers may be asked for it. */
+  /** Returns a string or number as text, and undefined for any other type. */
   text(index: number): string | undefined {
     const kind = this.type(index);
     if (kind !== luaType.string && kind !== luaType.number) return undefined;
-    // On a copy: Lua turns a number into a string where it stands, which would confuse `next`.
+    // Use a copy: Lua converts a number to a string in place, which would confuse `next`.
     if (kind === luaType.number) {
       this.lua.lua_pushvalue(this.state, index);
       const text = this.read(-1);
@@ -110,23 +113,23 @@ export class LuaMachine {
     this.lua.lua_settop(this.state, -count - 1);
   }
 
-  /** Puts the table's own field on the stack; the table's place counts from the top. */
+  /** Pushes a table's field, ignoring metatables. `table` is a negative stack index. */
   getRawField(table: number, name: string): void {
     this.pushText(name);
     this.lua.lua_rawget(this.state, table - 1);
   }
 
-  /** Takes the top of the stack as the table's field. */
+  /** Pops the top of the stack into a field of the table. */
   setField(table: number, name: string): void {
     this.lua.lua_setfield(this.state, table, this.name(name));
   }
 
-  /** Room for so many more values, for what is nested deeply. */
+  /** Makes room on the stack for `count` more values, for deeply nested data. */
   reserve(count: number): void {
     if (this.lua.lua_checkstack(this.state, count) === 0) throw new ScriptError('stack overflow');
   }
 
-  /** Puts a compiled function on the stack, or says what is wrong with its source. */
+  /** Compiles `source` and pushes the function. Returns the error message if that fails. */
   load(source: string, chunk: string): string | undefined {
     const { length } = source;
     const pointer = this.write(`${source}\0${chunk}\0`);
@@ -145,7 +148,7 @@ export class LuaMachine {
 
   private readonly knownNames = new Map<string, number>();
 
-  /** A name of a field as C reads it, written once. */
+  /** Returns a pointer to `name` as a C string. Each name is allocated once. */
   private name(name: string): number {
     const known = this.knownNames.get(name);
     if (known !== undefined) return known;
@@ -155,7 +158,7 @@ export class LuaMachine {
     return pointer;
   }
 
-  /** Where the text stands until the next one is written. */
+  /** Copies text to the scratch buffer. The pointer is valid until the next call. */
   private write(text: string): number {
     if (text.length > this.scratchSize) {
       this.lua.free(this.scratch);

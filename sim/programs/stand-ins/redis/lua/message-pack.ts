@@ -1,11 +1,13 @@
-/** The table `cmsgpack` of scripts. Strings are bytes, so no library for text can serve. */
+/**
+ * Lua's `cmsgpack` library. Lua strings are bytes, so a library that encodes text would not work.
+ */
 import { luaType, ScriptError, type HostFunction, type LuaMachine } from './machine.ts';
 import { eachEntry, shapeOf } from './tables.ts';
 
-/** What is nested deeper becomes nil. */
+/** Tables that are nested deeper than this become nil. */
 const maxNesting = 16;
 
-/** Numbers in network order, as characters. */
+/** A buffer for writing numbers in network byte order. */
 const scratch = Buffer.alloc(9);
 
 function tagged(tag: number, size: number, write: () => void): string {
@@ -36,7 +38,7 @@ function packNumber(value: number): string {
   return tagged(0xd3, 8, () => scratch.writeBigInt64BE(BigInt(value), 1));
 }
 
-/** The head of a string, list or map: short ones have the length in their first byte. */
+/** The header of a string, list or map. Short ones have their length in the first byte. */
 function head(length: number, short: number, shortMax: number, tags: readonly number[]): string {
   if (length <= shortMax) return byte(short | length);
   const [tag8, tag16 = 0, tag32 = 0] = tags;
@@ -45,7 +47,7 @@ function head(length: number, short: number, shortMax: number, tags: readonly nu
   return tagged(tag32, 4, () => scratch.writeUInt32BE(length, 1));
 }
 
-/** The value at the top of the stack, which stays there. */
+/** Packs the value at the top of the stack, without popping it. */
 function pack(machine: LuaMachine, depth: number): string {
   switch (machine.type(-1)) {
     case luaType.string: {
@@ -85,7 +87,7 @@ function packTable(machine: LuaMachine, depth: number): string {
   return head(count, 0x80, 15, [0, 0xde, 0xdf]) + text;
 }
 
-/** Reads one value after the other, and puts each on the stack. */
+/** Decodes values one at a time, and pushes each on the stack. */
 class Unpacker {
   at: number;
   private readonly machine: LuaMachine;
@@ -101,7 +103,7 @@ class Unpacker {
     return this.at >= this.bytes.length;
   }
 
-  /** The place of so many bytes, which are then read. */
+  /** Consumes `count` bytes and returns their offset. */
   private take(count: number): number {
     const start = this.at;
     if (start + count > this.bytes.length) throw new ScriptError('Missing bytes in input.');
@@ -177,7 +179,10 @@ class Unpacker {
   }
 }
 
-/** Values from a place on, at most so many (0 is all). With a limit, the next place comes first. */
+/**
+ * Unpacks up to `limit` values (0 means all) from offset `at`. With a limit, the first result is
+ * the next offset.
+ */
 function unpack(machine: LuaMachine, limit: number, at: number): number {
   const text = machine.text(1);
   if (text === undefined) throw new ScriptError("bad argument #1 to 'unpack' (string expected)");

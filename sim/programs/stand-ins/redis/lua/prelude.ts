@@ -1,9 +1,11 @@
 /**
- * What scripts find around them, in Lua. All scripts of all servers share one Lua, so nothing in it
- * may be changed: every table that they reach is behind an empty one that refuses to be written.
+ * The Lua code that sets up the environment of scripts. All servers share one interpreter, so
+ * scripts must not be able to change it: every table that they can reach is wrapped in a read-only
+ * proxy.
  *
- * The chunk receives the table of the host's functions and returns what scripts see as `_G`, the
- * table behind it, and the function that turns any error into a table with its place.
+ * The chunk receives the table of host functions. It returns the proxy that scripts see as `_G`,
+ * the real table of globals, and an error handler that turns any error into a table with its
+ * location.
  */
 export const prelude = `
 local host = ...
@@ -53,7 +55,7 @@ function _G.load(read, name)
   until part == nil or part == ''
   return _G.loadstring(text, name or '=(load)')
 end
--- What memory is in use depends on other scripts.
+-- Memory use depends on other scripts, so it is hidden.
 function _G.collectgarbage(what) return 0 end
 function _G.gcinfo() return 0, 0 end
 

@@ -1,4 +1,4 @@
-/** `math.random` of scripts: Redis' own generator, the same numbers after each start. */
+/** Lua's `math.random`, with Redis' own generator. It gives the same numbers after each start. */
 import type { Host } from './host.ts';
 import { ScriptError, type HostFunction } from './machine.ts';
 

@@ -1,4 +1,4 @@
-/** The table `redis` of scripts. */
+/** The `redis` library of scripts. */
 import { createHash } from 'node:crypto';
 import { notSimulated } from '../missing.ts';
 import { formatNumber, isError, type Reply } from '../reply.ts';
@@ -41,7 +41,7 @@ const call =
     return 1;
   };
 
-/** `redis.error_reply('MY text')`: a code in front stays, otherwise it is ERR. */
+/** `redis.error_reply('MY text')` keeps a leading error code, and otherwise adds ERR. */
 const tagged =
   (kind: 'error' | 'status'): HostFunction =>
   (machine) => {

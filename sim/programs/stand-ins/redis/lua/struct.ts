@@ -1,7 +1,7 @@
-/** The table `struct` of scripts: C's numbers and strings as bytes. */
+/** Lua's `struct` library: packs C numbers and strings into bytes. */
 import { ScriptError, type HostFunction, type LuaMachine } from './machine.ts';
 
-/** One item of a format: its letter, its size in bytes, the order of its bytes, and its padding. */
+/** One item of a format string: its letter, size in bytes, byte order and alignment. */
 interface Item {
   readonly letter: string;
   readonly size: number;

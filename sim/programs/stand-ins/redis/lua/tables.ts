@@ -1,14 +1,16 @@
-/** Tables of Lua that are to be written in a format that knows lists and maps. */
+/** Inspects Lua tables, for formats that distinguish lists from maps. */
 import { luaType, type LuaMachine } from './machine.ts';
 
 export interface Shape {
-  /** How many entries there are. */
+  /** The number of entries. */
   readonly count: number;
-  /** The highest key if all keys are whole numbers from 1 on, otherwise undefined. */
+  /** The highest key if all keys are positive integers, otherwise undefined. */
   readonly highest: number | undefined;
 }
 
-/** Calls the body with each key and value on the stack, the value above; it leaves both there. */
+/**
+ * Calls `body` with each key and value on the stack, value on top. `body` must leave both there.
+ */
 export function eachEntry(machine: LuaMachine, table: number, body: () => void): void {
   const { lua, state } = machine;
   lua.lua_pushnil(state);

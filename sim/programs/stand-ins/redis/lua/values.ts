@@ -1,8 +1,8 @@
-/** Answers of commands as Lua's values, and back. */
+/** Converts between command replies and Lua values. */
 import { formatNumber, map, set, type Reply, type Shaped, type Version } from '../reply.ts';
 import { luaType, type LuaMachine } from './machine.ts';
 
-/** Puts an answer on the stack, as scripts know it: a missing value is false, a status a table. */
+/** Pushes a reply by Redis' conversion rules: null becomes false, and a status becomes a table. */
 export function pushReply(machine: LuaMachine, reply: Reply, version: Version): void {
   const { lua, state } = machine;
   machine.reserve(4);
@@ -23,7 +23,7 @@ export function pushReply(machine: LuaMachine, reply: Reply, version: Version): 
   else pushList(machine, reply.items, version);
 }
 
-/** Types of the third version, for a script that reads the second. */
+/** Pushes a RESP3 type for a script that uses RESP2. */
 function pushPlain(machine: LuaMachine, reply: Shaped): void {
   if ('text' in reply || reply.kind === 'no-array') pushReply(machine, reply, 2);
   else if (reply.kind === 'boolean') machine.lua.lua_pushnumber(machine.state, Number(reply.value));
@@ -50,7 +50,7 @@ function pushTagged(machine: LuaMachine, name: string, pushValue: () => void): v
   machine.setField(-2, name);
 }
 
-/** A map, or a set as a map to true, below its name. */
+/** Pushes `{ map = {key = value} }` or `{ set = {member = true} }`. */
 function pushKeyed(machine: LuaMachine, reply: { kind: 'map' | 'set'; items: readonly Reply[] }) {
   const { lua, state } = machine;
   pushTagged(machine, reply.kind, () => {
@@ -65,7 +65,7 @@ function pushKeyed(machine: LuaMachine, reply: { kind: 'map' | 'set'; items: rea
   });
 }
 
-/** The value at the top of the stack as an answer; it stays there. */
+/** Converts the value at the top of the stack to a reply, without popping it. */
 export function toReply(machine: LuaMachine, depth = 0): Reply {
   switch (machine.type(-1)) {
     case luaType.string:
@@ -100,7 +100,7 @@ function fromTable(machine: LuaMachine, depth: number): Reply {
   return fromShape(machine, depth) ?? fromList(machine, depth);
 }
 
-/** Tables that name a type of the third version of the protocol. */
+/** Converts a table with a `double`, `map` or `set` field to that RESP3 type. */
 function fromShape(machine: LuaMachine, depth: number): Reply | undefined {
   for (const kind of ['double', 'map', 'set'] as const) {
     machine.getRawField(-1, kind);
@@ -124,7 +124,7 @@ function fromKeyed(machine: LuaMachine, kind: 'map' | 'set', depth: number): Rep
   while (lua.lua_next(state, -2) !== 0) {
     const value = toReply(machine, depth + 1);
     machine.pop();
-    // On a copy, for reading must not change the key that `next` goes on from.
+    // Use a copy, because the conversion must not change the key from which `next` continues.
     lua.lua_pushvalue(state, -1);
     items.push(toReply(machine, depth + 1));
     machine.pop();

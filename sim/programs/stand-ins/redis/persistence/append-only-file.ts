@@ -1,4 +1,4 @@
-/** The append-only file: every write in its order, so that a restart finds it again. */
+/** The append-only file (AOF): a log of every write, which a restart replays. */
 import { join } from 'node:path';
 import { Journal } from '../../durable.ts';
 import type { Listener } from '../listener.ts';
@@ -15,7 +15,7 @@ export class AppendOnlyFile implements Listener {
   private selected: number | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** Runs the commands in the file, and appends to it from then on. */
+  /** Replays the commands in the file, and opens it for appending. */
   constructor(server: Server) {
     const { directory, append_only } = server.settings;
     this.syncsAlways = append_only === 'always';
@@ -32,7 +32,7 @@ export class AppendOnlyFile implements Listener {
     for (const command of commands) this.pending += request(command);
   }
 
-  /** A write is in the file before its reply leaves. The settings say when it is synced. */
+  /** A write is in the file before its reply is sent. `append_only` decides when it is synced. */
   beforeAnswers(): void {
     if (this.pending === '') return;
     this.journal.append(Buffer.from(this.pending, 'latin1'));

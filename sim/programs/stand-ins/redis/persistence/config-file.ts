@@ -1,4 +1,6 @@
-/** What CONFIG REWRITE saves. Sentinel relies on it: a server keeps its role when it restarts. */
+/**
+ * The file that CONFIG REWRITE saves. Sentinel needs it, so that a restarted server keeps its role.
+ */
 import { join } from 'node:path';
 import { readIfPresent, replaceFile } from '../../durable.ts';
 import type { Settings } from '../settings.ts';

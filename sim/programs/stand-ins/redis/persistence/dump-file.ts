@@ -17,7 +17,7 @@ const RETRY_MS = 5000;
 
 export class DumpFile {
   savedAt: number;
-  /** The server's count of changes at that time. */
+  /** The server's `changes` counter at the last save. */
   savedChanges = 0;
   /** When the last background save failed, unless a save has succeeded since. */
   failedAt: number | undefined;
@@ -63,10 +63,10 @@ export class DumpFile {
     if (!this.save()) this.failedAt = this.server.now();
   }
 
-  /** Sets one timer for the first save point that has its number of changes. */
+  /** Sets a timer for the earliest save point whose number of changes has been reached. */
   plan(): void {
     const { changes, settings } = this.server;
-    // This follows every command, and most of them change nothing.
+    // This runs after every command, and most commands change nothing.
     const isPlanned = this.dueAt < Infinity && settings.save === this.parsed.text;
     if (isPlanned && changes === this.plannedChanges) return;
     this.plannedChanges = changes;

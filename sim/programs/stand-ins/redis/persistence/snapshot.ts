@@ -1,4 +1,4 @@
-/** All data as the commands that make it again: for a new replica, and for the dump file. */
+/** Serializes all data as the commands that recreate it, for a new replica or the dump file. */
 import type { Database, Entry } from '../database.ts';
 import { formatNumber } from '../reply.ts';
 import { request } from '../requests.ts';
@@ -23,7 +23,7 @@ const commandsFor = (database: Database): Commands =>
     return commands;
   });
 
-/** The arguments of a command are those of a function call, whose number is limited. */
+/** A command's arguments become those of a JavaScript call, and their number is limited. */
 const BATCH = 1000;
 
 const inBatches = (name: string, key: string, words: readonly string[]): Commands =>
@@ -57,7 +57,7 @@ function commandsOf(key: string, entry: Entry): Commands {
 function commandsOfStream(key: string, stream: Stream): Commands {
   const { entries, groups } = stream;
   const commands = entries.map(({ id, fields }) => ['XADD', key, formatId(id), ...fields]);
-  // An empty stream begins with an entry that is not kept.
+  // To create an empty stream, add an entry and trim it at once.
   if (entries.length === 0) commands.push(['XADD', key, 'MAXLEN', '0', '0-1', 'x', 'y']);
   const last = formatId(stream.lastId);
   const added = ['ENTRIESADDED', String(stream.entriesAdded)];

@@ -7,7 +7,7 @@ import type { Server } from '../server.ts';
 import { formatAddress, type Address } from '../settings.ts';
 import type { Primary } from './replicas.ts';
 
-/** The state of one connection. A transaction that it leaves unfinished is dropped with it. */
+/** The state of one connection. An unfinished transaction is dropped with the connection. */
 interface Session {
   readonly socket: Socket;
   readonly client: Client;
@@ -54,7 +54,7 @@ export class PrimaryLink implements Primary {
     }
   }
 
-  /** The acknowledgement is also how a replica finds out that its primary has lost power. */
+  /** Sending the acknowledgement also lets a replica detect that its primary has lost power. */
   private everySecond(): void {
     const { session, server } = this;
     if (session === undefined) this.open();
@@ -95,7 +95,7 @@ export class PrimaryLink implements Primary {
     });
   }
 
-  /** A link that was up is opened again at once, a failed attempt within a second. */
+  /** Reconnects at once if the link was up. `everySecond` retries a failed attempt. */
   private lose(): void {
     const wasConnected = this.isConnected;
     this.disconnect();
@@ -112,7 +112,7 @@ export class PrimaryLink implements Primary {
     server.disconnect(session.client);
   }
 
-  /** Reads the next piece, and returns whether there was one. */
+  /** Processes the next line, snapshot or command. Returns false if it has not arrived yet. */
   private step(session: Session): boolean {
     const { requests, client, size } = session;
     if (size === undefined) return readGreeting(session);
@@ -146,13 +146,13 @@ export class PrimaryLink implements Primary {
   }
 
   private acknowledge({ socket }: Session): void {
-    // With `appendfsync always`, what is acknowledged is on disk.
+    // With `appendfsync always`, acknowledged data must be on disk.
     this.server.flush();
     socket.write(request(['REPLCONF', 'ACK', String(this.offset)]), 'latin1');
   }
 }
 
-/** Lines before the data: `+OK`, `+FULLRESYNC id offset`, `$length`. */
+/** Reads one of the lines before the snapshot: `+OK`, `+FULLRESYNC id offset`, `$length`. */
 function readGreeting(session: Session): boolean {
   const line = session.requests.line();
   if (line === undefined) return false;

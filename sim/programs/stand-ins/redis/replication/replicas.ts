@@ -1,4 +1,4 @@
-/** The primary's side of replication: all data once, then every write, some time later. */
+/** The primary's side of replication: sends a snapshot, and then every write, asynchronously. */
 import type { Client } from '../client.ts';
 import type { Database } from '../database.ts';
 import type { Listener } from '../listener.ts';
@@ -6,7 +6,7 @@ import { snapshot } from '../persistence/snapshot.ts';
 import { request } from '../requests.ts';
 import { parseAddress, type Address, type Settings } from '../settings.ts';
 
-/** What replication uses of its server. */
+/** The part of the server that replication uses. */
 interface Server {
   readonly runId: string;
   readonly settings: Settings;
@@ -36,7 +36,7 @@ interface Replica {
 type Field = [name: string, value: string | number];
 
 export class Replication implements Listener {
-  /** Undefined in a server that takes writes itself. */
+  /** Undefined if this server is a primary. */
   primary: Primary | undefined;
   /** How many bytes of writes there have been since the first replica connected. */
   offset = 0;
@@ -77,7 +77,7 @@ export class Replication implements Listener {
   begin(client: Client): void {
     const { server } = this;
     const text = snapshot(server);
-    // The other replicas have a database selected; this one has not.
+    // The new replica has no database selected, so the next write must start with SELECT.
     this.selected = undefined;
     this.hasHadReplicas = true;
     client.sendText(`+FULLRESYNC ${server.runId} ${this.offset}\r\n$${text.length}\r\n${text}`);
@@ -85,7 +85,7 @@ export class Replication implements Listener {
     this.replicas.set(client, { acknowledged: -1, heardAt: server.now() });
   }
 
-  /** Asks replicas how far they are; the question is part of the stream. */
+  /** Asks the replicas for their offsets. The request is part of the replication stream. */
   ask(): void {
     if (this.replicas.size > 0) this.stream(request(['REPLCONF', 'GETACK', '*']));
   }

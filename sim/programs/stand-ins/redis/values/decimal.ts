@@ -1,11 +1,11 @@
-/** Sums of decimal fractions without the dust of binary ones: 0.1 and 0.2 are 0.3. */
+/** Decimal addition without binary rounding errors, so that 0.1 + 0.2 is 0.3. */
 import { float } from '../arguments.ts';
 import { Refusal } from '../reply.ts';
 
-/** The places behind the point that Redis keeps. */
+/** The number of decimal places that Redis keeps. */
 const places = 17;
 
-/** The sum of two numbers that are written as text, written as text. */
+/** Adds two decimal strings. */
 export function addDecimals(one: string, other: string, refusal: string): string {
   const sum = float(one, refusal) + float(other, refusal);
   if (!Number.isFinite(sum)) throw new Refusal('ERR increment would produce NaN or Infinity');
@@ -17,7 +17,7 @@ export function addDecimals(one: string, other: string, refusal: string): string
   return `${sign}${digits.slice(0, -places)}${fraction === '' ? '' : `.${fraction}`}`;
 }
 
-/** A decimal number in units of the last place, cut off behind it. */
+/** Converts a decimal string to units of the last decimal place, truncating the rest. */
 function scaled(text: string): bigint {
   const [digits = '', exponent = '0'] = text.toLowerCase().replace(/^[+-]/, '').split('e');
   const [whole = '', fraction = ''] = digits.split('.');

@@ -1,12 +1,12 @@
-/** Parts of a sorted set: by rank, by score or by the order of its members. */
+/** Ranges of a sorted set: by rank, by score or in lexicographic order. */
 import { float, integer, options, slice, syntaxError } from '../arguments.ts';
 import { Refusal } from '../reply.ts';
 import type { Scored, SortedSet } from './sorted-set.ts';
 
-/** From one place of the order to another. */
+/** A half-open range of ranks. */
 type Part = readonly [from: number, to: number];
 
-/** `5`, `(5`, `-inf`: where the members begin that are above it, or with it. */
+/** Converts a score bound (`5`, `(5`, `-inf`) to a rank. */
 function scorePlace(set: SortedSet, text: string, isEnd: boolean): number {
   const isOpen = text.startsWith('(');
   const bound = float(isOpen ? text.slice(1) : text, 'ERR min or max is not a float');
@@ -14,7 +14,7 @@ function scorePlace(set: SortedSet, text: string, isEnd: boolean): number {
   return set.countWhile(({ score }) => (isIncluded ? score < bound : score <= bound));
 }
 
-/** `[a`, `(a`, `-`, `+`: for members that all have the same score. */
+/** Converts a lexicographic bound (`[a`, `(a`, `-`, `+`) to a rank. All scores must be equal. */
 function lexPlace(set: SortedSet, text: string, isEnd: boolean): number {
   if (text === '-') return 0;
   if (text === '+') return set.size;
@@ -43,7 +43,9 @@ interface Wanted {
   readonly isReversed: boolean;
 }
 
-/** The options of ZRANGE and of its older relatives, which have some of them in their names. */
+/**
+ * Parses the options of ZRANGE. `wanted` has those that a name such as ZREVRANGEBYSCORE implies.
+ */
 export function rangeOptions(words: readonly string[], wanted?: Wanted) {
   const known = { BYSCORE: 0, BYLEX: 0, REV: 0, LIMIT: 2, WITHSCORES: 0 };
   const given = options(words, known);
@@ -68,7 +70,7 @@ export function rangeOptions(words: readonly string[], wanted?: Wanted) {
 
 export type Range = ReturnType<typeof rangeOptions>;
 
-/** The members of a part, in the order that the range asks for. */
+/** The members in a range, in the requested order. */
 export function membersOf(set: SortedSet, one: string, other: string, range: Range): Scored[] {
   const { by, isReversed, offset, count } = range;
   if (by === 'rank') {

@@ -1,4 +1,4 @@
-/** Members in the order of their scores, then of their bytes: a map beside a sorted array. */
+/** A sorted set, ordered by score and then by member. It is stored as a map and a sorted array. */
 export interface Scored {
   readonly member: string;
   readonly score: number;
@@ -23,7 +23,7 @@ export class SortedSet {
     return copy;
   }
 
-  /** Says whether the member is new. */
+  /** Returns whether the member is new. */
   put(member: string, score: number): boolean {
     const before = this.scores.get(member);
     if (before === score) return false;
@@ -45,14 +45,17 @@ export class SortedSet {
     return score === undefined ? undefined : this.position(score, member);
   }
 
-  /** How many members stand before this place. */
+  /** The number of members that sort before this score and member. */
   private position(score: number, member: string): number {
     return this.countWhile(
       (entry) => entry.score < score || (entry.score === score && entry.member < member),
     );
   }
 
-  /** The length of the part at the start for which this holds; it must hold for no later member. */
+  /**
+   * Binary search for the length of the prefix that satisfies `holds`. No later member may satisfy
+   * it.
+   */
   countWhile(holds: (entry: Scored) => boolean): number {
     let low = 0;
     let high = this.ordered.length;

@@ -1,4 +1,4 @@
-/** Ids and limits as the commands of streams write them. */
+/** Parses the ids and trimming limits of stream commands. */
 import { integer, positive, syntaxError } from '../arguments.ts';
 import { Refusal, type Reply } from '../reply.ts';
 import {
@@ -16,14 +16,14 @@ import {
 
 const invalidId = 'ERR Invalid stream ID specified as stream command argument';
 
-/** An id; a missing number behind the time is the given one. */
+/** Parses an id. `missingSeq` is the default for its sequence number. */
 export function idFrom(text: string, missingSeq = 0n): Id {
   const id = parseId(text, missingSeq);
   if (id === undefined) throw new Refusal(invalidId);
   return id;
 }
 
-/** `-`, `+`, `5`, `(5-1`: a bound of a range, which belongs to it. */
+/** Parses `-`, `+`, `5` or `(5-1` into an inclusive bound. */
 export function bound(text: string, isEnd: boolean): Id {
   if (text === '-') return firstId;
   if (text === '+') return lastId;
@@ -35,17 +35,17 @@ export function bound(text: string, isEnd: boolean): Id {
 
 export const shown = ({ id, fields }: StreamEntry): Reply => [formatId(id), fields];
 
-/** How much of a stream is to stay. */
+/** How far to trim a stream. */
 export interface Limit {
   readonly by: 'MAXLEN' | 'MINID';
   readonly threshold: string;
-  /** Only whole blocks go, which is quicker: some more entries stay. */
+  /** With `~`, only whole blocks are removed, so some extra entries may remain. */
   readonly isRough: boolean;
-  /** At most so many entries go at once; 0 says that it does not matter. */
+  /** The maximum number of entries to remove, or 0 for no maximum. */
   readonly most: number;
 }
 
-/** `MAXLEN ~ 1000 LIMIT 10`, and how many words that was. */
+/** Parses `MAXLEN ~ 1000 LIMIT 10`. `count` is the number of arguments consumed. */
 export function limitFrom(words: readonly string[]): { limit: Limit; count: number } | undefined {
   const by = (words[0] ?? '').toUpperCase();
   if (by !== 'MAXLEN' && by !== 'MINID') return undefined;
@@ -66,10 +66,10 @@ export function limitFrom(words: readonly string[]): { limit: Limit; count: numb
   return { limit: { by, threshold, isRough: sign === '~', most }, count };
 }
 
-/** The entries of one block of a real server's memory. */
+/** The number of entries in one block of a real server (`stream-node-max-entries`). */
 const blockSize = 100;
 
-/** Forgets the entries beyond the limit, and says how many. */
+/** Removes the entries beyond the limit, and returns their number. */
 export function trim(stream: Stream, { by, threshold, isRough, most }: Limit): number {
   const excess =
     by === 'MAXLEN'
@@ -77,7 +77,7 @@ export function trim(stream: Stream, { by, threshold, isRough, most }: Limit): n
       : stream.position(idFrom(threshold));
   if (!isRough) return stream.forget(excess);
   const allowed = most === 0 ? excess : Math.min(most, excess);
-  // The last block goes too, however few entries it has.
+  // The last block is removed too, even if it is not full.
   if (allowed >= stream.entries.length) return stream.forget(allowed);
   return stream.forget(allowed - (allowed % blockSize));
 }

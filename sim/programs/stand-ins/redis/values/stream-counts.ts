@@ -1,4 +1,4 @@
-/** How much of a stream lies behind and before a group, as far as deletions let it be known. */
+/** Computes a consumer group's `entries-read` and `lag`. Deletions can make them unknown. */
 import { compareIds, firstId, type Group, type Id, type Stream } from './stream.ts';
 
 /** Whether entries may be missing from this id on. */
@@ -8,7 +8,7 @@ const hasGaps = ({ entries, maxDeletedId }: Stream, from: Id): boolean =>
   compareIds(entries[0]?.id ?? firstId, maxDeletedId) <= 0 &&
   compareIds(from, maxDeletedId) <= 0;
 
-/** How many entries there ever were up to this id. */
+/** The number of entries ever added up to this id, or undefined if it cannot be known. */
 function countUpTo(stream: Stream, id: Id): number | undefined {
   const { entries, entriesAdded, lastId, maxDeletedId } = stream;
   if (entriesAdded === 0) return 0;
@@ -21,7 +21,7 @@ function countUpTo(stream: Stream, id: Id): number | undefined {
   return entriesAdded - entries.length + (toFirst === 0 ? 1 : 0);
 }
 
-/** The group has read this entry, the next one for it. */
+/** Advances the group to its next entry, which has this id. */
 export function advance(stream: Stream, group: Group, id: Id): void {
   group.entriesRead =
     group.entriesRead !== undefined && !hasGaps(stream, id)
@@ -30,7 +30,7 @@ export function advance(stream: Stream, group: Group, id: Id): void {
   group.lastId = id;
 }
 
-/** How many entries the group has before it. */
+/** The number of entries that the group has not read yet. */
 export function lagOf(stream: Stream, { entriesRead, lastId }: Group): number | null {
   if (stream.entriesAdded === 0) return 0;
   const count = hasGaps(stream, lastId) ? undefined : entriesRead;

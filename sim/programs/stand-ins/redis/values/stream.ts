@@ -1,6 +1,6 @@
-/** An append-only log of entries, and the groups that share the reading of it. */
+/** A stream: an append-only log of entries, with its consumer groups. */
 
-/** Milliseconds, and a number within them. */
+/** A time in milliseconds, and a sequence number within that millisecond. */
 export interface Id {
   readonly ms: bigint;
   readonly seq: bigint;
@@ -8,7 +8,7 @@ export interface Id {
 
 export interface StreamEntry {
   readonly id: Id;
-  /** Fields and values take turns. */
+  /** Fields and values alternate. */
   readonly fields: readonly string[];
 }
 
@@ -28,7 +28,7 @@ interface Consumer {
 export interface Group {
   lastId: Id;
   entriesRead: number | undefined;
-  /** In the order of ids. */
+  /** Sorted by id. */
   pending: Pending[];
   readonly consumers: Map<string, Consumer>;
 }
@@ -42,7 +42,7 @@ export const compareIds = (one: Id, other: Id): number =>
 
 export const formatId = ({ ms, seq }: Id): string => `${ms}-${seq}`;
 
-/** `5-3`, or `5` with the number that is left out; undefined if it is no id. */
+/** Parses `5-3`, or `5` with `missingSeq` as its sequence number. Returns undefined if invalid. */
 export function parseId(text: string, missingSeq: bigint): Id | undefined {
   const match = /^(\d{1,20})(?:-(\d{1,20}))?$/.exec(text);
   if (match === null) return undefined;
@@ -51,7 +51,7 @@ export function parseId(text: string, missingSeq: bigint): Id | undefined {
   return ms > maxSeq || seq > maxSeq ? undefined : { ms, seq };
 }
 
-/** The next possible id, and the one before; ids have a first and a last. */
+/** The next and the previous possible id. */
 export const following = ({ ms, seq }: Id): Id =>
   seq === maxSeq ? { ms: ms + 1n, seq: 0n } : { ms, seq: seq + 1n };
 export const preceding = ({ ms, seq }: Id): Id =>
@@ -84,7 +84,7 @@ export class Stream {
     return copy;
   }
 
-  /** How many entries stand before this id. */
+  /** The number of entries before this id. */
   position(id: Id): number {
     return positionIn(this.entries, id);
   }
@@ -105,7 +105,7 @@ export class Stream {
     return true;
   }
 
-  /** Forgets the oldest entries, and says how many. */
+  /** Removes the oldest entries, and returns their number. */
   forget(count: number): number {
     return this.entries.splice(0, Math.max(0, count)).length;
   }
