@@ -25,7 +25,7 @@ const changes = [
  * Aedes finds a stored packet by `brokerId` and `brokerCounter`. A PUBREL has neither, so a second
  * one would overwrite the first, whose message is then never released to the client.
  */
-export function tellReleasesApart(persistence: Persistence): void {
+export function distinguishReleases(persistence: Persistence): void {
   const update = persistence['outgoingUpdate'] as Change;
   persistence['outgoingUpdate'] = (client, given) => {
     const packet = given as { readonly cmd: string; readonly messageId: number };
@@ -34,7 +34,7 @@ export function tellReleasesApart(persistence: Persistence): void {
   };
 }
 
-export async function keepSessions(persistence: Persistence, path: string): Promise<Commits> {
+export async function persistSessions(persistence: Persistence, path: string): Promise<Commits> {
   const records: Buffer[] = [];
   const commits = new Commits(new Journal(path, (record) => records.push(record)));
   const saved = records.flatMap(

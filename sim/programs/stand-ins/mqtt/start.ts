@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Aedes } from 'aedes';
 import { misused } from '../misuse.ts';
 import { unsupported } from '../unsupported.ts';
-import { keepSessions, tellReleasesApart, type Persistence } from './sessions.ts';
+import { persistSessions, distinguishReleases, type Persistence } from './sessions.ts';
 import type { MqttSettings } from './options.ts';
 
 /** Errors that the client causes. The network may cause the others, such as a late keep-alive. */
@@ -19,15 +19,15 @@ export async function start({ port, sessions, directory }: MqttSettings): Promis
     },
   });
   const { persistence } = broker as unknown as { persistence: Persistence };
-  tellReleasesApart(persistence);
+  distinguishReleases(persistence);
   const path = join(directory, 'schism-mqtt.log');
-  const commits = sessions === 'disk' ? await keepSessions(persistence, path) : undefined;
-  const complain = (client: { id: string | null }, error: Error) => {
+  const commits = sessions === 'disk' ? await persistSessions(persistence, path) : undefined;
+  const reportBadPacket = (client: { id: string | null }, error: Error) => {
     if (!BAD_PACKET.test(error.message)) return;
     misused(`${client.id ?? 'a client'} does not speak MQTT as it should: ${error.message}`);
   };
-  broker.on('clientError', complain);
-  broker.on('connectionError', complain);
+  broker.on('clientError', reportBadPacket);
+  broker.on('connectionError', reportBadPacket);
   const server = createServer((socket) => void broker.handle(commits?.guard(socket) ?? socket));
   server.on('close', () => broker.close());
   return server.listen(port);

@@ -29,7 +29,7 @@ const SMALL = ['shared_buffers=2MB', 'wal_buffers=64kB', 'max_connections=2'];
 const LIBRARIES = "LOAD 'plpgsql'; LOAD 'dict_snowball'";
 
 export async function openBackend(): Promise<Backend> {
-  let chance = bytesOf(0);
+  let randomBytes = bytesOf(0);
   let isSealed = false;
   let breakAddress = () => 0;
   const setup: Extension['setup'] = (_database, options: Loading) => {
@@ -54,7 +54,7 @@ export async function openBackend(): Promise<Backend> {
   isSealed = true;
   const module = database.Module as unknown as Emscripten;
   module.FS.unlink('/dev/urandom');
-  module.FS.createDevice('/dev', 'urandom', () => chance.next().value);
+  module.FS.createDevice('/dev', 'urandom', () => randomBytes.next().value);
   const usedBytes = () => new DataView(module.HEAPU8.buffer).getUint32(breakAddress(), true);
   const snapshot = new Snapshot(module, usedBytes);
   const empty = snapshot.mark();
@@ -64,7 +64,7 @@ export async function openBackend(): Promise<Backend> {
     answer({ at, seed, bytes }) {
       const parts: Uint8Array[] = [];
       const { writes } = snapshot;
-      chance = bytesOf(seed);
+      randomBytes = bytesOf(seed);
       const onRawData = (part: Uint8Array) => void parts.push(part.slice());
       // Without `syncToFs`, the call does all its work before it returns its promise.
       atTime(at, () => void database.execProtocolRawStream(bytes, { syncToFs: false, onRawData }));
@@ -89,8 +89,8 @@ function* bytesOf(seed: number): Generator<number, never> {
 function atTime(at: number, work: () => void): void {
   const clocks: { now: () => number }[] = [Date, performance];
   const own = clocks.map(({ now }) => now);
-  let looks = 0;
-  for (const clock of clocks) clock.now = () => at + looks++ / 128;
+  let readings = 0;
+  for (const clock of clocks) clock.now = () => at + readings++ / 128;
   try {
     work();
   } finally {

@@ -9,7 +9,7 @@ import type { Backend } from './backend.ts';
 import type { Mark } from './snapshot.ts';
 
 /** The requests that each backend has run since it was empty. */
-const asked = new WeakMap<Backend, readonly string[]>();
+const executed = new WeakMap<Backend, readonly string[]>();
 
 /** The log line that follows the last request of the test's `setup`. */
 const END_OF_SETUP = 'setup';
@@ -72,18 +72,18 @@ export class Database {
 
   private catchUp(): void {
     const { backend, lines } = this;
-    const before = asked.get(backend) ?? [];
+    const before = executed.get(backend) ?? [];
     if (before === lines) return;
-    const done = beginsWith(lines, before) ? before.length : this.goBack();
+    const done = beginsWith(lines, before) ? before.length : this.rewind();
     for (const [i, line] of lines.slice(done).entries()) {
       if (line === END_OF_SETUP) this.markSetup(done + i + 1);
       else this.ask(line);
     }
-    asked.set(backend, lines);
+    executed.set(backend, lines);
   }
 
   /** Resets the backend. Returns how many of this server's lines the restored state includes. */
-  private goBack(): number {
+  private rewind(): number {
     const { backend, lines } = this;
     const setup = afterSetup.get(backend);
     if (setup !== undefined && beginsWith(lines, setup.lines)) {

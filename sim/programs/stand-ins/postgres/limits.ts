@@ -46,7 +46,7 @@ export const mayWrite = (sql: string): boolean => WRITE.test(sql);
 /**
  * If a real Postgres might not have raised this error, returns the PGlite limit that explains it.
  */
-export function doubtAbout(code: string, message: string): string | undefined {
+export function limitationBehind(code: string, message: string): string | undefined {
   if (/^extension ".*" is not available|^could not (?:load|access file)/.test(message)) {
     return `PGlite has no extensions here (${message})`;
   }

@@ -5,7 +5,13 @@
  */
 import { inconclusive } from '../misuse.ts';
 import type { Database } from './database.ts';
-import { definesRoutine, doubtAbout, hasSessionState, hasSetting, mayWrite } from './limits.ts';
+import {
+  definesRoutine,
+  limitationBehind,
+  hasSessionState,
+  hasSetting,
+  mayWrite,
+} from './limits.ts';
 import { unsupportedIn, USE_THE_SERVER, withoutComments } from './limits.ts';
 import { decode, encode, errorField, textAt, type Message } from './messages.ts';
 
@@ -23,7 +29,7 @@ export interface Connection {
 /** On the real server a statement takes up to this long, so that the next one may overtake it. */
 const STATEMENT_MS = 16;
 const CLEAN_UP = 'CLOSE ALL; SELECT pg_advisory_unlock_all(); DISCARD TEMP';
-const CHANGE_OF_TURN =
+const RESET_SETTINGS =
   'SET SESSION AUTHORIZATION DEFAULT; RESET ROLE; RESET ALL; DISCARD SEQUENCES';
 
 export class Session {
@@ -81,13 +87,14 @@ export class Session {
   ask(connection: Connection, messages: readonly Message[]): void {
     if (!this.connections.has(connection)) return;
     const sql = withoutComments(messages.flatMap((one) => sqlOf(connection, one)).join(';'));
-    const doubt = this.doubtBefore(connection, sql) ?? this.answer(connection, messages, sql);
-    if (doubt !== undefined) this.giveUp(connection, doubt);
+    const limitation =
+      this.findLimitation(connection, sql) ?? this.answer(connection, messages, sql);
+    if (limitation !== undefined) this.giveUp(connection, limitation);
   }
 
-  giveUp(connection: Connection, doubt: string): void {
-    inconclusive(`${doubt}. ${USE_THE_SERVER}`);
-    connection.send(encode('E', 'SFATAL', 'VFATAL', 'C0A000', `M${doubt}`, ''));
+  giveUp(connection: Connection, limitation: string): void {
+    inconclusive(`${limitation}. ${USE_THE_SERVER}`);
+    connection.send(encode('E', 'SFATAL', 'VFATAL', 'C0A000', `M${limitation}`, ''));
     connection.end();
     this.leave(connection);
   }
@@ -96,7 +103,7 @@ export class Session {
     return decode(this.database.answer(encode('Q', sql)).bytes).messages;
   }
 
-  private doubtBefore(connection: Connection, sql: string): string | undefined {
+  private findLimitation(connection: Connection, sql: string): string | undefined {
     const { holder = connection, owner, lastWrite } = this;
     const lacking = unsupportedIn(sql);
     if (lacking !== undefined) return `PGlite has no ${lacking}`;
@@ -125,7 +132,7 @@ export class Session {
     messages: readonly Message[],
     sql: string,
   ): string | undefined {
-    if (this.last !== connection) this.run([CHANGE_OF_TURN, ...connection.settings].join('; '));
+    if (this.last !== connection) this.run([RESET_SETTINGS, ...connection.settings].join('; '));
     this.last = connection;
     const request = Buffer.concat(messages.map((message) => this.translate(connection, message)));
     const { bytes, hasWritten } = this.database.answer(request);
@@ -136,14 +143,14 @@ export class Session {
     this.holder = state === 'I' ? undefined : connection;
     if (hasWritten && state === 'I') this.lastWrite = { connection, at: performance.now() };
     this.noteRoutines(sql);
-    // A semicolon within quotes would make `remember` split a statement in the wrong place.
+    // A semicolon within quotes would make `recordSettings` split a statement in the wrong place.
     const canRepeat = isPlain && !/\$\w*\$|\brollback\b|^[^']*(?:'[^']*'[^']*)*'[^']*;/i.test(sql);
     if (this.hasStatefulRoutine || hasSessionState(sql) || (hasSetting(sql) && !canRepeat)) {
       this.owner = { connection, sql: shortened(sql) };
     }
-    if (error === undefined) remember(connection, sql);
-    const doubt = error && doubtAbout(errorField(error, 'C'), errorField(error, 'M'));
-    if (doubt !== undefined) return doubt;
+    if (error === undefined) recordSettings(connection, sql);
+    const limitation = error && limitationBehind(errorField(error, 'C'), errorField(error, 'M'));
+    if (limitation !== undefined) return limitation;
     const own = answers.filter(({ type }) => type !== 'A');
     connection.send(Buffer.concat(own.map(({ type, body }) => encode(type, body))));
     for (const message of answers) if (message.type === 'A') this.notify(message);
@@ -198,7 +205,7 @@ const shortened = (sql: string) => sql.trim().replaceAll(/\s+/g, ' ').slice(0, 8
 export const firstValue = ({ body }: Message): string => body.toString('utf8', 6);
 
 /** Records a connection's SET, LISTEN and UNLISTEN statements. */
-function remember({ settings, channels }: Connection, text: string): void {
+function recordSettings({ settings, channels }: Connection, text: string): void {
   for (const sql of text.split(';')) {
     const [, word = '', rest = ''] = /^\s*(\w+)\s*([^]*?)\s*$/.exec(sql) ?? [];
     const name = rest.startsWith('"') ? rest.slice(1, -1) : rest.toLowerCase();

@@ -6,7 +6,7 @@ import { answerQuestions } from '../questions.ts';
 import { openBackend } from './backend.ts';
 import { Database } from './database.ts';
 import { greet, isCancelRequest, parametersOf, refuseClient } from './greeting.ts';
-import { doubtAbout, unsupportedIn, USE_THE_SERVER } from './limits.ts';
+import { limitationBehind, unsupportedIn, USE_THE_SERVER } from './limits.ts';
 import { encode, errorField, int32, MessageReader, type Message } from './messages.ts';
 import type { PostgresSettings } from './options.ts';
 import { firstValue, Session, type Connection } from './session.ts';
@@ -33,8 +33,8 @@ export async function start(settings: EmbeddedSettings): Promise<Server> {
   if (database.isNew) {
     const error = session.run(schema).find(({ type }) => type === 'E')?.body;
     const [code, message] = ['C', 'M'].map((field) => error && errorField(error, field));
-    const doubt = doubtAbout(code ?? '', message ?? '');
-    if (doubt !== undefined) inconclusive(`${doubt}. ${USE_THE_SERVER}`);
+    const limitation = limitationBehind(code ?? '', message ?? '');
+    if (limitation !== undefined) inconclusive(`${limitation}. ${USE_THE_SERVER}`);
     else if (message !== undefined) observe({ schemaError: message });
   } else session.recover();
   const version = session.run('SHOW server_version').find(({ type }) => type === 'D');

@@ -1,42 +1,42 @@
 /** Parses command arguments: numbers by Redis' rules, and options in any order. */
-import { Refusal } from './reply.ts';
+import { ReplyError } from './reply.ts';
 
-export const syntaxError = () => new Refusal('ERR syntax error');
+export const syntaxError = () => new ReplyError('ERR syntax error');
 
 const minInteger = -(2n ** 63n);
 const maxInteger = 2n ** 63n - 1n;
 const notInteger = 'ERR value is not an integer or out of range';
 
 /** Parses a 64-bit integer. Like Redis, it rejects a plus sign and leading zeros. */
-export function bigInteger(text: string, refusal = notInteger): bigint {
-  if (!/^(?:0|-?[1-9]\d{0,18})$/.test(text)) throw new Refusal(refusal);
+export function bigInteger(text: string, errorText = notInteger): bigint {
+  if (!/^(?:0|-?[1-9]\d{0,18})$/.test(text)) throw new ReplyError(errorText);
   const value = BigInt(text);
-  if (value < minInteger || value > maxInteger) throw new Refusal(refusal);
+  if (value < minInteger || value > maxInteger) throw new ReplyError(errorText);
   return value;
 }
 
 /** Like `bigInteger`, for counts and indexes, where precision beyond 15 digits does not matter. */
-export function integer(text: string, refusal = notInteger): number {
+export function integer(text: string, errorText = notInteger): number {
   if (/^(?:0|-?[1-9]\d{0,14})$/.test(text)) return Number(text);
-  return Number(bigInteger(text, refusal));
+  return Number(bigInteger(text, errorText));
 }
 
-export function inRange(value: bigint, refusal: string): bigint {
-  if (value < minInteger || value > maxInteger) throw new Refusal(refusal);
+export function inRange(value: bigint, errorText: string): bigint {
+  if (value < minInteger || value > maxInteger) throw new ReplyError(errorText);
   return value;
 }
 
-export function positive(text: string, refusal = 'ERR value is out of range, must be positive') {
-  const value = integer(text, refusal);
-  if (value < 0) throw new Refusal(refusal);
+export function positive(text: string, errorText = 'ERR value is out of range, must be positive') {
+  const value = integer(text, errorText);
+  if (value < 0) throw new ReplyError(errorText);
   return value;
 }
 
 const notFloat = 'ERR value is not a valid float';
 
-export function float(text: string, refusal = notFloat): number {
+export function float(text: string, errorText = notFloat): number {
   if (/^[+-]?inf(?:inity)?$/i.test(text)) return text.startsWith('-') ? -Infinity : Infinity;
-  if (!/^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i.test(text)) throw new Refusal(refusal);
+  if (!/^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i.test(text)) throw new ReplyError(errorText);
   return Number(text);
 }
 

@@ -1,6 +1,6 @@
 /** One numbered database: its keys, their values and their expiry times. */
 import { Deadlines } from './deadlines.ts';
-import { Refusal } from './reply.ts';
+import { ReplyError } from './reply.ts';
 import { SortedSet } from './values/sorted-set.ts';
 import { Stream } from './values/stream.ts';
 
@@ -29,7 +29,7 @@ const empty: { readonly [Name in Exclude<TypeName, 'string'>]: () => Types[Name]
 const wrongType = 'WRONGTYPE Operation against a key holding the wrong kind of value';
 
 /** The part of the server that a database uses. */
-export interface Surroundings {
+export interface DatabaseHost {
   readonly now: () => number;
   /** Called when a key has changed. Clients may be watching it or blocked on it. */
   readonly changed: (database: Database, key: string) => void;
@@ -47,9 +47,9 @@ export class Database {
   private readonly expiring = new Set<string>();
   /** Their expiry times. An outdated entry is skipped when it reaches the top of the heap. */
   private deadlines = new Deadlines();
-  private readonly server: Surroundings;
+  private readonly server: DatabaseHost;
 
-  constructor(index: number, server: Surroundings) {
+  constructor(index: number, server: DatabaseHost) {
     this.index = index;
     this.server = server;
   }
@@ -84,7 +84,7 @@ export class Database {
   read<Name extends TypeName>(key: string, type: Name): Types[Name] | undefined {
     const entry = this.find(key);
     if (entry === undefined) return undefined;
-    if (entry.type !== type) throw new Refusal(wrongType);
+    if (entry.type !== type) throw new ReplyError(wrongType);
     return entry.value as Types[Name];
   }
 

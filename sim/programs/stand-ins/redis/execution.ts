@@ -6,11 +6,11 @@ import type { TypeName } from './database.ts';
 import { refuseIfMissing } from './missing.ts';
 import { maxDelayMs } from './settings.ts';
 import type { Call, Command, Server } from './server.ts';
-import { errorReply, nothing, Refusal, status, type Reply } from './reply.ts';
+import { errorReply, nothing, ReplyError, status, type Reply } from './reply.ts';
 
 /** The commands that run at once before AUTH, inside MULTI, and while subscribed. */
 const withoutPassword = new Set(['auth', 'hello', 'quit', 'reset']);
-const inTransaction = new Set(['multi', 'exec', 'discard', 'watch', 'quit', 'reset']);
+const notQueued = new Set(['multi', 'exec', 'discard', 'watch', 'quit', 'reset']);
 const whileSubscribed = new Set([
   'subscribe',
   'unsubscribe',
@@ -51,13 +51,13 @@ function answer(server: Server, client: Client, args: string[]): Reply | undefin
     const { pause } = server;
     if (pause.isOn && pause.postpones(client, mayReplicate(server, client, name))) return undefined;
     server.commandCount += 1;
-    if (client.queue !== undefined && !inTransaction.has(name)) {
+    if (client.queue !== undefined && !notQueued.has(name)) {
       client.queue.push(args);
       return status('QUEUED');
     }
     return perform(server, client, command, args, client.queue === undefined);
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof ReplyError)) throw error;
     if (client.queue !== undefined && name !== 'multi' && name !== 'watch') {
       client.queueFailed = true;
     }
@@ -88,21 +88,21 @@ export function findCommand(server: Server, name: string, args: readonly string[
     const rest = args.slice(1).map((arg) => `'${arg.slice(0, 128)}' `);
     const shown = rest.join('').slice(0, 128);
     const called = (args[0] ?? '').slice(0, 128);
-    throw new Refusal(`ERR unknown command '${called}', with args beginning with: ${shown}`);
+    throw new ReplyError(`ERR unknown command '${called}', with args beginning with: ${shown}`);
   }
   const { arity } = command;
   if (arity < 0 ? args.length < -arity : args.length !== arity) {
-    throw new Refusal(`ERR wrong number of arguments for '${name}' command`);
+    throw new ReplyError(`ERR wrong number of arguments for '${name}' command`);
   }
   return command;
 }
 
 function admit(server: Server, client: Client, name: string, command: Command): void {
   if (!client.authenticated && !withoutPassword.has(name)) {
-    throw new Refusal('NOAUTH Authentication required.');
+    throw new ReplyError('NOAUTH Authentication required.');
   }
   if (client.version === 2 && client.subscriptionCount > 0 && !whileSubscribed.has(name)) {
-    throw new Refusal(
+    throw new ReplyError(
       `ERR Can't execute '${name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET ` +
         'are allowed in this context',
     );
@@ -111,18 +111,19 @@ function admit(server: Server, client: Client, name: string, command: Command): 
 }
 
 /** Throws if the server accepts no writes from clients now. */
-export function checkWritable({ obeys, replication, dump }: Server): void {
-  if (obeys) return;
+export function checkWritable({ isReplaying, replication, dump }: Server): void {
+  if (isReplaying) return;
   if (replication.primary !== undefined) {
-    throw new Refusal("READONLY You can't write against a read only replica.");
+    throw new ReplyError("READONLY You can't write against a read only replica.");
   }
   if (dump.failedAt !== undefined && dump.isEnabled) {
-    throw new Refusal(
+    throw new ReplyError(
       "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist " +
         'to disk.',
     );
   }
-  if (replication.lacksReplicas) throw new Refusal('NOREPLICAS Not enough good replicas to write.');
+  if (replication.lacksReplicas)
+    throw new ReplyError('NOREPLICAS Not enough good replicas to write.');
 }
 
 /** Runs a command that has passed all checks, and propagates its writes. */
@@ -131,27 +132,28 @@ export function perform(
   client: Client,
   command: Command,
   args: readonly string[],
-  mayWait: boolean,
+  mayBlock: boolean,
 ): Reply {
-  return account(server, client, args, mayWait, command.flags.includes('write'), (call) =>
+  return runAndPropagate(server, client, args, mayBlock, command.flags.includes('write'), (call) =>
     command.run(call, ...args.slice(1)),
   );
 }
 
 /** Calls `body`, and propagates the command if it changed any data. */
-function account(
+function runAndPropagate(
   server: Server,
   client: Client,
   args: readonly string[],
-  mayWait: boolean,
-  tells: boolean,
+  mayBlock: boolean,
+  propagates: boolean,
   body: (call: Call) => Reply,
 ): Reply {
   const database = server.database(client);
-  const call: Call = { server, client, database, mayWait, instead: undefined };
+  const call: Call = { server, client, database, mayBlock, propagateAs: undefined };
   const before = server.changes;
   const reply = body(call);
-  if (tells && server.changes !== before) server.tell(database.index, call.instead ?? [args]);
+  if (propagates && server.changes !== before)
+    server.propagate(database.index, call.propagateAs ?? [args]);
   return reply;
 }
 
@@ -184,7 +186,7 @@ function attempted({ attempt }: Blocked, keys: readonly string[]): Reply | undef
   try {
     return attempt(keys);
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof ReplyError)) throw error;
     return errorReply(error.message);
   }
 }
@@ -230,11 +232,11 @@ export function waitFor(
   const { server, client, database } = call;
   const found = attempt(call, keys);
   if (found !== undefined) return found;
-  if (!call.mayWait) return otherwise();
+  if (!call.mayBlock) return otherwise();
   const again = (changed: readonly string[]) => {
     if (type && !changed.some((key) => database.find(key)?.type === type)) return undefined;
     let reply: Reply | undefined;
-    account(server, client, [], false, true, (later) => {
+    runAndPropagate(server, client, [], false, true, (later) => {
       reply = attempt(later, changed);
       return nothing;
     });

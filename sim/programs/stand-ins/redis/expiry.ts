@@ -1,6 +1,6 @@
 /** Parses the expiry options that several commands share. */
 import { integer } from './arguments.ts';
-import { Refusal } from './reply.ts';
+import { ReplyError } from './reply.ts';
 
 /** Redis stores times in 64 bits. Here, times beyond 2^53 ms (285,000 years) are rounded. */
 const limit = 2 ** 63;
@@ -43,7 +43,7 @@ export function expiryAt(
 }
 
 export const invalid = (command: string) =>
-  new Refusal(`ERR invalid expire time in '${command}' command`);
+  new ReplyError(`ERR invalid expire time in '${command}' command`);
 
 /** Counts how many of these options are given, to detect mutually exclusive ones. */
 export const countOf = (given: object, ...options: string[]): number =>

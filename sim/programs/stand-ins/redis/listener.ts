@@ -5,6 +5,6 @@ export interface Listener {
   /** Receives one transaction or command, rewritten so that replaying it has the same effect. */
   readonly record: (database: number, commands: readonly (readonly string[])[]) => void;
   /** Called before the server sends its replies. */
-  readonly beforeAnswers: () => void;
+  readonly beforeReplies: () => void;
   readonly stop: () => void;
 }

@@ -1,6 +1,6 @@
 /** The commands of Redis 7.0 and its modules that the stand-in lacks. */
 import { unsupported } from '../unsupported.ts';
-import { Refusal } from './reply.ts';
+import { ReplyError } from './reply.ts';
 
 const commands = new Set(
   [
@@ -24,7 +24,8 @@ const subcommands: Readonly<Record<string, string>> = {
 };
 
 /** Replying "unknown command" would blame the client for a gap in the stand-in. */
-export const notSimulated = (what: string): Refusal => new Refusal(`ERR ${unsupported(what)}`);
+export const notSimulated = (what: string): ReplyError =>
+  new ReplyError(`ERR ${unsupported(what)}`);
 
 export function refuseIfMissing(name: string): void {
   if (commands.has(name) || modules.test(name)) {
@@ -33,10 +34,10 @@ export function refuseIfMissing(name: string): void {
 }
 
 /** The error for a subcommand that the stand-in does not have. */
-export function unknownSubcommand(command: string, given: string): Refusal {
+export function unknownSubcommand(command: string, given: string): ReplyError {
   const missing = ['help', ...(subcommands[command]?.split(' ') ?? [])];
   const name = command.toUpperCase();
   return missing.includes(given.toLowerCase())
     ? notSimulated(`the Redis command ${name} ${given.toUpperCase()}`)
-    : new Refusal(`ERR unknown subcommand '${given}'. Try ${name} HELP.`);
+    : new ReplyError(`ERR unknown subcommand '${given}'. Try ${name} HELP.`);
 }

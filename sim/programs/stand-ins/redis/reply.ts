@@ -34,7 +34,7 @@ export const errorReply = (text: string): Shaped => ({ kind: 'error', text });
 /**
  * Thrown by a command to send an error reply. The message is the whole reply: `ERR syntax error`.
  */
-export class Refusal extends Error {
+export class ReplyError extends Error {
   constructor(text: string) {
     // Skip the stack trace, which is never used and would cost more than the command.
     const { stackTraceLimit } = Error;

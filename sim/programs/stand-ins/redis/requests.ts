@@ -86,9 +86,9 @@ export class Requests {
   }
 }
 
-function wholeNumber(line: string, limit: number, refusal: string): number {
+function wholeNumber(line: string, limit: number, errorText: string): number {
   const text = line.slice(1);
-  if (!/^-?\d{1,10}$/.test(text) || Number(text) > limit) throw new ProtocolError(refusal);
+  if (!/^-?\d{1,10}$/.test(text) || Number(text) > limit) throw new ProtocolError(errorText);
   return Number(text);
 }
 

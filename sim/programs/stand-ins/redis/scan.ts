@@ -1,6 +1,6 @@
 /** The SCAN commands. An element that exists throughout a scan is returned exactly once. */
 import { glob, options, positive, syntaxError } from './arguments.ts';
-import { Refusal, type Reply } from './reply.ts';
+import { ReplyError, type Reply } from './reply.ts';
 
 /**
  * Redis stores a hash or sorted set of up to this size as a listpack, and returns it in one page.
@@ -26,7 +26,7 @@ export function scanPage(
   show: (name: string) => readonly Reply[],
   isSmall = false,
 ): Reply {
-  if (!/^\d{1,20}$/.test(cursor)) throw new Refusal('ERR invalid cursor');
+  if (!/^\d{1,20}$/.test(cursor)) throw new ReplyError('ERR invalid cursor');
   // A small collection is returned as one page, in its own order.
   if (cursor === '0' && isSmall) return ['0', names.flatMap((name) => show(name))];
   const from = Number(cursor);

@@ -1,6 +1,6 @@
 /** The state of a Redis server: its databases, its clients, and the listeners to its writes. */
 import { Client, type Wire } from './client.ts';
-import { Database, type Surroundings } from './database.ts';
+import { Database, type DatabaseHost } from './database.ts';
 import { Pause } from './pause.ts';
 import { DumpFile } from './persistence/dump-file.ts';
 import { Replication } from './replication/replicas.ts';
@@ -11,7 +11,7 @@ import type { Listener } from './listener.ts';
 export const randomId = (): string =>
   Array.from({ length: 40 }, () => Math.floor(Math.random() * 16).toString(16)).join('');
 
-export class Server implements Surroundings {
+export class Server implements DatabaseHost {
   readonly settings: Settings;
   readonly commands: Commands;
   readonly databases: Database[];
@@ -29,7 +29,7 @@ export class Server implements Surroundings {
   /**
    * True while commands from a primary or a file are applied. They bypass write checks and expiry.
    */
-  obeys = false;
+  isReplaying = false;
   readonly runId = randomId();
   readonly replication: Replication;
   readonly dump: DumpFile;
@@ -40,7 +40,7 @@ export class Server implements Surroundings {
   readonly blocked = new Set<Client>();
   /** Keys that have changed since blocked clients were last tried, in that order. */
   readonly ready: (readonly [Database, string])[] = [];
-  private readonly talkative = new Set<Client>();
+  private readonly clientsWithOutput = new Set<Client>();
   private batch: (readonly string[])[] | undefined;
   private batchDatabase = 0;
   private nextClientId = 1;
@@ -71,7 +71,7 @@ export class Server implements Surroundings {
     const id = this.nextClientId++;
     const authenticated = this.settings.password === null;
     const identity = { id, address, createdAt: this.now(), authenticated };
-    const client = new Client(identity, wire, (talking) => this.talkative.add(talking));
+    const client = new Client(identity, wire, (sender) => this.clientsWithOutput.add(sender));
     this.clients.set(id, client);
     return client;
   }
@@ -100,16 +100,16 @@ export class Server implements Surroundings {
   changed(database: Database, key: string): void {
     this.changes += 1;
     this.nextExpiry = Math.min(this.nextExpiry, database.nextExpiry);
-    this.tellWatchers(database, key);
+    this.failWatchers(database, key);
     if (this.blocked.size > 0) this.ready.push([database, key]);
   }
 
   expired(database: Database, key: string): 'remove' | 'hide' | 'keep' {
-    if (this.obeys) return 'keep';
+    if (this.isReplaying) return 'keep';
     if (!this.removesExpired) return 'hide';
     this.expiredCount += 1;
-    this.tellWatchers(database, key);
-    this.tell(database.index, [['DEL', key]]);
+    this.failWatchers(database, key);
+    this.propagate(database.index, [['DEL', key]]);
     return 'remove';
   }
 
@@ -117,14 +117,14 @@ export class Server implements Surroundings {
     return this.replication.primary === undefined && !this.pause.isOn;
   }
 
-  private tellWatchers(database: Database, key: string): void {
+  private failWatchers(database: Database, key: string): void {
     for (const client of this.watching) {
       if (client.watched.get(database.index)?.has(key) === true) client.watchFailed = true;
     }
   }
 
   /** Propagates writes to replicas and the append-only file. In a transaction, buffers them. */
-  tell(database: number, commands: readonly (readonly string[])[]): void {
+  propagate(database: number, commands: readonly (readonly string[])[]): void {
     if (this.batch !== undefined) {
       this.selectInBatch(database);
       this.batch.push(...commands);
@@ -138,7 +138,7 @@ export class Server implements Surroundings {
   }
 
   /** Runs `body`, and propagates all its writes as one transaction. */
-  together<Result>(database: number, body: () => Result): Result {
+  inTransaction<Result>(database: number, body: () => Result): Result {
     if (this.batch !== undefined) return body();
     const batch: (readonly string[])[] = [];
     this.batch = batch;
@@ -148,7 +148,7 @@ export class Server implements Surroundings {
     } finally {
       this.selectInBatch(database);
       this.batch = undefined;
-      this.tell(database, batch.length > 1 ? [['MULTI'], ...batch, ['EXEC']] : batch);
+      this.propagate(database, batch.length > 1 ? [['MULTI'], ...batch, ['EXEC']] : batch);
     }
   }
 
@@ -159,9 +159,9 @@ export class Server implements Surroundings {
 
   /** Ends a batch of commands: persists the writes, sends the replies, and then sets timers. */
   flush(): void {
-    for (const listener of this.listeners) listener.beforeAnswers();
-    for (const client of this.talkative) client.flush();
-    this.talkative.clear();
+    for (const listener of this.listeners) listener.beforeReplies();
+    for (const client of this.clientsWithOutput) client.flush();
+    this.clientsWithOutput.clear();
     this.planSweep();
     this.planSecond();
     this.dump.plan();
@@ -221,11 +221,11 @@ export interface Call {
   readonly client: Client;
   readonly database: Database;
   /** Whether the command may block. False within a transaction or a script. */
-  readonly mayWait: boolean;
+  readonly mayBlock: boolean;
   /**
    * The commands to propagate instead of this one, if replaying it would have a different effect.
    */
-  instead: readonly (readonly string[])[] | undefined;
+  propagateAs: readonly (readonly string[])[] | undefined;
 }
 
 /** `args` excludes the command name. Their number has been checked against the arity. */

@@ -5,7 +5,7 @@ import { commands } from './commands/index.ts';
 import { follow } from './commands/replication.ts';
 import { unpause } from './execution.ts';
 import { listen } from './listen.ts';
-import { obeyAll, silentClient } from './obedience.ts';
+import { replayAll, silentClient } from './replay.ts';
 import { AppendOnlyFile } from './persistence/append-only-file.ts';
 import { readSettings } from './persistence/config-file.ts';
 import { answerTest, setupDumpOf } from './questions.ts';
@@ -41,7 +41,7 @@ function loadDump(server: Server): void {
   const dump = ofSetup?.length ? ofSetup : readIfPresent(server.dump.path);
   if (dump === undefined) return;
   const client = silentClient(server, 'dump file');
-  obeyAll(server, client, dump);
+  replayAll(server, client, dump);
   server.disconnect(client);
 }
 

@@ -5,7 +5,7 @@ import { connection } from '../redis/commands/connection.ts';
 import { serverCommands } from '../redis/commands/server.ts';
 import { subscriptions } from '../redis/commands/subscriptions.ts';
 import { unknownSubcommand } from '../redis/missing.ts';
-import { fields, noArray, ok, Refusal, status, type Reply } from '../redis/reply.ts';
+import { fields, noArray, ok, ReplyError, status, type Reply } from '../redis/reply.ts';
 import type { Command, Commands, Run } from '../redis/server.ts';
 import { formatAddress } from '../redis/settings.ts';
 import { version } from '../redis/version.ts';
@@ -66,13 +66,13 @@ function checkQuorum({ sentinels, quorum, majority }: Group): Reply {
   if (count >= Math.max(quorum, majority)) {
     return status(`OK ${usable} Quorum and failover authorization can be reached`);
   }
-  throw new Refusal(`NOQUORUM ${usable} Not enough available Sentinels to reach the quorum`);
+  throw new ReplyError(`NOQUORUM ${usable} Not enough available Sentinels to reach the quorum`);
 }
 
 function forceFailover(failover: Failover): Reply {
-  if (failover.isRunning) throw new Refusal('INPROG Failover already in progress');
+  if (failover.isRunning) throw new ReplyError('INPROG Failover already in progress');
   if (failover.bestReplica() === undefined) {
-    throw new Refusal('NOGOODSLAVE No suitable replica to promote');
+    throw new ReplyError('NOGOODSLAVE No suitable replica to promote');
   }
   failover.start(true);
   return ok;
@@ -86,7 +86,7 @@ function subcommandsOf(group: Group, failover: Failover): Subcommands {
   const named = (reply: () => Reply): Subcommands[string] => [
     1,
     (name) => {
-      if (name !== group.settings.name) throw new Refusal('ERR No such master with that name');
+      if (name !== group.settings.name) throw new ReplyError('ERR No such master with that name');
       return reply();
     },
   ];
@@ -136,11 +136,11 @@ export function commandsOf(group: Group, failover: Failover): Commands {
     const [count, run] = subcommands.get(name) ?? [];
     if (run === undefined) throw unknownSubcommand('sentinel', subcommand);
     if (words.length === count) return run(...words);
-    throw new Refusal(`ERR wrong number of arguments for 'sentinel|${name}' command`);
+    throw new ReplyError(`ERR wrong number of arguments for 'sentinel|${name}' command`);
   };
   const publish: Run = (_call, channel, message) => {
     if (channel !== HELLO_CHANNEL) {
-      throw new Refusal('ERR Only HELLO messages are accepted by Sentinel instances.');
+      throw new ReplyError('ERR Only HELLO messages are accepted by Sentinel instances.');
     }
     group.onHello(message);
     return 1;

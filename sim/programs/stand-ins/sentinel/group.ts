@@ -129,7 +129,7 @@ export class Group implements Watcher {
     const [, host = '', port, id = '', epoch, name, primaryHost = '', primaryPort, configEpoch] =
       match ?? [];
     if (name !== this.settings.name || id === this.id) return;
-    const sender = this.meet(id, { host, port: Number(port) });
+    const sender = this.addSentinel(id, { host, port: Number(port) });
     this.raiseEpoch(Number(epoch));
     if (Number(configEpoch) <= this.configEpoch) return;
     const primary = { host: primaryHost, port: Number(primaryPort) };
@@ -143,7 +143,7 @@ export class Group implements Watcher {
   }
 
   /** A Sentinel that has lost its disk comes back with a new id, and replaces its old entry. */
-  private meet(id: string, address: Address): Instance {
+  private addSentinel(id: string, address: Address): Instance {
     const known = this.sentinels.find((one) => one.id === id && one.isAt(address));
     if (known !== undefined) return known;
     const stale = this.sentinels.filter((one) => one.id === id || one.isAt(address));

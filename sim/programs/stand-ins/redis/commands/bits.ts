@@ -2,14 +2,14 @@
 import * as read from '../arguments.ts';
 import { reads, writes } from '../command.ts';
 import type { Commands, Run } from '../server.ts';
-import { Refusal } from '../reply.ts';
+import { ReplyError } from '../reply.ts';
 
 const maxOffset = 2 ** 32 - 1;
 
 function offsetFrom(text: string): number {
-  const refusal = 'ERR bit offset is not an integer or out of range';
-  const offset = read.integer(text, refusal);
-  if (offset < 0 || offset > maxOffset) throw new Refusal(refusal);
+  const errorText = 'ERR bit offset is not an integer or out of range';
+  const offset = read.integer(text, errorText);
+  if (offset < 0 || offset > maxOffset) throw new ReplyError(errorText);
   return offset;
 }
 
@@ -19,7 +19,7 @@ const bitAt = (value: string, offset: number): number =>
 const setBit: Run = ({ database }, key, offsetText, bit) => {
   const offset = offsetFrom(offsetText);
   if (bit !== '0' && bit !== '1') {
-    throw new Refusal('ERR bit is not an integer or out of range');
+    throw new ReplyError('ERR bit is not an integer or out of range');
   }
   const value = database.read(key, 'string') ?? '';
   const bytes = Buffer.alloc(Math.max(value.length, (offset >>> 3) + 1));
@@ -51,7 +51,7 @@ const count: Run = ({ database }, key, ...words) => {
 };
 
 const position: Run = ({ database }, key, bit, ...words) => {
-  if (bit !== '0' && bit !== '1') throw new Refusal('ERR The bit argument must be 1 or 0.');
+  if (bit !== '0' && bit !== '1') throw new ReplyError('ERR The bit argument must be 1 or 0.');
   const value = database.read(key, 'string');
   if (value === undefined) return bit === '1' ? -1 : 0;
   const [from, to] = partOf(value, words);
@@ -73,7 +73,7 @@ const combine: Run = ({ database }, name, target, ...keys) => {
   const operation = operations[name.toUpperCase()];
   if (operation === undefined) throw read.syntaxError();
   if (name.toUpperCase() === 'NOT' && keys.length > 1) {
-    throw new Refusal('ERR BITOP NOT must be called with a single source key.');
+    throw new ReplyError('ERR BITOP NOT must be called with a single source key.');
   }
   const values = keys.map((key) => Buffer.from(database.read(key, 'string') ?? '', 'latin1'));
   const length = Math.max(...values.map((value) => value.length));

@@ -4,7 +4,7 @@ import { glob, pairs } from '../arguments.ts';
 import { other } from '../command.ts';
 import { notSimulated, unknownSubcommand } from '../missing.ts';
 import { writeSettings } from '../persistence/config-file.ts';
-import { map, ok, Refusal, type Reply } from '../reply.ts';
+import { map, ok, ReplyError, type Reply } from '../reply.ts';
 import type { Commands, Run, Server } from '../server.ts';
 import { SAVE_POINTS, type Settings } from '../settings.ts';
 
@@ -94,7 +94,7 @@ function set({ settings }: Server, words: readonly string[]): Reply {
     const parameter = parameters.get(name.toLowerCase());
     const change = parameter?.set?.(value);
     if (typeof change === 'string') {
-      throw new Refusal(
+      throw new ReplyError(
         `ERR CONFIG SET failed (possibly related to argument '${name}') - ${change}`,
       );
     }
@@ -108,7 +108,7 @@ function set({ settings }: Server, words: readonly string[]): Reply {
 const config: Run = ({ server }, subcommand, ...words) => {
   const name = subcommand.toLowerCase();
   const wrongCount = () =>
-    new Refusal(`ERR wrong number of arguments for 'config|${name}' command`);
+    new ReplyError(`ERR wrong number of arguments for 'config|${name}' command`);
   switch (name) {
     case 'get':
       if (words.length === 0) throw wrongCount();
@@ -124,7 +124,7 @@ const config: Run = ({ server }, subcommand, ...words) => {
       try {
         writeSettings(server.settings);
       } catch (error) {
-        throw new Refusal(`ERR Rewriting config file: ${String(error)}`);
+        throw new ReplyError(`ERR Rewriting config file: ${String(error)}`);
       }
       return ok;
     default:

@@ -5,7 +5,7 @@ import { other } from '../command.ts';
 import type { Commands, Run, Server } from '../server.ts';
 import { release, unpause } from '../execution.ts';
 import { notSimulated, unknownSubcommand } from '../missing.ts';
-import { errorReply, fields, nothing, ok, Refusal, status, type Reply } from '../reply.ts';
+import { errorReply, fields, nothing, ok, ReplyError, status, type Reply } from '../reply.ts';
 import { version } from '../version.ts';
 import { otherDatabase } from './keys.ts';
 import { unsubscribeAll } from './subscriptions.ts';
@@ -17,7 +17,7 @@ function authenticate(server: Server, client: Client, user: string, password: st
   const right =
     user === 'default' &&
     (server.settings.password === null || password === server.settings.password);
-  if (!right) throw new Refusal(wrongPassword);
+  if (!right) throw new ReplyError(wrongPassword);
   client.authenticated = true;
 }
 
@@ -25,7 +25,7 @@ const auth: Run = ({ server, client }, ...words) => {
   if (words.length > 2) throw syntaxError();
   const [user, password] = words.length === 2 ? words : ['default', words[0]];
   if (words.length === 1 && server.settings.password === null) {
-    throw new Refusal(
+    throw new ReplyError(
       'ERR AUTH <password> called without any password configured for the default user. ' +
         'Are you sure your configuration is correct?',
     );
@@ -36,15 +36,16 @@ const auth: Run = ({ server, client }, ...words) => {
 
 const hello: Run = ({ server, client }, wanted = String(client.version), ...rest) => {
   if (!/^-?\d+$/.test(wanted)) {
-    throw new Refusal('ERR Protocol version is not an integer or out of range');
+    throw new ReplyError('ERR Protocol version is not an integer or out of range');
   }
-  if (wanted !== '2' && wanted !== '3') throw new Refusal('NOPROTO unsupported protocol version');
+  if (wanted !== '2' && wanted !== '3')
+    throw new ReplyError('NOPROTO unsupported protocol version');
   const given = options(rest, { AUTH: 2, SETNAME: 1 });
   if (given.AUTH !== undefined) {
     authenticate(server, client, given.AUTH[0] ?? '', given.AUTH[1] ?? '');
   }
   if (!client.authenticated) {
-    throw new Refusal(
+    throw new ReplyError(
       'NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO ' +
         '<proto> AUTH <user> <pass> option can be used to authenticate the client and select the ' +
         'RESP protocol version at the same time',
@@ -60,7 +61,7 @@ const hello: Run = ({ server, client }, wanted = String(client.version), ...rest
 
 function checkedName(name: string): string {
   if (/^[!-~]*$/.test(name)) return name;
-  throw new Refusal('ERR Client names cannot contain spaces, newlines or special characters.');
+  throw new ReplyError('ERR Client names cannot contain spaces, newlines or special characters.');
 }
 
 function describe(server: Server, client: Client): string {
@@ -81,14 +82,14 @@ const kill: Run = ({ server, client }, ...words) => {
   const all = [...server.clients.values()];
   if (words.length === 1) {
     const found = all.find(({ address }) => address === words[0]);
-    if (found === undefined) throw new Refusal('ERR No such client');
+    if (found === undefined) throw new ReplyError('ERR No such client');
     server.drop(found);
     return ok;
   }
   const given = options(words, { ID: 1, ADDR: 1, LADDR: 1, TYPE: 1, USER: 1, SKIPME: 1 });
   if (given.LADDR !== undefined) throw notSimulated('CLIENT KILL LADDR');
   const [user = 'default'] = given.USER ?? [];
-  if (user !== 'default') throw new Refusal(`ERR No such user '${user}'`);
+  if (user !== 'default') throw new ReplyError(`ERR No such user '${user}'`);
   const type = given.TYPE && typeNamed(given.TYPE[0] ?? '');
   const skipsMe = given.SKIPME?.[0]?.toLowerCase() !== 'no';
   const chosen = all.filter(
@@ -107,7 +108,7 @@ const typeOf = (client: Client) => (client.subscriptionCount > 0 ? 'pubsub' : cl
 function typeNamed(given: string): string {
   const type = given.toLowerCase().replace('slave', 'replica');
   if (['normal', 'master', 'replica', 'pubsub'].includes(type)) return type;
-  throw new Refusal(`ERR Unknown client type '${given}'`);
+  throw new ReplyError(`ERR Unknown client type '${given}'`);
 }
 
 const list: Run = ({ server }, filter, ...values) => {
@@ -124,10 +125,10 @@ const list: Run = ({ server }, filter, ...values) => {
 const pause: Run = ({ server }, time = '', mode = 'ALL') => {
   const scope = mode.toLowerCase();
   if (scope !== 'all' && scope !== 'write') {
-    throw new Refusal('ERR CLIENT PAUSE mode must be WRITE or ALL');
+    throw new ReplyError('ERR CLIENT PAUSE mode must be WRITE or ALL');
   }
   const ms = integer(time, 'ERR timeout is not an integer or out of range');
-  if (ms < 0) throw new Refusal('ERR timeout is negative');
+  if (ms < 0) throw new ReplyError('ERR timeout is negative');
   server.pause.begin(scope, ms, () => {
     unpause(server);
     server.flush();
@@ -173,9 +174,9 @@ const clientCommands: Readonly<Record<string, Run>> = {
   unblock,
   reply,
   pause,
-  unpause({ server, mayWait }) {
+  unpause({ server, mayBlock }) {
     // The postponed commands would run in the middle of the transaction.
-    if (!mayWait) throw notSimulated('CLIENT UNPAUSE in a transaction');
+    if (!mayBlock) throw notSimulated('CLIENT UNPAUSE in a transaction');
     unpause(server);
     return ok;
   },
@@ -208,7 +209,7 @@ const reset: Run = ({ server, client }): Reply => {
 
 export const connection: Commands = {
   ping: other(-1, ({ client }, ...words) => {
-    if (words.length > 1) throw new Refusal("ERR wrong number of arguments for 'ping' command");
+    if (words.length > 1) throw new ReplyError("ERR wrong number of arguments for 'ping' command");
     if (client.version === 2 && client.subscriptionCount > 0) return ['pong', words[0] ?? ''];
     return words[0] ?? status('PONG');
   }),

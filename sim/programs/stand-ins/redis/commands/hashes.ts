@@ -3,7 +3,7 @@ import * as read from '../arguments.ts';
 import { reads, writes } from '../command.ts';
 import type { Commands, Run } from '../server.ts';
 import { addDecimals } from '../values/decimal.ts';
-import { map, ok, Refusal } from '../reply.ts';
+import { map, ok, ReplyError } from '../reply.ts';
 import { compactSize, scanOptions, scanPage } from '../scan.ts';
 import { some } from '../sample.ts';
 
@@ -11,7 +11,7 @@ const put =
   (name: string): Run =>
   ({ database }, key, ...items) => {
     if (items.length % 2 !== 0) {
-      throw new Refusal(`ERR wrong number of arguments for '${name}' command`);
+      throw new ReplyError(`ERR wrong number of arguments for '${name}' command`);
     }
     const fields = database.open(key, 'hash');
     const before = fields.size;
@@ -46,7 +46,7 @@ const addFloat: Run = (call, key, field, amount) => {
   const sum = addDecimals(before, amount, 'ERR hash value is not a float');
   database.open(key, 'hash').set(field, sum);
   database.changed(key);
-  call.instead = [['HSET', key, field, sum]];
+  call.propagateAs = [['HSET', key, field, sum]];
   return sum;
 };
 

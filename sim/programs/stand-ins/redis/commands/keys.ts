@@ -5,7 +5,7 @@ import type { Call, Commands, Run } from '../server.ts';
 import { copyOf } from '../database.ts';
 import { countOf, expiryAt, type ExpiryOption } from '../expiry.ts';
 import { unknownSubcommand } from '../missing.ts';
-import { ok, Refusal, status } from '../reply.ts';
+import { ok, ReplyError, status } from '../reply.ts';
 import { encodingOf } from '../encoding.ts';
 import { scanOptions, scanPage } from '../scan.ts';
 
@@ -26,43 +26,43 @@ const expire =
     if (given.GT !== undefined && expiresAt <= (before ?? Infinity)) return 0;
     if (given.LT !== undefined && expiresAt >= (before ?? Infinity)) return 0;
     // During replay or replication, a later command may still extend the key's TTL.
-    if (expiresAt <= server.now() && !server.obeys) {
+    if (expiresAt <= server.now() && !server.isReplaying) {
       database.delete(key);
-      call.instead = [['DEL', key]];
+      call.propagateAs = [['DEL', key]];
     } else {
       database.expire(key, expiresAt);
-      call.instead = [['PEXPIREAT', key, String(expiresAt)]];
+      call.propagateAs = [['PEXPIREAT', key, String(expiresAt)]];
     }
     return 1;
   };
 
 function expiryConditions(rest: readonly string[]) {
   const unknown = rest.find((option) => !/^(?:NX|XX|GT|LT)$/i.test(option));
-  if (unknown !== undefined) throw new Refusal(`ERR Unsupported option ${unknown}`);
+  if (unknown !== undefined) throw new ReplyError(`ERR Unsupported option ${unknown}`);
   const given = read.options(rest, { NX: 0, XX: 0, GT: 0, LT: 0 });
   if (given.NX !== undefined && countOf(given, 'XX', 'GT', 'LT') > 0) {
-    throw new Refusal('ERR NX and XX, GT or LT options at the same time are not compatible');
+    throw new ReplyError('ERR NX and XX, GT or LT options at the same time are not compatible');
   }
   if (countOf(given, 'GT', 'LT') > 1) {
-    throw new Refusal('ERR GT and LT options at the same time are not compatible');
+    throw new ReplyError('ERR GT and LT options at the same time are not compatible');
   }
   return given;
 }
 
 /** TTL and EXPIRETIME. Returns -2 if the key is missing, and -1 if it has no expiry. */
 const expiry =
-  (tell: (expiresAt: number, now: number) => number): Run =>
+  (format: (expiresAt: number, now: number) => number): Run =>
   ({ database, server }, key) => {
     const entry = database.find(key);
     if (entry === undefined) return -2;
-    return entry.expiresAt === undefined ? -1 : tell(entry.expiresAt, server.now());
+    return entry.expiresAt === undefined ? -1 : format(entry.expiresAt, server.now());
   };
 
 const rename =
   (onlyNew: boolean): Run =>
   ({ database }, from, to) => {
     const entry = database.find(from);
-    if (entry === undefined) throw new Refusal('ERR no such key');
+    if (entry === undefined) throw new ReplyError('ERR no such key');
     if (onlyNew && database.find(to) !== undefined) return 0;
     if (from !== to) {
       database.delete(from);
@@ -75,7 +75,7 @@ const copy: Run = ({ database, server }, from, to, ...rest) => {
   const given = read.options(rest, { DB: 1, REPLACE: 0 });
   const target = given.DB === undefined ? database : otherDatabase({ server }, given.DB[0] ?? '');
   if (target === database && from === to) {
-    throw new Refusal('ERR source and destination objects are the same');
+    throw new ReplyError('ERR source and destination objects are the same');
   }
   const entry = database.find(from);
   if (entry === undefined) return 0;
@@ -86,7 +86,7 @@ const copy: Run = ({ database, server }, from, to, ...rest) => {
 
 const move: Run = ({ database, server }, key, index) => {
   const target = otherDatabase({ server }, index);
-  if (target === database) throw new Refusal('ERR source and destination objects are the same');
+  if (target === database) throw new ReplyError('ERR source and destination objects are the same');
   const entry = database.find(key);
   if (entry === undefined || target.find(key) !== undefined) return 0;
   database.delete(key);
@@ -97,7 +97,7 @@ const move: Run = ({ database, server }, key, index) => {
 export function otherDatabase({ server }: Pick<Call, 'server'>, text: string) {
   const index = read.integer(text, 'ERR value is not an integer or out of range');
   const database = server.databases[index];
-  if (database === undefined) throw new Refusal('ERR DB index is out of range');
+  if (database === undefined) throw new ReplyError('ERR DB index is out of range');
   return database;
 }
 
@@ -116,7 +116,7 @@ const object: Run = ({ database }, subcommand, key = '') => {
     case 'REFCOUNT':
       return entry === undefined ? null : 1;
     case 'FREQ':
-      throw new Refusal(
+      throw new ReplyError(
         'ERR An LFU maxmemory policy is not selected, access frequency not tracked.',
       );
     default:
@@ -129,7 +129,7 @@ const flushAll: Run = ({ server }, ...rest) => {
   for (const database of server.databases) database.clear();
   server.changes += 1;
   // Without a new snapshot, a restart would bring the keys back.
-  if (server.dump.isEnabled && !server.obeys) server.dump.save();
+  if (server.dump.isEnabled && !server.isReplaying) server.dump.save();
   return ok;
 };
 

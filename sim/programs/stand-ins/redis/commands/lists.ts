@@ -3,7 +3,7 @@ import * as read from '../arguments.ts';
 import { noKeys, reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
 import { waitFor, type Attempt } from '../execution.ts';
-import { noArray, ok, Refusal, type Reply } from '../reply.ts';
+import { noArray, ok, ReplyError, type Reply } from '../reply.ts';
 
 type End = 'LEFT' | 'RIGHT';
 
@@ -55,15 +55,15 @@ function move(call: Call, from: string, to: string, out: End, into: End): Reply 
     put(database.open(to, 'list'), into, item);
     database.changed(to);
   }
-  call.instead = [['LMOVE', from, to, out, into]];
+  call.propagateAs = [['LMOVE', from, to, out, into]];
   return item;
 }
 
 /** Parses a timeout in seconds, and returns milliseconds. */
 export function timeout(text: string): number {
   const seconds = read.float(text, 'ERR timeout is not a float or out of range');
-  if (seconds < 0) throw new Refusal('ERR timeout is negative');
-  if (seconds > 1e12) throw new Refusal('ERR timeout is out of range');
+  if (seconds < 0) throw new ReplyError('ERR timeout is negative');
+  if (seconds > 1e12) throw new ReplyError('ERR timeout is out of range');
   return Math.ceil(seconds * 1000);
 }
 
@@ -86,7 +86,7 @@ const waitToPop =
       if (key === undefined || items === undefined) return undefined;
       const item = take(items, end) ?? '';
       now.database.changed(key);
-      now.instead = [[popName(end), key]];
+      now.propagateAs = [[popName(end), key]];
       return [key, item];
     };
     return waitFor(
@@ -101,17 +101,17 @@ const waitToPop =
 /** LMPOP and BLMPOP: pops several items from the first list that is not empty. */
 function popFromFirst(rest: readonly string[]) {
   const count = read.integer(rest[0] ?? '', 'ERR numkeys should be greater than 0');
-  if (count < 1) throw new Refusal('ERR numkeys should be greater than 0');
+  if (count < 1) throw new ReplyError('ERR numkeys should be greater than 0');
   const keys = rest.slice(1, count + 1);
   if (rest.length < count + 2) throw read.syntaxError();
   const end = endOf(rest[count + 1] ?? '');
   const given = read.options(rest.slice(count + 2), { COUNT: 1 });
   const most = read.integer(given.COUNT?.[0] ?? '1', 'ERR count should be greater than 0');
-  if (most < 1) throw new Refusal('ERR count should be greater than 0');
+  if (most < 1) throw new ReplyError('ERR count should be greater than 0');
   const attempt: Attempt = (now, ready) => {
     const key = ready.find((name) => now.database.read(name, 'list') !== undefined);
     if (key === undefined) return undefined;
-    now.instead = [[popName(end), key, String(most)]];
+    now.propagateAs = [[popName(end), key, String(most)]];
     return [key, popItems(end)(now, key, String(most))];
   };
   return { keys, attempt };
@@ -147,7 +147,7 @@ const position: Run = ({ database }, key, item, ...rest) => {
   const given = read.options(rest, { RANK: 1, COUNT: 1, MAXLEN: 1 });
   const rank = read.integer(given.RANK?.[0] ?? '1');
   if (rank === 0) {
-    throw new Refusal(
+    throw new ReplyError(
       "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use " +
         'negative to start from the end of the list',
     );
@@ -183,9 +183,9 @@ export const lists: Commands = {
   }),
   lset: writes(4, ({ database }, key, index, item) => {
     const items = database.read(key, 'list');
-    if (items === undefined) throw new Refusal('ERR no such key');
+    if (items === undefined) throw new ReplyError('ERR no such key');
     const place = at(items, read.integer(index));
-    if (items[place] === undefined) throw new Refusal('ERR index out of range');
+    if (items[place] === undefined) throw new ReplyError('ERR index out of range');
     items[place] = item;
     database.changed(key);
     return ok;

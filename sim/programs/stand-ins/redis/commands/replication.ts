@@ -4,7 +4,7 @@ import { other } from '../command.ts';
 import { retry, waitFor } from '../execution.ts';
 import { notSimulated } from '../missing.ts';
 import { PrimaryLink } from '../replication/primary-link.ts';
-import { errorReply, nothing, ok, Refusal, status, type Reply } from '../reply.ts';
+import { errorReply, nothing, ok, ReplyError, status, type Reply } from '../reply.ts';
 import type { Commands, Run, Server } from '../server.ts';
 import { formatAddress, type Address } from '../settings.ts';
 
@@ -42,7 +42,7 @@ const replicaOf: Run = ({ server }, host, given) => {
     return ok;
   }
   const port = read.integer(given, 'ERR Invalid master port');
-  if (port < 0 || port > 65_535) throw new Refusal('ERR Invalid master port');
+  if (port < 0 || port > 65_535) throw new ReplyError('ERR Invalid master port');
   if (server.settings.replica_of === formatAddress({ host, port })) {
     return status('OK Already connected to specified master');
   }
@@ -72,7 +72,7 @@ const configure: Run = ({ server, client }, ...words) => {
 
 const synchronize: Run = ({ server: { replication }, client }) => {
   if (replication.primary?.isConnected === false) {
-    throw new Refusal("NOMASTERLINK Can't SYNC while not connected with my master");
+    throw new ReplyError("NOMASTERLINK Can't SYNC while not connected with my master");
   }
   replication.begin(client);
   return nothing;
@@ -82,7 +82,7 @@ const synchronize: Run = ({ server: { replication }, client }) => {
 const wait: Run = (call, count, timeoutMs) => {
   const { replication } = call.server;
   if (replication.primary !== undefined) {
-    throw new Refusal(
+    throw new ReplyError(
       'ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if ' +
         'a replica is configured to be writable (which is not the default) writes to replicas ' +
         'are just local and are not propagated.',
@@ -90,10 +90,10 @@ const wait: Run = (call, count, timeoutMs) => {
   }
   const wanted = read.integer(count);
   const time = read.integer(timeoutMs, 'ERR timeout is not an integer or out of range');
-  if (time < 0) throw new Refusal('ERR timeout is negative');
+  if (time < 0) throw new ReplyError('ERR timeout is negative');
   const { offset } = call.client;
   const reached = () => replication.countAt(offset);
-  if (reached() < wanted && call.mayWait) replication.ask();
+  if (reached() < wanted && call.mayBlock) replication.ask();
   const attempt = () => (reached() >= wanted ? reached() : undefined);
   return waitFor(call, { keys: [] }, time, attempt, reached);
 };

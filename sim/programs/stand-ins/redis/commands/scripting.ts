@@ -7,7 +7,7 @@ import { Interpreter, type Script } from '../lua/interpreter.ts';
 import type { Host } from '../lua/host.ts';
 import { sha1 } from '../lua/redis-functions.ts';
 import { unknownSubcommand } from '../missing.ts';
-import { errorReply, ok, Refusal, type Reply } from '../reply.ts';
+import { errorReply, ok, ReplyError, type Reply } from '../reply.ts';
 
 const shared = Symbol.for('schism.lua');
 
@@ -40,7 +40,7 @@ function callFrom({ server, client }: Call, readOnly: boolean, args: string[]): 
     if (command.flags.includes('write')) checkWritable(server);
     return perform(server, client, command, args, false);
   } catch (error) {
-    if (error instanceof Refusal) return errorReply(error.message);
+    if (error instanceof ReplyError) return errorReply(error.message);
     throw error;
   }
 }
@@ -49,8 +49,8 @@ function commandFor(server: Server, name: string, args: readonly string[]) {
   try {
     return findCommand(server, name, args);
   } catch (error) {
-    if (!(error instanceof Refusal) || error.message.endsWith('not simulated')) throw error;
-    throw new Refusal(
+    if (!(error instanceof ReplyError) || error.message.endsWith('not simulated')) throw error;
+    throw new ReplyError(
       error.message.startsWith('ERR unknown')
         ? 'ERR Unknown Redis command called from script'
         : 'ERR Wrong number of args calling Redis command from script',
@@ -60,9 +60,9 @@ function commandFor(server: Server, name: string, args: readonly string[]) {
 
 function run(call: Call, script: Script, count: string, words: readonly string[], reads: boolean) {
   const keyCount = integer(count);
-  if (keyCount < 0) throw new Refusal("ERR Number of keys can't be negative");
+  if (keyCount < 0) throw new ReplyError("ERR Number of keys can't be negative");
   if (keyCount > words.length) {
-    throw new Refusal("ERR Number of keys can't be greater than number of args");
+    throw new ReplyError("ERR Number of keys can't be greater than number of args");
   }
   const { server, client, database } = call;
   const lua = interpreter();
@@ -75,7 +75,7 @@ function run(call: Call, script: Script, count: string, words: readonly string[]
     random: server.random,
   };
   const selected = client.database;
-  const reply = server.together(database.index, () =>
+  const reply = server.inTransaction(database.index, () =>
     lua.run(script, words.slice(0, keyCount), words.slice(keyCount), host),
   );
   client.database = selected;
@@ -85,7 +85,7 @@ function run(call: Call, script: Script, count: string, words: readonly string[]
 function compile(lua: Interpreter, script: Script): void {
   const failure = lua.compile(script);
   if (failure !== undefined) {
-    throw new Refusal(`ERR Error compiling script (new function): ${failure}`);
+    throw new ReplyError(`ERR Error compiling script (new function): ${failure}`);
   }
 }
 
@@ -103,7 +103,7 @@ const evaluateHash =
   (call, hash, count, ...words) => {
     const sha = hash.toLowerCase();
     const source = call.server.scripts.get(sha);
-    if (source === undefined) throw new Refusal('NOSCRIPT No matching script. Please use EVAL.');
+    if (source === undefined) throw new ReplyError('NOSCRIPT No matching script. Please use EVAL.');
     return run(call, { source, sha }, count, words, readOnly);
   };
 
@@ -117,7 +117,7 @@ const script: Run = ({ server }, subcommand, ...words) => {
       server.scripts.clear();
       return ok;
     case 'KILL':
-      throw new Refusal('NOTBUSY No scripts in execution right now.');
+      throw new ReplyError('NOTBUSY No scripts in execution right now.');
     default:
       throw unknownSubcommand('script', subcommand);
   }

@@ -2,9 +2,9 @@
 import { options } from '../arguments.ts';
 import { noKeys, other, reads } from '../command.ts';
 import type { Command, Commands, Run } from '../server.ts';
-import { informationOf } from '../information.ts';
+import { formatInfo } from '../info.ts';
 import { notSimulated, unknownSubcommand } from '../missing.ts';
-import { ok, Refusal, set, status, type Reply } from '../reply.ts';
+import { ok, ReplyError, set, status, type Reply } from '../reply.ts';
 
 const describe = (name: string, { arity, flags, keys }: Command): Reply => [
   name,
@@ -39,7 +39,7 @@ const aboutCommands: Run = ({ server: { commands } }, subcommand = '', ...names)
 };
 
 const save: Run = ({ server }) => {
-  if (!server.dump.save()) throw new Refusal('ERR');
+  if (!server.dump.save()) throw new ReplyError('ERR');
   return ok;
 };
 
@@ -52,7 +52,7 @@ const saveInBackground: Run = ({ server }, ...words) => {
 export const serverCommands: Commands = {
   info: other(-1, ({ server }, ...sections) => ({
     kind: 'verbatim',
-    text: informationOf(server, sections),
+    text: formatInfo(server, sections),
   })),
   save: other(1, save, 'noscript'),
   bgsave: other(-1, saveInBackground, 'noscript'),

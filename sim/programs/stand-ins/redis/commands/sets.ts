@@ -3,7 +3,7 @@ import * as read from '../arguments.ts';
 import { allKeys, reads, writes } from '../command.ts';
 import type { Commands, Run } from '../server.ts';
 import type { Database } from '../database.ts';
-import { Refusal, set } from '../reply.ts';
+import { ReplyError, set } from '../reply.ts';
 import { some } from '../sample.ts';
 import { scanOptions, scanPage } from '../scan.ts';
 
@@ -56,7 +56,7 @@ const pop: Run = (call, key, count, ...more) => {
   for (const member of members) present?.delete(member);
   if (members.length > 0) database.changed(key);
   // Propagate SREM, because SPOP would pick different random members on a replica.
-  call.instead = members.length > 0 ? [['SREM', key, ...members]] : [];
+  call.propagateAs = members.length > 0 ? [['SREM', key, ...members]] : [];
   return count === undefined ? (members[0] ?? null) : set(members);
 };
 
@@ -82,9 +82,9 @@ const scan: Run = ({ database }, key, cursor, ...rest) => {
 
 const countCommon: Run = ({ database }, count, ...rest) => {
   const keyCount = read.integer(count, 'ERR numkeys should be greater than 0');
-  if (keyCount < 1) throw new Refusal('ERR numkeys should be greater than 0');
+  if (keyCount < 1) throw new ReplyError('ERR numkeys should be greater than 0');
   if (keyCount > rest.length) {
-    throw new Refusal("ERR Number of keys can't be greater than number of args");
+    throw new ReplyError("ERR Number of keys can't be greater than number of args");
   }
   const given = read.options(rest.slice(keyCount), { LIMIT: 1 });
   const limit = given.LIMIT === undefined ? 0 : read.positive(given.LIMIT[0] ?? '', limitRefusal);

@@ -3,7 +3,7 @@ import * as read from '../arguments.ts';
 import { reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
 import type { Database } from '../database.ts';
-import { Refusal } from '../reply.ts';
+import { ReplyError } from '../reply.ts';
 
 /** GET may be repeated. Every other option counts once. */
 function sortOptions(words: readonly string[]) {
@@ -53,8 +53,8 @@ function sorted({ database }: Call, key: string, words: readonly string[]) {
     const weights = new Map(
       members.map((member) => {
         const text = by === undefined ? member : lookUp(database, by, member);
-        const refusal = "ERR One or more scores can't be converted into double";
-        return [member, isAlpha ? (text ?? '') : read.float(text ?? '0', refusal)];
+        const errorText = "ERR One or more scores can't be converted into double";
+        return [member, isAlpha ? (text ?? '') : read.float(text ?? '0', errorText)];
       }),
     );
     const order = (one: string, other: string) => {
@@ -91,7 +91,7 @@ const sort: Run = (call, key, ...words) => {
 
 const sortOnly: Run = (call, key, ...words) => {
   const { found, target } = sorted(call, key, words);
-  if (target !== undefined) throw new Refusal('ERR syntax error');
+  if (target !== undefined) throw new ReplyError('ERR syntax error');
   return found;
 };
 

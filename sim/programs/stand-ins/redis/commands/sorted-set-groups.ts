@@ -3,7 +3,7 @@ import * as read from '../arguments.ts';
 import { noKeys, reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
 import { waitFor, type Attempt } from '../execution.ts';
-import { double, noArray, Refusal } from '../reply.ts';
+import { double, noArray, ReplyError } from '../reply.ts';
 import type { Scored, SortedSet } from '../values/sorted-set.ts';
 import { timeout } from './lists.ts';
 import { listed, storeMembers } from './sorted-sets.ts';
@@ -51,7 +51,7 @@ function combined(sets: readonly Weighed[], operation: Operation, how: string): 
 function combine(call: Call, name: string, operation: Operation, words: readonly string[]) {
   const count = read.integer(words[0] ?? '');
   if (count < 1) {
-    throw new Refusal(`ERR at least 1 input key is needed for '${name}' command`);
+    throw new ReplyError(`ERR at least 1 input key is needed for '${name}' command`);
   }
   if (words.length < count + 1) throw read.syntaxError();
   const keys = words.slice(1, count + 1);
@@ -98,7 +98,7 @@ function take(call: Call, key: string, set: SortedSet, end: End, count: number):
   const members = end === 'MIN' ? set.ordered.slice(0, count) : set.ordered.slice(-count).reverse();
   for (const { member } of members) set.delete(member);
   if (members.length > 0) call.database.changed(key);
-  call.instead = members.length > 0 ? [[`ZPOP${end}`, key, String(members.length)]] : [];
+  call.propagateAs = members.length > 0 ? [[`ZPOP${end}`, key, String(members.length)]] : [];
   return members;
 }
 
@@ -147,13 +147,13 @@ const waitToPop =
 
 function popFromFirst(words: readonly string[]) {
   const count = read.integer(words[0] ?? '', 'ERR numkeys should be greater than 0');
-  if (count < 1) throw new Refusal('ERR numkeys should be greater than 0');
+  if (count < 1) throw new ReplyError('ERR numkeys should be greater than 0');
   const keys = words.slice(1, count + 1);
   const end = (words[count + 1] ?? '').toUpperCase();
   if (end !== 'MIN' && end !== 'MAX') throw read.syntaxError();
   const given = read.options(words.slice(count + 2), { COUNT: 1 });
   const most = read.integer(given.COUNT?.[0] ?? '1', 'ERR count should be greater than 0');
-  if (most < 1) throw new Refusal('ERR count should be greater than 0');
+  if (most < 1) throw new ReplyError('ERR count should be greater than 0');
   const attempt: Attempt = (call, ready) => {
     const [key, set] = firstOf(call, ready) ?? [];
     if (key === undefined || set === undefined) return undefined;

@@ -4,7 +4,7 @@ import { reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
 import { countOf } from '../expiry.ts';
 import { byLex, byRank, byScore, membersOf, rangeOptions, type Range } from '../values/ranges.ts';
-import { double, formatNumber, Refusal, type Reply } from '../reply.ts';
+import { double, formatNumber, ReplyError, type Reply } from '../reply.ts';
 import { some } from '../sample.ts';
 import { compactSize, scanOptions, scanPage } from '../scan.ts';
 import { SortedSet, type Scored } from '../values/sorted-set.ts';
@@ -29,13 +29,13 @@ function addOptions(rest: readonly string[]) {
   const items = rest.slice(count);
   if (items.length === 0 || items.length % 2 !== 0) throw read.syntaxError();
   if (countOf(given, 'NX', 'XX') > 1) {
-    throw new Refusal('ERR XX and NX options at the same time are not compatible');
+    throw new ReplyError('ERR XX and NX options at the same time are not compatible');
   }
   if (countOf(given, 'GT', 'LT', 'NX') > 1) {
-    throw new Refusal('ERR GT, LT, and/or NX options at the same time are not compatible');
+    throw new ReplyError('ERR GT, LT, and/or NX options at the same time are not compatible');
   }
   if (given.INCR !== undefined && items.length > 2) {
-    throw new Refusal('ERR INCR option supports a single increment-element pair');
+    throw new ReplyError('ERR INCR option supports a single increment-element pair');
   }
   return {
     given,
@@ -54,7 +54,7 @@ const add: Run = ({ database }, key, ...rest) => {
   for (const { member, score } of items) {
     const old = set.score(member);
     const next = given.INCR === undefined ? score : score + (old ?? 0);
-    if (Number.isNaN(next)) throw new Refusal('ERR resulting score is not a number (NaN)');
+    if (Number.isNaN(next)) throw new ReplyError('ERR resulting score is not a number (NaN)');
     if (old === undefined ? given.XX !== undefined : given.NX !== undefined) continue;
     if (old !== undefined && given.GT !== undefined && next <= old) continue;
     if (old !== undefined && given.LT !== undefined && next >= old) continue;

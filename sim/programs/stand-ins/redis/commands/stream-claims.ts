@@ -3,7 +3,7 @@ import * as read from '../arguments.ts';
 import { reads, writes } from '../command.ts';
 import type { Commands, Run } from '../server.ts';
 import { notSimulated, unknownSubcommand } from '../missing.ts';
-import { fields, noArray, Refusal, type Reply } from '../reply.ts';
+import { fields, noArray, ReplyError, type Reply } from '../reply.ts';
 import { bound, idFrom, shown } from '../values/stream-arguments.ts';
 import { lagOf } from '../values/stream-counts.ts';
 import {
@@ -15,7 +15,7 @@ import {
   type Pending,
   type Stream,
 } from '../values/stream.ts';
-import { claimOf, findPending, groupOf, makePending, meet } from './stream-groups.ts';
+import { claimOf, findPending, groupOf, makePending, touchConsumer } from './stream-groups.ts';
 
 const pendingEntries: Run = (call, key, name, ...rest) => {
   const { group } = groupOf(call, key, name);
@@ -82,7 +82,7 @@ const claim: Run = (call, key, name, consumer, idle, ...words) => {
   const taken = ids.flatMap((id): Pending[] => {
     const before = findPending(group, id);
     // A snapshot restores pending entries that have been deleted from the stream.
-    if (stream.find(id) === undefined && !call.server.obeys) {
+    if (stream.find(id) === undefined && !call.server.isReplaying) {
       gone.push(id);
       return forget(group, before);
     }
@@ -96,15 +96,15 @@ const claim: Run = (call, key, name, consumer, idle, ...words) => {
     makePending(group, pending);
     return [pending];
   });
-  if (taken.length > 0) meet(group, consumer, now);
+  if (taken.length > 0) touchConsumer(group, consumer, now);
   call.database.changed(key);
-  call.instead = [
+  call.propagateAs = [
     ...gone.map((id) => ['XACK', key, name, formatId(id)]),
     ...taken.map((pending) => claimOf(key, name, pending, group.lastId)),
   ];
   if (given.LASTID !== undefined && taken.length === 0) {
     const onlyLast = ['XCLAIM', key, name, consumer, '0', 'LASTID', formatId(group.lastId)];
-    call.instead = [...call.instead, onlyLast];
+    call.propagateAs = [...call.propagateAs, onlyLast];
   }
   return taken.map(({ id }) => entryOrId(stream, id, given.JUSTID !== undefined));
 };
@@ -124,7 +124,7 @@ const claimIdle: Run = (call, key, name, consumer, idle, start, ...rest) => {
   const { stream, group } = groupOf(call, key, name);
   const given = read.options(rest, { COUNT: 1, JUSTID: 0 });
   const most = read.integer(given.COUNT?.[0] ?? '100');
-  if (most < 1) throw new Refusal('ERR COUNT must be > 0');
+  if (most < 1) throw new ReplyError('ERR COUNT must be > 0');
   const leastIdle = read.integer(idle, 'ERR Invalid min-idle-time argument for XAUTOCLAIM');
   const from = bound(start, false);
   const now = call.server.now();
@@ -146,10 +146,10 @@ const claimIdle: Run = (call, key, name, consumer, idle, start, ...rest) => {
     pending.deliveredAt = now;
     if (given.JUSTID === undefined) pending.deliveries += 1;
   }
-  if (taken.length > 0) meet(group, consumer, now);
+  if (taken.length > 0) touchConsumer(group, consumer, now);
   if (chosen.length > 0) call.database.changed(key);
   const acknowledged = gone.map(({ id }) => ['XACK', key, name, formatId(id)]);
-  call.instead = [
+  call.propagateAs = [
     ...acknowledged,
     ...taken.map((pending) => claimOf(key, name, pending, group.lastId)),
   ];
@@ -168,7 +168,7 @@ const information: Run = (call, subcommand, key = '', name = '') => {
     throw unknownSubcommand('xinfo', subcommand);
   }
   const stream = call.database.read(key, 'stream');
-  if (stream === undefined) throw new Refusal('ERR no such key');
+  if (stream === undefined) throw new ReplyError('ERR no such key');
   switch (subcommand.toUpperCase()) {
     case 'STREAM':
       if (name !== '') throw notSimulated('XINFO STREAM FULL');

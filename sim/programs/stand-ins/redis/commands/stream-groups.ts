@@ -4,7 +4,7 @@ import { noKeys, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
 import { waitFor, type Attempt } from '../execution.ts';
 import { unknownSubcommand } from '../missing.ts';
-import { noArray, ok, Refusal, type Reply } from '../reply.ts';
+import { noArray, ok, ReplyError, type Reply } from '../reply.ts';
 import { idFrom, shown } from '../values/stream-arguments.ts';
 import { advance } from '../values/stream-counts.ts';
 import { byStream, readOptions } from './streams.ts';
@@ -23,13 +23,13 @@ export function groupOf(call: Call, key: string, name: string, suffix = '') {
   const stream = call.database.read(key, 'stream');
   const group = stream?.groups.get(name);
   if (stream === undefined || group === undefined) {
-    throw new Refusal(`NOGROUP No such key '${key}' or consumer group '${name}'${suffix}`);
+    throw new ReplyError(`NOGROUP No such key '${key}' or consumer group '${name}'${suffix}`);
   }
   return { stream, group };
 }
 
 /** Creates the consumer or updates its last-seen time. Returns whether it is new. */
-export function meet(group: Group, name: string, now: number): boolean {
+export function touchConsumer(group: Group, name: string, now: number): boolean {
   const known = group.consumers.get(name);
   if (known === undefined) group.consumers.set(name, { name, seenAt: now });
   else known.seenAt = now;
@@ -62,10 +62,10 @@ interface Reader {
 }
 
 /** Reading creates the consumer. Replicas learn of it with its first entry, except with NOACK. */
-function introduce(call: Call, key: string, group: Group, reader: Reader): void {
-  if (!meet(group, reader.consumer, call.server.now()) || reader.acknowledges) return;
+function ensureConsumer(call: Call, key: string, group: Group, reader: Reader): void {
+  if (!touchConsumer(group, reader.consumer, call.server.now()) || reader.acknowledges) return;
   const create = ['XGROUP', 'CREATECONSUMER', key, reader.group, reader.consumer];
-  call.instead = [...(call.instead ?? []), create];
+  call.propagateAs = [...(call.propagateAs ?? []), create];
   call.server.changes += 1;
 }
 
@@ -75,21 +75,21 @@ function deliver(call: Call, key: string, reader: Reader): Reply[] {
   const now = call.server.now();
   const start = stream.position(following(group.lastId));
   const entries = stream.entries.slice(start, start + reader.most);
-  if (entries.length > 0) introduce(call, key, group, reader);
-  const told = [...(call.instead ?? [])];
+  if (entries.length > 0) ensureConsumer(call, key, group, reader);
+  const propagated = [...(call.propagateAs ?? [])];
   for (const { id } of entries) {
     advance(stream, group, id);
     if (!reader.acknowledges) continue;
     const pending = { id, consumer: reader.consumer, deliveredAt: now, deliveries: 1 };
     makePending(group, pending);
-    told.push(claimOf(key, reader.group, pending, id));
+    propagated.push(claimOf(key, reader.group, pending, id));
   }
   if (entries.length > 0) {
     const count = group.entriesRead === undefined ? [] : ['ENTRIESREAD', `${group.entriesRead}`];
-    told.push(['XGROUP', 'SETID', key, reader.group, formatId(group.lastId), ...count]);
+    propagated.push(['XGROUP', 'SETID', key, reader.group, formatId(group.lastId), ...count]);
     call.database.changed(key);
   }
-  call.instead = told;
+  call.propagateAs = propagated;
   return entries.map(shown);
 }
 
@@ -97,19 +97,19 @@ function deliver(call: Call, key: string, reader: Reader): Reply[] {
 function history(call: Call, key: string, after: Id, reader: Reader): Reply[] {
   const { stream, group } = groupOf(call, key, reader.group, ' in XREADGROUP with GROUP option');
   const now = call.server.now();
-  introduce(call, key, group, reader);
+  ensureConsumer(call, key, group, reader);
   const own = group.pending
     .slice(positionIn(group.pending, following(after)))
     .filter(({ consumer }) => consumer === reader.consumer)
     .slice(0, reader.most);
   const present = own.filter(({ id }) => stream.find(id) !== undefined);
-  const told = present.map((pending) => {
+  const propagated = present.map((pending) => {
     pending.deliveredAt = now;
     pending.deliveries += 1;
     return claimOf(key, reader.group, pending, group.lastId);
   });
-  if (told.length > 0) call.server.changes += 1;
-  call.instead = [...(call.instead ?? []), ...told];
+  if (propagated.length > 0) call.server.changes += 1;
+  call.propagateAs = [...(call.propagateAs ?? []), ...propagated];
   return own.map(({ id }) => {
     const entry = stream.find(id);
     return entry === undefined ? [formatId(id), noArray] : shown(entry);
@@ -125,14 +125,16 @@ const readGroup: Run = (call, word, group, consumer, ...words) => {
     if (id !== '>') idFrom(id);
   }
   const attempt: Attempt = (now, ready) => {
-    now.instead = [];
+    now.propagateAs = [];
     const found = streams.flatMap(({ key, id }): [string, Reply][] => {
       if (!ready.includes(key)) return [];
       if (now.database.find(key)?.type !== 'stream') {
-        throw new Refusal('UNBLOCKED the stream key no longer exists');
+        throw new ReplyError('UNBLOCKED the stream key no longer exists');
       }
       if (now.database.read(key, 'stream')?.groups.has(group) !== true) {
-        throw new Refusal('NOGROUP the consumer group this client was blocked on no longer exists');
+        throw new ReplyError(
+          'NOGROUP the consumer group this client was blocked on no longer exists',
+        );
       }
       if (id !== '>') return [[key, history(now, key, idFrom(id), reader)]];
       const entries = deliver(now, key, reader);
@@ -152,11 +154,11 @@ const noKey =
 const create: Run = ({ database }, key = '', name = '', id = '', ...rest) => {
   const given = read.options(rest, { MKSTREAM: 0, ENTRIESREAD: 1 });
   if (database.read(key, 'stream') === undefined && given.MKSTREAM === undefined) {
-    throw new Refusal(noKey);
+    throw new ReplyError(noKey);
   }
   const stream = database.open(key, 'stream');
   if (stream.groups.has(name)) {
-    throw new Refusal('BUSYGROUP Consumer Group name already exists');
+    throw new ReplyError('BUSYGROUP Consumer Group name already exists');
   }
   const { lastId, entriesRead } = readPosition(stream, id, given.ENTRIESREAD?.[0]);
   stream.groups.set(name, { lastId, entriesRead, pending: [], consumers: new Map() });
@@ -173,10 +175,10 @@ function readPosition(stream: Stream, id: string, count: string | undefined) {
 /** Like `groupOf`, with the error messages of XGROUP. */
 function groupToChange({ database }: Call, key: string, name: string) {
   const stream = database.read(key, 'stream');
-  if (stream === undefined) throw new Refusal(noKey);
+  if (stream === undefined) throw new ReplyError(noKey);
   const group = stream.groups.get(name);
   if (group === undefined) {
-    throw new Refusal(`NOGROUP No such consumer group '${name}' for key name '${key}'`);
+    throw new ReplyError(`NOGROUP No such consumer group '${name}' for key name '${key}'`);
   }
   return { stream, group };
 }
@@ -192,14 +194,14 @@ const groupCommands: Readonly<Record<string, Run>> = {
   },
   destroy({ database }, key = '', name = '') {
     const stream = database.read(key, 'stream');
-    if (stream === undefined) throw new Refusal(noKey);
+    if (stream === undefined) throw new ReplyError(noKey);
     const isGone = stream.groups.delete(name);
     if (isGone) database.changed(key);
     return Number(isGone);
   },
   createconsumer(call, key = '', name = '', consumer = '') {
     const { group } = groupToChange(call, key, name);
-    const isNew = meet(group, consumer, call.server.now());
+    const isNew = touchConsumer(group, consumer, call.server.now());
     if (isNew) call.database.changed(key);
     return Number(isNew);
   },
@@ -221,7 +223,7 @@ const aboutGroups: Run = (call, subcommand, ...words) => {
     throw unknownSubcommand('xgroup', subcommand);
   }
   if (words.length < least) {
-    throw new Refusal(`ERR wrong number of arguments for 'xgroup|${name}' command`);
+    throw new ReplyError(`ERR wrong number of arguments for 'xgroup|${name}' command`);
   }
   return run(call, ...words);
 };

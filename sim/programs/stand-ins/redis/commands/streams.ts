@@ -3,7 +3,7 @@ import * as read from '../arguments.ts';
 import { noKeys, reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
 import { waitFor, type Attempt } from '../execution.ts';
-import { map, noArray, ok, Refusal, type Reply } from '../reply.ts';
+import { map, noArray, ok, ReplyError, type Reply } from '../reply.ts';
 import { bound, idFrom, limitFrom, shown, trim, type Limit } from '../values/stream-arguments.ts';
 import {
   compareIds,
@@ -22,7 +22,7 @@ const tooSmall = 'ERR The ID specified in XADD is equal or smaller than the targ
 function nextId(stream: Stream | undefined, text: string, now: number): Id {
   const last = stream?.lastId ?? firstId;
   if (compareIds(last, lastId) === 0) {
-    throw new Refusal(
+    throw new ReplyError(
       'ERR The stream has exhausted the last possible ID, unable to add more items',
     );
   }
@@ -30,13 +30,14 @@ function nextId(stream: Stream | undefined, text: string, now: number): Id {
   const isPartial = /^\d+-\*$/.test(text);
   const id = idFrom(isPartial ? text.slice(0, -2) : text);
   if (isPartial) {
-    if (id.ms < last.ms || (id.ms === last.ms && last.seq === maxSeq)) throw new Refusal(tooSmall);
+    if (id.ms < last.ms || (id.ms === last.ms && last.seq === maxSeq))
+      throw new ReplyError(tooSmall);
     return id.ms === last.ms ? following(last) : id;
   }
   if (id.ms === 0n && id.seq === 0n) {
-    throw new Refusal('ERR The ID specified in XADD must be greater than 0-0');
+    throw new ReplyError('ERR The ID specified in XADD must be greater than 0-0');
   }
-  if (compareIds(id, last) <= 0) throw new Refusal(tooSmall);
+  if (compareIds(id, last) <= 0) throw new ReplyError(tooSmall);
   return id;
 }
 
@@ -56,7 +57,7 @@ function addOptions(words: readonly string[]) {
   }
   const fields = words.slice(at + 1);
   if (fields.length === 0 || fields.length % 2 !== 0) {
-    throw new Refusal("ERR wrong number of arguments for 'xadd' command");
+    throw new ReplyError("ERR wrong number of arguments for 'xadd' command");
   }
   return { limit, makesStream, id: words[at] ?? '', fields };
 }
@@ -70,10 +71,13 @@ const add: Run = (call, key, ...words) => {
   const stream = database.open(key, 'stream');
   stream.add(id, fields);
   const text = formatId(id);
-  call.instead = [['XADD', key, text, ...fields]];
+  call.propagateAs = [['XADD', key, text, ...fields]];
   if (limit !== undefined) {
     trim(stream, limit);
-    call.instead = [...call.instead, ['XTRIM', key, 'MAXLEN', String(stream.entries.length)]];
+    call.propagateAs = [
+      ...call.propagateAs,
+      ['XTRIM', key, 'MAXLEN', String(stream.entries.length)],
+    ];
   }
   database.changed(key);
   return text;
@@ -103,14 +107,14 @@ export function readOptions(words: readonly string[], name: string) {
   if (rest.length === 0) throw read.syntaxError();
   if (rest.length % 2 !== 0) {
     const ids = name === 'XREAD' ? "an ID or '$'" : "an ID or '>'";
-    throw new Refusal(
+    throw new ReplyError(
       `ERR Unbalanced ${name} list of streams: for each stream key ${ids} must be specified.`,
     );
   }
   const keys = rest.slice(0, rest.length / 2);
   const notInteger = 'ERR timeout is not an integer or out of range';
   const blockMs = given.BLOCK && read.integer(given.BLOCK[0] ?? '', notInteger);
-  if (blockMs !== undefined && blockMs < 0) throw new Refusal('ERR timeout is negative');
+  if (blockMs !== undefined && blockMs < 0) throw new ReplyError('ERR timeout is negative');
   const count = given.COUNT === undefined ? 0 : read.integer(given.COUNT[0] ?? '');
   return {
     streams: keys.map((key, index) => ({ key, id: rest[keys.length + index] ?? '' })),
@@ -131,7 +135,7 @@ const readStreams: Run = (call, ...words) => {
     return { key, after: id === '$' ? (last ?? idFrom('0')) : idFrom(id) };
   });
   const attempt: Attempt = (now, ready) => {
-    now.instead = [];
+    now.propagateAs = [];
     const found = wanted.flatMap(({ key, after }): [string, Reply][] => {
       if (!ready.includes(key)) return [];
       const stream = now.database.read(key, 'stream');
@@ -153,7 +157,7 @@ const shorten: Run = (call, key, ...words) => {
   if (stream === undefined) return 0;
   const gone = trim(stream, found.limit);
   if (gone > 0) call.database.changed(key);
-  call.instead = [['XTRIM', key, 'MAXLEN', String(stream.entries.length)]];
+  call.propagateAs = [['XTRIM', key, 'MAXLEN', String(stream.entries.length)]];
   return gone;
 };
 
@@ -169,11 +173,13 @@ const remove: Run = ({ database }, key, ...ids) => {
 const setLastId: Run = ({ database }, key, id, ...rest) => {
   const given = read.options(rest, { ENTRIESADDED: 1, MAXDELETEDID: 1 });
   const stream = database.read(key, 'stream');
-  if (stream === undefined) throw new Refusal('ERR no such key');
+  if (stream === undefined) throw new ReplyError('ERR no such key');
   const last = idFrom(id);
   const top = stream.entries.at(-1)?.id;
   if (top !== undefined && compareIds(last, top) < 0) {
-    throw new Refusal('ERR The ID specified in XSETID is smaller than the target stream top item');
+    throw new ReplyError(
+      'ERR The ID specified in XSETID is smaller than the target stream top item',
+    );
   }
   stream.lastId = last;
   if (given.ENTRIESADDED !== undefined) {

@@ -4,7 +4,7 @@ import { allKeys, reads, writes } from '../command.ts';
 import type { Call, Commands, Run } from '../server.ts';
 import { addDecimals } from '../values/decimal.ts';
 import { countOf, expiryAt, expiryFrom, invalid, type ExpiryOption } from '../expiry.ts';
-import { ok, Refusal, type Reply } from '../reply.ts';
+import { ok, ReplyError, type Reply } from '../reply.ts';
 
 const maxLength = 512 * 1024 * 1024;
 
@@ -27,7 +27,7 @@ const set: Run = (call, key, value, ...rest) => {
 function store(call: Call, key: string, value: string, expiresAt?: number): void {
   call.database.put(key, 'string', value, expiresAt);
   const expiry = expiresAt === undefined ? [] : ['PXAT', String(expiresAt)];
-  call.instead = [['SET', key, value, ...expiry]];
+  call.propagateAs = [['SET', key, value, ...expiry]];
 }
 
 /** Replaces the value and keeps the TTL. */
@@ -53,19 +53,22 @@ const getAndExpire: Run = (call, key, ...rest) => {
   const expiresAt = expiryFrom(given, server.now(), 'getex');
   if (expiresAt === undefined && given.PERSIST === undefined) return value;
   database.expire(key, expiresAt);
-  call.instead = [expiresAt === undefined ? ['PERSIST', key] : ['PEXPIREAT', key, `${expiresAt}`]];
+  call.propagateAs = [
+    expiresAt === undefined ? ['PERSIST', key] : ['PEXPIREAT', key, `${expiresAt}`],
+  ];
   return value;
 };
 
 const setMany: Run = ({ database }, ...items) => {
-  if (items.length % 2 !== 0) throw new Refusal("ERR wrong number of arguments for 'mset' command");
+  if (items.length % 2 !== 0)
+    throw new ReplyError("ERR wrong number of arguments for 'mset' command");
   for (const [key, value] of read.pairs(items)) database.put(key, 'string', value);
   return ok;
 };
 
 const setManyNew: Run = ({ database }, ...items) => {
   if (items.length % 2 !== 0) {
-    throw new Refusal("ERR wrong number of arguments for 'msetnx' command");
+    throw new ReplyError("ERR wrong number of arguments for 'msetnx' command");
   }
   if (read.pairs(items).some(([key]) => database.find(key) !== undefined)) return 0;
   for (const [key, value] of read.pairs(items)) database.put(key, 'string', value);
@@ -95,7 +98,7 @@ const append: Run = (call, key, more) => {
 
 const setRange: Run = (call, key, offsetText, part) => {
   const offset = read.integer(offsetText);
-  if (offset < 0) throw new Refusal('ERR offset is out of range');
+  if (offset < 0) throw new ReplyError('ERR offset is out of range');
   const value = call.database.read(key, 'string') ?? '';
   if (part === '') return value.length;
   checkLength(offset + part.length);
@@ -107,7 +110,7 @@ const setRange: Run = (call, key, offsetText, part) => {
 
 function checkLength(length: number): void {
   if (length <= maxLength) return;
-  throw new Refusal('ERR string exceeds maximum allowed size (proto-max-bulk-len)');
+  throw new ReplyError('ERR string exceeds maximum allowed size (proto-max-bulk-len)');
 }
 
 const getRange: Run = ({ database }, key, start, end) => {

@@ -43,17 +43,17 @@ export function unsubscribeAll(client: Client): void {
 /** Returns the number of receivers. */
 export function publish(server: Server, channel: string, message: string): number {
   let count = 0;
-  const tell = (client: Client, reply: Reply) => {
+  const deliver = (client: Client, reply: Reply) => {
     client.send(reply);
     count += 1;
   };
   const clients = [...server.clients.values()];
   for (const client of clients) {
-    if (client.channels.has(channel)) tell(client, push('message', channel, message));
+    if (client.channels.has(channel)) deliver(client, push('message', channel, message));
   }
   for (const client of clients) {
     for (const pattern of client.patterns) {
-      if (glob(pattern)(channel)) tell(client, push('pmessage', pattern, channel, message));
+      if (glob(pattern)(channel)) deliver(client, push('pmessage', pattern, channel, message));
     }
   }
   return count;
@@ -72,8 +72,8 @@ const replicated =
   (name: string, run: Run): Run =>
   (call, channel, message) => {
     const { server, database } = call;
-    if (server.replication.primary === undefined || server.obeys) {
-      server.tell(database.index, [[name, channel, message]]);
+    if (server.replication.primary === undefined || server.isReplaying) {
+      server.propagate(database.index, [[name, channel, message]]);
     }
     return run(call, channel, message);
   };

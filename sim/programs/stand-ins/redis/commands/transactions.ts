@@ -3,7 +3,7 @@ import type { Client } from '../client.ts';
 import { allKeys, other } from '../command.ts';
 import type { Commands, Run, Server } from '../server.ts';
 import { checkWritable, findCommand, perform } from '../execution.ts';
-import { errorReply, noArray, ok, Refusal, type Reply } from '../reply.ts';
+import { errorReply, noArray, ok, ReplyError, type Reply } from '../reply.ts';
 
 /** Ends a transaction and unwatches its keys. */
 export function forgetTransaction(server: Server, client: Client): void {
@@ -20,7 +20,7 @@ function unwatch(server: Server, client: Client): void {
 
 const exec: Run = ({ server, client, database }) => {
   const { queue, queueFailed } = client;
-  if (queue === undefined) throw new Refusal('ERR EXEC without MULTI');
+  if (queue === undefined) throw new ReplyError('ERR EXEC without MULTI');
   // A watched key that has expired counts as changed. `find` detects the expiry.
   for (const [index, keys] of client.watched) {
     for (const key of keys) server.databases[index]?.find(key);
@@ -28,11 +28,11 @@ const exec: Run = ({ server, client, database }) => {
   const { watchFailed } = client;
   forgetTransaction(server, client);
   if (queueFailed) {
-    throw new Refusal('EXECABORT Transaction discarded because of previous errors.');
+    throw new ReplyError('EXECABORT Transaction discarded because of previous errors.');
   }
   abortUnlessWritable(server, queue);
   if (watchFailed) return noArray;
-  return server.together(database.index, () =>
+  return server.inTransaction(database.index, () =>
     queue.map((args) => runQueued(server, client, args)),
   );
 };
@@ -43,8 +43,8 @@ function abortUnlessWritable(server: Server, queue: readonly (readonly string[])
   try {
     if (rows.some((row) => row?.flags.includes('write'))) checkWritable(server);
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
-    throw new Refusal(`EXECABORT Transaction discarded because of: ${error.message}`);
+    if (!(error instanceof ReplyError)) throw error;
+    throw new ReplyError(`EXECABORT Transaction discarded because of: ${error.message}`);
   }
 }
 
@@ -55,13 +55,13 @@ function runQueued(server: Server, client: Client, args: readonly string[]): Rep
     if (command.flags.includes('write') && server.replication.primary) checkWritable(server);
     return perform(server, client, command, args, false);
   } catch (error) {
-    if (error instanceof Refusal) return errorReply(error.message);
+    if (error instanceof ReplyError) return errorReply(error.message);
     throw error;
   }
 }
 
 const watch: Run = ({ server, client, database }, ...keys) => {
-  if (client.queue !== undefined) throw new Refusal('ERR WATCH inside MULTI is not allowed');
+  if (client.queue !== undefined) throw new ReplyError('ERR WATCH inside MULTI is not allowed');
   const watched = client.watched.get(database.index) ?? new Set();
   for (const key of keys) {
     database.find(key);
@@ -74,13 +74,13 @@ const watch: Run = ({ server, client, database }, ...keys) => {
 
 export const transactions: Commands = {
   multi: other(1, ({ client }) => {
-    if (client.queue !== undefined) throw new Refusal('ERR MULTI calls can not be nested');
+    if (client.queue !== undefined) throw new ReplyError('ERR MULTI calls can not be nested');
     client.queue = [];
     return ok;
   }),
   exec: other(1, exec),
   discard: other(1, ({ server, client }) => {
-    if (client.queue === undefined) throw new Refusal('ERR DISCARD without MULTI');
+    if (client.queue === undefined) throw new ReplyError('ERR DISCARD without MULTI');
     forgetTransaction(server, client);
     return ok;
   }),

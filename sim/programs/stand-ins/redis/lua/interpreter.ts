@@ -24,7 +24,7 @@ const maxScripts = 5000;
 export class Interpreter {
   private readonly machine = new LuaMachine();
   private readonly compiled = new Map<string, number>();
-  private readonly behind: number;
+  private readonly realGlobals: number;
   private readonly locate: number;
   private host: Host | undefined;
 
@@ -38,7 +38,7 @@ export class Interpreter {
       throw new Error(`the Lua prelude failed: ${machine.text(-1)}`);
     }
     this.locate = lua.luaL_ref(state, registry);
-    this.behind = lua.luaL_ref(state, registry);
+    this.realGlobals = lua.luaL_ref(state, registry);
     lua.lua_replace(state, globals);
   }
 
@@ -95,7 +95,7 @@ export class Interpreter {
     const { machine } = this;
     const { lua, state } = machine;
     lua.lua_rawgeti(state, registry, this.locate);
-    lua.lua_rawgeti(state, registry, this.behind);
+    lua.lua_rawgeti(state, registry, this.realGlobals);
     this.pushTexts(keys);
     machine.setField(-2, 'KEYS');
     this.pushTexts(args);

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { Journal } from '../../durable.ts';
 import type { Listener } from '../listener.ts';
-import { obeyAll, silentClient } from '../obedience.ts';
+import { replayAll, silentClient } from '../replay.ts';
 import { request } from '../requests.ts';
 import type { Server } from '../server.ts';
 
@@ -21,7 +21,7 @@ export class AppendOnlyFile implements Listener {
     this.syncsAlways = append_only === 'always';
     const client = silentClient(server, 'append-only file');
     const path = join(directory, 'schism-redis.aof');
-    this.journal = new Journal(path, (record) => obeyAll(server, client, record));
+    this.journal = new Journal(path, (record) => replayAll(server, client, record));
     server.disconnect(client);
   }
 
@@ -33,7 +33,7 @@ export class AppendOnlyFile implements Listener {
   }
 
   /** A write is in the file before its reply is sent. `append_only` decides when it is synced. */
-  beforeAnswers(): void {
+  beforeReplies(): void {
     if (this.pending === '') return;
     this.journal.append(Buffer.from(this.pending, 'latin1'));
     this.pending = '';
@@ -47,7 +47,7 @@ export class AppendOnlyFile implements Listener {
   }
 
   stop(): void {
-    this.beforeAnswers();
+    this.beforeReplies();
     clearTimeout(this.timer);
     this.journal.sync();
     this.journal.close();

@@ -1,7 +1,7 @@
 /** The replica's side of replication: loads the primary's data, then applies its writes. */
 import { connect, type Socket } from 'node:net';
 import type { Client } from '../client.ts';
-import { obey, obeyAll, silentClient } from '../obedience.ts';
+import { replay, replayAll, silentClient } from '../replay.ts';
 import { ProtocolError, request, Requests } from '../requests.ts';
 import type { Server } from '../server.ts';
 import { formatAddress, type Address } from '../settings.ts';
@@ -120,7 +120,7 @@ export class PrimaryLink implements Primary {
     const args = requests.next();
     if (args === undefined) return false;
     const isQuestion = args[0] === 'REPLCONF';
-    if (!isQuestion) obey(this.server, client, args);
+    if (!isQuestion) replay(this.server, client, args);
     if (client.queue === undefined) this.offset = session.offset + requests.consumed;
     if (isQuestion) this.acknowledge(session);
     return true;
@@ -132,9 +132,9 @@ export class PrimaryLink implements Primary {
     const text = requests.raw(size);
     if (text === undefined) return false;
     // One transaction, so that a power cut cannot leave half of it in the append-only file.
-    server.together(0, () => {
-      obey(server, client, ['FLUSHALL']);
-      obeyAll(server, client, Buffer.from(text, 'latin1'));
+    server.inTransaction(0, () => {
+      replay(server, client, ['FLUSHALL']);
+      replayAll(server, client, Buffer.from(text, 'latin1'));
     });
     if (server.dump.isEnabled) server.dump.save();
     client.database = 0;

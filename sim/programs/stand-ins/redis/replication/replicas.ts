@@ -65,7 +65,7 @@ export class Replication implements Listener {
     for (const client of this.replicas.keys()) client.sendText(text);
   }
 
-  beforeAnswers(): void {
+  beforeReplies(): void {
     // Replication is asynchronous: a reply never waits for a replica.
   }
 

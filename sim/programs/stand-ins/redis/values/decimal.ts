@@ -1,14 +1,14 @@
 /** Decimal addition without binary rounding errors, so that 0.1 + 0.2 is 0.3. */
 import { float } from '../arguments.ts';
-import { Refusal } from '../reply.ts';
+import { ReplyError } from '../reply.ts';
 
 /** The number of decimal places that Redis keeps. */
 const places = 17;
 
 /** Adds two decimal strings. */
-export function addDecimals(one: string, other: string, refusal: string): string {
-  const sum = float(one, refusal) + float(other, refusal);
-  if (!Number.isFinite(sum)) throw new Refusal('ERR increment would produce NaN or Infinity');
+export function addDecimals(one: string, other: string, errorText: string): string {
+  const sum = float(one, errorText) + float(other, errorText);
+  if (!Number.isFinite(sum)) throw new ReplyError('ERR increment would produce NaN or Infinity');
   if (Math.abs(sum) > 1e300) return String(BigInt(sum));
   const units = scaled(one) + scaled(other);
   const sign = units < 0n ? '-' : '';

@@ -1,6 +1,6 @@
 /** Ranges of a sorted set: by rank, by score or in lexicographic order. */
 import { float, integer, options, slice, syntaxError } from '../arguments.ts';
-import { Refusal } from '../reply.ts';
+import { ReplyError } from '../reply.ts';
 import type { Scored, SortedSet } from './sorted-set.ts';
 
 /** A half-open range of ranks. */
@@ -19,7 +19,8 @@ function lexPlace(set: SortedSet, text: string, isEnd: boolean): number {
   if (text === '-') return 0;
   if (text === '+') return set.size;
   const sign = text[0];
-  if (sign !== '[' && sign !== '(') throw new Refusal('ERR min or max not valid string range item');
+  if (sign !== '[' && sign !== '(')
+    throw new ReplyError('ERR min or max not valid string range item');
   const bound = text.slice(1);
   const isIncluded = isEnd === (sign === '(');
   return set.countWhile(({ member }) => (isIncluded ? member < bound : member <= bound));
@@ -56,12 +57,12 @@ export function rangeOptions(words: readonly string[], wanted?: Wanted) {
     throw syntaxError();
   }
   if (given.LIMIT !== undefined && by === 'rank') {
-    throw new Refusal(
+    throw new ReplyError(
       'ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX',
     );
   }
   if (given.WITHSCORES !== undefined && by === 'lex') {
-    throw new Refusal('ERR syntax error, WITHSCORES not supported in combination with BYLEX');
+    throw new ReplyError('ERR syntax error, WITHSCORES not supported in combination with BYLEX');
   }
   const [offset = 0, count = -1] = (given.LIMIT ?? []).map((text) => integer(text));
   const isReversed = wanted?.isReversed ?? given.REV !== undefined;

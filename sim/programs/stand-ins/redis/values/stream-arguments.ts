@@ -1,6 +1,6 @@
 /** Parses the ids and trimming limits of stream commands. */
 import { integer, positive, syntaxError } from '../arguments.ts';
-import { Refusal, type Reply } from '../reply.ts';
+import { ReplyError, type Reply } from '../reply.ts';
 import {
   firstId,
   following,
@@ -19,7 +19,7 @@ const invalidId = 'ERR Invalid stream ID specified as stream command argument';
 /** Parses an id. `missingSeq` is the default for its sequence number. */
 export function idFrom(text: string, missingSeq = 0n): Id {
   const id = parseId(text, missingSeq);
-  if (id === undefined) throw new Refusal(invalidId);
+  if (id === undefined) throw new ReplyError(invalidId);
   return id;
 }
 
@@ -40,7 +40,7 @@ export interface Limit {
   readonly by: 'MAXLEN' | 'MINID';
   readonly threshold: string;
   /** With `~`, only whole blocks are removed, so some extra entries may remain. */
-  readonly isRough: boolean;
+  readonly isApproximate: boolean;
   /** The maximum number of entries to remove, or 0 for no maximum. */
   readonly most: number;
 }
@@ -58,24 +58,24 @@ export function limitFrom(words: readonly string[]): { limit: Limit; count: numb
   let most = 0;
   if ((words[count] ?? '').toUpperCase() === 'LIMIT') {
     if (sign !== '~') {
-      throw new Refusal('ERR syntax error, LIMIT cannot be used without the special ~ option');
+      throw new ReplyError('ERR syntax error, LIMIT cannot be used without the special ~ option');
     }
     most = positive(words[count + 1] ?? '', 'ERR The LIMIT argument must be >= 0.');
     count += 2;
   }
-  return { limit: { by, threshold, isRough: sign === '~', most }, count };
+  return { limit: { by, threshold, isApproximate: sign === '~', most }, count };
 }
 
 /** The number of entries in one block of a real server (`stream-node-max-entries`). */
 const blockSize = 100;
 
 /** Removes the entries beyond the limit, and returns their number. */
-export function trim(stream: Stream, { by, threshold, isRough, most }: Limit): number {
+export function trim(stream: Stream, { by, threshold, isApproximate, most }: Limit): number {
   const excess =
     by === 'MAXLEN'
       ? stream.entries.length - integer(threshold)
       : stream.position(idFrom(threshold));
-  if (!isRough) return stream.forget(excess);
+  if (!isApproximate) return stream.forget(excess);
   const allowed = most === 0 ? excess : Math.min(most, excess);
   // The last block is removed too, even if it is not full.
   if (allowed >= stream.entries.length) return stream.forget(allowed);

@@ -50,7 +50,7 @@ const sections: Readonly<Record<string, (server: Server) => Section>> = {
       ]),
 };
 
-export function informationOf(server: Server, wanted: readonly string[]): string {
+export function formatInfo(server: Server, wanted: readonly string[]): string {
   const names = new Set(wanted.map((name) => name.toLowerCase()));
   const isWanted = (name: string) =>
     ['all', 'default', 'everything'].some((word) => names.has(word)) ||

@@ -13,19 +13,19 @@ export function silentClient(server: Server, address: string, end = (): void => 
   return client;
 }
 
-export function obey(server: Server, client: Client, args: string[]): void {
-  server.obeys = true;
+export function replay(server: Server, client: Client, args: string[]): void {
+  server.isReplaying = true;
   try {
     receive(server, client, args);
   } finally {
-    server.obeys = false;
+    server.isReplaying = false;
   }
 }
 
-export function obeyAll(server: Server, client: Client, commands: Buffer): void {
+export function replayAll(server: Server, client: Client, commands: Buffer): void {
   const requests = new Requests();
   requests.add(commands);
   for (let args = requests.next(); args !== undefined; args = requests.next()) {
-    obey(server, client, args);
+    replay(server, client, args);
   }
 }
