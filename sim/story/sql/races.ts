@@ -28,8 +28,20 @@ export function markRace(transactions: readonly Transaction[]): void {
   );
   const writes = ({ writes: does }: Transaction) => does;
   const race = pairs.find((pair) => pair.every(writes)) ?? pairs.find((pair) => pair.some(writes));
-  for (const { lines } of race ?? [])
-    for (const line of lines.slice(-MOST_LINES)) line.isRace = true;
+  for (const one of race ?? []) {
+    const lines = [...readBefore(one, latest), ...one.lines.slice(-MOST_LINES)];
+    for (const line of lines) line.isRace = true;
+  }
+}
+
+/** A transaction that reads nothing itself acts on what its connection has read just before it. */
+function readBefore(racer: Transaction, latestFirst: readonly Transaction[]): Line[] {
+  const reads = ({ lines }: Transaction) => lines.some(({ text }) => /\bselect\b/i.test(text));
+  if (reads(racer)) return [];
+  const previous = latestFirst.find(
+    ({ connection, from }) => connection === racer.connection && from < racer.from,
+  );
+  return previous?.writes === false && reads(previous) ? previous.lines.slice(-1) : [];
 }
 
 /**
