@@ -2,5 +2,5 @@
 export type { Step } from './command/state.ts';
 export { findComposeFile } from './file/project.ts';
 export { ComposeError } from './findings.ts';
-export { readCompose, type Compose } from './read.ts';
+export { readCompose } from './read.ts';
 export { filesOf, fillPrograms, resolvePrograms, type Resolved } from './resolve.ts';

@@ -11,7 +11,7 @@ import { repositoryOf, standInFor, unsupportedIn } from './image/stand-ins.ts';
 import type { Options } from './image/server.ts';
 
 /** The keys of a program that hold no secrets, and so may stand in a saved scenario. */
-export interface Outline {
+interface Outline {
   /** A stand-in, or a command line. */
   readonly run: string;
   readonly count?: number;

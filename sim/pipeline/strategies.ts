@@ -42,7 +42,7 @@ export function checkStrategy({ scenario }: Subject, name: string): void {
   const isUnlimited = strategiesIgnoringModel.some((arm) => arm.name === name);
   if (scenario.allowed_faults === undefined || !isUnlimited) return;
   throw new UsageError(
-    `--strategy: ${name} chooses its own faults and cannot keep to a fault model; ` +
+    `--strategy: ${name} chooses its own faults and cannot follow a fault model; ` +
       'use timelines or aimed, or state no fault model',
   );
 }

@@ -1,3 +1,3 @@
 /** `schism try`: tests an existing service without a test or a rule. */
 export { tryService } from './try-service.ts';
-export type { Finding, Progress, Report, TryOptions } from './try-service.ts';
+export type { Progress, Report } from './try-service.ts';

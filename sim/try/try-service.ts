@@ -32,7 +32,7 @@ export interface Progress {
   onStep(step: string, run?: number): void;
 }
 
-export interface Finding {
+interface Finding {
   /** The id of the violated invariant. */
   readonly check: string;
   readonly message: string;

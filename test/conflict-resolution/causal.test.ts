@@ -30,7 +30,9 @@ test('a client that sticks to its replica never sees an older state (seeds 1 to 
 test('a client that uses any replica meets one that lacks what it has seen (seed 1)', () => {
   expect(violationOf('1', {})).toMatchObject({
     invariant: 'conflict-resolution/causal',
-    message: expect.stringMatching(/^n\d answers c\d, and lacks what c\d met of /) as string,
+    message: expect.stringMatching(
+      /^n\d answers c\d, but lacks updates of k\d that c\d has /,
+    ) as string,
   });
 });
 
@@ -47,5 +49,7 @@ test('an update that arrives before its cause is detected', () => {
     return monitor.afterEvent(world, node)?.message ?? null;
   };
   expect([update(0, 'x'), update(0, 'y')]).toEqual([null, null]);
-  expect(update(1, 'y')).toBe('n2 has update 1 of y by n1, and lacks what n1 knew of x then');
+  expect(update(1, 'y')).toBe(
+    'n2 has update 1 of y by n1, but lacks updates of x that n1 had at that time',
+  );
 });

@@ -85,7 +85,7 @@ export function serviceSchema(folder: string) {
   });
 }
 
-export type Keys = z.output<ReturnType<typeof serviceSchema>>;
+type Keys = z.output<ReturnType<typeof serviceSchema>>;
 
 export interface Service extends Keys {
   /** `file:line` of each key; that of the service itself is under ''. */

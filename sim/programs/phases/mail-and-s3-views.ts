@@ -10,7 +10,7 @@ export interface SmtpView {
   readonly to: (address: string) => Mail[];
 }
 
-export interface S3Object {
+interface S3Object {
   readonly body: Uint8Array;
   /** The body as UTF-8. */
   readonly text: string;

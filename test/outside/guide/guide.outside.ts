@@ -41,7 +41,9 @@ test('the first two fixes make that test pass', async () => {
 
 test('the rule finds the race, and passes after the last two fixes', async () => {
   project.write('users.sim.test.ts', blocks(page, 'ts')[0] ?? '');
-  expect(await project.run('npx --no vitest run users.sim', 1, env)).toMatch(/finally[^]*insert/);
+  expect(await project.run('npx --no vitest run users.sim', 1, env)).toMatch(
+    /insert into users[^]*Violation of finally\/passes/,
+  );
   fix(2);
   fix(3);
   expect(await project.run('npx --no vitest run users.sim', 0, env)).toContain('1 passed');

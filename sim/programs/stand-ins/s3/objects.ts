@@ -81,7 +81,7 @@ export function putObject(call: Call): Reply {
 }
 
 /** Returns start and exclusive end, or null for the whole object. S3 ignores a malformed range. */
-export function rangeOf(header: string | undefined, size: number): [number, number] | null {
+function rangeOf(header: string | undefined, size: number): [number, number] | null {
   const [, first = '', last = ''] = /^bytes=(\d*)-(\d*)$/.exec(header ?? '') ?? [];
   if (last === '' ? first === '' : Number(first) > Number(last)) return null;
   const start = first === '' ? Math.max(0, size - Number(last)) : Number(first);
