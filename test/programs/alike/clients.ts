@@ -168,6 +168,33 @@ export const clients: Cases = {
     say((await text(socket)).split('\r\n')[0]);
     await stop(server);
   },
+  async 'headersTimeout and requestTimeout end slow requests, and no others'(say) {
+    const limits = { headersTimeout: 400, requestTimeout: 800, connectionsCheckingInterval: 50 };
+    const server = http.createServer(limits, (request, response) => {
+      const answerMs = request.url === '/slow-answer' ? 1000 : 0;
+      request.resume().on('end', () => setTimeout(() => response.end(), answerMs));
+    });
+    await heard(server.listen(0, '127.0.0.1'), 'listening');
+    const { connect } = await import('node:net');
+    const statuses = async (first: string, later = '') => {
+      const socket = connect((server.address() as AddressInfo).port, '127.0.0.1');
+      socket.write(first);
+      if (later !== '') setTimeout(() => socket.write(later), 1000);
+      return (await text(socket)).match(/HTTP\/1.1 \d+/g);
+    };
+    const start = (path: string) => `POST ${path} HTTP/1.1\r\nHost: x\r\n`;
+    const close = 'Connection: close\r\n\r\n';
+    const all = [
+      statuses(''),
+      statuses(start('/')),
+      statuses(`${start('/')}Content-Length: 9\r\n\r\nhalf`),
+      statuses(start('/slow-answer') + close),
+      statuses(`${start('/')}\r\n`, start('/') + close),
+      statuses(`${start('/')}\r\n`, start('/')),
+    ];
+    say(await Promise.all(all));
+    await stop(server);
+  },
   async 'an early hint, a head and no content'(say) {
     const [server, port] = await serve((request, response) => {
       response.statusCode = request.method === 'HEAD' ? 200 : 204;

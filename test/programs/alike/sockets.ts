@@ -33,6 +33,17 @@ export const sockets: Cases = {
     say(client.bytesRead, client.bytesWritten, client.readyState, client.destroyed);
     await closed(server);
   },
+  async 'a client that is destroyed while it connects does not reset the server'(say) {
+    const errors: unknown[] = [];
+    const server = net.createServer((socket) => socket.resume().on('error', (e) => errors.push(e)));
+    const client = net.connect(await listening(server), '127.0.0.1');
+    await new Promise((resolve) => process.nextTick(resolve));
+    say(client.connecting);
+    client.destroy();
+    await pause(50);
+    say(errors.length);
+    await closed(server);
+  },
   async 'half of a connection stays open when it may'(say) {
     const server = net.createServer({ allowHalfOpen: true }, (socket) => {
       void text(socket).then((all) => {

@@ -1,11 +1,13 @@
 /** Node's real http over simulated sockets: only connections, agents and dates are ours. */
 import http, { type RequestOptions } from 'node:http';
 import https from 'node:https';
+import type { Duplex } from 'node:stream';
 import { inherits } from 'node:util';
 import { running } from '../../runtime.ts';
 import { makeListener, net, type Server as Listening, type Socket } from '../net/index.ts';
 import { overlay } from '../overlay.ts';
 import { secure, tls } from '../tls/index.ts';
+import { watchSlowRequests } from './slow-requests.ts';
 
 type Kind = 'http:' | 'https:';
 interface Internals {
@@ -93,6 +95,9 @@ function serverOf(isSecure: boolean): (...given: unknown[]) => http.Server {
       const chooses = 'ALPNCallback' in Object(asked);
       secure(server, { ...(!chooses && { ALPNProtocols: ['http/1.1'] }), ...(asked as object) });
     }
+    server.on(isSecure ? 'secureConnection' : 'connection', (socket: Duplex) =>
+      watchSlowRequests(server, socket),
+    );
     return server.on('listening', () => stopPolling(server));
   }
   Server.prototype = isSecure

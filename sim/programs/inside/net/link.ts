@@ -191,7 +191,9 @@ export class Link {
     this.isClosed = true;
     this.blocked = null;
     this.keepAlive?.stop();
-    if (isConnecting || this.inbox.hasUnread) this.reset();
+    // On the loopback interface, the kernel completes the handshake within connect().
+    const isHalfOpen = isConnecting && this.peer !== running().id;
+    if (isHalfOpen || this.inbox.hasUnread) this.reset();
     else this.finish();
     this.inbox.close();
     if (this.hasEnded) this.forget();
