@@ -67,7 +67,7 @@ function Cell({ row, sql, place }: { row: SqlRow; sql: SqlLog; place: string | u
       <button type="button" class="link" onClick={() => go(index)}>
         {summary ?? 'ends'}
       </button>
-      {names !== undefined && <b class="waits"> waits for a lock{names && ` of ${names}`}</b>}
+      {names !== undefined && <b class="waits"> waits for a lock{names && ` held by ${names}`}</b>}
       {outcome !== null && !isEcho && <span class={isError ? 'failed' : ''}> → {outcome}</span>}
       {summary !== null && place !== undefined && (
         <small class="quiet" title={place}>
