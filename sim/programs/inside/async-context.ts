@@ -1,7 +1,8 @@
 /**
- * node:async_hooks. Promises carry their context by themselves; our ticks, timers and sockets do
- * once a program has asked for one, because it costs each of them an object. Node's hooks serve the
- * whole process, so a program's hooks hear only that program, and end with it.
+ * node:async_hooks. Promises propagate their async context natively. Simulated nextTick callbacks,
+ * timers and sockets do so only after a program first uses a context, because it costs each of them
+ * an object. Node's hooks are global to the real process, so a program's hooks are filtered to that
+ * program and removed when it ends.
  */
 import hooks, { type HookCallbacks } from 'node:async_hooks';
 import { running, runtime } from '../runtime.ts';
@@ -10,18 +11,18 @@ import type { Running } from './running.ts';
 import type { Call } from './timer-queue.ts';
 import { setImmediate } from './timers.ts';
 
-/** What one process knows of async resources. */
+/** One simulated process's view of async resources. */
 class Tracker {
-  /** The host's ids depend on what ran before, so each process counts for itself. */
+  /** Maps the host's async ids, which depend on earlier runs, to ids of this process. */
   readonly ids = new Map<number, number>();
-  /** Set once the program looks at ids. */
+  /** Set once the program reads an async id. */
   isCounting = false;
   usesCarrier = false;
-  /** The storages that it has disabled and not used since. */
+  /** The storages that the program has disabled and not used since. */
   disabled: Set<object> | undefined;
   readonly enabled = new Set<HookCallbacks>();
   readonly topResource = {};
-  /** Sets a callback aside as if it had no context. */
+  /** The original `bound`, which schedules a callback without an async context. */
   readonly unbound: Running['bound'];
 
   constructor(it: Running) {
@@ -52,7 +53,7 @@ function guard(it: Running, call: Call): Call {
   };
 }
 
-/** A hook that hears only the current program. An error in it ends that program, not the host. */
+/** Wraps a hook so that it fires only for the current program. An error in it ends that program. */
 export function ownHook(hook: (...given: never[]) => unknown): Call {
   const it = running();
   it.own.changes++;
@@ -63,8 +64,8 @@ export function ownHook(hook: (...given: never[]) => unknown): Call {
 type Stores = ReadonlyMap<object, unknown>;
 
 /**
- * Node tells each enabled storage of every new promise, and hundreds of processes may be alive. So
- * one real storage carries the stores of all.
+ * Node notifies every enabled storage of every new promise, and hundreds of simulated processes may
+ * be alive. So a single real storage carries the stores of all of them.
  */
 const carrier = new hooks.AsyncLocalStorage<Stores | undefined>();
 let users = 0;
@@ -100,7 +101,7 @@ class AsyncLocalStorage<Store> {
         }
       });
     } finally {
-      // The call has entered the store of another storage, which outlasts this run.
+      // The callback called `enterWith` on another storage, and that must outlast this `run`.
       if (last !== inner) enter(new Map(last).set(this, outer?.get(this)));
     }
   }
@@ -125,7 +126,7 @@ function withStore(storage: object, store: unknown): Stores {
 }
 
 function enter(stores: Stores): void {
-  // Outside a bound callback this changes the host's resource, which all later turns share.
+  // Outside a bound callback this changes the host's resource, which later ticks share. So undo it.
   const it = running();
   const { bound } = it;
   it.bound = tracker().unbound;
@@ -141,7 +142,7 @@ class AsyncResource extends hooks.AsyncResource {
   override triggerAsyncId(): number {
     return tracker().ids.get(super.triggerAsyncId()) ?? 1;
   }
-  /** Other resources are destroyed by the garbage collector, which a program never sees at work. */
+  /** Only explicit destruction is reported, because programs never observe garbage collection. */
   override emitDestroy(): this {
     const known = running().own.modules.get('async_hooks') as Tracker | undefined;
     for (const { destroy } of known?.enabled ?? []) {
@@ -152,7 +153,7 @@ class AsyncResource extends hooks.AsyncResource {
 }
 
 function createHook(callbacks: HookCallbacks): hooks.AsyncHook {
-  // Checks the callbacks.
+  // Let Node validate the callbacks.
   hooks.createHook(callbacks);
   const known = counting();
   const relay = (name: 'before' | 'after' | 'promiseResolve') =>

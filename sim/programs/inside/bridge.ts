@@ -1,10 +1,10 @@
-/** What programs that know of the simulation say to it; see `../observe.ts`. */
+/** Implements the calls that programs and stand-ins make to the simulator; see `../observe.ts`. */
 import type { Plain } from '../../engine/index.ts';
 import { DOOR, type Door } from '../observe.ts';
 import { BRIDGE, type Bridge } from '../stand-ins/bridge.ts';
 import { asHost, running, runtime } from '../runtime.ts';
 
-/** Data as a trace can keep it; what is no data is refused where it is shown. */
+/** Converts a value to plain data for a trace. Throws at the call site if that is impossible. */
 export function plain(value: unknown, place: string, depth = 0): Plain {
   if (depth > 50) throw new TypeError(`${place} is too deep, or contains itself`);
   switch (typeof value) {
@@ -56,7 +56,7 @@ const door: Door = {
     try {
       world.note({ id, input: null, outcome, output: plain(output, 'the answer') });
     } catch (error) {
-      // The program would catch it as a failure of its call: whoever judges the answer complains.
+      // Do not throw: the program would mistake it for a failed operation. The checker reports it.
       world.note({ id, input: null, outcome, output: null, noData: (error as Error).message });
     }
   },

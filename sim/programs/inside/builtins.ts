@@ -1,4 +1,4 @@
-/** What belongs to one program alone: its process, its modules, its agents. */
+/** Creates the state that each program has for itself: its `process`, modules and HTTP agents. */
 import { EventEmitter } from 'node:events';
 import { Readable, Writable } from 'node:stream';
 import { running } from '../runtime.ts';
@@ -51,7 +51,7 @@ export function createBuiltins(it: Running): Builtins {
   };
 }
 
-/** Streams cost something, and few programs write to them by hand. */
+/** Creates a property on first use. Streams are expensive, and few programs use them directly. */
 function lazily(owner: object, name: string, make: () => unknown): void {
   Object.defineProperty(owner, name, {
     configurable: true,
@@ -68,7 +68,7 @@ function output(kind: Output): Writable {
   const stream = new Writable({
     decodeStrings: false,
     write(text: string | Uint8Array, _encoding, done) {
-      // A shared package may have kept this stream, and writes for whoever calls it.
+      // A shared package may have kept this stream, so print for the program that is running now.
       const all = typeof text === 'string' ? text : Buffer.from(text).toString();
       running().print(kind, all.replace(/\n$/, ''), all.endsWith('\n') ? '\n' : '');
       done();

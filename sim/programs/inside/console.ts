@@ -1,4 +1,4 @@
-/** `console`, one object for all programs: each has a console of Node's own behind it. */
+/** `console`: one object for all programs, which forwards to a separate Node console for each. */
 import { Console } from 'node:console';
 import type { Writable } from 'node:stream';
 import { running } from '../runtime.ts';
@@ -6,7 +6,9 @@ import { emitWarning } from './loop/warnings.ts';
 import { overlay, perProcess } from './overlay.ts';
 import type { Call } from './timer-queue.ts';
 
-/** Goes through `process.stdout` only once a program has it, and may have replaced its `write`. */
+/**
+ * Prints directly, unless the program has used `process.stdout` and may have replaced its `write`.
+ */
 const output = (kind: 'stdout' | 'stderr') => ({
   write(text: string): void {
     const it = running();

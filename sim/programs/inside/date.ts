@@ -1,9 +1,11 @@
-/** Date by the program's own wall clock, in UTC: every machine has a time zone of its own. */
+/**
+ * `Date` on the program's simulated wall clock. It uses UTC, so that the host's zone has no effect.
+ */
 import { runtime } from '../runtime.ts';
 
 const RealDate = Date;
 const { parse: realParse, UTC } = RealDate;
-/** Text that says its time zone, and dates alone, which are UTC by definition. */
+/** Strings with an explicit time zone, and date-only strings, which are UTC by definition. */
 const ZONED = /(?:Z|GMT|UTC|[+-]\d{2}:?\d{2}|\b[ECMP][SD]T)(?:\s*\([^)]*\))?\s*$/i;
 const DATE_ALONE = /^\s*[+-]?\d{4,6}(?:-\d{2}){0,2}\s*$/;
 
@@ -16,7 +18,7 @@ function parse(text: unknown): number {
   return Number.isNaN(zoned) ? realParse(value) : zoned;
 }
 
-/** The arguments of the real constructor that mean the same moment. */
+/** Converts constructor arguments to those that give the real `Date` the same instant. */
 function moment(given: readonly unknown[]): unknown[] {
   if (given.length === 0)
     return runtime.current === null ? [] : [Math.floor(runtime.current.now())];
@@ -33,7 +35,7 @@ function SimulatedDate(this: unknown, ...given: unknown[]): unknown {
 
 const prototype = RealDate.prototype as unknown as Record<string, (...given: unknown[]) => unknown>;
 
-/** Local time is UTC: each method does what its twin with UTC in its name does. */
+/** Makes local time equal UTC, by replacing each local method with its UTC counterpart. */
 function useUniversalTime(): void {
   const parts = ['FullYear', 'Month', 'Date', 'Day', 'Hours', 'Minutes', 'Seconds', 'Milliseconds'];
   for (const part of parts) {

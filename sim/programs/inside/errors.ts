@@ -1,6 +1,6 @@
 /**
- * Some objects of Node's own modules come from the host's realm: `instanceof` finds them all the
- * same. Stacks name the program's own frames only.
+ * Makes `instanceof` accept objects that Node's modules create in the host's realm, and limits
+ * stack traces to the program's own frames.
  */
 import { inspect } from 'node:util';
 import { running, runtime } from '../runtime.ts';
@@ -12,13 +12,13 @@ function recognize(Own: Class, test: (value: unknown) => boolean): void {
   Object.defineProperty(Own, Symbol.hasInstance, {
     configurable: true,
     value(this: unknown, value: unknown): boolean {
-      // Classes that extend it inherit this question, and have to ask for themselves.
+      // Subclasses inherit this method, but `test` must not apply to them.
       return ordinary.call(this as () => void, value) || (this === Own && test(value));
     },
   });
 }
 
-/** `host` has the host's classes, by the names that the realm has for its own. */
+/** `host` has the host realm's built-in classes, by name. */
 export function recognizeHostValues(host: Readonly<Record<string, Class>>): void {
   const own: Readonly<Record<string, Class>> = {
     Array,
@@ -35,7 +35,9 @@ export function recognizeHostValues(host: Readonly<Record<string, Class>>): void
   }
 }
 
-/** `Incarnation` then plays the turn again, in a process whose errors have their stacks. */
+/**
+ * Notes that a skipped stack was needed. `Incarnation` then repeats the tick with stacks enabled.
+ */
 function noteStackUse(): void {
   if (runtime.current?.stacks === 'skipped') runtime.current.stacks = 'missed';
 }
@@ -47,7 +49,7 @@ function frameText(frame: NodeJS.CallSite): string | null {
   const place = runtime.sourcePlace(file, frame.getLineNumber() ?? 1, frame.getColumnNumber() ?? 1);
   if (place === null) return null;
   const name = frame.getFunctionName();
-  // The bundler calls the function around a CommonJS file by the path of that file.
+  // The bundler names the wrapper function of a CommonJS file after the file's path.
   return name === null || /[\\/]/.test(name) ? place : `${name} (${place})`;
 }
 
@@ -66,7 +68,7 @@ function prepareStackTrace(error: unknown, frames: readonly NodeJS.CallSite[]): 
 type Prepare = typeof prepareStackTrace;
 const filtering = new WeakSet<Prepare>([prepareStackTrace]);
 
-/** `Error.prepareStackTrace`: a program may write its stacks itself, from its own frames. */
+/** `Error.prepareStackTrace`: a program may format stacks itself, but sees only its own frames. */
 export const getStackWriter = (): unknown => running().own.prepareStackTrace ?? prepareStackTrace;
 
 export function setStackWriter(given: Prepare | null | undefined): void {
@@ -82,7 +84,7 @@ export function setStackWriter(given: Prepare | null | undefined): void {
   running().own.prepareStackTrace = chosen === prepareStackTrace ? undefined : chosen;
 }
 
-/** What is told of something that was thrown, whatever it is. */
+/** Describes any thrown value for a report. */
 export function stackOf(error: unknown): string {
   if (typeof error !== 'object' || error === null) return String(error);
   return 'stack' in error ? String(error.stack) : inspect(error, { breakLength: Infinity });

@@ -1,4 +1,4 @@
-/** The names that every program finds without asking for them. */
+/** The global variables of programs. */
 import { runtime, running } from '../runtime.ts';
 import { SimulatedBlob, SimulatedFile } from './web/blob.ts';
 import { simulatedConsole } from './console.ts';
@@ -14,7 +14,7 @@ import { structuredClone } from './structured-clone.ts';
 import { clearImmediate, clearTimeout, setImmediate, setInterval, setTimeout } from './timers.ts';
 import { expectFunction } from './wrong-argument.ts';
 
-/** What a collector does is no input: nothing is ever seen to be collected. */
+/** Garbage collection is not deterministic, so programs never observe it. */
 class KeptRef<Kind> {
   readonly #value: Kind;
   constructor(value: Kind) {
@@ -32,7 +32,8 @@ class SilentRegistry {
 }
 
 /**
- * Compiling works on threads: here at once. Types of WebAssembly come with the web's, not Node's.
+ * Node compiles WebAssembly on threads. Here it is compiled synchronously. The types are declared
+ * here because they are part of the DOM types, not Node's.
  */
 interface Wasm {
   readonly Module: new (bytes: unknown) => object;
@@ -109,16 +110,18 @@ ofStreams.push('TextDecoderStream', 'CompressionStream', 'DecompressionStream');
 const ofClients = ['fetch', 'Headers', 'Request', 'Response', 'FormData', 'WebSocket'];
 ofClients.push('EventSource', 'CloseEvent', 'MessageEvent');
 
-/** Names that are looked up when somebody first uses them, and whence. */
+/** Globals that are loaded on first use, each with its loader. */
 const lateGlobals: ReadonlyMap<string, () => unknown> = new Map<string, () => unknown>([
   ...ofStreams.map((name) => [name, () => webStreams()[name as 'ReadableStream']] as const),
   ...ofClients.map((name) => [name, () => webClient()[name as 'Response']] as const),
 ]);
 
-/** Names that a program has put on its global object are its own; see `lend`. */
+/** The names of the globals that differ between programs; see `lend`. */
 const lent = new Set<string>();
 
-/** `globalThis.x = 1` is found as bare `x`: the realm's global object asks whose turn it is. */
+/**
+ * Makes `globalThis.x = 1` visible as bare `x`, through a getter that reads the current program.
+ */
 function lend(name: PropertyKey): void {
   if (typeof name !== 'string' || lent.has(name) || name in runtime.context) return;
   lent.add(name);
@@ -134,14 +137,14 @@ function lend(name: PropertyKey): void {
   });
 }
 
-/** A program may put its own `fetch` in the place of ours. */
+/** Lets a program replace a lazily loaded global, such as `fetch`. */
 export function lendLateGlobals(): void {
   for (const name of lateGlobals.keys()) lend(name);
 }
 
 const isOthers = (key: PropertyKey) => lent.has(key as string) && !lateGlobals.has(key as string);
 
-/** The realm's global object without what programs have put there. */
+/** The realm's global object, without the globals that programs have added. */
 const common: object = new Proxy(globalThis, {
   get: (realm, key): unknown => (key === 'globalThis' ? globalObject : Reflect.get(realm, key)),
   has: (realm, key) => !isOthers(key) && key in realm,
@@ -153,7 +156,7 @@ const common: object = new Proxy(globalThis, {
   },
 });
 
-/** The global object of the program that asks: its own names before those of the realm. */
+/** The current program's global object. Its own globals shadow those of the realm. */
 export const globalObject: object = overlay(common, {
   read: () => runtime.current?.own.globals,
   write(key) {

@@ -1,9 +1,11 @@
-/** Decides, occasion by occasion, when the machine of one process behaves harshly. */
+/** Decides when a machine shows a harsh but legal behaviour, such as splitting a write. */
 import type { MachineBehaviour, MachinePlan } from '../../scenario/index.ts';
 import { Machine } from './machine.ts';
 import type { World } from './part.ts';
 
-/** The behaviours of one host in one run: `true`, or the numbers of the only occasions. */
+/**
+ * One host's behaviours in a run: `true` for any occasion, or the numbers of the allowed occasions.
+ */
 export type HostPlan = Readonly<Partial<Record<MachineBehaviour, true | readonly number[]>>>;
 
 export function planFor(machine: MachinePlan, host: string): HostPlan {
@@ -18,7 +20,7 @@ export function planFor(machine: MachinePlan, host: string): HostPlan {
 export interface Occasion {
   /** An integer in [0, bound). */
   draw(bound: number): number;
-  /** Says what happened. The shrinker can keep or remove only occasions that were reported. */
+  /** Reports what happened. The shrinker can keep or remove only occasions that were reported. */
   report(text: string): void;
 }
 
@@ -40,8 +42,9 @@ export class Harsh {
   }
 
   /**
-   * Counts an occasion, and takes one in `odds`; null: behave mildly. Draws depend only on the
-   * seed and the occasion's number, so removing one occasion does not change the others.
+   * Counts an occasion for a behaviour, and selects it with probability 1/`odds`. Returns null if
+   * it is not selected. The random values depend only on the seed and the occasion's number, so
+   * removing one occasion does not change the others.
    */
   occasion(behaviour: MachineBehaviour, odds = 1): Occasion | null {
     const { process, counts } = this;

@@ -1,4 +1,4 @@
-/** Whether a program still waits for anything: Node ends a process that does not. */
+/** Whether anything keeps a program alive. Node exits when nothing does. */
 import type { Running } from './running.ts';
 
 interface Input {
@@ -6,7 +6,7 @@ interface Input {
   listenerCount(name: string): number;
 }
 
-/** Whoever reads its input waits for it, though nobody types. */
+/** Reading standard input keeps a process alive, even if no input ever arrives. */
 function reads({ own }: Running): boolean {
   const stdin = Object.getOwnPropertyDescriptor(own.process, 'stdin')?.value as Input | undefined;
   return (

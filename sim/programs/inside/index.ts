@@ -1,4 +1,6 @@
-/** The inside of the realm: evaluated once in its context, before any program. */
+/**
+ * The code that runs inside the realm. It is evaluated once in that context, before any program.
+ */
 import './errors.ts';
 import './date.ts';
 import './language.ts';
@@ -7,7 +9,7 @@ import './loop/then.ts';
 import { runtime } from '../runtime.ts';
 
 Math.random = () => (runtime.current === null ? 0.5 : runtime.current.random());
-// Node 20 gives these to its first realm only.
+// Node 20 defines these symbols only in its main realm.
 for (const name of ['dispose', 'asyncDispose']) {
   if (!(name in Symbol))
     Object.defineProperty(Symbol, name, { value: Symbol.for(`nodejs.${name}`) });

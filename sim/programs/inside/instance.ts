@@ -1,6 +1,7 @@
 /**
- * One life of one program: its clocks, its chance, what it has still to do, and how it ends. A turn
- * is an input and all that follows from it at the same moment: ticks, promises, immediates.
+ * One simulated process, from its start to its exit: its clocks, randomness and pending work. A
+ * tick is one input plus everything that it triggers at the same virtual time: nextTick callbacks,
+ * promises and immediates.
  */
 import { constants } from 'node:os';
 import type { NodeId, Plain } from '../../engine/index.ts';
@@ -17,7 +18,7 @@ import { EventLoop } from './loop/event-loop.ts';
 import { emit } from './process.ts';
 import { silentWorld, type End, type World } from './part.ts';
 
-/** Thrown by process.exit(): whatever catches it, the program has ended. */
+/** Thrown by process.exit(). The process has ended even if the program catches it. */
 const EXIT = Symbol('the process has ended');
 
 /** Signals that do not end a process. */
@@ -30,31 +31,31 @@ export class Instance extends EventLoop implements Running {
   /** Its machine's disk, with the page cache. */
   readonly disk: Disk;
   readonly syncs: Syncs = new Syncs(this);
-  /** The limit that it has passed, in words; null: none. */
+  /** A description of the resource limit that the process has exceeded, or null. */
   excess: string | null = null;
   stacks: Running['stacks'] = 'captured';
   private printed = 0;
   private lines = 0;
   isDiskFull = false;
-  /** What its disk answers at this moment; null: it works. */
+  /** The error that disk operations currently fail with, or null if the disk works. */
   diskError: 'ENOSPC' | 'EIO' | null = null;
   dns: Running['dns'] = null;
   readonly harsh: Harsh = new Harsh(this);
-  /** Sockets with something to say when the turn is over. */
+  /** The connections that have output to send at the end of this tick. */
   talkative: Running['talkative'] = [];
   readonly sockets = new Map<string, OpenSocket>();
   readonly servers = new Map<string, Listening>();
-  /** What else may keep it alive. */
+  /** Other handles that may keep the process alive. */
   readonly holding = new Set<Holding>();
-  /** Counts operations, connections and ports of this life. */
+  /** Counters for the operations, connections and ephemeral ports of this process. */
   operations = 0;
   connections = 0;
   ports = 40_000;
-  /** What belongs to this program alone. */
+  /** The state that this process shares with no other. */
   readonly own: Builtins;
   private shown: Readonly<Record<string, Plain>> = {};
   private woken = Infinity;
-  /** What the program's file itself has done: its top-level `await`s. */
+  /** The state of the main file's evaluation, including its top-level `await`s. */
   private main: 'not started' | 'running' | 'over' = 'not started';
   private hasSaidGoodbye = false;
 
@@ -67,12 +68,12 @@ export class Instance extends EventLoop implements Running {
     this.own = createBuiltins(this);
   }
 
-  /** The turn is over: what sockets have gathered leaves. No code of the program runs for it. */
+  /** Sends the sockets' buffered output at the end of a tick. This runs no program code. */
   flush(): void {
     for (const link of this.talkative.splice(0)) link.flush();
   }
 
-  /** Tells the world when to wake this program, if that has changed. */
+  /** Schedules the next wake-up with the simulator, if its time has changed. */
   plan(): void {
     if (this.end !== null) return;
     const { next } = this.timers;
@@ -80,12 +81,12 @@ export class Instance extends EventLoop implements Running {
     this.woken = next;
     this.world.wake(next);
   }
-  /** The world has woken it: the next plan is told again. */
+  /** Called on a wake-up, so that the next `plan` schedules a new one. */
   woke(): void {
     this.woken = Infinity;
   }
 
-  /** What ends a process in Node ends this one: exit(), or an error that nobody caught. */
+  /** Handles an uncaught error as Node does: calls the handlers, or ends the process. */
   fail(error: unknown, origin = 'uncaughtException'): void {
     if (this.end !== null) return;
     try {
@@ -101,7 +102,7 @@ export class Instance extends EventLoop implements Running {
     captureUncaught?.(error);
     return captureUncaught !== null || emit('uncaughtException', error, origin);
   }
-  /** A rejected promise has no handler, and ticks and microtasks have run out. */
+  /** Called if a rejected promise has no handler after all nextTick callbacks and microtasks. */
   rejected(reason: unknown, promise: unknown): void {
     this.nextTick(() => {
       if (!emit('unhandledRejection', reason, promise)) this.fail(reason, 'unhandledRejection');
@@ -112,7 +113,9 @@ export class Instance extends EventLoop implements Running {
     this.finish({ code });
     throw EXIT;
   }
-  /** Past a limit the program ends at once and unheard, and its run with it. */
+  /**
+   * If a limit is exceeded, ends the process and its run at once, without calling `exit` listeners.
+   */
   checkLimit(limit: Limit, amount: number): void {
     if (amount <= limits[limit].most) return;
     this.excess ??= limits[limit].words;
@@ -125,7 +128,7 @@ export class Instance extends EventLoop implements Running {
     if (stream === 'stdout' && this.startOptions.isPiped === true) this.world.pipe?.(text + end);
     else this.world.print(stream, text);
   }
-  /** The program ends by itself, and hears of it. */
+  /** Ends the process from within, and calls its `exit` listeners. */
   finish(end: End): void {
     if (this.end !== null) return;
     const { process } = this.own;
@@ -141,7 +144,9 @@ export class Instance extends EventLoop implements Running {
     const isRefused = refused !== null && end.error?.includes(refused) === true;
     this.hangUp({ ...end, code: Number(process.exitCode ?? 0), ...(isRefused && { refused }) });
   }
-  /** An `exit` listener has thrown. An exit code that the program has chosen stays. */
+  /**
+   * Handles an error thrown by an `exit` listener. An exit code that the program has set is kept.
+   */
   private failInExit(end: End, error: unknown): End {
     const { process } = this.own;
     try {
@@ -153,7 +158,7 @@ export class Instance extends EventLoop implements Running {
     this.world.print('stderr', stackOf(error));
     return end;
   }
-  /** The process is gone; the machine lives on, and closes its connections. */
+  /** Ends the process. The machine stays up, so its kernel closes the process's connections. */
   hangUp(end: End): void {
     if (this.end !== null) return;
     for (const socket of this.sockets.values()) socket.link.hangUp();
@@ -161,11 +166,11 @@ export class Instance extends EventLoop implements Running {
     const { world } = this;
     this.dispose();
     world.ended(end);
-    // Promises that were under way still settle: nobody hears of them.
+    // Pending promises still settle, but must have no effect on the simulation.
     this.world = silentWorld;
   }
 
-  /** Runs the program's file from its top. */
+  /** Evaluates the program's main file. */
   start(): void {
     this.started = this.wall;
     this.startedSteady = this.steady;
@@ -180,14 +185,14 @@ export class Instance extends EventLoop implements Running {
   protected get isWaiting(): boolean {
     return isWaiting(this);
   }
-  /** Whether it waits for nothing any more. */
+  /** Whether the event loop has nothing left to do. */
   get isDone(): boolean {
     if (this.end !== null || this.main === 'not started' || this.isBusy) return false;
     const isDone = !this.isWaiting && !this.hasImmediates;
     if (!isDone) this.hasSaidGoodbye = false;
     return isDone;
   }
-  /** Ends it as Node does: who listens for `beforeExit` may find something else to do. */
+  /** Exits as Node does when its event loop is empty. A `beforeExit` listener may add more work. */
   leave(): void {
     const { exitCode } = this.own.process;
     if (!this.hasSaidGoodbye) {
@@ -198,7 +203,7 @@ export class Instance extends EventLoop implements Running {
     if (!isOver) this.world.print('stderr', 'Warning: Detected unsettled top-level await');
     this.finish({ code: Number(exitCode ?? (isOver ? 0 : 13)), isDone: true });
   }
-  /** A signal ends a process that does not listen for it. */
+  /** Delivers a signal. Most signals end a process that has no listener for them. */
   signal(name: string): void {
     const number = constants.signals[name as 'SIGTERM'];
     if (name !== 'SIGKILL' && (this.own.events.emit(name, name, number) || HARMLESS.test(name)))
@@ -206,13 +211,13 @@ export class Instance extends EventLoop implements Running {
     this.hangUp({ code: 128 + number });
   }
 
-  /** What is shown stays until something else is shown under the same name. */
+  /** An observed value stays until another value is observed under the same name. */
   observe(view: Readonly<Record<string, Plain>>): void {
     this.shown = Object.freeze({ ...this.shown, ...view });
     this.world.observe(this.shown);
   }
 
-  /** Frees what would keep it alive: native parsers of http do. */
+  /** Releases what would prevent garbage collection, such as the native HTTP parsers. */
   dispose(): void {
     this.end ??= { code: 0 };
     this.dropQueues();

@@ -1,9 +1,9 @@
-/** Language and time zone: every machine has its own; simulated ones speak en-US, in UTC. */
+/** Fixes the locale to en-US and the time zone to UTC, so that runs do not depend on the host. */
 
 const LANGUAGE = 'en-US';
 type Method = (this: unknown, ...given: unknown[]) => unknown;
 
-/** Each class of Intl begins with that language when none is named, and dates with UTC. */
+/** Makes these the defaults of every Intl class. */
 function settleIntl(): void {
   const table = Intl as unknown as Record<
     string,
@@ -28,7 +28,7 @@ function settleIntl(): void {
   }
 }
 
-/** A method whose first argument is a language; dates take a time zone with the second. */
+/** Sets the defaults of a method whose arguments are a locale and options. */
 function settle(owner: object, name: string, options?: object): void {
   const methods = owner as Record<string, Method>;
   const real = methods[name] as Method;

@@ -1,4 +1,4 @@
-/** What one life of a program may use; docs/programs.md states the same. See also `../limits/`. */
+/** The resource limits of one process, as listed in docs/programs.md. See also `../limits/`. */
 const MB = 1024 * 1024;
 
 export const limits = {

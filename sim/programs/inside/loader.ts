@@ -1,4 +1,6 @@
-/** `require` and `import.meta`: each file is evaluated once in a life, or once for all lives. */
+/**
+ * `require` and `import.meta`. A file is evaluated once per process, or only once if it is shared.
+ */
 import { posix } from 'node:path';
 import { running, runtime } from '../runtime.ts';
 import { findSubstitute, guardDriver, packageAt } from './packages/index.ts';
@@ -7,7 +9,7 @@ import { refusal } from './refusal.ts';
 import type { Module, Shared, Source } from './running.ts';
 
 let builtin: (name: string) => unknown = () => undefined;
-/** Says who knows the modules of Node. */
+/** Registers the function that finds Node's built-in modules. */
 export function nameBuiltins(find: typeof builtin): void {
   builtin = find;
 }
@@ -21,7 +23,7 @@ export function lookupPaths(folder: string): string[] {
   return above === folder ? own : [...own, ...lookupPaths(above)];
 }
 
-/** What the code of one file is given; converted code knows it as `__loader`. */
+/** The module functions of one file. Converted code refers to this object as `__loader`. */
 export class Loader {
   private readonly place: string;
   private ownMeta: object | undefined;
@@ -54,13 +56,13 @@ export class Loader {
     const exports = this.import(given) as object;
     return namespaces.has(exports) ? exports : { ...exports, default: exports };
   }
-  /** The `Function` constructor, with an `import()` that loads as this file does. */
+  /** The `Function` constructor, with an `import()` that resolves relative to this file. */
   get Function(): (...texts: string[]) => unknown {
     const importLater = (name: unknown) => this.importLater(name);
     return function (...texts) {
       const body = texts.pop()?.replaceAll(/\bimport\(/g, '__import(');
       const source = `return function anonymous(${texts.join()}) {\n${body}\n}`;
-      // oxlint-disable-next-line no-implied-eval -- the program has asked for this
+      // oxlint-disable-next-line no-implied-eval -- the program itself called Function
       return (Function('__import', source) as (load: unknown) => unknown)(importLater);
     };
   }
@@ -102,7 +104,7 @@ const resolveAt = (name: string, place: string): Source | null =>
 
 let isAskingHook = false;
 
-/** Looks in NODE_PATH, and then asks the hook that packages such as module-alias install. */
+/** Looks in NODE_PATH, and then calls the hook that packages such as module-alias install. */
 function findAlias(name: string, place: string): Source | null {
   if (/^[./]/.test(name) || isAskingHook) return null;
   const { NODE_PATH } = running().own.process['env'] as NodeJS.ProcessEnv;
@@ -129,7 +131,7 @@ function addOnName(file: string, parent: string): string {
   return (isPlatformBuild ? null : owner) ?? packageAt(parent) ?? posix.basename(file);
 }
 
-/** The exports of a file, for which the file at `parent` asks. */
+/** Returns the exports of a file, and evaluates it if necessary. `parent` is the importing file. */
 export function load(source: Source, parent: string): unknown {
   const substitute = findSubstitute(source);
   if (substitute !== undefined) return substitute;
@@ -140,7 +142,7 @@ export function load(source: Source, parent: string): unknown {
   const { files, isLoadingPackage, refusals } = owner.own;
   if (!files.has(source)) {
     const work = () => void evaluate(source, parent);
-    // No life may notice that it is the first to ask for a shared file.
+    // A shared file is evaluated in the keeper, so that no process can tell that it was the first.
     runtime.current = owner;
     owner.own.isLoadingPackage = source.package !== null;
     try {
@@ -151,7 +153,7 @@ export function load(source: Source, parent: string): unknown {
       files.delete(source);
       if (source.package === null || isLoadingPackage || owner.own.refusals === refusals)
         throw error;
-      // The package has failed after a refusal, which its own error may not mention.
+      // The package failed after using an unsupported feature, which its own error may not mention.
       runtime.current = it;
       owner.own.isLoadingPackage = false;
       throw refusal(owner.own.refused ?? '');
@@ -165,7 +167,7 @@ export function load(source: Source, parent: string): unknown {
   return exports;
 }
 
-/** Runs a file from its top; the main one has no parent, and may answer a promise. */
+/** Evaluates a file. The main file has no parent, and may return a promise. */
 export function evaluate(source: Source, parent: string | null): unknown {
   const { own } = running();
   const { place } = source;

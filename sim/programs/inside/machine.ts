@@ -1,12 +1,14 @@
-/** What a program has from its machine: two clocks, and chance by a seed. */
+/** A program's two clocks and its seeded random number generator. */
 
-/** After so many looks at the clock in one turn time creeps on: a loop that waits for it ends. */
+/**
+ * After this many clock reads in one tick, each read advances time, so that busy-wait loops end.
+ */
 const LOOKS = 10_000;
 
 export class Machine {
   /** Milliseconds since 1970 on the wall clock, which may jump. */
   wall = 0;
-  /** Milliseconds on the clock that only goes forward: timers and performance.now(). */
+  /** Milliseconds on the monotonic clock, which timers and performance.now() use. */
   steady = 0;
   started = 0;
   startedSteady = 0;

@@ -1,18 +1,18 @@
-/** Objects that all programs have in common, though what one changes on them only that one sees. */
+/** Objects that all programs share, but where each program sees only its own changes. */
 import { running, runtime } from '../runtime.ts';
 import { advise } from './refusal.ts';
 
 type Table = Record<PropertyKey, unknown>;
 interface Changes {
-  /** Those of the program that asks; undefined: it has none. */
+  /** Returns the current program's changes, or undefined if it has made none. */
   read(): Table | undefined;
   write(key: PropertyKey): Table;
 }
 
 const overlays = new WeakSet();
 
-// A proxy may not call fixed what differs from one caller to the next, and a change to a shared
-// object has to be taken back after each turn.
+// Properties of shared objects must stay configurable. A proxy cannot report a property as fixed if
+// it differs between callers, and changes to shared objects are undone after each tick.
 const { defineProperty, defineProperties, getOwnPropertyDescriptor } = Object;
 const isRemovable = (owner: object, key: PropertyKey) =>
   overlays.has(owner) ||
@@ -77,7 +77,7 @@ export function overlay<Kind extends object>(common: Kind, changes = changesOf(c
   return proxy;
 }
 
-/** State of a shared module that each process has for itself, made on first use. */
+/** Per-process state of a shared module, created on first use. */
 export function perProcess<State>(name: string, make: () => State): State {
   const { modules } = running().own;
   if (!modules.has(name)) modules.set(name, make());

@@ -1,45 +1,45 @@
-/** What travels between two programs: parts of connections, as plain data. */
+/** The plain data that programs exchange with each other and with the simulator. */
 import type { LogEvent, NodeId, Plain } from '../../engine/index.ts';
 import type { Disk } from '../disk/disk.ts';
 import type { Note, Report } from '../operations.ts';
 
-/** The first thing that a connection says: to which port, and from which. */
+/** The SYN of a connection, with its destination and source ports. */
 export type Opening = {
   readonly port: number | string;
   readonly from: number;
-  /** The loopback address that it goes to; absent: the address of the receiving node. */
+  /** The loopback address of the destination. If absent, it is the receiving node's address. */
   readonly to?: string;
   /** The kernel has completed the handshake while the process was paused. */
   readonly isAccepted?: boolean;
 };
 
-/** Bytes as latin1 text; `null`: no more will come; an opening; `true`: it is accepted. */
+/** Bytes as latin1 text, `null` for FIN, an `Opening` for SYN, or `true` for SYN-ACK. */
 export type Item = string | null | Opening | true;
 
-/** All that one end of a connection says in one turn. */
+/** Everything that one end of a connection sends in one tick, comparable to a TCP segment. */
 export type Part = {
-  /** Names the connection; `up` is true from the end that opened it. */
+  /** Identifies the connection. `up` is true if the sender is the end that opened it. */
   readonly key: string;
   readonly up: boolean;
-  /** The connection is torn down: nothing else in this part counts. */
+  /** The connection is reset, and the rest of this part is ignored. */
   readonly reset?: boolean;
-  /** With `reset`: the receiver's own kernel has given up. */
+  /** With `reset`: the receiver's own kernel has timed out. */
   readonly hasTimedOut?: boolean;
-  /** When the sender's next part is due; absent or Infinity: none is in flight. */
+  /** The time until the sender's next part arrives. Absent or Infinity if none is in flight. */
   readonly nextInMs?: number;
   readonly items: readonly Item[];
-  /** How many bytes of the other direction have been read so far. */
+  /** How many bytes the sender of this part has read so far. */
   readonly got: number;
 };
 
-/** In the place of `got`: keep-alive asks whether the other end is still there. */
+/** A value of `got` that marks a keep-alive probe. */
 export const PROBE = -1;
 
-/** Whether a kernel that does not know the connection answers this part with a reset. */
+/** Whether a kernel that does not know the connection responds to this part with a reset. */
 export const needsReset = ({ items, got }: Pick<Part, 'items' | 'got'>): boolean =>
   got === PROBE || items.some((item) => item !== null);
 
-/** A datagram: may be lost, doubled and overtaken. */
+/** A datagram, which may be lost, duplicated or reordered. */
 export type Datagram = {
   readonly port: number;
   readonly from: number;
@@ -48,14 +48,14 @@ export type Datagram = {
   readonly data: string;
 };
 
-/** How a program ended: its exit code, and the error if it was one. */
+/** How a process ended: its exit code, and the error that caused the exit, if any. */
 export interface End {
   readonly code: number;
-  /** The stack of the error that nobody caught. */
+  /** The stack of the uncaught error. */
   readonly error?: string;
-  /** The error is this refusal of the simulation's, and no bug of the program. */
+  /** Set if the error reports a feature that is not simulated, and not a bug in the program. */
   readonly refused?: string;
-  /** It had nothing left to do. */
+  /** The process exited because its event loop was empty. */
   readonly isDone?: true;
 }
 
@@ -66,31 +66,32 @@ export type HarshReport = {
   readonly text: string;
 };
 
-/** What the world offers to one program. */
+/** The interface from a program to the simulator. */
 export interface World {
   send(to: NodeId, part: Part): void;
   sendDatagram(to: NodeId, datagram: Datagram): void;
-  /** The earliest moment of the steady clock at which the program wants to run again. */
+  /** Sets the monotonic time at which the program must run next. */
   wake(at: number): void;
   print(stream: 'stdout' | 'stderr', text: string): void;
-  /** Its standard output, byte for byte, where `StartOptions.isPiped`. */
+  /** Receives standard output byte for byte, if `StartOptions.isPiped` is set. */
   pipe?(text: string): void;
   ended(end: End): void;
   observe(view: Readonly<Record<string, Plain>>): void;
-  /** The program did something as a client of others. */
+  /** Records a client operation in the history. */
   note(note: Note): void;
   report?(report: Report): void;
   reportHarsh(report: HarshReport): void;
   /** A stand-in adds a structured event to the trace. */
   log(event: LogEvent): void;
   /**
-   * A sync begins, and leaves the disk as `synced`. If the program has to wait for it, `waiting` is
-   * the disk until then, and nothing that the program sends later may leave before.
+   * Starts a sync, after which the disk is `synced`. If the program has to wait for the sync,
+   * `waiting` is the disk until then, and the program's later messages are held until the sync
+   * ends.
    */
   persist(synced: Disk, waiting: Disk | null): void;
 }
 
-/** A world in which nothing happens: for packages that are evaluated, and for inputs told again. */
+/** A world that ignores all outputs, for evaluating shared packages and for replaying inputs. */
 export const silentWorld: World = {
   send() {},
   sendDatagram() {},

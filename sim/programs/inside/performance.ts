@@ -1,4 +1,4 @@
-/** `performance` and its observers, by the program's steady clock. */
+/** `performance` and its observers, on the program's monotonic clock. */
 import { running } from '../runtime.ts';
 import { perProcess } from './overlay.ts';
 import { structuredClone } from './structured-clone.ts';
@@ -170,7 +170,7 @@ export const performance = Object.defineProperty(
     getEntries: () => recorded().getEntries(),
     getEntriesByName: (name: string, type?: string) => recorded().getEntriesByName(name, type),
     getEntriesByType: (type: string) => recorded().getEntriesByType(type),
-    // `resource` is no supported type of entry.
+    // Entries of the type `resource` are not supported.
     clearResourceTimings() {},
     setResourceTimingBufferSize() {},
     markResourceTiming() {},

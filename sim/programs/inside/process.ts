@@ -1,6 +1,6 @@
 /**
- * `process`, one object for everybody: what is alike for all programs stands here, all else is
- * looked up with the one that asks. So packages that several programs share find the right one.
+ * `process`: one object for all programs. Members that are the same for all are defined here, and
+ * the others are looked up in the current program. This lets shared packages see the right process.
  */
 import { EventEmitter } from 'node:events';
 import type * as Fs from 'node:fs';
@@ -56,7 +56,7 @@ function chdir(directory: string): void {
   own().cwd = fs.realpathSync(path);
 }
 
-/** A program may signal itself; it knows no other process. */
+/** A program can signal only itself, because its machine has no other processes. */
 function kill(pid: unknown, signal: string | number = 'SIGTERM'): true {
   if (!Number.isInteger(Number(pid ?? NaN))) throw wrongType('pid', 'of type number', pid);
   const [name] = Object.entries(constants.signals).find((one) => one.includes(signal)) ?? [];
@@ -119,7 +119,7 @@ usage.push('unsharedStackSize', 'minorPageFault', 'majorPageFault', 'swappedOut'
 usage.push('fsWrite', 'ipcSent', 'ipcReceived', 'signalsCount', 'voluntaryContextSwitches');
 usage.push('involuntaryContextSwitches');
 
-/** The same on every Node: packages choose their ways by it. The oldest that runs Schism. */
+/** The oldest Node that Schism supports. It is fixed, because packages choose code paths by it. */
 const VERSION = '20.19.0';
 
 const common: Record<PropertyKey, unknown> = {
@@ -144,7 +144,7 @@ const common: Record<PropertyKey, unknown> = {
     tls: true,
     cached_builtins: true,
     require_module: true,
-    // As in Node 22: plugin loaders ask this before they import a .ts file.
+    // As in Node 22. Plugin loaders check this before they import a .ts file.
     typescript: 'transform',
   },
   debugPort: 9229,
@@ -196,7 +196,7 @@ const common: Record<PropertyKey, unknown> = {
   availableMemory: () => 1e9,
   getActiveResourcesInfo: activeResources,
   emitWarning,
-  // Packages try this one, and do without.
+  // Some packages try this, and fall back if it throws.
   binding() {
     throw quietRefusal('process.binding is not simulated: use the modules of Node');
   },
@@ -227,7 +227,7 @@ const common: Record<PropertyKey, unknown> = {
   setegid: (id: unknown) => void (identity().egid = idOf(id)),
   setgroups: (ids: unknown[]) => void (identity().groups = ids.map(idOf)),
   initgroups: (_user: unknown, id: unknown) => void (identity().groups = [idOf(id)]),
-  // Object.entries passes over symbols, and without this one packages believe to be in a browser.
+  // Without this tag, some packages assume that they run in a browser.
   [Symbol.toStringTag]: 'process',
 };
 
@@ -250,11 +250,11 @@ export const simulatedProcess: object = overlay(common, {
   write: () => own().process,
 });
 
-/** Makes the modules of Node known to `process.getBuiltinModule`. */
+/** Registers the function behind `process.getBuiltinModule`. */
 export function nameModules(find: (name: string) => unknown): void {
   common['getBuiltinModule'] = find;
 }
 
-/** By `process.emit`, which packages replace to hear of the end. */
+/** Emits through `process.emit`, which some packages replace to detect the exit. */
 export const emit = (event: string, ...given: unknown[]): boolean =>
   (simulatedProcess as Builtins['process']).emit(event, ...given);

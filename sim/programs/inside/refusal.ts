@@ -1,7 +1,9 @@
-/** What the simulation cannot do is printed, too: packages catch errors and keep them secret. */
+/**
+ * Errors for features that are not simulated. They are also printed, since packages swallow errors.
+ */
 import { running } from '../runtime.ts';
 
-/** Prints a sentence once in each life. */
+/** Prints a message at most once per process. */
 export function advise(sentence: string): void {
   const { own, world } = running();
   if (own.modules.has(sentence)) return;
@@ -10,12 +12,12 @@ export function advise(sentence: string): void {
 }
 
 export function refusal(sentence: string): Error {
-  // While they load, packages try what they can do without: a native add-on, for one.
+  // Stay quiet while a package loads: it may only be probing for a feature, such as an add-on.
   if (!running().own.isLoadingPackage) advise(sentence);
   return quietRefusal(sentence);
 }
 
-/** The run is inconclusive, unless a package that is loading catches this error. */
+/** Makes the run inconclusive, unless a package catches this error while it loads. */
 export function quietRefusal(sentence: string): Error {
   const { own } = running();
   own.refused = sentence;
@@ -24,7 +26,9 @@ export function quietRefusal(sentence: string): Error {
   return new Error(sentence);
 }
 
-/** Members that throw a refusal with their name. They can be extended as classes. */
+/**
+ * Creates functions that throw "not simulated" with their name. They can be extended as classes.
+ */
 export function refusing(owner: string, names: string, reason: string): Record<string, unknown> {
   const refuse = (name: string) =>
     function () {
@@ -33,7 +37,7 @@ export function refusing(owner: string, names: string, reason: string): Record<s
   return Object.fromEntries(names.split(' ').map((name) => [name, refuse(name)]));
 }
 
-/** Refuses the first of these options that is set. */
+/** Throws "not simulated" for the first of these options that is set. */
 export function refuseOptions(
   owner: string,
   options: unknown,

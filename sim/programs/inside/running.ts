@@ -1,4 +1,6 @@
-/** A running program as Node's modules see it. Types only: see instance.ts. */
+/**
+ * A running program as the simulated Node modules see it. Types only; instance.ts implements them.
+ */
 import type { DnsView, NodeId, OpenStream, Plain } from '../../engine/index.ts';
 import type { Disk } from '../disk/disk.ts';
 import type { Syncs } from '../disk/sync.ts';
@@ -12,7 +14,7 @@ import type { End, Part, World } from './part.ts';
 import type { Call, Immediate, Timers } from './timer-queue.ts';
 
 export interface Running extends Machine {
-  /** Whether its errors get their stacks. `missed`: they do not, and it has read one. */
+  /** Whether errors capture stacks. `missed`: they do not, but the program has read one. */
   stacks: 'captured' | 'skipped' | 'missed';
   readonly startOptions: StartOptions;
   readonly id: NodeId;
@@ -33,7 +35,7 @@ export interface Running extends Machine {
   operations: number;
   connections: number;
   ports: number;
-  /** Makes a callback run in the async context of this moment; `type` is for async hooks. */
+  /** Binds a callback to the current async context. `type` is the resource type for async hooks. */
   bound(call: Call, type?: string): Call;
   nextTick(call: Call, args: readonly unknown[]): void;
   step(): void;
@@ -49,7 +51,7 @@ export interface Running extends Machine {
   observe(view: Readonly<Record<string, Plain>>): void;
 }
 
-/** A socket in the table of its program. */
+/** A socket in a program's socket table. */
 export interface OpenSocket extends Holding {
   readonly destroyed: boolean;
   readonly link: {
@@ -62,15 +64,15 @@ export interface OpenSocket extends Holding {
   };
 }
 
-/** A server in the table of its program. */
+/** A server in a program's port table. */
 export interface Listening {
-  /** Whether the process stays alive for it; absent: yes. */
+  /** Whether the server keeps the process alive. The default is true. */
   holds?: boolean;
 }
 
 /** Names and addresses of all nodes. */
 export interface Hosts {
-  /** The address of a host name; null: nobody has it. */
+  /** The address of a host name, or null if it is unknown. */
   address(name: string): string | null;
   node(address: string): NodeId | null;
   /** The nodes of the programs that have this name, or have it among their `hosts`. */
@@ -82,11 +84,13 @@ export interface Hosts {
 export interface Forwarded {
   readonly node: NodeId;
   readonly port: number;
-  /** The target shares the developer's machine, so it may listen on its loopback only. */
+  /**
+   * The target stands for a service on the developer's machine, so it may listen on loopback only.
+   */
   readonly isLocal: boolean;
 }
 
-/** A compiled file: called once for each life, with what belongs to it. */
+/** A compiled file. It is called with its module's variables for each evaluation. */
 export type Program = (...given: unknown[]) => unknown;
 
 export interface StartOptions {
@@ -94,27 +98,27 @@ export interface StartOptions {
   readonly program: Program;
   /** A simulated service, not the user's code. */
   readonly isStandIn?: true;
-  /** Its standard output is read by the simulation, and is no log. */
+  /** The simulator reads its standard output as data, and not as a log. */
   readonly isPiped?: boolean;
-  /** Its files and packages; null: it has none. */
+  /** Its files and packages, or null if it has none. */
   readonly shared: Shared | null;
   readonly seed: number;
   /** How often its node has been restarted. */
   readonly incarnation?: number;
-  /** The harsh behaviours of its machine; absent: none. */
+  /** The harsh behaviours of its machine, if any. */
   readonly harsh?: HostPlan;
-  /** It is ready when it listens on this port; 0: on any. Absent: no one waits for that. */
+  /** The program is ready when it listens on this port (0 means any). If absent, nothing waits. */
   readonly readyPort?: number;
   readonly hosts: Hosts;
   readonly env: Readonly<Record<string, string>>;
   readonly args: readonly string[];
-  /** The program's own file as it sees it: /app/worker.ts */
+  /** The path of the main file as the program sees it: /app/worker.ts */
   readonly file: string;
   /** Its working directory; default /app. */
   readonly cwd?: string;
   /** What its disk holds when it starts. */
   readonly disk: Disk;
-  /** Folders of this machine in which its code lies, the program's own first. */
+  /** The host folders that contain its code, starting with the program's own. */
   readonly folders: readonly string[];
 }
 
@@ -122,9 +126,9 @@ export interface StartOptions {
 export interface Source {
   /** `/app/src/worker.ts` */
   readonly place: string;
-  /** The name of its package; null: it is in none. */
+  /** The name of its package, or null if it is not in one. */
   readonly package: string | null;
-  /** The simulator's own: it serves every life, whatever it does. */
+  /** The file is part of the simulator, and is always shared between processes. */
   readonly isOurs: boolean;
   /** Whether it was written as an ES module; known once it is compiled. */
   readonly isModern: boolean;
@@ -134,7 +138,7 @@ export interface Source {
 }
 
 export interface HashCall {
-  /** Null: list the exports. */
+  /** The export to call, or null to list the exports. */
   readonly name: string | null;
   readonly args: Uint8Array;
   /** Equal for calls with the same name and arguments. */
@@ -145,18 +149,18 @@ export interface HashCall {
 
 export interface Sources {
   readonly main: Source;
-  /** What `name` or `import:name` means in the file at a place; null: nothing. */
+  /** Resolves `name` or `import:name` from the file at `from`. Returns null if it is not found. */
   resolve(name: string, from: string): Source | null;
 }
 
-/** What all lives of a program have in common. */
+/** The state that all processes of a program share. */
 export interface Shared {
   readonly sources: Sources;
-  /** The life in which shared files are evaluated, and stay. */
+  /** The special process in which shared files are evaluated and kept. */
   keeper: Running | null;
   /** The names of the packages that are shared. */
   readonly packages: Set<string>;
-  /** Looks on while a file is evaluated. */
+  /** Wraps the evaluation of a file, to observe its side effects. */
   watch: ((source: Source, evaluate: () => void) => void) | null;
 }
 
@@ -169,7 +173,7 @@ export interface Module {
 export interface Builtins {
   /** Listeners of `process`. */
   readonly events: EventEmitter;
-  /** What `process` says of this program; a program may add to it. */
+  /** This program's own members of `process`. The program may add more. */
   readonly process: OwnProcess;
   cwd: string;
   /** Its contexts of node:vm, each with a microtask queue of its own. */
@@ -178,26 +182,26 @@ export interface Builtins {
   readonly agents: Map<string, unknown>;
   /** `globalThis.x = 1` */
   readonly globals: Record<PropertyKey, unknown>;
-  /** Modules that are made once for each program. */
+  /** Per-process state of the simulated modules, by name. */
   readonly modules: Map<string, unknown>;
-  /** The files that it has evaluated, and the first of them. */
+  /** The files that it has evaluated, and its main file. */
   readonly files: Map<Source, Module>;
   main: Module | undefined;
   isLoadingPackage: boolean;
-  /** The message of the last call that the simulation refused. */
+  /** The message of the last "not simulated" error. */
   refused: string | null;
   refusals: number;
-  /** The first one outside the loading of a package, where refusals only detect features. */
+  /** The first such message outside the loading of a package, where errors only detect features. */
   refusedInUse: string | null;
-  /** What it has put on modules of Node, and how often it changed anything that is overlaid. */
+  /** Its patches to Node's modules, and a counter of its changes to any overlaid object. */
   readonly patches: Map<object, Record<PropertyKey, unknown>>;
   changes: number;
   prepareStackTrace?: unknown;
-  /** How a stand-in answers the test. */
+  /** A stand-in's handlers for requests from the test. */
   handlers?: Handlers;
-  /** Sees each call of `fetch` of a client. */
+  /** Observes each `fetch` call of a test's client. */
   onFetch?: (response: Promise<{ readonly status: number }>) => void;
-  /** Takes out of Node's modules what would stay there after its end. */
+  /** Callbacks that remove its hooks from Node's real modules when it ends. */
   readonly releases: (() => void)[];
   /** The HTTP requests that it has not answered yet, and how many it has received in all. */
   received: { readonly id: number; readonly text: string; readonly response: ServerResponse }[];
@@ -209,8 +213,8 @@ export interface OwnProcess extends Record<PropertyKey, unknown> {
   exitCode: unknown;
 }
 
-/** Something open that may keep a process alive: a socket, a server, a port for messages. */
+/** A handle that may keep a process alive, such as a socket, a server or a message port. */
 export interface Holding {
-  /** False once it has been told to `unref()`. */
+  /** False after `unref()`. */
   readonly holds: boolean;
 }

@@ -1,6 +1,7 @@
-/** structuredClone with objects of the realm: the host's own would be of the host. */
+/**
+ * structuredClone that creates objects in the realm. Node's would create them in the host's realm.
+ */
 
-/** The host's classes that a program shares; their copies are left to the host. */
 type View = ArrayBufferView & { readonly constructor: new (buffer: ArrayBufferLike) => unknown };
 
 const errors: Readonly<Record<string, ErrorConstructor>> = {

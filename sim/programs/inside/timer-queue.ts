@@ -1,8 +1,8 @@
-/** Timers of one program, in the order in which they are due on its steady clock. */
+/** The timers of one program, ordered by when they are due on its monotonic clock. */
 
 export type Call = (...args: unknown[]) => unknown;
 
-/** The program whose timers they are. */
+/** The program that owns the timers. */
 interface Owner {
   readonly steady: number;
   readonly timers: Timers;
@@ -21,9 +21,9 @@ export class Timer {
   at = 0;
   /** Orders timers that are due at the same time. */
   order = 0;
-  /** Its index in the heap; -1: it is not set. */
+  /** Its index in the heap, or -1 if it is not scheduled. */
   index = -1;
-  /** Given out when a program first converts it to a number. */
+  /** Its numeric id, assigned when a program first converts it to a number. */
   number = 0;
   private isCleared = false;
   private keepsAlive = true;
@@ -85,11 +85,11 @@ export class Timers {
   constructor(owner: Owner) {
     this.owner = owner;
   }
-  /** When the next one is due; Infinity: none is. */
+  /** When the next timer is due, or Infinity if there is none. */
   get next(): number {
     return this.heap[0]?.at ?? Infinity;
   }
-  /** Whether one is left for which a process would stay alive. */
+  /** Whether any timer keeps the process alive. */
   get keepAlive(): boolean {
     return this.referenced > 0;
   }
@@ -100,7 +100,7 @@ export class Timers {
     this.add(timer);
     return timer;
   }
-  /** For what the machine does by itself, also within a millisecond. */
+  /** Sets an internal, unreferenced timer. Its delay may be less than a millisecond. */
   soon(call: Call, ms: number): void {
     this.add(new Timer(this.owner, call, ms, [], false).unref());
   }
@@ -143,7 +143,7 @@ export class Timers {
       this.numbers.get(Number(timer))?.close();
     }
   }
-  /** Takes out the first one that is due by now. */
+  /** Removes and returns the first timer that is due at `now`. */
   take(now: number): Timer | null {
     const [first] = this.heap;
     if (first === undefined || first.at > now) return null;

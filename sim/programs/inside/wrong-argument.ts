@@ -1,4 +1,4 @@
-/** What Node says when a function is given what it cannot take. */
+/** Errors for invalid arguments, with Node's messages and codes. */
 import { inspect } from 'node:util';
 
 function received(value: unknown): string {
@@ -14,7 +14,7 @@ function received(value: unknown): string {
 
 type Coded = Error & { readonly code: string };
 const named = <Kind extends Error>(error: Kind, code: string): Kind & Coded => {
-  // Shown in the stack, as Node does it, and not in the name.
+  // As in Node, the code appears in the stack but not in the name.
   error.stack = error.stack?.replace(error.name, `${error.name} [${code}]`) ?? '';
   return Object.assign(error, { code });
 };
@@ -25,7 +25,7 @@ const kindOf = (name: string) => (name.includes('.') ? 'property' : 'argument');
 export const coded = (code: string, message: string, Kind: ErrorConstructor = Error): Coded =>
   named(new Kind(message), code);
 
-/** `what` continues "must be": of type function, an instance of URL. */
+/** `what` completes "must be": "of type function", "an instance of URL". */
 export function wrongType(name: string, what: string, value: unknown): Coded {
   const sentence = `The "${name}" ${kindOf(name)} must be ${what}. ${received(value)}`;
   return named(new TypeError(sentence), 'ERR_INVALID_ARG_TYPE');

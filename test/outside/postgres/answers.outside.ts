@@ -1,4 +1,4 @@
-/** PGlite and the real Postgres are asked the same by `pg`, and answer the same. */
+/** PGlite and the real Postgres give the same results for the same queries from `pg`. */
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { Pool, type PoolClient, type QueryConfig } from 'pg';
@@ -64,7 +64,7 @@ describe('the stand-in for Postgres', () => {
   const stopping: (() => unknown)[] = [];
   const poolOf = (port: number) => {
     const pool = new Pool({ port, host: '127.0.0.1', user: 'postgres', max: 4 });
-    // `end` does not wait for its connections, which may still hear that the server stops.
+    // `end` does not wait for its connections, which may still get an error when the server stops.
     stopping.unshift(() => pool.on('error', () => {}).end());
     return pool;
   };
@@ -94,7 +94,7 @@ describe('the stand-in for Postgres', () => {
     for (const client of clients) client.release();
   });
 
-  test('undoes what a connection has left open, and others go on', async () => {
+  test('rolls back the transaction of a closed connection, and serves the others', async () => {
     await ours.query('CREATE TABLE draft AS SELECT 1 AS n');
     const client = await ours.connect();
     await client.query('BEGIN');

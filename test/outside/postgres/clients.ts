@@ -9,7 +9,7 @@ if (typeof installation === 'string') {
   console.warn(`Skipped, because ${installation}: apt-get install postgresql gcc`);
 }
 
-/** `ask(sql)` answers the values of the last result as text, or the code of the error. */
+/** `ask(sql)` returns the values of the last result as text, or the error code. */
 export const prelude = `
   import pg from ${JSON.stringify(createRequire(import.meta.url).resolve('pg'))};
   import { setTimeout as sleep } from 'node:timers/promises';
@@ -29,7 +29,7 @@ export const prelude = `
     return await work + ' after ' + Math.round((performance.now() - began) / 200) / 5 + ' s';
   }`;
 
-/** The program `app` beside the server `db`; `said` has what `app` printed. */
+/** Runs the program `app` against the server `db`. `said` has what `app` printed. */
 export async function runClient(
   text: string,
   options: object,

@@ -1,4 +1,4 @@
-/** The real server, if this machine has one: with a folder of its own, on a free port. */
+/** Starts the real server, if it is installed, in a temporary folder and on a free port. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chownSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
@@ -12,7 +12,7 @@ const root = '/usr/lib/postgresql';
 const [version] = existsSync(root) ? readdirSync(root) : [];
 export const isInstalled = version !== undefined;
 
-/** It refuses to run as root, so a root runs it as the user that its package has made. */
+/** Postgres refuses to run as root, so root runs it as the user `postgres`. */
 function owner(): { uid?: number; gid?: number } {
   if (process.getuid?.() !== 0) return {};
   const idOf = (option: string) =>

@@ -1,4 +1,4 @@
-/** Each fault of the real server is found in a wrong program, and passes in a right one. */
+/** Each fault of the real server exposes a buggy program, and a correct program passes. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** What Postgres does happens in virtual time, and repeats: in two versions of the server. */
+/** Postgres features run in virtual time and are deterministic, in two versions of the server. */
 import { describe, expect, test } from 'vitest';
 import { closeServers } from '../../../sim/programs/servers/states.ts';
 import { hasServer, runClient } from './clients.ts';
@@ -107,7 +107,7 @@ describe.skipIf(!hasServer).each(versions)('the real server %o', (version) => {
     expect(await said(text, { programs })).toEqual(['10 5', '0 0', '42P01 55006', 'dropped']);
   });
 
-  test('a busy run is the same on a new server, and another seed draws other values', async () => {
+  test('a busy run is the same on a new server, and another seed gives other values', async () => {
     const text = `
       const ask = await connect();
       await ask('CREATE EXTENSION "uuid-ossp"; CREATE EXTENSION pgcrypto');

@@ -1,4 +1,4 @@
-/** The real server stays inside its folder, leaves nothing behind, and names what is wrong. */
+/** The real server stays inside its folder, cleans up after itself, and reports clear errors. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
@@ -113,7 +113,7 @@ describe.skipIf(!hasServer)('the real server', () => {
     expect((await runClient(text, { extensions: ['pgstattuple'] })).said).toEqual(['ok']);
   });
 
-  test('blames no program that refers to the role which it connected as', async () => {
+  test('does not blame a program that refers to the role it connected as', async () => {
     const text = "log(await (await connect())('GRANT USAGE ON SCHEMA public TO app') || 'ok')";
     await expect(runClient(text, server)).rejects.toThrow('create it in the option "schema"');
     const schema = 'CREATE ROLE app LOGIN';
@@ -156,7 +156,7 @@ describe('the list of steps', () => {
     return calls;
   }
 
-  test('fails when a server does not repeat an answer', () => {
+  test('fails when a server gives another reply to the same step', () => {
     counting('unsteady', false);
     const first = takeStep('unsteady', 'db', null, step(1));
     takeStep('unsteady', 'db', first, step(2));
@@ -167,7 +167,7 @@ describe('the list of steps', () => {
     });
   });
 
-  test('answers known steps from memory, up to its limit', () => {
+  test('serves known steps from its cache, up to its limit', () => {
     const calls = counting('steady', true);
     for (const connection of [1, 1]) takeStep('steady', 'db', null, step(connection));
     expect(calls.taken).toBe(1);

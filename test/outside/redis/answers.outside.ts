@@ -1,4 +1,4 @@
-/** The stand-in and the real Redis are asked the same, and answer the same. */
+/** The stand-in and the real Redis give the same replies to the same commands. */
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { Redis } from 'ioredis';
@@ -17,7 +17,7 @@ import { isInstalled, startRealRedis } from './real-redis.ts';
 
 if (!isInstalled) console.warn('No redis-server here: apt-get install redis-server. Not compared.');
 
-describe.skipIf(!isInstalled)('beside the real Redis', () => {
+describe.skipIf(!isInstalled)('compared with the real Redis', () => {
   const standIn = start({ port: 0, save: '' });
   const stopping: (() => unknown)[] = [() => standIn.close()];
   const recorded: string[] = [];
@@ -47,7 +47,7 @@ describe.skipIf(!isInstalled)('beside the real Redis', () => {
     }
   });
 
-  test('its answers are those on record, which tests without it rely on', () => {
+  test('the real replies match the recording that other tests use', () => {
     expectGolden(recordName, recorded.join(''));
   });
 });

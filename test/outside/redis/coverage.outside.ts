@@ -7,7 +7,7 @@ import { isInstalled, startRealRedis } from './real-redis.ts';
 
 if (!isInstalled) console.warn('No redis-server here: apt-get install redis-server. Not compared.');
 
-describe.skipIf(!isInstalled)('beside the real Redis', () => {
+describe.skipIf(!isInstalled)('compared with the real Redis', () => {
   let commands: string[] = [];
   let settings: string[] = [];
   let reports: unknown[] = [];

@@ -100,7 +100,7 @@ class Stage {
       this.ports.set(name, await freePort());
       this.relays.set(name, startRelay(this.portOf(name), this.portOf(rest[0] ?? '')));
     } else if (relay !== undefined) relay.mode = name as Relay['mode'];
-    else throw new Error(`a script cannot say ${first}`);
+    else throw new Error(`unknown script command: ${first}`);
     return '';
   }
 

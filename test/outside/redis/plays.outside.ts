@@ -6,30 +6,37 @@ import { play } from './play.ts';
 import { isInstalled } from './real-redis.ts';
 import { ourRedis, ourSentinel, realRedis, realSentinel } from './servers.ts';
 
-if (!isInstalled) console.warn('No redis-server here: only the stand-ins are held to the record.');
+if (!isInstalled)
+  console.warn('No redis-server here: only the stand-ins are compared with the recording.');
 
 const name = 'redis-plays.txt';
 const scripts = [...readRecord(name)];
 const withSentinel = scripts.filter(([title]) => title.startsWith('Sentinel'));
 
-describe('the stand-ins reply as on record', () => {
+describe('the stand-ins reply as recorded', () => {
   test.concurrent.each(scripts)('%s', async (_title, script) => {
     expect(await play({ redis: ourRedis, sentinel: ourSentinel }, script)).toEqual(script);
   });
 });
 
 describe.skipIf(!isInstalled)('with the real servers', () => {
-  test('the record has their replies', async () => {
+  test('their replies match the recording', async () => {
     const real = { redis: realRedis, sentinel: realSentinel };
     const played = scripts.map(async ([title, script]) => format(title, await play(real, script)));
     expectGolden(name, (await Promise.all(played)).join(''));
   });
 
-  test.concurrent.each(withSentinel)('ours over real servers: %s', async (_title, script) => {
-    expect(await play({ redis: realRedis, sentinel: ourSentinel }, script)).toEqual(script);
-  });
+  test.concurrent.each(withSentinel)(
+    'our Sentinel with real servers: %s',
+    async (_title, script) => {
+      expect(await play({ redis: realRedis, sentinel: ourSentinel }, script)).toEqual(script);
+    },
+  );
 
-  test.concurrent.each(withSentinel)('the real one over ours: %s', async (_title, script) => {
-    expect(await play({ redis: ourRedis, sentinel: realSentinel }, script)).toEqual(script);
-  });
+  test.concurrent.each(withSentinel)(
+    'the real Sentinel with our servers: %s',
+    async (_title, script) => {
+      expect(await play({ redis: ourRedis, sentinel: realSentinel }, script)).toEqual(script);
+    },
+  );
 });

@@ -37,7 +37,7 @@ export const addresses: Cases = {
     beside.close();
     server.close();
   },
-  async 'every write has its callback'(say) {
+  async 'every write calls its callback'(say) {
     for (const how of ['destroyed', 'refused', 'destroyed early']) {
       const accepted: Socket[] = [];
       const server = net.createServer({ pauseOnConnect: true }, (one) => accepted.push(one));

@@ -1,8 +1,11 @@
-/** A small program that says what it sees: the same in Node and in the simulation. */
+/**
+ * A small program that prints what it observes. The output must be equal in Node and the
+ * simulation.
+ */
 export type Say = (...given: unknown[]) => void;
 export type Cases = Readonly<Record<string, (say: Say) => Promise<unknown> | void>>;
 
-/** Settles when an emitter emits, whatever else happens to it. */
+/** Resolves when the event is emitted. Unlike `events.once`, it ignores `error` events. */
 export const heard = (
   emitter: { once(name: string, call: (value?: unknown) => void): unknown },
   name: string,
@@ -10,7 +13,7 @@ export const heard = (
 
 export const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
 
-/** Says what `work` returns or throws. */
+/** Prints what `work` returns or throws. */
 export function told(say: Say, work: () => unknown): void {
   try {
     say(work());

@@ -56,7 +56,7 @@ export const clients: Cases = {
     agent.destroy();
     await stop(server);
   },
-  async 'an answer that is cut off'(say) {
+  async 'a truncated response'(say) {
     const [server, port] = await serve((request, response) => {
       if (request.url === '/none') request.socket.destroy();
       else {
@@ -120,7 +120,7 @@ export const clients: Cases = {
     say(moved.redirected, moved.url === `${base}/new`, moved.ok, await moved.text());
     await stop(server);
   },
-  async 'requests and responses are read beside their clones'(say) {
+  async 'requests and responses can be read after cloning'(say) {
     const request = new Request('http://a/', { method: 'POST', body: 'body' });
     say(await request.clone().text(), await request.text(), request.bodyUsed);
     await request.text().catch((error: Error) => say(error.name));
@@ -131,7 +131,7 @@ export const clients: Cases = {
     const form = await new Response(new URLSearchParams({ a: '1' })).formData();
     say(form.get('a'));
   },
-  async 'fetch tells why it failed'(say) {
+  async 'fetch reports why it failed'(say) {
     const [server, port] = await serve(() => {});
     await stop(server);
     await fetch(`http://127.0.0.1:${port}`).catch((error: Error) => {
@@ -160,7 +160,7 @@ export const clients: Cases = {
     });
     await stop(server);
   },
-  async 'a server answers nonsense by itself'(say) {
+  async 'a server rejects a malformed request itself'(say) {
     const [server, port] = await serve((_request, response) => response.end());
     const { connect } = await import('node:net');
     const socket = connect(port, '127.0.0.1');
@@ -195,7 +195,7 @@ export const clients: Cases = {
     say(await Promise.all(all));
     await stop(server);
   },
-  async 'an early hint, a head and no content'(say) {
+  async 'HEAD and 204 responses have no body'(say) {
     const [server, port] = await serve((request, response) => {
       response.statusCode = request.method === 'HEAD' ? 200 : 204;
       response.setHeader('content-length', 0);

@@ -1,4 +1,4 @@
-/** HTTP/2: what streams and sessions tell, at both ends. */
+/** The events of HTTP/2 streams and sessions, at both ends. */
 import http2, {
   type ClientHttp2Session,
   type ClientHttp2Stream,
@@ -39,7 +39,7 @@ export const http2Cases: Cases = {
       await tell(session.request({ ':path': '/empty' }), say);
     });
   },
-  'an HTTP/2 stream is refused or cancelled, and its session goes on'(say) {
+  'an HTTP/2 stream is refused or cancelled, and its session continues'(say) {
     const server = http2.createServer();
     return talk(server, async (session) => {
       server.once('stream', (stream) => stream.on('error', () => {}).close(7));

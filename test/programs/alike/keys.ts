@@ -19,7 +19,7 @@ export const keys: Cases = {
       }
     }
   },
-  async 'crypto.subtle verifies by a key that was exported'(say) {
+  async 'crypto.subtle verifies with a key that was exported'(say) {
     for (const name of ['ECDSA', 'Ed25519']) {
       const how = { name, namedCurve: 'P-256', hash };
       const { privateKey, publicKey } = await subtle.generateKey(how, false, ['sign', 'verify']);
@@ -36,7 +36,7 @@ export const keys: Cases = {
       }
     }
   },
-  async 'crypto.subtle derives keys, signs and encrypts by them'(say) {
+  async 'crypto.subtle derives keys, signs and encrypts with them'(say) {
     for (const name of ['PBKDF2', 'HKDF']) {
       const base = await subtle.importKey('raw', data, name, false, ['deriveKey']);
       const from = { name, hash, salt: data, info: data, iterations: 3 };

@@ -18,5 +18,5 @@ for (const [name, run] of Object.entries(cases)) {
   await Promise.race([late, Promise.resolve(run(say)).catch((error) => say('fails:', error))]);
   clearTimeout(limit);
 }
-// An exit loses what a pipe has not taken yet.
+// Flush first, because an exit discards output that the pipe has not accepted yet.
 process.stdout.write('', () => process.exit(0));

@@ -1,4 +1,4 @@
-/** Node's modules with fixed input: what they answer, and what they throw. */
+/** The results and errors of Node's modules for fixed input. */
 import assert from 'node:assert';
 import { Buffer } from 'node:buffer';
 import crypto from 'node:crypto';
@@ -19,7 +19,7 @@ const called = (work: (callback: Callback) => void): Promise<unknown> =>
     });
   });
 
-/** Types of WebAssembly come with the web's, not with Node's. */
+/** Declared here, because the WebAssembly types are part of the DOM types, not Node's. */
 interface Wasm {
   compile(bytes: Uint8Array): Promise<object>;
   instantiate(bytes: Uint8Array): Promise<{ instance: { exports: Record<string, () => number> } }>;
@@ -28,7 +28,7 @@ interface Wasm {
 }
 
 export const modules: Cases = {
-  async 'zlib, at once and later'(say) {
+  async 'zlib, synchronous and asynchronous'(say) {
     const text = 'abc'.repeat(100);
     const packed = (await called((done) => zlib.gzip(text, done))) as Buffer;
     say(packed.length, String(await called((done) => zlib.gunzip(packed, done))) === text);
@@ -93,7 +93,7 @@ export const modules: Cases = {
     say(copy['error'] instanceof RangeError, copy['big'], copy['hole']);
     say(copy['map'] instanceof Map, copy['date'] instanceof Date, copy.constructor === Object);
   },
-  'util tells types, formats and inspects'(say) {
+  'util checks types, formats and inspects'(say) {
     class Point {
       x = 1;
       readonly #hidden = 2;

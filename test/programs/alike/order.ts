@@ -1,4 +1,4 @@
-/** In which order things happen: ticks, promises, timers, events. */
+/** The order of nextTick callbacks, promises, timers and events. */
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
 import { EventEmitter, on, once } from 'node:events';
 import timers from 'node:timers/promises';
@@ -26,7 +26,7 @@ export const order: Cases = {
     say('first');
     await pause(30);
   },
-  async 'timers fire by their time, then by their age'(say) {
+  async 'timers fire in order of due time, then of creation'(say) {
     for (const ms of [20, 10, 20, 10, 40]) setTimeout(() => say(ms), ms);
     const never = setTimeout(() => say('never'), 15);
     clearTimeout(never);
@@ -96,7 +96,7 @@ export const order: Cases = {
     storage.run('later', () => setTimeout(tell('timer'), 1));
     await pause(20);
   },
-  async 'an aborted signal tells why'(say) {
+  async 'an aborted signal has a reason'(say) {
     const signal = AbortSignal.timeout(5);
     await new Promise((resolve) => signal.addEventListener('abort', resolve));
     say(signal.aborted, (signal.reason as Error).name);

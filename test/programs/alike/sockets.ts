@@ -1,4 +1,4 @@
-/** TCP as people's code sees it, on the loopback address. */
+/** TCP as application code sees it, on the loopback address. */
 import net, { type AddressInfo, type Server, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { heard, pause, type Cases, type Say } from './case.ts';
@@ -44,7 +44,7 @@ export const sockets: Cases = {
     say(errors.length);
     await closed(server);
   },
-  async 'half of a connection stays open when it may'(say) {
+  async 'with allowHalfOpen a connection stays half open'(say) {
     const server = net.createServer({ allowHalfOpen: true }, (socket) => {
       void text(socket).then((all) => {
         say('server has', all, socket.readyState);
@@ -58,7 +58,7 @@ export const sockets: Cases = {
     await heard(client, 'close');
     await closed(server);
   },
-  async 'without allowHalfOpen the end of one is the end of both'(say) {
+  async 'without allowHalfOpen a FIN closes both directions'(say) {
     const server = net.createServer((socket) => {
       socket.on('end', () => {
         say('server hears the end');
@@ -91,7 +91,7 @@ export const sockets: Cases = {
     await pause(50);
     await closed(server);
   },
-  async 'who does not listen refuses'(say) {
+  async 'a port without a listener refuses connections'(say) {
     const server = net.createServer();
     const port = await listening(server);
     await closed(server);
@@ -105,7 +105,7 @@ export const sockets: Cases = {
     say(error.message.replace(String(port), 'port'), error['code'], error['syscall']);
     say(error['errno'], error['address'], error['port'] === port, events);
   },
-  async 'a silent socket tells that its time is over, and stays open'(say) {
+  async 'an idle socket emits timeout, and stays open'(say) {
     const server = net.createServer((socket) => socket.resume());
     const port = await listening(server);
     const client = net.connect(port, '127.0.0.1');
@@ -140,7 +140,7 @@ export const sockets: Cases = {
     await heard(client, 'close');
     await closed(server);
   },
-  async 'a server counts, refuses what is too much, and closes when all are gone'(say) {
+  async 'a server counts and limits its connections, and closes after the last one'(say) {
     const server = net.createServer((socket) => socket.resume());
     server.maxConnections = 1;
     server.on('drop', () => say('drop'));

@@ -1,4 +1,4 @@
-/** Streams of Node and of the web: all that answers with promises, and what errors do. */
+/** Node streams and web streams: their promise-based functions and their error handling. */
 import stream, { Duplex, PassThrough, Readable, Transform, Writable } from 'node:stream';
 import { buffer, json, text } from 'node:stream/consumers';
 import { finished, pipeline } from 'node:stream/promises';
@@ -146,7 +146,7 @@ export const streams: Cases = {
     say(events, two.errored?.message, two.writable);
     say(stream.isReadable(new PassThrough()), stream.isErrored(two));
   },
-  async 'back pressure asks the writer to wait'(say) {
+  async 'backpressure makes the writer wait'(say) {
     const slow = new Writable({
       highWaterMark: 4,
       write: (_chunk, _encoding, done) => void setTimeout(done, 1),

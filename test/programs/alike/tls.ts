@@ -1,4 +1,4 @@
-/** TLS handshakes, and smaller modules. The certificate is made here, and signs itself. */
+/** TLS handshakes with a generated self-signed certificate, and some smaller modules. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import crypto from 'node:crypto';
 import { once } from 'node:events';

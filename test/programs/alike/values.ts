@@ -1,4 +1,4 @@
-/** Values and errors that Node's modules make, and the options of what we replace. */
+/** Values and errors that Node's modules create, and the options of reimplemented functions. */
 import channels from 'node:diagnostics_channel';
 import events, { EventEmitter, on, once } from 'node:events';
 import http from 'node:http';

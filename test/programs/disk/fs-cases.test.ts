@@ -1,4 +1,6 @@
-/** The functions and options of `fs` work as in plain Node, or are refused by name. */
+/**
+ * The functions and options of `fs` work as in plain Node, or report that they are not simulated.
+ */
 import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';

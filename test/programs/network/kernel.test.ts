@@ -1,4 +1,4 @@
-/** What the kernel does for a connection: timers, handshakes, buffers, and the faults it meets. */
+/** The simulated kernel's TCP behaviour: timers, handshakes and buffers under faults. */
 import { describe, expect, test } from 'vitest';
 import { runPrograms } from '../run-programs.ts';
 
@@ -33,7 +33,7 @@ describe('retransmission', () => {
     ]);
   });
 
-  test('is at once on a mild machine', async () => {
+  test('is immediate on a mild machine', async () => {
     const faults = [{ at: '20s', ...cut, for: '5s' }];
     expect(await said(listener, client, faults, { machine: 'mild' })).toEqual([
       'server: old at 25',
@@ -67,8 +67,8 @@ describe('keep-alive', () => {
   test.each([
     ['a blackhole', { blackhole: 'server' }],
     ['a power cut', { crash: 'server' }],
-    ['a cut of the way back', { 'one-way': { from: 'server', to: 'client' } }],
-  ])('finds %s after ten probes', async (_, fault) => {
+    ['a one-way partition of the replies', { 'one-way': { from: 'server', to: 'client' } }],
+  ])('detects %s after ten probes', async (_, fault) => {
     expect(await said(listener, client, [{ at: '1s', ...fault }], short)).toEqual([
       'client: ETIMEDOUT at 12',
     ]);
@@ -102,7 +102,7 @@ describe('a paused process', () => {
   });
 });
 
-test('a peer that does not read takes 4 MB, and a kill loses the rest', async () => {
+test('the kernel buffers 4 MB for a peer that does not read, and a kill loses the rest', async () => {
   const server = serve(`let size = 0;
     at(2000, () => socket.on('data', (data) => (size += data.length)));
     socket.on('end', () => say(size));`);
@@ -117,7 +117,7 @@ test('a peer that does not read takes 4 MB, and a kill loses the rest', async ()
   ]);
 });
 
-test('a reset may cut a message in its middle, and nothing else does', async () => {
+test('only a reset can truncate a message', async () => {
   const server = serve(`let text = '';
     socket.on('data', (data) => (text += data));
     socket.on('close', (wasReset) => console.log(wasReset, text === 'a message'));`);
@@ -176,7 +176,7 @@ describe('names', () => {
     expect(await answers(fault)).toEqual(expected);
   });
 
-  test('the old address of a host is silent', async () => {
+  test('the old address of a host does not respond', async () => {
     const client = `at(2000, () => { dial('10.0.0.1'); dial().write('by name'); });`;
     expect(await said(listener, client, [{ at: '1s', 'new-address': 'server' }])).toEqual([
       // Its clock counts from its restart.

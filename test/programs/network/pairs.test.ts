@@ -1,4 +1,4 @@
-/** Each fault and behaviour of the network finds a wrong program, and lets its fix pass. */
+/** Each network fault or behaviour exposes a buggy program, and the fixed program passes. */
 import { expect, test } from 'vitest';
 import { simulatePair, type Pair } from '../../bench/bugs/pair.ts';
 import { pairs } from '../../bench/bugs/pairs.ts';

@@ -1,4 +1,4 @@
-/** What a program changes reaches no other node, no later run, and not the test. */
+/** A program's changes to shared objects do not leak to other nodes, later runs or the test. */
 import channels from 'node:diagnostics_channel';
 import { EventEmitter } from 'node:events';
 import path from 'node:path';
@@ -34,14 +34,14 @@ function expectHostUnchanged(): void {
 
 test.each([
   ['at its start', CHANGE],
-  ['in a later turn', `setTimeout(() => { ${CHANGE} }, 5);`],
+  ['in a later tick', `setTimeout(() => { ${CHANGE} }, 5);`],
 ])('changes to prototypes and modules %s stay with the program', async (_when, change) => {
   const lines = await looks({ a: looksAt(10) + change, b: looksAt(20) });
   expect(lines).toEqual([`a: ${CHANGED}`, `b: ${UNCHANGED}`]);
   expectHostUnchanged();
 });
 
-test('a change after many turns is taken back when the run ends', async () => {
+test('a change after many ticks is undone when the run ends', async () => {
   const late = `let turns = 0; setInterval(() => { if (++turns === 200) { ${CHANGE} } }, 10);`;
   expect(await looks({ a: looksAt(3000) + late })).toEqual([`a: ${CHANGED}`]);
   expectHostUnchanged();
@@ -60,7 +60,7 @@ test.each([
   `(await import('node:async_hooks')).createHook({ init: fail }).enable()`,
   `(await import('node:v8')).promiseHooks.onInit(fail)`,
   `(await import('node:diagnostics_channel')).channel('leftover').subscribe(fail)`,
-])('a hook hears only its program, and its error ends only that: %s', async (hook) => {
+])('a hook fires only for its program, and its error ends only that program: %s', async (hook) => {
   const work = `channel('leftover').publish(1); new Promise(() => {});`;
   const head = `import { channel } from 'node:diagnostics_channel';`;
   const { said, violation } = await runPrograms({
@@ -76,7 +76,7 @@ test.each([
   expect(channels.hasSubscribers('leftover')).toBe(false);
 });
 
-test('promises of a vm context settle within the turn', async () => {
+test('promises of a vm context settle within the tick', async () => {
   const { said } = await runPrograms({
     a: `import vm from 'node:vm';
       const sleep = () => new Promise((done) => setTimeout(done, 5));

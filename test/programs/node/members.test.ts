@@ -1,4 +1,6 @@
-/** Every public member of Node's real modules exists in a simulation: it works, or refuses. */
+/**
+ * Every public member of Node's modules exists in a simulation. It works or throws "not simulated".
+ */
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { theRealm } from '../../../sim/programs/host.ts';
@@ -73,7 +75,7 @@ test.each([
     `require('readline').createInterface({ input: process.stdin, terminal: true })`,
     'the option terminal of readline',
   ],
-])('%s is refused by name', async (code, name) => {
+])('%s is reported as not simulated', async (code, name) => {
   const skip = ['programs/nothing-refused'];
   const { said } = await runPrograms({ one: `try { ${code}; } catch {}` }, { skip });
   expect(said.join()).toContain(`${name} is not simulated: `);

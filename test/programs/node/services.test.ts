@@ -1,4 +1,4 @@
-/** What common services need of Node, compared with plain Node. */
+/** Features of Node that common services need, compared with plain Node. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -19,7 +19,7 @@ async function withService(routes: HttpRoutes, body: (url: string) => Promise<vo
   }
 }
 
-test('the first route that fits a request answers it', async () => {
+test('the first route that matches a request is used', async () => {
   const routes: HttpRoutes = [
     { path: '/users/:id', body: { name: 'Ada' } },
     { path: '/users/:id', method: 'DELETE', status: 204 },
@@ -38,7 +38,7 @@ test('the first route that fits a request answers it', async () => {
   });
 });
 
-test('answers in a row come one after the other, and the last one stays', async () => {
+test('a list of answers is used in order, and the last one repeats', async () => {
   const answers = [{ status: 503 }, { status: 200, body: 'up', delay_ms: 5 }];
   await withService([{ path: '/health', answers }], async (url) => {
     const seen = [];
@@ -47,7 +47,7 @@ test('answers in a row come one after the other, and the last one stays', async 
   });
 });
 
-test('a request that the table does not have is a misuse, told on the console', async () => {
+test('a request that matches no route is logged as misuse', async () => {
   const complaint = vi.spyOn(console, 'error').mockReturnValue();
   try {
     await withService([{ path: '/users/:id' }], async (url) => {
@@ -61,7 +61,7 @@ test('a request that the table does not have is a misuse, told on the console', 
   }
 });
 
-test('a complete table is its own description, and a contradiction is refused', () => {
+test('parsing the options is idempotent, and conflicting options are rejected', () => {
   const { options } = http([{ path: '/a', status: 404 }]);
   expect(httpOptions.parse(options)).toEqual(options);
   expect(() => http([{ path: '/a', status: 404, answers: [{}] }])).toThrow('either one answer');

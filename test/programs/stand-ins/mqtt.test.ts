@@ -10,7 +10,7 @@ import { DOOR } from '../../../sim/programs/observe.ts';
 import { mqttOptions, type MqttOptions } from '../../../sim/programs/stand-ins/mqtt/options.ts';
 import { start } from '../../../sim/programs/stand-ins/mqtt/start.ts';
 
-/** A client with everything that it has heard since it came. */
+/** A client, with all messages that it has received since it connected. */
 interface Guest {
   readonly client: MqttClient;
   readonly heard: string[];
@@ -39,7 +39,7 @@ async function withBroker(
   }
 }
 
-test('a message reaches who asked for its topic', async () => {
+test('a message reaches the subscribers of its topic', async () => {
   await withBroker({}, async (enter) => {
     const [reader, writer] = [await enter('reader'), await enter('writer')];
     await reader.client.subscribeAsync('rooms/+/heat', { qos: 1 });
@@ -102,7 +102,7 @@ test('MQTT 5 is reported as not simulated, not as a misuse', async () => {
   expect(observe.mock.calls).toEqual([[{ notSimulated: 'MQTT 5 is not simulated' }]]);
 });
 
-test('garbage is a misuse, told on the console', async () => {
+test('a malformed packet is logged as misuse', async () => {
   const complaint = vi.spyOn(console, 'error').mockReturnValue();
   try {
     await withBroker({}, async (_enter, port) => {

@@ -1,4 +1,4 @@
-/** Bytes of clients come cut anywhere, and may be anything. */
+/** The protocol parsers accept input that is split anywhere, and survive arbitrary bytes. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parametersOf, startupMessage } from '../../../sim/programs/stand-ins/postgres/greeting.ts';
@@ -29,7 +29,7 @@ function commandsIn(parts: readonly Buffer[]): string[][] {
   return found;
 }
 
-test('commands of Redis are the same however the network has cut them', () => {
+test('Redis commands parse the same however they are split', () => {
   const word = bytes.map((all) => all.toString('latin1'));
   const commands = fc.array(fc.array(word, { minLength: 1, maxLength: 4 }), { maxLength: 4 });
   fc.assert(
@@ -41,7 +41,7 @@ test('commands of Redis are the same however the network has cut them', () => {
   );
 });
 
-test('whatever else comes is a command of words or a protocol error', () => {
+test('any other input is an inline command or a protocol error', () => {
   const token = fc.constantFrom('*', '$', '1', '-1', '3', '99999999999', '\r\n', '\n', ' ', 'a');
   const noise = fc.array(
     fc.oneof(
@@ -62,7 +62,7 @@ test('whatever else comes is a command of words or a protocol error', () => {
   );
 });
 
-test('messages of Postgres are whole or not there yet', () => {
+test('Postgres messages parse the same however they are split', () => {
   const message = fc.record({ type: fc.constantFrom('Q', 'P', 'S'), body: bytes });
   fc.assert(
     fc.property(fc.array(message, { maxLength: 5 }), cuts, (sent, places) => {

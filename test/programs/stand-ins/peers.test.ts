@@ -1,4 +1,6 @@
-/** Optional peers never stand in the way of an install; who needs one is told which. */
+/**
+ * Optional peer dependencies never block an install, and a stand-in names the one that it needs.
+ */
 import { expect, test } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
 import { missingPeer } from '../../../sim/programs/stand-ins/peers.ts';

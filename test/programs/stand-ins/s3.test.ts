@@ -68,7 +68,7 @@ test.each([
   expect(bucketInHost(host, ['minio'])).toBe(bucket);
 });
 
-test('an SMTP session reads the same however it is cut, and shows no secret', () => {
+test('an SMTP session reads the same however it is split, and shows no secret', () => {
   const session = ['EHLO a', '250-x\r\n250 y', 'AUTH LOGIN', '334 a', 'c2VjcmV0', '235 ok'].concat(
     ['MAIL FROM:<a@b>', '250 ok', 'RCPT TO:<c@d>', '250 ok', 'DATA', '354 go'],
     ['Subject: =?UTF-8?Q?a_=C3=A9?=\r\n\r\n..\r\nQUIT\r\n.', '250 ok'],

@@ -23,7 +23,7 @@ function connect() {
   return { read, texts };
 }
 
-test('a pipeline of a prepared statement has a reply for each use, wherever it is cut', () => {
+test('a pipeline of a prepared statement has a reply for each use, however it is split', () => {
   const uses = ['1', '0', '2'].flatMap((value) => execute('s', value));
   const up = Buffer.concat([encode('P', 's', 'SELECT 1 / $1', count(0)), ...uses, encode('S')]);
   const error = encode('E', 'C22012', 'Mdivision by zero', '');

@@ -1,4 +1,4 @@
-/** node:crypto with randomness from the node's seed, and threads that take simulated time. */
+/** node:crypto, with randomness from the node's seed. Thread-pool work takes simulated time. */
 import crypto from 'node:crypto';
 import { promisify } from 'node:util';
 import { running } from '../../runtime.ts';
@@ -20,7 +20,7 @@ function fill<View extends ArrayBufferView | ArrayBuffer>(
   size?: number,
 ): View {
   const it = running();
-  // Checks the range, which counts elements; its bytes are replaced.
+  // Let Node validate the range, which counts elements. The bytes that it writes are overwritten.
   if (from !== 0 || size !== undefined) crypto.randomFillSync(view as Uint8Array, from, size);
   const width = (view as Partial<Uint8Array>).BYTES_PER_ELEMENT ?? 1;
   const all = ArrayBuffer.isView(view)
@@ -45,7 +45,7 @@ function randomUUID(): string {
   ].join('-');
 }
 
-/** Work that Node does on a thread: it is done at once, and its callback comes later. */
+/** Simulates thread-pool work: `work` runs at once, and the callback is called later. */
 function answered(work: Work, name = 'a call of crypto', factor?: number): Work {
   return (...given) => {
     const callback = given.pop() as Callback;
@@ -68,7 +68,7 @@ function answered(work: Work, name = 'a call of crypto', factor?: number): Work 
     afterWork(name, () => answer(null, value), factor);
   };
 }
-/** With a callback or without: randomBytes and its like do both. */
+/** For functions such as randomBytes, which are asynchronous only if given a callback. */
 function either(work: Work): Work {
   const later = answered(work);
   return (...given) => (typeof given.at(-1) === 'function' ? later(...given) : work(...given));
@@ -76,7 +76,7 @@ function either(work: Work): Work {
 
 const randomBytes: Work = (size) => fill(Buffer.alloc(size as number));
 const randomInt: Work = (first, second) => {
-  // Checks the arguments.
+  // Let Node validate the arguments.
   crypto.randomInt(...((second === undefined ? [first] : [first, second]) as [number]));
   const [least, most] =
     second === undefined ? [0, first as number] : [first as number, second as number];
@@ -106,7 +106,7 @@ Object.assign(generateKeyPair, {
 const generateKeySync: Work = (_type, options) =>
   crypto.createSecretKey(seededBytes((options as { length: number }).length >> 3));
 
-/** Node's own, but for the signature at the end. */
+/** Node's own Sign object, except that the final signature is deterministic. */
 function createSign(hash: string): crypto.Sign {
   const signer = crypto.createSign(hash);
   const parts: Buffer[] = [];

@@ -1,4 +1,4 @@
-/** Keys and signatures whose chance comes from the node's seed: OpenSSL cannot be given one. */
+/** Generates keys and signatures from the node's seed, because OpenSSL cannot be seeded. */
 import crypto, { type JsonWebKey, type KeyObject } from 'node:crypto';
 import { running } from '../../runtime.ts';
 import { refusal } from '../refusal.ts';
@@ -16,14 +16,16 @@ function bytesOf(value: bigint, size = Math.ceil(value.toString(16).length / 2))
   return Buffer.from(value.toString(16).padStart(2 * size, '0'), 'hex');
 }
 
-/** By the extended algorithm of Euclid. */
+/** The modular inverse, by the extended Euclidean algorithm. */
 function inverse(value: bigint, modulus: bigint): bigint {
   let [a, b, x, y] = [value % modulus, modulus, 1n, 0n];
   while (b !== 0n) [a, b, x, y] = [b, a % b, y, x - (a / b) * y];
   return (x + modulus) % modulus;
 }
 
-/** The names in JWK and in OpenSSL, the bytes of a number, and the order of the group (SEC 2). */
+/**
+ * For each curve: its JWK name, its OpenSSL name, its size in bytes, and its group order (SEC 2).
+ */
 const curves = [
   ['P-256', 'prime256v1', 32, 'ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551'],
   ['P-384', 'secp384r1', 48, `${'f'.repeat(48)}c7634d81f4372ddf581a0db248b0a77aecec196accc52973`],
@@ -32,11 +34,11 @@ const curves = [
 
 export const unseeded = (what: string): Error =>
   refusal(
-    `${what} is not simulated, for it would differ from run to run: ` +
+    `${what} is not simulated, because it would differ from run to run: ` +
       'use Ed25519, X25519, P-256, P-384, secp256k1, or RSA with PKCS #1 signatures',
   );
 
-/** A secret number, and its point on a curve. */
+/** Generates a secret scalar and its public point on a curve. */
 function drawPoint(curve: string | undefined) {
   const found = curves.find(([crv, name]) => crv === curve || name === curve);
   if (found === undefined) throw unseeded(`the curve ${curve}`);
@@ -82,13 +84,13 @@ export function drawPrivateKey(type: string, options: KeyOptions = {}): KeyObjec
     );
   }
   if (type !== 'ed25519' && type !== 'x25519') throw unseeded(`a key of the type ${type}`);
-  // PKCS #8 for these two is a fixed head and the secret (RFC 8410).
+  // For these two types, PKCS #8 is a fixed header followed by the secret (RFC 8410).
   const head = `302e020100300506032b65${type === 'ed25519' ? '70' : '6e'}04220420`;
   const key = Buffer.concat([Buffer.from(head, 'hex'), seededBytes(32)]);
   return crypto.createPrivateKey({ key, format: 'der', type: 'pkcs8' });
 }
 
-/** crypto.sign; ECDSA takes a new secret number for each signature. */
+/** crypto.sign. ECDSA is implemented here, because each signature needs a random nonce. */
 export function sign(hash: string | null | undefined, data: Buffer, given: unknown): Buffer {
   const { key: inner = given, dsaEncoding, padding } = given as Record<string, unknown>;
   if (padding === crypto.constants.RSA_PKCS1_PSS_PADDING) throw unseeded('a signature by RSA-PSS');

@@ -1,4 +1,4 @@
-/** crypto.subtle by the synchronous functions of node:crypto: Node's own works on threads. */
+/** crypto.subtle, built on the synchronous functions of node:crypto. Node's own uses threads. */
 import crypto, { type CipherGCMTypes, type JsonWebKey, type KeyObject } from 'node:crypto';
 import { refusal } from '../refusal.ts';
 import { promisedWork } from '../modules/thread-pool.ts';
@@ -56,7 +56,7 @@ export class CryptoKey {
   get [Symbol.toStringTag](): string {
     return 'CryptoKey';
   }
-  /** The key itself, if it may be used so. */
+  /** Returns the underlying key. Throws if it does not permit this usage. */
   open(usage: string): KeyObject {
     if (usage === 'export' ? this.extractable : this.usages.includes(usage)) return this.#object;
     throw new DOMException(`Unable to use this key to ${usage}`, 'InvalidAccessError');
@@ -92,7 +92,7 @@ function imported(
   return crypto.createPublicKey({ key: point, format: 'jwk' });
 }
 
-/** What sign and verify of node:crypto are to be told. */
+/** The arguments for `sign` and `verify` of node:crypto. */
 function signing(named: Named, key: CryptoKey, usage: string) {
   const { name, hash, saltLength } = { ...whole(named), ...key.algorithm };
   const padding = name === 'RSA-PSS' ? crypto.constants.RSA_PKCS1_PSS_PADDING : undefined;

@@ -1,4 +1,4 @@
-/** The arguments of `fs`, checked as Node checks them: before any work, with the same codes. */
+/** Validates the arguments of `fs` as Node does: before any work, and with the same error codes. */
 import { constants } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { isDate } from 'node:util/types';
@@ -36,7 +36,7 @@ export function modeOf(given: unknown, usual?: number): number {
   throw wrongValue('mode', mode, 'must be a 32-bit unsigned integer or an octal string');
 }
 
-/** In milliseconds, from seconds or a date. */
+/** Converts seconds or a date to milliseconds. */
 export function timeOf(given: unknown, name: string): number {
   if (isDate(given)) return given.getTime();
   const seconds = typeof given === 'string' ? Number(given) : given;
@@ -62,7 +62,7 @@ export interface Options extends Readonly<Record<string, unknown>> {
   readonly signal?: AbortSignal;
 }
 
-/** An object, or the name of an encoding. */
+/** Accepts an options object or the name of an encoding. */
 export function optionsOf(given: unknown): Options {
   if (given === undefined || given === null || typeof given === 'function') return {};
   if (typeof given !== 'string' && typeof given !== 'object') {
@@ -86,7 +86,7 @@ export function encoded(text: string, { encoding }: Options): string | Buffer {
 }
 
 const { O_APPEND, O_CREAT, O_EXCL, O_RDWR, O_TRUNC, O_WRONLY } = constants;
-/** Either bit; Windows has neither, so the number of Linux stands in. */
+/** O_SYNC or O_DSYNC. Windows has neither, so there the value from Linux is used. */
 export const SYNC_FLAGS: number = constants.O_SYNC | constants.O_DSYNC || 0o10000;
 
 export function flagsOf(given: unknown, usual: string): number {
@@ -101,7 +101,9 @@ export function flagsOf(given: unknown, usual: string): number {
   return access | creation | bit('s', SYNC_FLAGS);
 }
 
-/** The part of a buffer that a read or a write uses. A null position is the file's own. */
+/**
+ * The part of a buffer that a read or write uses. A null position means the current file offset.
+ */
 export interface Transfer {
   readonly bytes: Buffer;
   readonly position: number | null;
@@ -132,7 +134,7 @@ export function readTransfer(buffer: unknown, rest: readonly unknown[]): Transfe
   return { bytes: whole.subarray(offset, offset + length), position: positionOf(position) };
 }
 
-/** As for a read, or `(text, position, encoding)`. */
+/** Accepts the same forms as `readTransfer`, and also `(text, position, encoding)`. */
 export function writeTransfer(data: unknown, rest: readonly unknown[]): Transfer {
   if (!ArrayBuffer.isView(data)) {
     return { bytes: dataOf(data, rest[1], 'buffer'), position: positionOf(rest[0]) };

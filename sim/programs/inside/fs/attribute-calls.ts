@@ -9,7 +9,7 @@ import { statsOf } from './stats.ts';
 import type { Steps } from './steps.ts';
 import { find, lookUp, now } from './tree.ts';
 
-/** Checks a path or a descriptor now, and finds its inode later. */
+/** Validates a path or descriptor now, and returns a function that finds its inode later. */
 type Finder = (given: unknown, syscall: string) => () => Inode;
 
 const byPath =
@@ -47,13 +47,13 @@ const times = (accessed: unknown, modified: unknown) => ({
   accessed: timeOf(accessed, 'atime'),
   modified: timeOf(modified, 'mtime'),
 });
-/** -1 leaves an id as it is. */
+/** -1 leaves an id unchanged. */
 const owner = (uid: unknown, gid: unknown) => ({
   ...(integer(uid, 'uid', -1, 2 ** 32 - 1) >= 0 && { uid }),
   ...(integer(gid, 'gid', -1, 2 ** 32 - 1) >= 0 && { gid }),
 });
 
-/** Each by its name without "Sync". */
+/** Keyed by function name, without the "Sync" suffix. */
 export const attributeCalls = {
   stat: reader('stat', byPath(true)),
   lstat: reader('lstat', byPath(false)),
@@ -66,7 +66,7 @@ export const attributeCalls = {
   utimes: setter('utime', byPath(true), times),
   lutimes: setter('lutime', byPath(false), times),
   futimes: setter('futime', byDescriptor, times),
-  /** Programs run as root, which may do everything but run a file without an execute bit. */
+  /** Programs run as root, so the only access denied is executing a file with no execute bit. */
   *access(given: unknown, wanted: unknown): Steps {
     const [path, bits] = [pathOf(given), integer(wanted ?? 0, 'mode', 0, 7)];
     yield 'access';

@@ -35,7 +35,7 @@ function* writeBytes(descriptor: number, transfer: Transfer, signal?: AbortSigna
   return count;
 }
 
-/** `takesIterables`: as the functions of `fs/promises` do. */
+/** `takesIterables` is set for `fs/promises`, which also accepts iterables as data. */
 export function wholeFileWriter(usualFlag: 'w' | 'a', takesIterables: boolean) {
   return function* (target: unknown, data: unknown, given: unknown): Steps {
     const { encoding, flag, mode, flush, signal } = optionsOf(given);
@@ -88,7 +88,7 @@ function* ftruncate(given: unknown, length: unknown = 0): Steps {
   files.truncate(descriptor, Math.max(size, 0));
 }
 
-/** Each by its name without "Sync". */
+/** Keyed by function name, without the "Sync" suffix. */
 export const contentCalls = {
   *open(given: unknown, flag: unknown, mode: unknown): Steps<number> {
     const [path, flags, bits] = [pathOf(given), flagsOf(flag, 'r'), modeOf(mode, 0o666)];

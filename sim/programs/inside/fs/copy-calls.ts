@@ -11,7 +11,7 @@ import { makeDirectories, makeLink, unlink } from './name-calls.ts';
 import type { Steps } from './steps.ts';
 import { find, locate, lookUp, namesIn } from './tree.ts';
 
-/** The target is emptied first, so a kill can leave it without its content. */
+/** The target is truncated first, so a kill can leave it empty. */
 function* copyFile(from: unknown, to: unknown, given?: unknown): Steps {
   const [source, target] = [pathOf(from, 'src'), pathOf(to, 'dest')];
   const mode = integer(given ?? 0, 'mode', 0, 7);
@@ -119,7 +119,7 @@ function* copyTree(source: string, target: string, options: CopyOptions): Steps 
   }
 }
 
-/** Each by its name without "Sync". */
+/** Keyed by function name, without the "Sync" suffix. */
 export const copyCalls = {
   copyFile,
   *cp(from: unknown, to: unknown, given: unknown): Steps {

@@ -7,7 +7,7 @@ import { runNow, withCallback, withPromise, type Steps } from './steps.ts';
 
 export class Dir {
   readonly path: string;
-  /** The next one last; null: it is closed. */
+  /** The remaining entries in reverse order, or null once the directory is closed. */
   private left: Dirent[] | null;
 
   constructor(path: string, entries: readonly Dirent[]) {

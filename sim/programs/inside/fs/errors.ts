@@ -27,7 +27,7 @@ export function fileError(code: string, syscall: string, path?: string, dest?: s
   return Object.assign(error, { errno, code, syscall, ...paths });
 }
 
-/** Errors of a call with two paths name both. */
+/** Runs `work`, and adds both paths to any file error that it throws. */
 export function withBothPaths(source: string, target: string, work: () => void): void {
   try {
     work();

@@ -21,7 +21,7 @@ const { O_APPEND, O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDWR, O_TRUNC, O_W
 
 const openFiles = (): Map<number, OpenFile> => ownMap('open files');
 const mayWrite = (flags: number) => (flags & (O_WRONLY | O_RDWR)) !== 0;
-/** Loggers write to standard output and error by their numbers. */
+/** Some loggers write to standard output and error by file descriptor. */
 const isOutput = (descriptor: number) => descriptor === 1 || descriptor === 2;
 
 function fileOf(descriptor: number, syscall: string): OpenFile {
@@ -34,7 +34,7 @@ export function inodeBehind(descriptor: number, syscall: string): Inode {
   return inodeOf(running().disk, fileOf(descriptor, syscall).inode);
 }
 
-/** For reports. */
+/** The path of a descriptor, for reports. */
 export function pathBehind(descriptor: number): string {
   return openFiles().get(descriptor)?.path ?? `descriptor ${descriptor}`;
 }
@@ -74,7 +74,7 @@ export function read(descriptor: number, { bytes, position }: Transfer): number 
   const inode = inodeBehind(descriptor, 'read');
   if ((file.flags & O_WRONLY) !== 0) throw fileError('EBADF', 'read');
   if (inode.kind === 'directory') throw fileError('EISDIR', 'read');
-  // A program's code is not on the disk that fails.
+  // Disk faults do not affect the files that ship with the program.
   if (running().diskError === 'EIO' && inode.shipped === null) throw fileError('EIO', 'read');
   const content = contentOf(inode);
   const from = position ?? file.position;
@@ -84,7 +84,7 @@ export function read(descriptor: number, { bytes, position }: Transfer): number 
   return count;
 }
 
-/** From the file's position to its end. */
+/** Reads from the current offset to the end of the file. */
 export function readRest(descriptor: number): Buffer {
   const { size } = contentOf(inodeBehind(descriptor, 'fstat'));
   const bytes = Buffer.alloc(Math.max(size - fileOf(descriptor, 'fstat').position, 0));
@@ -142,7 +142,7 @@ function replaceContent(inode: Inode, content: Content): void {
   updateInode(disk, inode.number, { data, shipped: null, modified: time, changed: time });
 }
 
-/** Without `done` the program goes on at once, and what it sends waits for the disk. */
+/** Without `done`, the program continues at once, but its messages are held until the sync ends. */
 export function sync(descriptor: number, syscall: string, done: (() => void) | null): void {
   if (isOutput(descriptor)) throw fileError('EINVAL', syscall);
   const it = running();

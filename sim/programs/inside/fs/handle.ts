@@ -12,7 +12,7 @@ import { ReadStream, WriteStream } from './streams.ts';
 
 const writeFile = wholeFileWriter('w', true);
 
-/** Puts a buffer first for the forms of `read` that have none there. */
+/** Normalizes the arguments of `read` so that the first one is a buffer. */
 export function readArguments([first, ...rest]: readonly unknown[]): unknown[] {
   if (ArrayBuffer.isView(first) || rest.length > 0) return [first, ...rest];
   const { buffer = Buffer.alloc(16_384) } = (first ?? {}) as Options;

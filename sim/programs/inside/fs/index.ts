@@ -1,6 +1,6 @@
 /**
- * node:fs on the simulated disk, with every name that Node's own has: packages copy or change all
- * of it when they are loaded.
+ * node:fs on the simulated disk. It has every member of the real module, because some packages copy
+ * or patch all of them when they load.
  */
 import fs from 'node:fs';
 import { promisify } from 'node:util';
@@ -24,7 +24,7 @@ type Work = (...given: unknown[]) => unknown;
 
 const calls = { ...contentCalls, ...nameCalls, ...attributeCalls, ...copyCalls, opendir };
 
-/** Node's own members. Each function refuses by name until it is replaced below. */
+/** Copies Node's members. Each function throws "not simulated" unless it is replaced below. */
 function refusing(real: object, prefix: string): Record<string, unknown> {
   const members = Object.entries(real).map(([name, value]: [string, unknown]) => {
     const refuse = () => {
@@ -56,7 +56,7 @@ Object.assign(fsPromises, {
   open: withPromise('open', function* (path, flags, mode) {
     return new FileHandle(yield* calls.open(path, flags, mode));
   }),
-  // Only macOS has it.
+  // Node implements it only on macOS.
   lchmod: () =>
     Promise.reject(
       nodeError('ERR_METHOD_NOT_IMPLEMENTED', 'The lchmod() method is not implemented'),
@@ -67,7 +67,10 @@ Object.assign(fsPromises, {
   appendFile: orHandle('appendFile', wholeFileWriter('a', true)),
 });
 
-/** These call back with a count and the buffer. Promisified, they return both by their names. */
+/**
+ * These functions pass a count and the buffer to their callback. Promisified, they return an
+ * object.
+ */
 function counting(name: 'read' | 'readv' | 'write' | 'writev', count: string): Work {
   const call = withCallback(name, calls[name]);
   const argumentsOf = (rest: unknown[]) => (name === 'read' ? readArguments(rest) : rest);
@@ -86,7 +89,7 @@ function counting(name: 'read' | 'readv' | 'write' | 'writev', count: string): W
   return Object.assign(named(name, work), { [promisify.custom]: promised });
 }
 
-/** Only the synchronous forms know `throwIfNoEntry`. */
+/** Only the synchronous forms support `throwIfNoEntry`. */
 const orUndefined =
   (call: Call): Work =>
   (path, options) => {

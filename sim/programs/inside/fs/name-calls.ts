@@ -1,4 +1,4 @@
-/** The functions of `fs` that make, list, move and remove names. */
+/** The functions of `fs` that create, list, move and remove directory entries. */
 import { posix } from 'node:path';
 import type { Inode } from '../../disk/disk.ts';
 import { running } from '../../runtime.ts';
@@ -10,7 +10,7 @@ import type { Steps } from './steps.ts';
 import { childOf, create, expectSpace, find, locate, lookUp, namesIn } from './tree.ts';
 import { remove, rename, withUmask, type Place } from './tree.ts';
 
-/** The place for a new name. */
+/** Finds the location for a new entry. Throws if the path exists. */
 function vacant(path: string, syscall: string): Place {
   const place = locate(path.replace(/(?<=[^/])\/+$/, ''), syscall, false);
   if (place.inode !== null) throw fileError('EEXIST', syscall, path);
@@ -22,7 +22,7 @@ function makeDirectory(path: string, mode: number, syscall = 'mkdir'): void {
   create(vacant(path, syscall), 'directory', { mode: withUmask(mode) });
 }
 
-/** Returns the first directory that it had to make. */
+/** Returns the first directory that it had to create. */
 export function makeDirectories(path: string, mode: number): string | undefined {
   const missing: string[] = [];
   let existing = path;
@@ -31,7 +31,7 @@ export function makeDirectories(path: string, mode: number): string | undefined 
   }
   const kind = lookUp(existing)?.kind;
   if (kind !== 'directory') {
-    // A symbolic link that leads nowhere, or in a circle.
+    // A dangling or circular symbolic link: `find` throws the right error.
     if (kind === undefined) find(path, 'mkdir');
     throw fileError(existing === path ? 'EEXIST' : 'ENOTDIR', 'mkdir', path);
   }
@@ -70,7 +70,7 @@ function* removeTree(path: string): Steps {
   if (lookUp(path, false) !== null) (isDirectory ? removeDirectory : unlink)(path);
 }
 
-/** Retries are for errors that this disk does not have, so their options are only checked. */
+/** Retries apply to errors that this disk never raises, so their options are only validated. */
 function removalOptions(given: unknown = {}): { recursive: boolean; force: boolean } {
   if (typeof given !== 'object' || given === null) {
     throw wrongType('options', 'of type object', given);
@@ -89,7 +89,7 @@ function move(source: string, target: string): void {
   const [from, to] = [locate(source, 'rename', false), locate(target, 'rename', false)];
   const { inode } = from;
   if (inode === null) throw fail('ENOENT');
-  // Two names of one file stay as they are.
+  // Renaming between two hard links to the same file does nothing.
   if (to.inode?.number === inode.number) return;
   if (from.path === '/') throw fail('EBUSY');
   if (to.path.startsWith(`${from.path}/`)) throw fail('EINVAL');
@@ -101,7 +101,7 @@ function move(source: string, target: string): void {
   rename(`rename of ${from.path} to ${to.path}`, [to, inode.number], [from, 0]);
 }
 
-/** The entries of a directory, level by level, each with its path relative to that directory. */
+/** Lists a directory breadth-first. Each entry comes with its path relative to that directory. */
 export function list(path: string, syscall: string, options: Options): [string, Dirent][] {
   const { inode: top } = find(path, syscall);
   if (top.kind !== 'directory') throw fileError('ENOTDIR', syscall, path);
@@ -123,7 +123,7 @@ export function list(path: string, syscall: string, options: Options): [string, 
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';
 
-/** Each by its name without "Sync". */
+/** Keyed by function name, without the "Sync" suffix. */
 export const nameCalls = {
   *mkdir(given: unknown, how: unknown): Steps<string | undefined> {
     const path = pathOf(given);

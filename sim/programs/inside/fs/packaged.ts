@@ -1,11 +1,11 @@
-/** The files of a program's project, below /app. Nothing else of the host can be read. */
+/** The files of a program's project, which appear under /app. No other host files can be read. */
 import fs from 'node:fs';
 import { contentOf, type Content } from '../../disk/content.ts';
 import { running } from '../../runtime.ts';
 
 const ROOT = '/app/';
 
-/** The places on the host that a path below /app may mean. */
+/** The host paths that a path under /app may refer to. */
 function placesOf(path: string): readonly string[] {
   const rest = path.slice(ROOT.length);
   const { folders } = running().startOptions;
@@ -21,14 +21,14 @@ function find(path: string): { readonly place: string; readonly stats: fs.Stats 
   return null;
 }
 
-/** Null: the project has nothing of that name. */
+/** Returns null if the project has no such file or directory. */
 export function packagedKind(path: string): 'file' | 'directory' | null {
   const stats = find(path)?.stats;
   if (stats?.isDirectory() === true) return 'directory';
   return stats?.isFile() === true ? 'file' : null;
 }
 
-/** Read once for each process, because an upgrade may bring another project. */
+/** Cached per process, because an upgrade may switch to another project. */
 export function packagedContent(path: string): Content {
   const { modules } = running().own;
   const key = `shipped ${path}`;

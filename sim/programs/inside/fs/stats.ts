@@ -38,7 +38,7 @@ const types: Readonly<Record<Kind, number>> = {
   link: 0o120000,
 };
 
-/** For null, the zeros that `watchFile` reports of a missing file. */
+/** For a null inode, returns the zeros that `watchFile` reports for a missing file. */
 export function statsOf(inode: Inode | null, isBigint: boolean): Stats {
   const stats = new Stats(inode?.kind ?? null) as Stats & Record<string, unknown>;
   const number = (value: number) => (isBigint ? BigInt(Math.floor(value)) : value);

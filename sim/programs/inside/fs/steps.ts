@@ -47,7 +47,7 @@ function attempt(work: () => Progress): Progress {
   }
 }
 
-/** Throws if the arguments are wrong. Otherwise `done` is called later, never at once. */
+/** Throws if the arguments are invalid. Otherwise `done` is always called asynchronously. */
 export function runLater(name: string, subject: unknown, steps: Steps<unknown>, done: Done): void {
   const it = running();
   const resume = (value?: unknown) => attempt(() => steps.next(value));
@@ -55,7 +55,9 @@ export function runLater(name: string, subject: unknown, steps: Steps<unknown>, 
   const first = steps.next();
   const path = typeof subject === 'number' ? pathBehind(subject) : String(subject);
 
-  /** `hasWaited`: this is already the event in which the last step completes. */
+  /**
+   * `hasWaited`: the last step has just completed in its own event, so `done` can be called now.
+   */
   const proceed = (from: Progress, hasWaited: boolean): void => {
     let progress = from;
     for (let isFresh = hasWaited; ; isFresh = false) {
@@ -71,7 +73,7 @@ export function runLater(name: string, subject: unknown, steps: Steps<unknown>, 
       progress = pending;
     }
   };
-  /** Null: `proceed` is called when it completes. */
+  /** Returns null if the call is delayed. `proceed` is then called when it completes. */
   const systemCall = (syscall: string): Progress | null => {
     const delay = drawDelay(`${syscall === name ? '' : `the ${syscall} in `}${name} of ${path}`);
     if (delay === null) return resume();
@@ -113,7 +115,7 @@ export const withCallback =
   (...given) => {
     const last = given.findLastIndex((one) => one !== undefined);
     const callback = given[last] as Done;
-    // Node complains first about what comes before the callback.
+    // Node reports errors in the other arguments before it reports a missing callback.
     if (typeof callback !== 'function') call(...given).next();
     expectFunction('cb', given[last]);
     runLater(name, given[0], call(...given.slice(0, last)), (error, value) => {

@@ -1,17 +1,17 @@
-/** Node's own file streams, which take the functions that they call from their option `fs`. */
+/** Node's own file streams, redirected to the simulated disk through their `fs` option. */
 import fs from 'node:fs';
 import { optionsOf } from './arguments.ts';
 
 type Made<Stream> = new (path: unknown, given?: unknown) => Stream;
 
-/** What a stream needs of a `FileHandle`. */
+/** The part of a `FileHandle` that a stream uses. */
 interface Handle {
   readonly fd: number;
   close(): Promise<void>;
   once(event: 'close', listener: () => void): unknown;
 }
 
-/** Set by the module, which imports this file. */
+/** The simulated `fs`. It imports this file, so it is injected to avoid an import cycle. */
 let simulated: object = {};
 
 export function useForStreams(module: object): void {

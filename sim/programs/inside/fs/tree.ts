@@ -1,4 +1,4 @@
-/** Paths on the disk of the running program: finding, making, moving and removing names. */
+/** Resolves paths on the running program's disk, and creates, moves and removes entries. */
 import type { Content } from '../../disk/content.ts';
 import { addInode, dropInode, entriesIn, entryOf, inodeOf, ROOT } from '../../disk/disk.ts';
 import { setEntry, updateInode, type Edit, type Inode, type Kind } from '../../disk/disk.ts';
@@ -10,7 +10,7 @@ import { reportChange } from './watchers.ts';
 
 const [MOST_LINKS, LONGEST_NAME] = [40, 255];
 
-/** Where a path leads: the directory, the name in it, and what is there. */
+/** A resolved path: its parent directory, its name there, and its inode if it exists. */
 export interface Place {
   readonly directory: number;
   readonly name: string;
@@ -21,7 +21,7 @@ export interface Place {
 
 export const now = (): number => Math.floor(running().now());
 
-/** `follow`: a symbolic link at the end of the path is followed, too. */
+/** `follow`: also follow a symbolic link at the end of the path. */
 export function locate(given: string, syscall: string, follow = true): Place {
   const fail = (code: string) => fileError(code, syscall, given);
   if (given === '') throw fail('ENOENT');
@@ -51,10 +51,10 @@ export function locate(given: string, syscall: string, follow = true): Place {
   return place;
 }
 
-/** The last part first. */
+/** The components of a path, in reverse order. */
 const partsOf = (path: string): string[] => path.split('/').filter(Boolean).reverse();
 
-/** A file of the project gets its inode when a program first looks for it. */
+/** A project file gets its inode when a program first looks it up. */
 export function childOf(directory: number, name: string): Inode | null {
   const { disk } = running();
   const parent = inodeOf(disk, directory);
@@ -63,7 +63,7 @@ export function childOf(directory: number, name: string): Inode | null {
   const shipped = `${parent.shipped}/${name}`;
   const kind = parent.shipped === null ? null : packagedKind(shipped);
   if (kind === null) return null;
-  // The real times differ from host to host.
+  // Timestamps are 0, because the real ones differ from host to host.
   const inode = addInode(disk, kind, 0, { shipped, links: 1 });
   setEntry(disk, directory, name, { name, inode: inode.number, change: 0, isShipped: true });
   return inode;
@@ -75,7 +75,7 @@ export function find(given: string, syscall: string, follow = true): Place & { i
   return place as Place & { inode: Inode };
 }
 
-/** Null: the path leads nowhere. */
+/** Returns null if the path cannot be resolved. */
 export function lookUp(given: string, follow = true): Inode | null {
   try {
     return locate(given, 'access', follow).inode;
@@ -96,7 +96,7 @@ export function contentOf({ kind, shipped, data }: Inode): Content {
   return kind === 'file' && shipped !== null ? packagedContent(shipped) : data.cached.content;
 }
 
-/** Nothing can be written while the disk is full or fails. */
+/** Throws while the disk is full or failing. */
 export function expectSpace(syscall: string, path?: string): void {
   const { diskError } = running();
   if (diskError !== null) throw fileError(diskError, syscall, path);
@@ -114,7 +114,7 @@ export function remove(place: Place): void {
   rename(`deletion of ${place.path}`, [place, 0]);
 }
 
-/** Points each place at an inode, or with 0 at nothing, in one atomic step. */
+/** Atomically points each entry at an inode. Inode 0 removes the entry. */
 export function rename(text: string, ...changes: (readonly [Place, number])[]): void {
   const { disk, steady } = running();
   const edits = changes.map(([{ directory, name }, inode]): Edit => ({ directory, name, inode }));
@@ -127,7 +127,7 @@ export function rename(text: string, ...changes: (readonly [Place, number])[]): 
   if (freed !== null && !openCounts().has(freed.number)) dropInode(disk, freed.number);
 }
 
-/** A file without a name exists until it is closed. */
+/** Counts open descriptors, because an unlinked file exists until the last one is closed. */
 export function countOpen(number: number, by: 1 | -1): void {
   const { disk } = running();
   const counts = openCounts();
@@ -146,7 +146,7 @@ export function ownMap<Key, Value>(name: string): Map<Key, Value> {
   return modules.get(name) as Map<Key, Value>;
 }
 
-/** The mode of a new file or directory. */
+/** Applies the process's umask to the mode of a new file or directory. */
 export function withUmask(mode: number): number {
   const { umask } = running().own.process as { umask?(): number };
   return mode & ~(umask?.() ?? 0o022);

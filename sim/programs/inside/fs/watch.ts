@@ -1,4 +1,4 @@
-/** `fs.watch`. Only the program itself changes its disk, so it sees its own changes. */
+/** `fs.watch`. No other process uses a program's disk, so a watcher sees only its own changes. */
 import { EventEmitter, on } from 'node:events';
 import { posix } from 'node:path';
 import { running } from '../../runtime.ts';

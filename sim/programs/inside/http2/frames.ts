@@ -1,4 +1,4 @@
-/** Frames of HTTP/2 as lines of JSON: both ends are simulated, and a trace can be read. */
+/** HTTP/2 frames as lines of JSON. Both ends are simulated, and this keeps traces readable. */
 
 export type Headers = Readonly<Record<string, unknown>>;
 type Field = readonly [name: string, value: string];
@@ -6,7 +6,7 @@ type Field = readonly [name: string, value: string];
 export interface Frame {
   readonly type:
     'SETTINGS' | 'HEADERS' | 'DATA' | 'TRAILERS' | 'RST_STREAM' | 'PING' | 'PONG' | 'GOAWAY';
-  /** The stream; of a GOAWAY the last one that was taken. */
+  /** The stream id. In a GOAWAY, the last stream that was accepted. */
   readonly id?: number;
   readonly fields?: readonly Field[];
   /** Bytes as latin1 text. */
@@ -16,7 +16,7 @@ export interface Frame {
   readonly settings?: object;
 }
 
-/** How each end begins. */
+/** The first bytes that each end sends. */
 const PREFACE = '{"type":"SETTINGS"';
 
 /** The first chunk of a connection may be shorter than the preface. */

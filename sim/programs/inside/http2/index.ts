@@ -1,4 +1,4 @@
-/** node:http2. Node's own sends from the real event loop, so sessions and streams are ours. */
+/** node:http2. Node sends from the real event loop, so sessions and streams are reimplemented. */
 import type http from 'node:http';
 import http2 from 'node:http2';
 import { httpModule } from '../modules/http.ts';
@@ -65,7 +65,7 @@ class Server extends NetServer {
       this.emit('stream', stream, headers, flags, raw);
       if (this.listenerCount('request') === 0) return;
       const request = new http2.Http2ServerRequest(stream, headers, {}, raw);
-      // Node's class looks for the socket under a name that only Node knows.
+      // Node's class looks for the socket under a private symbol.
       Object.defineProperty(request, 'socket', { value: socket });
       this.emit('request', request, new http2.Http2ServerResponse(stream));
     });

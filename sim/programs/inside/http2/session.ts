@@ -21,13 +21,13 @@ export class Session extends EventEmitter {
   remoteSettings = getDefaultSettings();
   closed = false;
   destroyed = false;
-  /** Null at a server. */
+  /** Null on the server side. */
   private readonly origin: URL | null;
   private readonly streams = new Map<number, Stream>();
   private readonly pings: Pinged[] = [];
   private readonly frames: Frame[] = [];
   private lastId = -1;
-  /** The beginning of a line. */
+  /** A partly received line. */
   private rest = '';
   private hasPreface = false;
 
@@ -152,7 +152,7 @@ export class Session extends EventEmitter {
     this.hasPreface ||= lines.length > 0;
     for (const line of lines) {
       this.frames.push(JSON.parse(line) as Frame);
-      // Who awaits one event has time to listen for the next.
+      // One frame per immediate, so that code that awaits one event can subscribe to the next.
       setImmediate(() => this.receive(this.frames.shift() as Frame));
     }
   }

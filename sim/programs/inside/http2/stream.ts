@@ -6,7 +6,7 @@ import { clearTimeout, setTimeout } from '../timers.ts';
 import type { Timer } from '../timer-queue.ts';
 import { failure, fieldsOf, headersOf, type Frame, type Headers } from './frames.ts';
 
-/** What a stream asks of its session. */
+/** The part of a session that a stream uses. */
 interface Session {
   readonly connecting: boolean;
   readonly isServer: boolean;
@@ -103,7 +103,7 @@ export class Stream extends Duplex {
       else if (this.isIgnored) this.close();
     });
   }
-  /** A server that has answered without a look at the request does not wait for its end. */
+  /** A server that responds without reading the request does not wait for the request to end. */
   private get isIgnored(): boolean {
     return this.session.isServer && !this.readableDidRead && this.readableFlowing === null;
   }
@@ -124,7 +124,7 @@ export class Stream extends Duplex {
     this.push(null);
     if (this.hasSentAll) this.wasClosed(NGHTTP2_NO_ERROR);
   }
-  /** Nothing more is sent or received; what has arrived can still be read, if all went well. */
+  /** Stops sending and receiving. After a close without error, buffered data can still be read. */
   wasClosed(code: number): void {
     if (this.isClosed) return;
     this.isClosed = true;

@@ -1,28 +1,30 @@
-/** The queues of one process: ticks, immediates and timers, in the order of Node's event loop. */
+/**
+ * The nextTick, immediate and timer queues of one process, run in the order of Node's event loop.
+ */
 import { Machine } from '../machine.ts';
 import type { End } from '../part.ts';
 import { Timers, type Call, type Immediate, type Timer } from '../timer-queue.ts';
 
-/** Rounds of immediates in a millisecond: a loop of them lets time pass, and messages arrive. */
+/** Rounds of immediates per virtual millisecond, so that time passes during a setImmediate loop. */
 const ROUNDS_PER_MS = 100;
-/** The pauses of a long loop grow to this, to save events. Any input ends a pause early. */
+/** A long loop's pauses grow up to this length, to save events. Any input ends a pause early. */
 const LONGEST_PAUSE_MS = 100;
 
 export abstract class EventLoop extends Machine {
   end: End | null = null;
   readonly timers = new Timers(this);
-  /** Those of the next round. */
+  /** The immediates of the next round. */
   immediates: Immediate[] = [];
-  /** What is left of this round, the next one last. */
+  /** The remaining immediates of this round, in reverse order. */
   private round: Immediate[] = [];
-  /** Calls of process.nextTick: functions and their arguments in turn. */
+  /** The process.nextTick queue. Functions and their arguments alternate. */
   private ticks: unknown[] = [];
   private tick = 0;
   private act: (() => void) | null = null;
   private roundsLeft = 0;
   /** After a timer or a round, due timers come before the next round. */
   private areTimersNext = false;
-  /** The immediates wait for the next input. */
+  /** Whether the immediates must wait for the next input. */
   private isPaused = false;
   /** Set while a loop of immediates is paused because its rounds are used up. */
   private pause: { readonly since: number; readonly at: number; readonly timer: Timer } | null =
@@ -32,7 +34,7 @@ export abstract class EventLoop extends Machine {
   /** Whether anything but immediates keeps the process alive. */
   protected abstract get isWaiting(): boolean;
 
-  /** Keeps the async context of a call, once a program uses one; see `async-context.ts`. */
+  /** Binds a callback to its async context, once a program uses one; see `async-context.ts`. */
   bound(call: Call, _type?: string): Call {
     return call;
   }
@@ -42,7 +44,7 @@ export abstract class EventLoop extends Machine {
   get hasTicks(): boolean {
     return this.tick < this.ticks.length;
   }
-  /** Whether something is left to do at this moment. */
+  /** Whether work remains at the current virtual time. */
   get isBusy(): boolean {
     if (this.end !== null) return false;
     return this.hasTicks || this.round.length > 0 || (!this.isPaused && this.immediates.length > 0);
@@ -51,7 +53,7 @@ export abstract class EventLoop extends Machine {
     return this.immediates.some((immediate) => immediate.hasRef());
   }
 
-  /** An input arrives; the caller lets the realm run `step` until nothing is left. */
+  /** Starts a tick for an input. The caller then runs `step` in the realm until no work remains. */
   begin(wall: number, steady: number, act: () => void): void {
     this.wall = Math.max(wall, 0);
     this.steady = Math.max(steady, this.steady);
@@ -69,7 +71,7 @@ export abstract class EventLoop extends Machine {
     timer.call(...timer.args);
   }
 
-  /** One step of a turn. It runs as a script of the realm, so that promises settle when it ends. */
+  /** One step of a tick. It runs as a script in the realm, so that microtasks run when it ends. */
   step(): void {
     const { act } = this;
     try {

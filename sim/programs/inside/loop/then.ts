@@ -1,6 +1,7 @@
 /**
- * V8 queues a reaction in the realm of its handler. With a function of Node as the handler, as in
- * `.then(Buffer.from)`, it would wait in the host's queue until the run is over.
+ * V8 queues a promise reaction in the realm of its handler. If the handler is one of Node's
+ * functions, as in `.then(Buffer.from)`, the reaction would wait in the host's queue until the run
+ * is over. So such handlers are wrapped.
  */
 type Handler = ((value: unknown) => unknown) | null | undefined;
 

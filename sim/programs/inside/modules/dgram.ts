@@ -1,4 +1,4 @@
-/** node:dgram: datagrams are messages of the engine, which may lose, double and reorder them. */
+/** node:dgram. Datagrams are messages of the engine, which may lose, duplicate and reorder them. */
 import { EventEmitter } from 'node:events';
 import type { NodeId } from '../../../engine/index.ts';
 import { running } from '../../runtime.ts';
@@ -171,7 +171,7 @@ class Socket extends EventEmitter {
     const found = addressesOf(name, family);
     this.later(() => then(Array.isArray(found) ? (found[0] as string) : (found as Error)));
   }
-  /** A connected socket hears only its peer. */
+  /** A connected socket receives only from its peer. */
   deliver(bytes: Buffer, source: string, port: number): void {
     const { peer, settings } = this;
     const address = this.type === 'udp6' && !source.includes(':') ? `::ffff:${source}` : source;
@@ -228,7 +228,9 @@ class Socket extends EventEmitter {
   getSendQueueCount(): number {
     return 0;
   }
-  /** Every node is one hop away, and a send to many addresses is refused when it is made. */
+  /**
+   * The TTL has no effect: every node is one hop away, and `send` rejects broadcast and multicast.
+   */
   setTTL(hops: number): number {
     expectType('ttl', 'number', hops);
     if (hops < 1 || hops > 255) throw networkError('EINVAL', 'setTTL');

@@ -1,4 +1,6 @@
-/** node:diagnostics_channel. Channels serve the whole process: a program hears only itself. */
+/**
+ * node:diagnostics_channel. Real channels are global, so each program gets only its own messages.
+ */
 import channels, { type Channel } from 'node:diagnostics_channel';
 import { swap, type Work } from '../../patches/swap.ts';
 import { running, runtime } from '../../runtime.ts';
@@ -22,7 +24,7 @@ const findAttached = (channel: unknown) =>
 
 function patchActive(prototype: object): void {
   const { subscribe, unsubscribe } = prototype as Record<'subscribe' | 'unsubscribe', Work>;
-  /** One real subscription serves all that a process attaches, and ends with the process. */
+  /** One real subscription serves all listeners of a process, and is removed when it ends. */
   const attach = (channel: unknown): Attached => {
     const { own } = running();
     own.changes++;
@@ -75,7 +77,7 @@ function patchActive(prototype: object): void {
 
 type Tracing = Record<'start' | 'end' | 'asyncStart' | 'asyncEnd' | 'error', Channel>;
 
-/** Node's own waits by a promise of the host. */
+/** Reimplemented, because Node's version uses a promise of the host's realm. */
 function tracePromise(
   this: Tracing,
   call: Work,
@@ -105,7 +107,7 @@ function tracePromise(
 }
 
 export function patchChannels(): void {
-  // A channel has another prototype while it has subscribers, and subscribes through that.
+  // A channel switches to another prototype while it has subscribers. That is the one to patch.
   const channel = channels.channel(Symbol('sample'));
   channel.subscribe(() => {});
   patchActive(Object.getPrototypeOf(channel) as object);

@@ -1,4 +1,4 @@
-/** node:dns for a world in which only the cluster's nodes have names. */
+/** node:dns. Only the cluster's nodes have names. */
 import dns from 'node:dns';
 import { isIP } from 'node:net';
 import { promisify } from 'node:util';
@@ -44,7 +44,7 @@ function nameOf(address: string, syscall: string): string {
   return name;
 }
 
-/** What the system's resolver answers; a `Resolver` does not have these. */
+/** The functions that use the system's resolver. A `Resolver` object does not have them. */
 const lookups: Record<string, Question> = {
   lookup(name, given?: Options | number | null) {
     const options: Options = typeof given === 'number' ? { family: given } : (given ?? {});
@@ -86,7 +86,7 @@ for (const record of [
   questions[`resolve${record}`] = (name) => [query(name, record === '6' ? 'Aaaa' : record)];
 }
 
-/** Wrong arguments throw at once, also in the promise forms. */
+/** Invalid arguments throw synchronously, even in the promise forms. */
 function checkArguments(call: string, name: unknown, second: unknown): void {
   if (call === 'lookupService') {
     if (isIP(name as string) === 0) throw wrongValue('address', name, 'is invalid');
@@ -135,7 +135,7 @@ function answerTo(call: string, ask: Question): Answer {
 }
 
 function checkedServers(servers: readonly string[]): string[] {
-  // Node's own resolver checks and normalizes the list, and sends nothing until it is asked.
+  // Node's own resolver validates and normalizes the list. It sends nothing without a query.
   const real = new dns.Resolver();
   real.setServers(servers);
   advise("dns.setServers is not simulated: the cluster's own DNS answers all queries");
@@ -157,7 +157,7 @@ function moduleOf(form: (answer: Answer) => unknown): object {
     setServers(servers: readonly string[]): void {
       this.servers = checkedServers(servers);
     }
-    /** A machine has one address. */
+    /** This has no effect, because a machine has only one address. */
     setLocalAddress(address: string): void {
       expectType('ipv4', 'string', address);
     }

@@ -1,4 +1,4 @@
-/** Node's real http over simulated sockets: only connections, agents and dates are ours. */
+/** Node's real http over simulated sockets. Only connections, agents and dates are replaced. */
 import http, { type RequestOptions } from 'node:http';
 import https from 'node:https';
 import type { Duplex } from 'node:stream';
@@ -14,11 +14,11 @@ interface Internals {
   _storeHeader(firstLine: string, headers: unknown): void;
 }
 
-/** The real one writes the date of the real clock. */
+/** Replaces Node's class, which would take the Date header from the real clock. */
 function ServerResponse(this: http.ServerResponse, ...given: unknown[]): void {
   Reflect.apply(http.ServerResponse, this, given);
   const [{ own }, { req }] = [running(), this];
-  // Packages also make responses for WebSocket upgrades and for injected requests.
+  // Packages also create responses for WebSocket upgrades and injected requests. Skip those.
   if (!(req instanceof http.IncomingMessage) || Reflect.get(req, 'upgrade') !== false) return;
   own.received.push({ id: ++own.requests, text: `${req.method} ${req.url}`, response: this });
 }
@@ -36,7 +36,7 @@ Object.assign(ServerResponse.prototype as object, {
   },
 });
 
-/** A function, as Node's: older packages call it on their own `this`. */
+/** Agent is a function, as in Node, because older packages call it on their own `this`. */
 function agentOf(protocol: Kind, defaultPort: number, connect: typeof net.connect) {
   function Agent(this: unknown, options?: object): unknown {
     const self =
@@ -51,12 +51,12 @@ function agentOf(protocol: Kind, defaultPort: number, connect: typeof net.connec
 }
 const PlainAgent: typeof http.Agent = agentOf('http:', 80, net.connect);
 const SecureAgent = agentOf('https:', 443, tls.connect);
-// Connections that were checked in different ways are in different pools.
+// Connections with different TLS options go into different pools.
 Object.assign(SecureAgent.prototype, {
   getName: Reflect.get(https.Agent.prototype, 'getName') as unknown,
 });
 
-/** The agent of the program that asks, as Node makes it for itself. */
+/** The current program's global agent, with the same options as Node's. */
 function ownAgent(kind: Kind): http.Agent {
   const { agents } = running().own;
   const known = agents.get(kind) as http.Agent | undefined;
@@ -67,7 +67,7 @@ function ownAgent(kind: Kind): http.Agent {
   return made;
 }
 
-/** (url, options, callback) → the same, with our agent as the one that Node falls back to. */
+/** Adds the simulated default agent to the arguments `(url, options, callback)`. */
 function withAgent(kind: Kind, given: readonly unknown[]): unknown[] {
   const all = [...given];
   const place = typeof all[0] === 'string' || all[0] instanceof URL ? 1 : 0;
@@ -106,7 +106,7 @@ function serverOf(isSecure: boolean): (...given: unknown[]) => http.Server {
   return Server;
 }
 
-/** The real server looks for slow requests by a timer of the host. */
+/** Stops the real timer with which Node's server checks for slow requests. */
 function stopPolling(server: http.Server): void {
   const fields = server as unknown as Record<symbol, { close?(): void } | undefined>;
   for (const symbol of Object.getOwnPropertySymbols(server)) {
@@ -114,13 +114,13 @@ function stopPolling(server: http.Server): void {
   }
 }
 
-/** A module whose requests take the agent of that kind. */
+/** Creates the `http` or `https` module. */
 function moduleOf(kind: Kind): object {
   class ClientRequest extends http.ClientRequest {
     constructor(...given: unknown[]) {
       super(...(withAgent(kind, given) as [RequestOptions]));
     }
-    /** A socket that an agent has kept takes the async context of its new request. */
+    /** A socket reused from the agent's pool takes the async context of its new request. */
     override onSocket(socket: never, ...rest: []): void {
       (socket as Partial<Socket> | undefined)?.link?.keepContext();
       super.onSocket(socket, ...rest);

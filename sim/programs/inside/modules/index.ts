@@ -1,4 +1,4 @@
-/** What `require` gives a program: Node's own modules, except where they reach the real world. */
+/** The built-in modules that programs get: Node's own, except where they reach the real world. */
 import assert from 'node:assert';
 import strictAssert from 'node:assert/strict';
 import buffer from 'node:buffer';
@@ -39,7 +39,7 @@ import { SimulatedBlob, SimulatedFile } from '../web/blob.ts';
 import { webStreams } from './web.ts';
 
 const real = { constants, events, path, punycode, querystring, stream, url, util };
-/** What only newer versions of Node have would make runs differ between them. */
+/** Hide what only newer Node versions have, so that runs do not depend on the version. */
 const oldZlib = Object.fromEntries(
   Object.getOwnPropertyNames(zlib)
     .filter((name) => !/zstd/i.test(name))
@@ -100,15 +100,15 @@ const modules = new Map<string, unknown>(
   }),
 );
 
-// Tracers, mocks and graceful-fs put their own functions in the place of these modules'.
+// Tracers, mocks and graceful-fs patch these modules, so each program needs its own view.
 for (const name of ['crypto', 'dns', 'fs', 'net', 'os', 'tls']) {
   modules.set(name, overlay(modules.get(name) as object));
 }
 
-/** A module of Node; undefined: none has that name. */
+/** Returns a built-in module, or undefined if there is none with that name. */
 export function find(name: string): unknown {
   if (name === 'schism:runtime') return runtimeModule;
-  // Without its prefix this is a package.
+  // Without the `node:` prefix, this name refers to a package.
   if (name === 'sqlite') return undefined;
   const id = name.startsWith('node:') ? name.slice(5) : name;
   const found = id === 'stream/web' ? webStreams() : modules.get(id);

@@ -1,4 +1,4 @@
-/** node:module and node:vm: each of these would lead back to the real modules or the real clock. */
+/** node:module and node:vm. Node's versions would expose the real modules or the real clock. */
 import module from 'node:module';
 import { posix } from 'node:path';
 import vm from 'node:vm';
@@ -43,7 +43,7 @@ export const moduleModule = Object.assign(Module, {
   isBuiltin: module.isBuiltin,
   wrap: (code: string) =>
     `(function (exports, require, module, __filename, __dirname) { ${code}\n});`,
-  // Tracers call it at the start, and the service works without them.
+  // Tracers call this at startup, and the service works without them.
   register: () => advise('module.register is not simulated: its hooks have no effect'),
   // Imports of Node's modules always see the current exports.
   syncBuiltinESMExports() {},
@@ -54,7 +54,7 @@ export const moduleModule = Object.assign(Module, {
 type Sandbox = Record<string, unknown>;
 const MARK = '__simulated';
 
-/** A new context has the program's own clock and chance. */
+/** A new context uses the program's own clock and random numbers. */
 function createContext(sandbox: Sandbox = {}, options?: object): Sandbox {
   const made = vm.createContext(sandbox, { ...options, microtaskMode: 'afterEvaluate' });
   if (MARK in made) return made;

@@ -30,7 +30,7 @@ function question(this: Interface, ...given: unknown[]): void {
 Object.assign(Interface.prototype, {
   question: Object.assign(question, { [promisify.custom]: ask }),
   [Symbol.asyncIterator](this: Interface): AsyncGenerator {
-    // Lines are kept from now on, not from the first `next`.
+    // Start buffering lines now, and not at the first call of `next`.
     const lines = on(this, 'line', { close: ['close'] });
     return (async function* () {
       for await (const [line] of lines) yield line;

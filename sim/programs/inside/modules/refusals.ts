@@ -1,4 +1,4 @@
-/** The modules of Node that are refused, each with the reason and the remedy. */
+/** The Node modules that cannot run in a simulation, each with the reason and the remedy. */
 export const refusals: Readonly<Record<string, string>> = {
   child_process: 'it starts another process; make that a program of the cluster',
   cluster: 'it forks processes; give the program a count instead',

@@ -1,11 +1,12 @@
 /**
- * Modules that leave the simulation: loading them does no harm, for many packages never use them.
+ * Stubs for modules that cannot run in a simulation. Loading one is allowed, because many packages
+ * import them and never use them.
  */
 import { MessageChannel, MessagePort } from '../web/message-channel.ts';
 import { refusal } from '../refusal.ts';
 import { refusals } from './refusals.ts';
 
-/** What these say of themselves when nothing was started. */
+/** The values that these modules have in a process that has started no workers. */
 const calm: Readonly<Record<string, unknown>> = {
   isPrimary: true,
   isMaster: true,
@@ -17,7 +18,7 @@ const calm: Readonly<Record<string, unknown>> = {
   worker: undefined,
   workers: {},
   constants: {},
-  // Loggers listen for workers, of which none ever comes.
+  // Loggers listen for worker events, which never occur.
   on() {},
   once() {},
   off() {},
@@ -29,14 +30,14 @@ const calm: Readonly<Record<string, unknown>> = {
   markAsUntransferable: () => {},
 };
 
-/** What `import * as` has to find; any other name is refused as well. */
+/** The members that `import * as` must see. Calling any other name throws too. */
 const members = ['spawn', 'spawnSync', 'exec', 'execSync', 'execFile', 'execFileSync', 'fork'];
 members.push('Worker', 'Session', 'open', 'start', 'WASI', 'DatabaseSync', 'create');
 
-/** The module whose members refuse when they are called; undefined: this one is not refused. */
+/** Returns a stub whose functions throw when called, or undefined if the module needs no stub. */
 export function refusedModule(name: string): object | undefined {
   if (!Object.hasOwn(refusals, name)) return undefined;
-  // No arrow: packages extend these as classes when they are loaded.
+  // Not an arrow function, because packages extend these as classes when they load.
   const refuse = (member: string) =>
     function () {
       throw refusal(`${name}.${member} cannot run in a simulation: ${refusals[name]}`);

@@ -1,4 +1,4 @@
-/** node:os, node:v8, node:perf_hooks: one and the same machine for everybody. */
+/** node:os, node:v8 and node:perf_hooks. They describe the same fixed machine on every host. */
 import os from 'node:os';
 import perfHooks from 'node:perf_hooks';
 import v8 from 'node:v8';

@@ -1,18 +1,18 @@
-/** Work that Node gives to its threads (files, crypto, zlib, DNS) takes a random time. */
+/** Work that Node runs on its thread pool (files, crypto, zlib, DNS) takes a random time. */
 import { running } from '../../runtime.ts';
 import { setImmediate } from '../timers.ts';
 
-/** How much longer than a system call some work takes. */
+/** The duration of each kind of work, relative to a system call. */
 export const cost = { systemCall: 1, lookup: 4, keyDerivation: 20 } as const;
 
 export interface Delay {
   /** Whether the work takes effect at the start of the delay, and not at its end. */
   readonly isEarly: boolean;
-  /** Calls `done` in an event of its own, and keeps the process alive until then. */
+  /** Calls `done` in a separate event, and keeps the process alive until then. */
   wait(done: () => void): void;
 }
 
-/** The time that one piece of work takes. Null: none, as on a mild machine. */
+/** Chooses the delay for one piece of work. Returns null for no delay, as on a mild machine. */
 export function drawDelay(what: string, factor: number = cost.systemCall): Delay | null {
   const it = running();
   const occasion = it.harsh.occasion('async_delays');
@@ -34,7 +34,7 @@ export function drawDelay(what: string, factor: number = cost.systemCall): Delay
   };
 }
 
-/** For work whose result does not depend on when it is done: only its completion is late. */
+/** Delays only the completion. For work whose result does not depend on when it is done. */
 export function afterWork(what: string, done: () => void, factor?: number): void {
   const delay = drawDelay(what, factor);
   if (delay === null) setImmediate(done);

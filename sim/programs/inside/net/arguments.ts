@@ -1,4 +1,4 @@
-/** The many ways in which connect() and listen() can be called. */
+/** Parses and validates the arguments of connect() and listen(). */
 import { isIP } from 'node:net';
 import type { Call } from '../timer-queue.ts';
 import { coded, expectType, missing, wrongPort, wrongType } from '../wrong-argument.ts';
@@ -12,7 +12,7 @@ type Found = (
 export interface Options {
   readonly host?: string;
   readonly port?: number | string;
-  /** A Unix socket: reached on the same node only. */
+  /** A Unix socket, which is reachable only from the same node. */
   readonly path?: string;
   readonly timeout?: number;
   readonly keepAlive?: boolean;
@@ -42,11 +42,11 @@ export interface Options {
 export const familyNumber = (family: unknown): number =>
   Number(typeof family === 'string' ? family.replace('IPv', '') : (family ?? 0));
 
-/** Agents of http say null where they mean nothing. */
+/** HTTP agents pass null for options that are not set. */
 export const isGiven = <Value>(value: Value | null | undefined): value is Value =>
   value !== undefined && value !== null;
 
-/** Without a place to go to, connect() throws at once. */
+/** Validates the destination. As in Node, connect() throws synchronously if it is invalid. */
 export function expectPlace(options: Options): void {
   const { port, path, host, lookup, localAddress, localPort, autoSelectFamily } = options;
   if (isGiven(path)) return expectType('options.path', 'string', path);

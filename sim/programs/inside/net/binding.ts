@@ -24,7 +24,7 @@ export function bind(server: Listening, { host, port, path, ipv6Only }: Options)
     it.servers.set(path, server);
     return { key: path, address: path };
   }
-  // The real services have a socket for each family, and so see IPv4 addresses as they are.
+  // The real services have one socket per address family, so they see unmapped IPv4 addresses.
   const found = addressesOf(host || (it.startOptions.isStandIn === true ? ANY_4 : ANY));
   if (!Array.isArray(found)) return found as Error;
   const address = found[0] as string;

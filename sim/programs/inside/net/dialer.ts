@@ -1,4 +1,4 @@
-/** One call of connect(): looks the name up, and tries its addresses in turn. */
+/** One call of connect(): resolves the name, and tries its addresses in turn. */
 import { isIP } from 'node:net';
 import { running } from '../../runtime.ts';
 import { perProcess } from '../overlay.ts';
@@ -12,10 +12,12 @@ import { ownerOf, sourceOf } from './names.ts';
 import { findListener, isTaken, OWN } from './ports.ts';
 import { hasSocketFile } from './socket-file.ts';
 
-/** tcp(7), `tcp_syn_retries`: a kernel tries this long to reach an address that is silent. */
+/**
+ * How long the kernel retries an address that does not respond; see `tcp_syn_retries` in tcp(7).
+ */
 const GIVE_UP_MS = 127_000;
 
-/** What `net.setDefaultAutoSelectFamily` and its relatives set. */
+/** The defaults that `net.setDefaultAutoSelectFamily` and related functions set. */
 export const defaults = (): { autoSelectFamily: boolean; attemptMs: number } =>
   perProcess('net', () => ({ autoSelectFamily: true, attemptMs: 250 }));
 
@@ -31,7 +33,7 @@ interface Caller {
   readonly autoSelectFamilyAttemptedAddresses: string[];
   emit(event: string, ...given: unknown[]): unknown;
   destroy(error: Error): unknown;
-  /** Gives up an earlier attempt, and sends the handshake; `ends` is null for a Unix socket. */
+  /** Abandons any earlier attempt and starts the handshake. `ends` is null for a Unix socket. */
   open(peer: string, opening: Opening, ends: Ends | null): void;
 }
 
@@ -40,7 +42,7 @@ export class Dialer {
   private readonly options: Options;
   private untried: string[] = [];
   private address = '';
-  /** The error of the first address, which is the one that the program hears of. */
+  /** The error for the first address, which is the one that the program receives. */
   private error: Error | null = null;
   private isOver = false;
   timer: Timer | null = null;
@@ -74,7 +76,7 @@ export class Dialer {
     this.timer?.close();
   }
 
-  /** The present attempt has failed with this code. */
+  /** Called when the current attempt has failed with this error code. */
   failed(code: string): void {
     const { port, path } = this.options;
     this.timer?.close();
@@ -118,10 +120,10 @@ export class Dialer {
     socket.emit('connectionAttempt', address, port, isIP(address));
     if (this.isOver) return;
     const attemptMs = options.autoSelectFamilyAttemptTimeout ?? defaults().attemptMs;
-    // The loopback answers at once, however long the process has been paused.
+    // Loopback responds at once, so a pause of the process must not time out the attempt.
     this.wait(this.untried.length > 0 && to === undefined ? attemptMs : GIVE_UP_MS);
     const peer = ownerOf(address);
-    // An address outside of the cluster is silent.
+    // An address outside the cluster never responds.
     if (peer === null) return;
     const it = running();
     const localPort = options.localPort || it.ports++;

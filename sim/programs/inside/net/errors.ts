@@ -1,4 +1,4 @@
-/** Errors of the network, with the fields by which programs tell them apart. */
+/** Network errors, with the same fields as in Node. */
 import { advise } from '../refusal.ts';
 
 const numbers: Readonly<Record<string, number>> = {
@@ -19,7 +19,7 @@ const numbers: Readonly<Record<string, number>> = {
   ETIMEDOUT: -110,
 };
 
-/** Only errors of `listen` spell their code out. */
+/** Only errors of `listen` include a description of their code. */
 const descriptions: Readonly<Record<string, string>> = {
   EADDRINUSE: ': address already in use',
   EADDRNOTAVAIL: ': address not available',

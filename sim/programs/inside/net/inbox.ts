@@ -1,4 +1,4 @@
-/** A connection's receive buffer: the chunks that it gives to the socket need not be writes. */
+/** A connection's receive buffer. It may split and join writes before the socket reads them. */
 import { running } from '../../runtime.ts';
 import type { Occasion } from '../harsh.ts';
 import type { Timer } from '../timer-queue.ts';
@@ -14,7 +14,7 @@ type Entry = string | null | Error;
 
 interface Reader {
   readonly peer: string;
-  /** False: it wants no more for now. */
+  /** Returns false if the reader wants no more data for now. */
   give(entry: Entry): boolean;
 }
 
@@ -23,11 +23,11 @@ export class Inbox {
   private entries: Entry[] = [];
   private isPaused = false;
   private isBetweenChunks = false;
-  /** Runs while the second chunk of a split is still in flight. */
+  /** Set while the second chunk of a split write is still in flight. */
   private gap: Timer | null = null;
-  /** The last entry waits for the next write. */
+  /** Set while the last entry is held back, to be joined with the next write. */
   private hold: { readonly occasion: Occasion; readonly timer: Timer } | null = null;
-  /** The last bytes on the connection came from the peer. */
+  /** Whether the peer sent the most recent bytes on this connection. */
   isStreaming = false;
 
   constructor(reader: Reader) {
@@ -43,9 +43,9 @@ export class Inbox {
     return this.entries.some((entry) => typeof entry === 'string');
   }
 
-  /** `nextInMs`: when the peer's next part is due, if one is in flight. */
+  /** `nextInMs` is the time until the peer's next part arrives, if one is in flight. */
   add(entry: Entry, nextInMs = Infinity): void {
-    // A reset overtakes what is in flight, so a message may end in its middle.
+    // A reset overtakes bytes in flight, so a message may be cut short.
     if (entry instanceof Error && this.gap !== null) this.close();
     const { entries, hold } = this;
     const last = entries.at(-1);
@@ -67,7 +67,7 @@ export class Inbox {
     this.deliver();
   }
 
-  /** A part without content has arrived: it may be the one that the last bytes waited for. */
+  /** Releases held bytes after an empty part or a timeout, unless another part is due at once. */
   poke(nextInMs = Infinity): void {
     if (this.hold === null || nextInMs === 0) return;
     this.release(true);
@@ -90,7 +90,10 @@ export class Inbox {
     this.entries = [];
   }
 
-  /** A backlog is always joined, which costs no time. A lone request or reply never waits. */
+  /**
+   * May hold bytes back to join them with the next write. A backlog is always joined, which takes
+   * no time. A single request or reply is never held.
+   */
   private waitForMore(nextInMs: number): void {
     const mayWait = mayShiftTime() && (this.isStreaming || nextInMs < HOLD_MS);
     if (nextInMs > 0 && !mayWait) return;
@@ -128,7 +131,7 @@ export class Inbox {
     }
   }
 
-  /** The length of the next chunk. The rest follows after ticks and promises, or a little later. */
+  /** Chooses the next chunk's length. The rest follows in an immediate, or after a short delay. */
   private cut(length: number): number {
     const occasion = length < 2 ? null : occasionOf('split_writes', 3);
     if (occasion === null) return length;
@@ -150,7 +153,7 @@ export class Inbox {
 
 const mayShiftTime = (): boolean => running().harsh.isOn('late_chunks');
 
-/** Stand-ins are not under test, so they are spared the cost. */
+/** Stand-ins are not under test, so their input is neither split nor joined, which saves time. */
 function occasionOf(behaviour: 'joined_writes' | 'split_writes', odds: number): Occasion | null {
   const { harsh, startOptions } = running();
   return startOptions.isStandIn === true ? null : harsh.occasion(behaviour, odds);

@@ -17,7 +17,7 @@ const connect = (...given: unknown[]): Socket => {
   return new Socket(own).connect(...given);
 };
 
-/** Some packages make a server without `new`, or of their own `this`. */
+/** Some packages call `Server` without `new`, or on their own `this`. */
 function Server(this: unknown, ...given: Serving): NetServer {
   if (!(this instanceof NetServer)) return new NetServer(...given);
   Reflect.apply(EventEmitter, this, []);

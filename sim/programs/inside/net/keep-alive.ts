@@ -1,7 +1,7 @@
 /**
- * TCP keep-alive: by it alone a silent connection learns that the other machine is gone. A probe
- * needs no answer: the engine ends the connection if the probe cannot get through, and a machine
- * that does not know the connection resets it.
+ * TCP keep-alive, the only way for an idle connection to detect that the other machine is gone. A
+ * probe needs no reply: the engine ends the connection if the probe cannot get through, and a
+ * machine that does not know the connection resets it.
  */
 import { running } from '../../runtime.ts';
 import type { Timer } from '../timer-queue.ts';
@@ -16,7 +16,7 @@ export class KeepAlive {
     this.socket = socket;
     this.delayMs = delayMs;
   }
-  /** The silence begins anew. Unreferenced sockets, such as a pool's idle ones, send no probes. */
+  /** Restarts the idle timer. Unreferenced sockets, such as a pool's idle ones, send no probes. */
   restart(): void {
     const { socket } = this;
     this.stop();

@@ -1,6 +1,6 @@
 /**
- * One end of a connection: what its socket writes in one turn leaves as one part, and arrives once
- * and in order. Nothing is acknowledged but the bytes for which a writer may wait.
+ * One end of a TCP connection. Everything that its socket writes in one tick is sent as one `Part`,
+ * which arrives once and in order. Acknowledgements are sent only for flow control.
  */
 import type { NodeId, OpenStream } from '../../../engine/index.ts';
 import { running } from '../../runtime.ts';
@@ -11,7 +11,7 @@ import type { KeepAlive } from './keep-alive.ts';
 import { transmit } from './loopback.ts';
 import type { SocketEnd } from './socket-end.ts';
 
-/** Linux takes about this many bytes that the peer has not read (the limit of `tcp_wmem`). */
+/** Linux buffers about this many bytes that the peer has not read (the limit of `tcp_wmem`). */
 const WINDOW = 4_194_304;
 
 type Done = (error?: Error | null) => void;
@@ -19,21 +19,21 @@ type Done = (error?: Error | null) => void;
 export class Link {
   private readonly socket: SocketEnd;
   readonly inbox: Inbox = new Inbox(this);
-  /** Empty: not connected. */
+  /** Empty if not connected. */
   key = '';
   peer: NodeId = '';
   private isOpener = false;
-  /** What is to leave when the turn is over. */
+  /** The items to send at the end of this tick. */
   private fresh: Item[] = [];
   private isTalkative = false;
   private sent = 0;
-  /** How many of the sent bytes the other side has read. */
+  /** How many of the sent bytes the peer has read. */
   private taken = 0;
   private read = 0;
   private told = 0;
   /** The part of a write for which the buffers have no room yet. */
   private blocked: { bytes: string; readonly done: Done } | null = null;
-  /** The peer's end has arrived, though the socket may not have read up to it. */
+  /** The peer's FIN has arrived, though the socket may not have read up to it. */
   private hasEnded = false;
   private hasReadEnd = false;
   private hasFinished = false;
@@ -48,7 +48,7 @@ export class Link {
   get isOpen(): boolean {
     return this.key !== '';
   }
-  /** Whether Node waits for it: only a read or a write that is under way keeps a process alive. */
+  /** Whether it keeps the process alive. In Node, only a pending read or write does. */
   get isActive(): boolean {
     return !this.isClosed && (this.blocked !== null || (this.inbox.isReading && !this.hasReadEnd));
   }
@@ -56,7 +56,7 @@ export class Link {
     return `${this.key}${this.isOpener ? '>' : '<'}`;
   }
 
-  /** Opens a connection, or takes part in one that another node has opened. */
+  /** Opens a connection, or accepts one that another node has opened. */
   open(peer: NodeId, key: string, opening: Opening, isOpener: boolean): void {
     this.peer = peer;
     this.key = key;
@@ -80,7 +80,7 @@ export class Link {
     this.isTalkative = true;
     running().talkative.push(this);
   }
-  /** The turn is over: all that was said leaves. */
+  /** Sends the queued items at the end of the tick. */
   flush(): void {
     this.isTalkative = false;
     if (this.failure !== null) return;
@@ -89,7 +89,7 @@ export class Link {
     this.told = this.read;
     transmit(this.peer, { key: this.key, up: this.isOpener, items, got: this.read });
   }
-  /** False: the connection is gone. */
+  /** Sends a keep-alive probe. Returns false if the connection is gone. */
   probe(): boolean {
     if (this.failure !== null || !this.isOpen) return false;
     transmit(this.peer, { key: this.key, up: this.isOpener, items: [], got: PROBE });
@@ -113,7 +113,7 @@ export class Link {
     this.blocked = null;
     blocked.done();
   }
-  /** No more will be written. */
+  /** Sends FIN. */
   finish(): void {
     if (!this.isOpen || this.hasFinished || this.failure !== null) return;
     this.hasFinished = true;
@@ -140,10 +140,10 @@ export class Link {
     if (typeof item === 'object' && item !== null) return;
     if (item === null) this.hasEnded = true;
     if (!this.isClosed) this.inbox.add(item, nextInMs);
-    // A kernel answers data for a socket that is gone with a reset.
+    // A kernel responds with a reset to data for a closed socket.
     else if (item !== null) this.reset();
   }
-  /** Bytes that have arrived are still read. After the peer's end, only a write gets the error. */
+  /** Handles a reset. Received bytes can still be read. After the peer's FIN, only writes fail. */
   private fail(hasTimedOut: boolean): void {
     const code = hasTimedOut ? 'ETIMEDOUT' : 'ECONNRESET';
     this.failure = this.hasEnded && !hasTimedOut ? 'EPIPE' : code;
@@ -156,7 +156,7 @@ export class Link {
       blocked.done(networkError(this.failure, 'write'));
     } else if (!this.hasEnded) inbox.add(networkError(code, 'read'));
   }
-  /** For the inbox. */
+  /** Called by the inbox to pass an entry to the socket. */
   give(entry: string | null | Error): boolean {
     const { socket } = this;
     if (typeof entry === 'string') {
@@ -173,7 +173,7 @@ export class Link {
     return true;
   }
 
-  /** What was written before still leaves. */
+  /** Sends any queued data, and then a reset. */
   reset(): void {
     if (!this.isOpen || this.failure !== null) return;
     if (this.fresh.length > 0) this.flush();
@@ -183,8 +183,8 @@ export class Link {
     transmit(this.peer, { key, up, reset: true, items: [], got });
   }
   /**
-   * The socket is destroyed. As by a kernel, what was written still arrives, and then the end;
-   * there is a reset when something that had arrived was never read.
+   * Called when the socket is destroyed. As in a real kernel, written data is still sent, followed
+   * by FIN. If received data was never read, a reset is sent instead of FIN.
    */
   close(isConnecting: boolean): void {
     const { blocked } = this;
@@ -200,7 +200,9 @@ export class Link {
     // Node reports no error for a write that it has cancelled.
     if (blocked !== null) process.nextTick(() => process.nextTick(blocked.done));
   }
-  /** The process ends: what the kernel has taken still leaves, then the end. */
+  /**
+   * Called when the process ends. Data that the kernel has accepted is still sent, followed by FIN.
+   */
   hangUp(): void {
     if (this.inbox.hasUnread) this.reset();
     else this.finish();

@@ -1,14 +1,14 @@
-/** What a program says to itself stays on its machine: no network delays, loses or cuts it. */
+/** Loopback traffic stays on its machine, so network faults do not affect it. */
 import type { NodeId } from '../../../engine/index.ts';
 import { running } from '../../runtime.ts';
 import type { Part } from '../part.ts';
 
-/** In milliseconds: time passes, so that two sockets that answer each other never stop it. */
+/** A small delay, so that virtual time advances while two local sockets reply to each other. */
 export const DELAY_MS = 0.05;
 
 type Receive = (from: NodeId, part: Part) => void;
 let receive: Receive | null = null;
-/** Says who takes what arrives. */
+/** Registers the function that receives loopback traffic. */
 export function receiveHere(call: Receive): void {
   receive = call;
 }

@@ -1,4 +1,4 @@
-/** From names to addresses and back: a node's name is its host name. */
+/** Resolves names to addresses and back. A node's name is its host name. */
 import { isIP } from 'node:net';
 import type { NodeId } from '../../../engine/index.ts';
 import { running } from '../../runtime.ts';
@@ -7,13 +7,13 @@ import { ANY, ANY_4, OWN } from './ports.ts';
 
 const LOOPBACK = '127.0.0.1';
 
-/** The machine's /etc/hosts, beside its own name. */
+/** The machine's /etc/hosts, apart from its own name. */
 const HOSTS_FILE = new Map([
   ['localhost', [LOOPBACK, '::1']],
   ['ip6-localhost', ['::1']],
 ]);
 
-/** An IPv4 address without the prefix that a socket of both families gives it. */
+/** Removes the `::ffff:` prefix from an IPv4-mapped address. */
 const unmapped = (address: string): string => address.replace(/^::ffff:(?=\d+\.)/i, '');
 
 export const isLoopback = (address: string): boolean =>
@@ -35,13 +35,13 @@ export function lookUp(host: string): readonly string[] | LookupFailure {
   if (address !== null) return [address];
   const nodes = running().startOptions.hosts.nodesNamed?.(name) ?? [];
   if (nodes.length === 0) return 'ENOTFOUND';
-  // Like Docker's name server, which spreads clients over the replicas of a service.
+  // Rotate the addresses like Docker's DNS, which spreads clients over a service's replicas.
   const first = nodes.length === 1 ? 0 : running().random32() % nodes.length;
   const rotated = [...nodes.slice(first), ...nodes.slice(0, first)];
   return rotated.map((node) => addressOf(target(node.toLowerCase()) ?? node) as string);
 }
 
-/** As getaddrinfo: the addresses of one family, or of both for 0. */
+/** Like getaddrinfo: returns the addresses of one family, or of both if `family` is 0. */
 export function addressesOf(host: string, family = 0): readonly string[] | Error {
   const found = lookUp(host);
   if (found === 'ENOTFOUND') return notFound(host);
@@ -50,7 +50,7 @@ export function addressesOf(host: string, family = 0): readonly string[] | Error
   return fitting.length > 0 ? fitting : lookupError('ENOTFOUND', host);
 }
 
-/** A node's address now: each `new-address` fault counts up its second number. */
+/** A node's current address. Each `new-address` fault increments its second octet. */
 function addressOf(node: NodeId): string | null {
   const { startOptions, dns } = running();
   const first = startOptions.hosts.address(node.toLowerCase());
@@ -58,7 +58,7 @@ function addressOf(node: NodeId): string | null {
   return first === null || moves === 0 ? first : first.replace('10.0.', `10.${moves % 256}.`);
 }
 
-/** The node that has an address; null: none in this cluster. */
+/** The node that has this address, or null if it is outside the cluster. */
 export function ownerOf(given: string): NodeId | null {
   const { startOptions, id } = running();
   const address = unmapped(given);
@@ -67,19 +67,19 @@ export function ownerOf(given: string): NodeId | null {
   return node !== null && addressOf(node) === address ? node : null;
 }
 
-/** The address under which others know the program that runs. */
+/** The running program's address in the cluster. */
 export function ownAddress(): string {
   return addressOf(running().id) ?? LOOPBACK;
 }
 
-/** An address of this machine as the table of ports has it; null: the machine does not have it. */
+/** Converts a local address to its form in the port table. Returns null if it is not local. */
 export function bindable(given: string): string | null {
   const address = unmapped(given);
   if (isLoopback(address) || address === ANY_4 || address === ANY) return address;
   return address === ownAddress() ? OWN : null;
 }
 
-/** The loopback address that a destination stands for; undefined: it is none. */
+/** The loopback address that a destination refers to, or undefined if it is not loopback. */
 export function loopbackFor(given: string): string | undefined {
   const address = unmapped(given);
   if (address === ANY_4) return LOOPBACK;
@@ -87,7 +87,9 @@ export function loopbackFor(given: string): string | undefined {
   return isLoopback(address) ? address : undefined;
 }
 
-/** The source address of what a node sent to this machine, or to its loopback address `to`. */
+/**
+ * The source address of traffic from a node. `to` is set if the traffic went to a loopback address.
+ */
 export function sourceOf(from: NodeId, to: string | undefined): string {
   if (to === undefined) return addressOf(from) ?? LOOPBACK;
   return to === '::1' ? to : LOOPBACK;

@@ -1,10 +1,10 @@
-/** Looks things up in a table of listening sockets; also for a process that is paused. */
+/** Queries on a table of listening sockets. They also work while the process is paused. */
 import type { Opening } from '../part.ts';
 
-/** Stands for the machine's address in the cluster, whatever that is at the moment. */
+/** A placeholder for the machine's cluster address, which can change. */
 export const OWN = 'own';
 
-/** Every address of the machine: IPv4 only, both families, IPv6 only. */
+/** The wildcard addresses: IPv4 only, both families, and IPv6 only. */
 export const [ANY_4, ANY, ANY_6] = ['0.0.0.0', '::', '::only'];
 
 export const portKey = (address: string, port: number | string): string =>
@@ -12,7 +12,7 @@ export const portKey = (address: string, port: number | string): string =>
 
 const wildcardsOf = (address: string) => (address === '::1' ? [ANY_6, ANY] : [ANY_4, ANY]);
 
-/** What listens where a connection or a datagram arrives. */
+/** Finds the listener for an incoming connection or datagram. */
 export function findListener<Listener>(
   table: ReadonlyMap<string, Listener>,
   { port, to = OWN }: Pick<Opening, 'port' | 'to'>,
@@ -40,7 +40,7 @@ export function isTaken(
   return false;
 }
 
-/** Whether something listens on this port; 0: on any. */
+/** Whether something listens on this port. Port 0 means any port. */
 export function listens(table: ReadonlyMap<string, unknown>, port: number): boolean {
   for (const key of table.keys()) {
     const bound = Number(key.split(' ')[1]);

@@ -1,4 +1,4 @@
-/** Servers: what listens is found by its port when a connection opens. */
+/** TCP servers, and the routing of incoming traffic to servers and sockets. */
 import { EventEmitter } from 'node:events';
 import type { NodeId } from '../../../engine/index.ts';
 import { running } from '../../runtime.ts';
@@ -22,7 +22,7 @@ type Accepting = Pick<
   readonly keepAliveInitialDelay?: number;
 };
 
-/** A server with what `makeListener` has put upon it. */
+/** A server with the methods that `makeListener` adds. */
 export interface Server extends EventEmitter, Listening, Accepting {
   maxConnections?: number;
   closeIdleConnections?: () => void;
@@ -30,7 +30,7 @@ export interface Server extends EventEmitter, Listening, Accepting {
   welcome(socket: Socket): void;
 }
 
-/** Gives a server our way to listen; also a real http server, which then needs no real socket. */
+/** Gives a server simulated `listen` and related methods. Also works on Node's real http server. */
 export function makeListener(server: Server): void {
   const open = new Set<Socket>();
   let binding: Binding | null = null;
@@ -148,7 +148,7 @@ export function setUpServer(server: NetServer, ...[options, listener]: Serving):
   makeListener(server as Server);
 }
 
-/** A part of a connection has arrived: at its socket, or at a server when it opens one. */
+/** Routes an incoming part to its socket, or to a server if it opens a connection. */
 export function receive(from: NodeId, part: Part): void {
   const it = running();
   const socket = it.sockets.get(`${part.key}${part.up ? '<' : '>'}`);
@@ -164,7 +164,7 @@ export function receive(from: NodeId, part: Part): void {
   if (opening !== null && server !== undefined) {
     welcome(server, from, part, opening);
   } else if (needsReset(part)) {
-    // Nobody listens, or a former life of this node did.
+    // Nothing listens on the port, or the connection belonged to an earlier process on this node.
     transmit(from, { key: part.key, up: !part.up, reset: true, items: [], got: 0 });
   }
 }

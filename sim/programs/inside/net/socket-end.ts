@@ -1,4 +1,4 @@
-/** A socket as its connection sees it. */
+/** The part of a socket that its `Link` uses. */
 import type { Duplex } from 'node:stream';
 import type { OpenSocket } from '../running.ts';
 
@@ -7,6 +7,6 @@ export interface SocketEnd extends OpenSocket, Pick<Duplex, 'push' | 'read' | 'd
   readonly connecting: boolean;
   wasAccepted(): void;
   wasRefused(): void;
-  /** False when it wants no more for now. */
+  /** Receives bytes. Returns false if the socket wants no more for now. */
   gave(bytes: Buffer): boolean;
 }

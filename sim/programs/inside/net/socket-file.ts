@@ -1,4 +1,4 @@
-/** The file of a Unix socket: it stays when its server is killed, and is then in the way. */
+/** The file of a Unix socket. It remains when its server is killed, and then causes EADDRINUSE. */
 import type fs from 'node:fs';
 import { fsModule } from '../fs/index.ts';
 

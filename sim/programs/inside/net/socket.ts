@@ -1,4 +1,4 @@
-/** net.Socket over streams of the engine. */
+/** net.Socket on a simulated connection. */
 import { addAbortSignal, Duplex } from 'node:stream';
 import { running, runtime } from '../../runtime.ts';
 import type { Opening } from '../part.ts';
@@ -27,7 +27,7 @@ export class Socket extends Duplex {
   localPort?: number;
   localFamily?: string;
   autoSelectFamilyAttemptedAddresses: string[] = [];
-  /** Whether the process stays alive for it. */
+  /** Whether the socket keeps the process alive. */
   holds = true;
   /** Set by a server that has accepted it. */
   server?: unknown;
@@ -80,7 +80,7 @@ export class Socket extends Duplex {
     process.nextTick(() => dialer.start());
     return this;
   }
-  /** For the dialer. */
+  /** Called by the dialer for each connection attempt. */
   open(peer: string, opening: Opening, ends: Ends | null): void {
     const it = running();
     if (this.link.isOpen) {
@@ -89,7 +89,7 @@ export class Socket extends Duplex {
       this.link = Object.assign(new Link(this), { keepAlive });
     }
     this.setEnds(ends);
-    // A former life of this node had other starting times: its names do not come back.
+    // The start time keeps keys distinct from those of earlier processes on this node.
     const key = `${it.id}.${it.startedSteady.toString(36)}.${++it.connections}`;
     this.link.open(peer, key, opening, true);
   }
@@ -99,7 +99,7 @@ export class Socket extends Duplex {
     this.remoteFamily = this.localFamily = familyOf(ends.remoteAddress);
   }
 
-  /** The other side has taken the connection. */
+  /** Called when the peer has accepted the connection. */
   wasAccepted(): void {
     if (!this.connecting) return;
     this.connecting = false;
@@ -109,7 +109,7 @@ export class Socket extends Duplex {
     this.emit('ready');
     this.touch();
   }
-  /** Takes part in a connection that another node has opened. */
+  /** Accepts a connection that another node has opened. */
   accept(peer: string, key: string, opening: Opening, ends: Ends | null): void {
     this.setEnds(ends);
     this.pending = false;
@@ -203,12 +203,12 @@ export class Socket extends Duplex {
     this.pending = true;
     done(error);
     const close = () => this.emit('close', error !== null);
-    // The machine closes what has been used a moment later.
+    // In Node, a socket that was in use emits `close` later in the event loop.
     if (wasUsed) setImmediate(close);
     else process.nextTick(close);
   }
 
-  /** Something happened: the time-out begins anew. */
+  /** Restarts the idle timeout. */
   private touch(): void {
     if (this.timeout === 0 || this.destroyed) return;
     const { timers } = running();
@@ -247,14 +247,14 @@ export class Socket extends Duplex {
     const { localAddress: address, localFamily: family, localPort: port } = this;
     return address === undefined ? {} : { address, family, port };
   }
-  // Writes are joined with and without it: a reader that is slow has the same effect.
+  // This has no effect: writes can be joined either way, because a slow reader also joins them.
   setNoDelay(): this {
     return this;
   }
   setKeepAlive(isOn = false, delayMs = 0): this {
     const { link } = this;
     link.keepAlive?.stop();
-    // The kernel counts whole seconds, and takes none for two hours: longer than runs are.
+    // The kernel counts whole seconds. Zero means two hours, which is longer than runs are.
     link.keepAlive = isOn && delayMs >= 1000 ? new KeepAlive(this, delayMs) : null;
     link.keepAlive?.restart();
     return this;

@@ -1,4 +1,4 @@
-/** bcrypt and argon2. The project's own package computes, outside the simulation. */
+/** bcrypt and argon2. The project's real package computes the hashes, outside the simulation. */
 import { createHash } from 'node:crypto';
 import { deserialize, serialize } from 'node:v8';
 import { running } from '../../runtime.ts';
@@ -32,7 +32,7 @@ function compute(source: Source, name: string | null, given: readonly unknown[])
   const key = JSON.stringify([name, given], withUndefined);
   const salt = /^(?:hash|genSalt)/.test(name ?? '') ? nextSalt(key) : '';
   const args = [...given];
-  // This package draws its salt in native code.
+  // This package generates its salt in native code, so pass one in.
   if (source.package === '@node-rs/argon2' && salt !== '') {
     const options = (args[1] ?? {}) as { readonly salt?: unknown };
     args[1] = { ...options, salt: options.salt ?? digest(salt) };
@@ -43,7 +43,9 @@ function compute(source: Source, name: string | null, given: readonly unknown[])
 
 const digest = (text: string) => createHash('sha256').update(text).digest().subarray(0, 16);
 
-/** About what a server's core takes: 61 ms for bcrypt's cost 10, 49 ms for 3 passes over 64 MB. */
+/**
+ * Typical times on a server: 61 ms for bcrypt's cost 10, and 49 ms for 3 argon2 passes over 64 MB.
+ */
 function durationMs(values: readonly unknown[]): number {
   const hash = values.map(String).findLast((text) => /^\$(?:2\w?|argon2\w+)\$/.test(text)) ?? '';
   const number = (pattern: RegExp) => Number(pattern.exec(hash)?.[1] ?? 0);

@@ -17,22 +17,23 @@ const substitutes = new Map<string | null, (source: Source) => unknown>([
   ['@sentry/profiling-node', () => ({ nodeProfilingIntegration: () => ({ name: 'Profiling' }) })],
 ]);
 
-/** What a program gets in the place of a file's exports; undefined: the file is evaluated. */
+/** Returns the substitute for a file's exports, or undefined if the file should be evaluated. */
 export function findSubstitute(source: Source): unknown {
   const create = substitutes.get(source.package);
   if (create === undefined || source.place.endsWith('.json')) return undefined;
   return perProcess(source.place, () => create(source));
 }
 
-/** The package of the file at a place. */
+/** The name of the package that contains this path. */
 export const packageAt = (place: string): string | null =>
   /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(place)?.[1] ?? null;
 
 type Connect = (...given: unknown[]) => unknown;
 
 /**
- * Without its server a driver fails, and the service would be blamed. So a driver's `net` and `tls`
- * connect only to other programs. Loading a driver is harmless: ORMs load some that they never use.
+ * A driver for an unsupported service would fail to connect, and the program would be blamed. So
+ * its `net` and `tls` connect only to other programs, and otherwise report the missing support.
+ * Loading a driver is allowed, because ORMs load some that they never use.
  */
 export function guardDriver(name: string, module: unknown, place: string): unknown {
   const problem = /^(?:node:)?(?:net|tls|dns)$/.test(name) && driverProblem(packageAt(place));

@@ -1,6 +1,6 @@
 /**
- * The stream to the thread of a pino transport. No thread starts and the transport is not loaded:
- * the lines go to standard output as pino wrote them.
+ * Replaces the stream to a pino transport's thread. No thread starts and the transport is not
+ * loaded. The lines go to standard output as pino wrote them.
  */
 import { EventEmitter } from 'node:events';
 import { running } from '../../runtime.ts';

@@ -19,7 +19,7 @@ const driverProblems = new Map(
   ),
 );
 
-/** Undefined: the package is not the driver of an unsupported service. */
+/** Returns undefined unless the package is the driver of an unsupported service. */
 export const driverProblem = (name: string | null): string | undefined =>
   driverProblems.get(name ?? '');
 

@@ -1,4 +1,4 @@
-/** Calls the client function of a test again and again, and reports how its requests ended. */
+/** Calls a test's client function repeatedly, and reports the outcomes of its requests. */
 import { running } from '../../runtime.ts';
 import { plain } from '../bridge.ts';
 import { evaluate } from '../loader.ts';
@@ -15,9 +15,9 @@ export interface ClientTools {
 
 type Client = (tools: ClientTools) => unknown;
 
-/** All clients call at the same ticks, so that their requests overlap. */
+/** All clients start their calls at multiples of this interval, so that their requests overlap. */
 const TICK_MS = 500;
-/** A call begins up to this long after its tick, to meet others at each of their steps. */
+/** Each call is delayed by up to one of these, so that requests interleave in different ways. */
 const SPREADS_MS = [0, 0, 10, 50, 250];
 
 const NETWORK_CODE =

@@ -7,7 +7,7 @@ const FIRST_PAUSE_MS = 20;
 const LONGEST_PAUSE_MS = 1000;
 const TIMEOUT_MS = 30_000;
 
-/** Asks until the check passes. It does not keep the process alive. */
+/** Polls until the check passes. Polling does not keep the process alive. */
 export function pollHealth(url: string, pauseMs = FIRST_PAUSE_MS): void {
   const it = running();
   const { get } = find(url.startsWith('https') ? 'https' : 'http') as typeof Http;

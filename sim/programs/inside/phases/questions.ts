@@ -1,8 +1,8 @@
-/** Calls the handler that a stand-in has registered for a question of the test. */
+/** Calls the handler that a stand-in has registered for a request from the test. */
 import type { Plain } from '../../../engine/index.ts';
 import { running } from '../../runtime.ts';
 
-/** Reports the result as JSON, at once or in a later turn. Without a handler it is null. */
+/** Reports the result as JSON, now or in a later tick. Without a handler, the result is null. */
 export function ask(name: string, given: readonly Plain[]): void {
   const it = running();
   const call = async () => {

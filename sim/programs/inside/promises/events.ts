@@ -1,4 +1,4 @@
-/** `once` and `on` of node:events with promises of the realm: the host's own would stand still. */
+/** `once` and `on` of node:events with promises of the realm. The host's would never settle. */
 import events, { type EventEmitter } from 'node:events';
 import { running } from '../../runtime.ts';
 import { expectInteger, expectSignal, expectType, wrongType } from '../wrong-argument.ts';
@@ -37,7 +37,7 @@ export async function whenAborted(signal: AbortSignal): Promise<void> {
   if (!signal.aborted) await once(signal, 'abort');
 }
 
-/** The listeners that one call adds, to an emitter or an event target. */
+/** Adds the listeners for one call to an emitter or an event target. */
 function subscribe(
   source: Source,
   name: string,
@@ -93,7 +93,7 @@ interface Waiting {
 }
 const over = { value: undefined, done: true } as const;
 
-/** All events of a name, one after the other. */
+/** An async iterator over all events with this name. */
 export function on(
   source: Source,
   name: string,

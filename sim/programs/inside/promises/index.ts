@@ -1,6 +1,7 @@
 /**
- * What Node's modules answer with promises of their own. Those belong to the host, and stand still
- * until the whole run is over; so the calls are written anew, and all others are refused.
+ * Replacements for Node's functions that return promises. Node's promises belong to the host's
+ * realm, so they would not settle until the run is over. Awaiting one that has no replacement
+ * throws.
  */
 import assert from 'node:assert';
 import { webPart } from '../modules/web.ts';
@@ -18,7 +19,7 @@ export { timerPromises } from './timers.ts';
 /** Marks a promise of the host that a program awaited, and the error that this throws. */
 export const HOST_PROMISE = Symbol('a promise of the host');
 
-/** `then` of the host's promises, while a program runs. */
+/** Replaces `then` of the host's promises while a program runs. */
 export function refuseThen(this: object): never {
   // oxlint-disable-next-line oxc/no-this-in-exported-function -- it becomes a method.
   Object.assign(this, { [HOST_PROMISE]: true });
@@ -28,7 +29,7 @@ export function refuseThen(this: object): never {
   throw Object.assign(refusal(sentence), { [HOST_PROMISE]: true });
 }
 
-/** AbortSignal.timeout by the program's clock. */
+/** AbortSignal.timeout on the program's clock. */
 export function abortAfter(ms: number): AbortSignal {
   expectInteger('delay', ms, 0, 2 ** 32 - 1);
   const controller = new AbortController();
@@ -42,7 +43,7 @@ export function abortAfter(ms: number): AbortSignal {
 type Settling = Promise<unknown> | (() => unknown);
 
 async function failureOf(what: Settling): Promise<{ readonly error: unknown } | null> {
-  // An error that the function throws at once is no rejection.
+  // An error that the function throws synchronously is not a rejection.
   const promise = typeof what === 'function' ? what() : what;
   try {
     await promise;
@@ -52,7 +53,7 @@ async function failureOf(what: Settling): Promise<{ readonly error: unknown } | 
   return null;
 }
 
-/** The same check of a rejection speaks of one. */
+/** Runs an assertion about exceptions, and rewords its error to refer to rejections. */
 function ofRejections(check: () => void): void {
   try {
     check();
@@ -67,7 +68,7 @@ function ofRejections(check: () => void): void {
   }
 }
 
-/** Of node:assert, what answers with promises. */
+/** The functions of node:assert that return promises. */
 export const assertions = {
   async rejects(what: Settling, ...how: [RegExp]): Promise<void> {
     const failure = await failureOf(what);
@@ -93,7 +94,7 @@ export const assertions = {
   },
 };
 
-/** Between streams of Node and of the web. */
+/** Conversions between Node streams and web streams. */
 export const toWeb = (...given: [never]): unknown => webPart('streams').toWeb(...given);
 export const fromWeb = (...given: [never]): unknown => webPart('streams').fromWeb(...given);
 export const writableToWeb = (...given: [never]): unknown =>

@@ -1,6 +1,7 @@
 /**
- * What node:stream does with promises. The package readable-stream is Node's own code: evaluated in
- * the realm, it works with the realm's promises. `bundle-inside.ts` gives it Node's real classes.
+ * The parts of node:stream that use promises. The package readable-stream is Node's own code, and
+ * when evaluated in the realm it uses the realm's promises. `bundle-inside.ts` gives it Node's real
+ * classes.
  */
 import stream, { Readable, type Duplex } from 'node:stream';
 import aborting from 'readable-stream/lib/internal/streams/add-abort-signal.js';
@@ -49,7 +50,7 @@ export async function* chunks(
   } finally {
     readable.removeListener('readable', stir);
     const over = ended();
-    // Who leaves before the end is asked for; at the end a stream is destroyed if it wants to be.
+    // An early exit follows `destroyOnReturn`. At the end of the stream, `autoDestroy` decides.
     const isWanted = over === null ? destroyOnReturn : destroysItself(readable);
     if (isWanted)
       (stream as unknown as { destroy(one: Readable, error: null): void }).destroy(readable, null);
@@ -86,7 +87,7 @@ export const duplexFrom = (source: unknown): Duplex =>
 
 const { finished: realFinished, addAbortSignal: realAddAbortSignal } = stream;
 
-/** Node's own would wait for a web stream by a promise of the host. */
+/** Node's version would wait for a web stream with a promise of the host's realm. */
 export const finished = (one: never, ...given: [never]): unknown =>
   isWebStream(one) ? endOfStream(one, ...given) : realFinished(one, ...given);
 export const addAbortSignal = (signal: AbortSignal, one: never): unknown =>

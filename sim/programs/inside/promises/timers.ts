@@ -1,4 +1,4 @@
-/** node:timers/promises by the program's own timers. */
+/** node:timers/promises on the program's simulated timers. */
 import { promisify } from 'node:util';
 import type { Immediate, Timer } from '../timer-queue.ts';
 import { clearImmediate, clearTimeout, setImmediate, setInterval, setTimeout } from '../timers.ts';
@@ -10,7 +10,7 @@ interface Options {
   readonly ref?: boolean;
 }
 
-/** Sets a timer that the signal clears; returns how to clear it otherwise. */
+/** Sets a timer that the abort signal clears. Returns a function that also clears it. */
 function start(options: Options, set: () => Timer | Immediate, onAbort: (error: Error) => void) {
   expectType('options', 'object', options);
   const { signal, ref = true } = options;
@@ -50,7 +50,7 @@ const sleep = <Value>(ms?: number, value?: Value, options?: Options) =>
   wait((done) => setTimeout(done, ms), value, options);
 const soon = <Value>(value?: Value, options?: Options) => wait(setImmediate, value, options);
 
-/** The beat does not wait for the loop: beats that it has missed are delivered at once. */
+/** The interval does not wait for its consumer. Missed iterations are delivered at once. */
 async function* beats<Value>(ms?: number, value?: Value, options: Options = {}) {
   let missed = 0;
   let wake: (() => void) | undefined;
@@ -74,7 +74,7 @@ async function* beats<Value>(ms?: number, value?: Value, options: Options = {}) 
   }
 }
 
-// A common way to write `sleep`.
+// `promisify(setTimeout)` is a common way to write `sleep`.
 Object.defineProperty(setTimeout, promisify.custom, { value: sleep });
 Object.defineProperty(setImmediate, promisify.custom, { value: soon });
 

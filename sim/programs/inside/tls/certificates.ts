@@ -19,9 +19,11 @@ const certificatesIn = (given: unknown): string[] =>
   );
 
 export class SecureContext {
-  /** Its own certificate first. Empty: it stands in for a service with a valid one. */
+  /**
+   * Its own certificate comes first. If empty, it is treated as a service with a valid certificate.
+   */
   readonly chain: readonly string[];
-  /** Null: the public authorities. */
+  /** The trusted CAs, or null for the public ones. */
   authorities: readonly string[] | null;
   readonly versions: readonly string[];
   readonly context = {
@@ -55,7 +57,7 @@ function publicAuthorities(): readonly string[] {
 
 const failure = (code: string, message: string) => Object.assign(new Error(message), { code });
 
-/** Why a chain is not trusted; null: it is. */
+/** Returns the reason why a chain is not trusted, or null if it is. */
 export function verify(pems: readonly string[], { authorities }: SecureContext): Error | null {
   const sent = pems.map(parse);
   const trusted = (authorities ?? publicAuthorities()).map(parse);
@@ -78,7 +80,7 @@ export function verify(pems: readonly string[], { authorities }: SecureContext):
     }
     path.push(issuer);
   }
-  // The start is not checked: a certificate made today is newer than the simulated date.
+  // `validFrom` is not checked, because a certificate made today is newer than the simulated date.
   const hasExpired = path.some(({ validTo }) => Date.parse(validTo) < running().now());
   return hasExpired ? failure('CERT_HAS_EXPIRED', 'certificate has expired') : null;
 }

@@ -30,7 +30,7 @@ function connect(...given: unknown[]): Socket {
   return socket as unknown as Socket;
 }
 
-/** Makes a server shake hands on each connection, and then emit `secureConnection`. */
+/** Makes a server perform a handshake on each connection, and then emit `secureConnection`. */
 export function secure(server: EventEmitter, options: SecureOptions): void {
   let secureContext = new SecureContext(options);
   const named: [pattern: RegExp, context: SecureContext][] = [];
@@ -64,7 +64,7 @@ export function secure(server: EventEmitter, options: SecureOptions): void {
   });
 }
 
-/** A function, as Node's: it also works without `new`. */
+/** Server is a function, as in Node, so that it also works without `new`. */
 function Server(this: unknown, first?: SecureOptions | Listener, second?: Listener): NetServer {
   const server = (
     this instanceof Server ? this : Object.create(Server.prototype as object)

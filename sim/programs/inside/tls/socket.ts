@@ -21,7 +21,10 @@ export type SecureOptions = Omit<
   ) => void;
 };
 
-/** The client offers, the server chooses, and the client finishes. */
+/**
+ * A handshake message. There are three: the client's offer, the server's choice, the client's
+ * reply.
+ */
 interface Message {
   readonly servername?: string | undefined;
   readonly versions?: readonly string[];
@@ -53,7 +56,7 @@ export class TLSSocket extends Wrapper<Message> {
     super(transport ?? new Socket(options as object));
     this.options = options;
     this.context = options.secureContext ?? new SecureContext(options);
-    // Packages look there for the class by which Node wraps streams that are no sockets.
+    // Some packages look here for the class with which Node wraps streams that are not sockets.
     if (!(this.transport instanceof Socket))
       Object.assign(this, { _handle: { _parentWrap: transport } });
   }
@@ -120,7 +123,7 @@ export class TLSSocket extends Wrapper<Message> {
     this.alpnProtocol = protocols?.[0] ?? false;
     const name = this.servername || options.host || 'localhost';
     const identify = options.checkServerIdentity ?? checkServerIdentity;
-    // A server without a certificate stands in for a real service, whose key no test has.
+    // A server without a certificate is trusted. It replaces a real service whose key tests lack.
     const error =
       peer.length === 0
         ? null
@@ -175,7 +178,7 @@ export class TLSSocket extends Wrapper<Message> {
 
 const keyed = 'exportKeyingMaterial getFinished getPeerFinished getSharedSigalgs setKeyCert';
 Object.assign(TLSSocket.prototype, {
-  // Sessions are never resumed or renegotiated, which a real server may decide, too.
+  // Sessions are never resumed or renegotiated, which a real server may also choose.
   getSession() {},
   setSession() {},
   getTLSTicket() {},

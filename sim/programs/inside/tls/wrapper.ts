@@ -1,9 +1,11 @@
-/** A socket on top of another stream: a handshake in lines of JSON, then bytes as they are. */
+/**
+ * A socket on top of another stream. It exchanges a handshake as lines of JSON, and then raw bytes.
+ */
 import { Duplex } from 'node:stream';
 import { Socket } from '../net/socket.ts';
 import { setImmediate } from '../timers.ts';
 
-/** Begins each line of a handshake; `decoders/stream.ts` leaves them out of stories. */
+/** The prefix of each handshake line. `decoders/stream.ts` omits these lines from stories. */
 const MARK = '\x16TLS';
 type Done = (error?: Error | null) => void;
 
@@ -17,7 +19,7 @@ export abstract class Wrapper<Message> extends Duplex {
   readonly transport: Duplex;
   readonly encrypted = true;
   protected isSecure = false;
-  /** What has arrived of the handshake and is not handled yet. */
+  /** Handshake bytes that have arrived and have not been handled yet. */
   private unread = '';
   private isWaiting = false;
 
@@ -25,13 +27,13 @@ export abstract class Wrapper<Message> extends Duplex {
     super({ allowHalfOpen: transport.allowHalfOpen, emitClose: false });
     this.transport = transport;
     transport.allowHalfOpen = true;
-    // The end of a process frees the HTTP parsers of its sockets.
+    // Expose the HTTP parser on the transport, so that it is freed when the process ends.
     const parser = { get: () => Reflect.get(this, 'parser') as unknown, set() {} };
     Object.defineProperty(transport, 'parser', { ...parser, configurable: true });
     for (const name of ['connect', 'lookup', 'timeout']) {
       transport.on(name, (...given: unknown[]) => this.emit(name, ...given));
     }
-    // The listeners of the protocol before STARTTLS hear no more.
+    // Detach the listeners of the protocol that ran before STARTTLS.
     for (const name of ['data', 'readable', 'end']) transport.removeAllListeners(name);
     transport.on('data', (bytes: Buffer | string) => this.arrive(Buffer.from(bytes))).resume();
     transport.on('error', (error) => this.destroy(error));
@@ -42,7 +44,7 @@ export abstract class Wrapper<Message> extends Duplex {
     });
     transport.on('close', () => transport.readableEnded || this.destroy());
   }
-  /** Handles a message of the handshake; `next` goes on to the following one. */
+  /** Handles a handshake message. `next` continues with the following one. */
   protected abstract hear(message: Message, next: () => void): void;
   protected abstract hangUp(): void;
 
@@ -112,7 +114,7 @@ export abstract class Wrapper<Message> extends Duplex {
   }
 }
 
-// It is a net.Socket, whose connection is that of the stream below it.
+// It is a net.Socket that forwards its connection's properties to the underlying stream.
 Object.setPrototypeOf(Wrapper.prototype, Socket.prototype);
 type Below = { readonly transport: Record<string, unknown> };
 const fields = 'connecting pending timeout bytesRead bytesWritten link remoteAddress remotePort';

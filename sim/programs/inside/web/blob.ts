@@ -1,4 +1,4 @@
-/** Blob and File whose promises are the realm's: the host's own read their bytes on threads. */
+/** Blob and File with promises of the realm. Node's versions read their bytes on threads. */
 
 type Part = unknown;
 

@@ -1,4 +1,4 @@
-/** fetch, WebSocket and their classes: those of undici, which Node has inside. */
+/** fetch, WebSocket and their classes, from undici, which Node also uses. */
 import {
   Agent,
   CloseEvent,
@@ -16,7 +16,7 @@ import { running } from '../../runtime.ts';
 /** Each program has a pool of connections of its own. */
 function ownAgent(): Agent {
   const { agents, globals } = running().own;
-  // Where `setGlobalDispatcher` of the program's own undici has put one.
+  // This is where `setGlobalDispatcher` of the program's own undici stores a dispatcher.
   const chosen = globals[Symbol.for('undici.globalDispatcher.1')];
   const known = (chosen ?? agents.get('fetch')) as Agent | undefined;
   const agent = known ?? new Agent();

@@ -1,4 +1,4 @@
-/** MessageChannel within one program: what is sent is copied, and arrives a moment later. */
+/** MessageChannel within one program. Messages are copied, and delivered in an immediate. */
 import { running } from '../../runtime.ts';
 import { structuredClone } from '../structured-clone.ts';
 import { setImmediate } from '../timers.ts';
@@ -27,7 +27,7 @@ export class MessagePort extends EventTarget {
       this.other?.dispatchEvent(Object.assign(new Event('message'), { data: copy }));
     });
   }
-  /** As emitters do it: the listener is given what was sent. */
+  /** EventEmitter style: the listener receives the data, and not an event object. */
   on(name: string, listener: Listener, options: object = {}): this {
     const call = (event: Event) => listener((event as Message).data);
     this.listeners.set(listener, call);

@@ -1,11 +1,11 @@
-/** Web streams: those of Node settle by promises of the host, these by promises of the realm. */
+/** Web streams from a polyfill, because Node's use promises of the host's realm. */
 import * as polyfill from 'web-streams-polyfill';
 import { Duplex, Readable, Writable } from 'node:stream';
 import zlib from 'node:zlib';
 
 type Chunk = unknown;
 
-/** Node's own functions ask by these symbols in which state a stream is. */
+/** Node's own functions read a stream's state through the symbols below. */
 interface Inner {
   readonly _disturbed?: boolean;
   readonly _state?: string;

@@ -1,12 +1,12 @@
 /**
- * In the place of undici's own timers, which keep one coarse clock for the whole process: here
- * each program has its clock.
+ * Replaces undici's timers, which use one coarse clock for the whole real process. Here each
+ * program has its own clock.
  */
 import { running } from '../../runtime.ts';
 import { clearTimeout, setTimeout } from '../timers.ts';
 import type { Call, Timer } from '../timer-queue.ts';
 
-/** Longer ones are coarse with undici, and keep no process alive. */
+/** As in undici, timers longer than a second do not keep the process alive. */
 function start(call: Call, ms: number, given: unknown): Timer {
   const timer = setTimeout(call, ms, given);
   return ms > 1000 ? timer.unref() : timer;

@@ -1,4 +1,4 @@
-/** The stand-in answers as the real Redis did when its answers were put on record. */
+/** The stand-in gives the replies that were recorded from the real Redis. */
 import { expect, test } from 'vitest';
 import { converse } from './ask.ts';
 import { differences } from './differences.ts';
@@ -14,7 +14,7 @@ test.each([...families])('%s', async (_family, recorded) => {
   });
 });
 
-test('every documented difference is on record', () => {
+test('every documented difference is a recorded command', () => {
   const recorded = [...families.values()].flat();
   const lines = new Set(recorded.map(([line]) => line));
   expect(Object.keys(differences).filter((line) => !lines.has(line))).toEqual([]);

@@ -1,8 +1,8 @@
-/** Puts lines to a server, and gives its answers in a form that can be compared. */
+/** Sends commands to a server, and normalizes its replies for comparison. */
 import type { Redis } from 'ioredis';
 import type { Answered } from './record.ts';
 
-/** Commands whose answers have no order. */
+/** Commands whose replies have no defined order. */
 const unordered = new Set(
   ['smembers', 'sunion', 'sinter', 'sdiff', 'spop', 'srandmember', 'keys', 'scan', 'sscan'].concat([
     'hrandfield',
@@ -39,7 +39,7 @@ async function ask(redis: Redis, line: string): Promise<unknown> {
   }
 }
 
-/** Asks line by line, beginning with nothing; answers are JSON. */
+/** Empties the server and sends each line. Returns the replies as JSON. */
 export async function converse(redis: Redis, lines: readonly Answered[]): Promise<Answered[]> {
   await redis.flushall();
   const answered: Answered[] = [];

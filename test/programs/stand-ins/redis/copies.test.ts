@@ -1,4 +1,4 @@
-/** Copies of the data: on replicas, and in a file. */
+/** Replication and the append-only file. */
 import { appendFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,7 +6,7 @@ import type { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
 import { withRedis } from './with-redis.ts';
 
-/** Something of every kind, with an expiry, a consumer's debt and a random choice. */
+/** Writes a value of every type, including an expiry, a pending stream entry and a random SPOP. */
 async function fill(redis: Redis): Promise<void> {
   await redis.set('text', 'ü\r\n', 'EX', 1000);
   await redis.rpush('list', 'b', 'c');
@@ -23,7 +23,7 @@ async function fill(redis: Redis): Promise<void> {
   await redis.multi().select(3).set('elsewhere', 1).select(0).exec();
 }
 
-/** All that a client can see. */
+/** Reads all the state that `fill` has written. */
 async function seen(redis: Redis) {
   const all = {
     keys: (await redis.keys('*')).toSorted(),
@@ -43,7 +43,7 @@ async function seen(redis: Redis) {
   return { ...all, elsewhere };
 }
 
-test('a replica has what was there before and what comes later, and takes no writes', async () => {
+test('a replica receives the existing data and later writes, and is read-only', async () => {
   await withRedis(async ({ redis, port }) => {
     await fill(redis);
     await withRedis(
@@ -64,14 +64,14 @@ test('a replica has what was there before and what comes later, and takes no wri
   });
 });
 
-test('without a replica WAIT gives up after its time', async () => {
+test('without a replica WAIT times out', async () => {
   await withRedis(async ({ redis }) => {
     await redis.set('a', 'b');
     expect(await redis.wait(1, 10)).toBe(0);
   });
 });
 
-test('a server finds its data in its file again, but for a command that was torn', async () => {
+test('a restart recovers the append-only file, and drops a torn command', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'redis-file-'));
   try {
     const settings = { directory, append_only: 'always' } as const;

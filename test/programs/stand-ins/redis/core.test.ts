@@ -1,4 +1,4 @@
-/** What locks and counters need of Redis: strings, expiry by the server's clock, transactions. */
+/** The Redis features that locks and counters need: strings, expiry and transactions. */
 import { expect, test, vi } from 'vitest';
 import { withRedis } from './with-redis.ts';
 
@@ -18,7 +18,7 @@ test('only the first of two clients gets a lock, and only its owner releases it'
   });
 });
 
-test('a clock that jumps ahead ends a key early, and one set back prolongs it', async () => {
+test('a clock that jumps ahead expires a key early, and one set back delays expiry', async () => {
   const clock = vi.spyOn(Date, 'now').mockReturnValue(1_000_000);
   try {
     await withRedis(async ({ redis }) => {
@@ -53,7 +53,7 @@ test('a transaction runs only if no watched key has changed since', async () => 
   });
 });
 
-test('a key that expires while it is watched stops the transaction, too', async () => {
+test('a key that expires while it is watched aborts the transaction, too', async () => {
   const clock = vi.spyOn(Date, 'now').mockReturnValue(1000);
   try {
     await withRedis(async ({ redis }) => {
@@ -77,7 +77,7 @@ test('strings are bytes, not text', async () => {
   });
 });
 
-test('without the password only a greeting is allowed', async () => {
+test('a client without the password cannot read data', async () => {
   await withRedis(
     async ({ redis, connect }) => {
       await redis.set('a', 'b');

@@ -1,8 +1,8 @@
 /**
- * Where the stand-in answers otherwise than Redis 7.0, and why. The test reads this table: each row
- * must be a line of the record, and must still differ.
+ * The commands for which the stand-in's reply differs from that of Redis 7.0, and why. The tests
+ * check that each row is a recorded command, and that its reply still differs.
  */
-const absent = 'is not there: no client needs it to work';
+const absent = 'not implemented, because no client library depends on it';
 
 export const differences: Readonly<Record<string, string>> = {
   'INCRBYFLOAT f -5.3e2': 'decimal fractions are summed exactly, not with 64 binary digits',

@@ -11,7 +11,7 @@ const text = fc
   .array(fc.constantFrom(...'*$%=>+-:_19a\r\n'.split(''), '\r\n'))
   .map((all) => all.join(''));
 
-test('a reply is read when it is whole, and not before', () => {
+test('a reply is parsed only when it is complete', () => {
   const { reply } = fc.letrec<{ reply: Reply }>((tie) => ({
     reply: fc.oneof({ maxDepth: 2 }, text, fc.integer(), fc.constant(null), fc.array(tie('reply'))),
   }));
@@ -23,7 +23,7 @@ test('a reply is read when it is whole, and not before', () => {
   fc.assert(property, settings);
 });
 
-test('anything else is a reply, incomplete, or a protocol error', () => {
+test('any input is a reply, incomplete, or a protocol error', () => {
   const endOf = (noise: string) => {
     try {
       return parseReply(noise)?.end ?? 0;

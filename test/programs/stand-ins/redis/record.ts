@@ -1,7 +1,7 @@
 /**
- * Questions to Redis, and what the real server has answered: families begin with `# `, and an
- * answer stands below its line, indented. Spaces stand between words, `␣` within one, and `""` is
- * an empty word.
+ * Reads and writes recorded Redis commands with the real server's replies. A group begins with `#
+ * `, and each reply is indented below its command. Spaces separate arguments, `␣` is a space within
+ * one, and `""` is an empty argument.
  */
 import { readFileSync } from 'node:fs';
 
@@ -9,7 +9,7 @@ export type Answered = readonly [line: string, answer: string];
 
 export const recordName = 'redis-answers.txt';
 
-/** A line without an answer is a new question. */
+/** A line without a reply is a new command that has not been recorded yet. */
 export function readRecord(file: string): ReadonlyMap<string, readonly Answered[]> {
   const text = readFileSync(new URL(`../../../golden/${file}`, import.meta.url), 'utf8');
   const parts = text.split(/^# /m).slice(1);

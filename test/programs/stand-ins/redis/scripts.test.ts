@@ -1,8 +1,8 @@
-/** Scripts of Redis: Lua 5.1 with its libraries, and nothing that one script leaves to the next. */
+/** Redis scripts: Lua 5.1 with its libraries, and isolation between scripts. */
 import { expect, test } from 'vitest';
 import { withRedis } from './with-redis.ts';
 
-test('numbers, tables and missing values are answered as Redis does', async () => {
+test('numbers, tables and missing values are converted as in Redis', async () => {
   await withRedis(async ({ redis }) => {
     const run = (script: string) => redis.eval(script, 0);
     expect(await run('return {1, 2.9, "x", true, false, nil, 3}')).toEqual([1, 2, 'x', 1, null]);
@@ -12,7 +12,7 @@ test('numbers, tables and missing values are answered as Redis does', async () =
   });
 });
 
-test('a failing command ends a script with the place, unless the script catches it', async () => {
+test('an uncaught command error ends a script and names its line', async () => {
   await withRedis(async ({ redis }) => {
     await redis.set('word', 'x');
     const fails = redis.eval('local a = 1\nreturn redis.call("incr", KEYS[1])', 1, 'word');
@@ -43,7 +43,7 @@ test('a script can change neither the globals nor the libraries of the next one'
   });
 });
 
-test('cjson and cmsgpack keep every byte and every kind of value but empty lists', async () => {
+test('cjson and cmsgpack round-trip all bytes and values except empty lists', async () => {
   await withRedis(async ({ redis }) => {
     const packed = 'return cmsgpack.pack({1, -200, 70000, 5000000000, 0.1, "abc", true, {a = 1}})';
     expect(await redis.callBuffer('eval', packed, 0)).toEqual(
@@ -53,13 +53,13 @@ test('cjson and cmsgpack keep every byte and every kind of value but empty lists
       ),
     );
     const twice = 'return cjson.encode(cmsgpack.unpack(cmsgpack.pack(cjson.decode(ARGV[1]))))';
-    // An empty list is an empty table, and that is written as an object.
+    // An empty list becomes an empty table, which is encoded as an object.
     const value = '{"list":[1,-2.5,"ü\\u0001",true,[],{"deep":{}}]}';
     expect(await redis.eval(twice, 0, value)).toBe(value.replace('[]', '{}'));
   });
 });
 
-test('what is no script is refused before it runs', async () => {
+test('an invalid or unknown script is rejected before it runs', async () => {
   await withRedis(async ({ redis }) => {
     await expect(redis.eval('x y', 0)).rejects.toThrow(/^ERR Error compiling script/);
     await expect(redis.evalsha('0'.repeat(40), 0)).rejects.toThrow(/^NOSCRIPT/);

@@ -1,10 +1,10 @@
-/** Clients that wait: for items, for messages, for a place in the line. */
+/** Blocking commands, pub/sub and protocol errors. */
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { expect, test, vi } from 'vitest';
 import { withRedis } from './with-redis.ts';
 
-test('who waits longest for an item gets it, and others wait on', async () => {
+test('the client that blocked first gets an item, and the others keep waiting', async () => {
   await withRedis(async ({ redis, connect }) => {
     const [first, second] = [connect(), connect()];
     const early = first.blpop('urgent', 'jobs', 0);
@@ -19,7 +19,7 @@ test('who waits longest for an item gets it, and others wait on', async () => {
   });
 });
 
-test('an item moved by one who waited wakes the next who waits for it there', async () => {
+test('an item moved by BLMOVE unblocks a client that waits on the target list', async () => {
   await withRedis(async ({ redis, connect }) => {
     const moving = connect().blmove('in', 'out', 'LEFT', 'RIGHT', 0);
     const taking = connect().bzpopmin('scores', 0);
@@ -45,7 +45,7 @@ test('a stream wakes its readers, and a group gives each entry to one of them', 
   });
 });
 
-test('subscribers hear what is published to their channels and patterns', async () => {
+test('subscribers receive what is published to their channels and patterns', async () => {
   await withRedis(async ({ redis, connect }) => {
     const listener = connect();
     await listener.subscribe('news');
@@ -59,7 +59,7 @@ test('subscribers hear what is published to their channels and patterns', async 
   });
 });
 
-test('who does not speak the protocol is told so and cut off, and the console knows', async () => {
+test('a client that sends malformed data gets an error, is logged and is disconnected', async () => {
   const complaint = vi.spyOn(console, 'error').mockReturnValue();
   try {
     await withRedis(async ({ port, redis }) => {

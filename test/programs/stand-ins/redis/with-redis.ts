@@ -1,4 +1,4 @@
-/** A server of the test's own and a client for it, both gone when the test is over. */
+/** Runs a test with its own server and client, and closes both afterwards. */
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
@@ -10,7 +10,7 @@ import type { Settings } from '../../../../sim/programs/stand-ins/redis/settings
 
 export interface Running {
   readonly port: number;
-  /** One more connection. */
+  /** Opens another connection. */
   readonly connect: () => Redis;
   readonly redis: Redis;
 }
