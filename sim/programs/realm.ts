@@ -74,13 +74,13 @@ export class Realm {
     Object.assign(context, shared);
     const first = { ...own, ...shared, process };
     this.inside = this.evaluate(inside, first, require) as typeof Inside;
-    const { globals, lendLateGlobals, globalObject, recognizeHostValues } = this.inside;
+    const { globals, exposeLazyGlobals, globalObject, recognizeHostValues } = this.inside;
     recognizeHostValues(host as never);
     this.names = { ...own, ...shared, ...globals, global: globalObject, globalThis: globalObject };
     for (const [name, value] of Object.entries({ ...globals, global: globalObject })) {
       Object.defineProperty(context, name, { value, writable: true, configurable: true });
     }
-    lendLateGlobals();
+    exposeLazyGlobals();
     runtime.loadPart = this.partLoader(inside);
     const step = () => runtime.current?.step();
     context['__step'] = step;
@@ -189,7 +189,7 @@ export class Realm {
       leave(it);
     }
     this.findRejections();
-    if (it.isBusy || it.talkative.length > 0) this.run(it, wall, steady, () => {});
+    if (it.isBusy || it.pendingOutput.length > 0) this.run(it, wall, steady, () => {});
     else if (it.isDone) this.run(it, wall, steady, () => it.leave());
   }
   /** A reaction in one context may queue one in another: goes round until none has run. */

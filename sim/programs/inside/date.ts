@@ -19,7 +19,7 @@ function parse(text: unknown): number {
 }
 
 /** Converts constructor arguments to those that give the real `Date` the same instant. */
-function moment(given: readonly unknown[]): unknown[] {
+function realArguments(given: readonly unknown[]): unknown[] {
   if (given.length === 0)
     return runtime.current === null ? [] : [Math.floor(runtime.current.now())];
   if (given.length > 1) return [(UTC as (...parts: unknown[]) => number)(...given)];
@@ -28,9 +28,9 @@ function moment(given: readonly unknown[]): unknown[] {
 }
 
 function SimulatedDate(this: unknown, ...given: unknown[]): unknown {
-  if (new.target === undefined) return new RealDate(...(moment([]) as [])).toString();
+  if (new.target === undefined) return new RealDate(...(realArguments([]) as [])).toString();
   const target = new.target === (SimulatedDate as unknown) ? RealDate : new.target;
-  return Reflect.construct(RealDate, moment(given), target as typeof RealDate);
+  return Reflect.construct(RealDate, realArguments(given), target as typeof RealDate);
 }
 
 const prototype = RealDate.prototype as unknown as Record<string, (...given: unknown[]) => unknown>;

@@ -111,25 +111,25 @@ const ofClients = ['fetch', 'Headers', 'Request', 'Response', 'FormData', 'WebSo
 ofClients.push('EventSource', 'CloseEvent', 'MessageEvent');
 
 /** Globals that are loaded on first use, each with its loader. */
-const lateGlobals: ReadonlyMap<string, () => unknown> = new Map<string, () => unknown>([
+const lazyGlobals: ReadonlyMap<string, () => unknown> = new Map<string, () => unknown>([
   ...ofStreams.map((name) => [name, () => webStreams()[name as 'ReadableStream']] as const),
   ...ofClients.map((name) => [name, () => webClient()[name as 'Response']] as const),
 ]);
 
-/** The names of the globals that differ between programs; see `lend`. */
-const lent = new Set<string>();
+/** The names of the globals that differ between programs; see `exposeGlobal`. */
+const exposed = new Set<string>();
 
 /**
  * Makes `globalThis.x = 1` visible as bare `x`, through a getter that reads the current program.
  */
-function lend(name: PropertyKey): void {
-  if (typeof name !== 'string' || lent.has(name) || name in runtime.context) return;
-  lent.add(name);
+function exposeGlobal(name: PropertyKey): void {
+  if (typeof name !== 'string' || exposed.has(name) || name in runtime.context) return;
+  exposed.add(name);
   Object.defineProperty(runtime.context, name, {
     configurable: true,
     get() {
       const own = runtime.current?.own.globals ?? {};
-      return Object.hasOwn(own, name) ? own[name] : lateGlobals.get(name)?.();
+      return Object.hasOwn(own, name) ? own[name] : lazyGlobals.get(name)?.();
     },
     set(value: unknown) {
       Reflect.set(globalObject, name, value);
@@ -138,21 +138,22 @@ function lend(name: PropertyKey): void {
 }
 
 /** Lets a program replace a lazily loaded global, such as `fetch`. */
-export function lendLateGlobals(): void {
-  for (const name of lateGlobals.keys()) lend(name);
+export function exposeLazyGlobals(): void {
+  for (const name of lazyGlobals.keys()) exposeGlobal(name);
 }
 
-const isOthers = (key: PropertyKey) => lent.has(key as string) && !lateGlobals.has(key as string);
+const isProgramGlobal = (key: PropertyKey) =>
+  exposed.has(key as string) && !lazyGlobals.has(key as string);
 
 /** The realm's global object, without the globals that programs have added. */
 const common: object = new Proxy(globalThis, {
   get: (realm, key): unknown => (key === 'globalThis' ? globalObject : Reflect.get(realm, key)),
-  has: (realm, key) => !isOthers(key) && key in realm,
-  ownKeys: (realm) => Reflect.ownKeys(realm).filter((key) => !isOthers(key)),
+  has: (realm, key) => !isProgramGlobal(key) && key in realm,
+  ownKeys: (realm) => Reflect.ownKeys(realm).filter((key) => !isProgramGlobal(key)),
   getOwnPropertyDescriptor(realm, key) {
-    const get = lateGlobals.get(key as string);
+    const get = lazyGlobals.get(key as string);
     if (get !== undefined) return { get, configurable: true };
-    return isOthers(key) ? undefined : Reflect.getOwnPropertyDescriptor(realm, key);
+    return isProgramGlobal(key) ? undefined : Reflect.getOwnPropertyDescriptor(realm, key);
   },
 });
 
@@ -160,7 +161,7 @@ const common: object = new Proxy(globalThis, {
 export const globalObject: object = overlay(common, {
   read: () => runtime.current?.own.globals,
   write(key) {
-    lend(key);
+    exposeGlobal(key);
     return running().own.globals;
   },
 });

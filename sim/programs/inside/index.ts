@@ -3,7 +3,7 @@
  */
 import './errors.ts';
 import './date.ts';
-import './language.ts';
+import './locale.ts';
 import './bridge.ts';
 import './loop/then.ts';
 import { runtime } from '../runtime.ts';
@@ -17,7 +17,7 @@ for (const name of ['dispose', 'asyncDispose']) {
 
 export { getStackWriter, recognizeHostValues, setStackWriter } from './errors.ts';
 export { patchChannels } from './modules/diagnostics.ts';
-export { globalObject, globals, lendLateGlobals } from './globals.ts';
+export { globalObject, globals, exposeLazyGlobals } from './globals.ts';
 export { Instance } from './instance.ts';
 export { evaluate, load } from './loader.ts';
 export { find, simulatedNames } from './modules/index.ts';

@@ -42,7 +42,7 @@ export class Instance extends EventLoop implements Running {
   dns: Running['dns'] = null;
   readonly harsh: Harsh = new Harsh(this);
   /** The connections that have output to send at the end of this tick. */
-  talkative: Running['talkative'] = [];
+  pendingOutput: Running['pendingOutput'] = [];
   readonly sockets = new Map<string, OpenSocket>();
   readonly servers = new Map<string, Listening>();
   /** Other handles that may keep the process alive. */
@@ -53,11 +53,11 @@ export class Instance extends EventLoop implements Running {
   ports = 40_000;
   /** The state that this process shares with no other. */
   readonly own: Builtins;
-  private shown: Readonly<Record<string, Plain>> = {};
+  private observed: Readonly<Record<string, Plain>> = {};
   private woken = Infinity;
   /** The state of the main file's evaluation, including its top-level `await`s. */
   private main: 'not started' | 'running' | 'over' = 'not started';
-  private hasSaidGoodbye = false;
+  private hasEmittedBeforeExit = false;
 
   constructor(startOptions: StartOptions, world: World) {
     super(startOptions.seed);
@@ -70,7 +70,7 @@ export class Instance extends EventLoop implements Running {
 
   /** Sends the sockets' buffered output at the end of a tick. This runs no program code. */
   flush(): void {
-    for (const link of this.talkative.splice(0)) link.flush();
+    for (const link of this.pendingOutput.splice(0)) link.flush();
   }
 
   /** Schedules the next wake-up with the simulator, if its time has changed. */
@@ -189,14 +189,14 @@ export class Instance extends EventLoop implements Running {
   get isDone(): boolean {
     if (this.end !== null || this.main === 'not started' || this.isBusy) return false;
     const isDone = !this.isWaiting && !this.hasImmediates;
-    if (!isDone) this.hasSaidGoodbye = false;
+    if (!isDone) this.hasEmittedBeforeExit = false;
     return isDone;
   }
   /** Exits as Node does when its event loop is empty. A `beforeExit` listener may add more work. */
   leave(): void {
     const { exitCode } = this.own.process;
-    if (!this.hasSaidGoodbye) {
-      this.hasSaidGoodbye = true;
+    if (!this.hasEmittedBeforeExit) {
+      this.hasEmittedBeforeExit = true;
       if (this.own.events.emit('beforeExit', Number(exitCode ?? 0))) return;
     }
     const isOver = this.main === 'over';
@@ -213,15 +213,15 @@ export class Instance extends EventLoop implements Running {
 
   /** An observed value stays until another value is observed under the same name. */
   observe(view: Readonly<Record<string, Plain>>): void {
-    this.shown = Object.freeze({ ...this.shown, ...view });
-    this.world.observe(this.shown);
+    this.observed = Object.freeze({ ...this.observed, ...view });
+    this.world.observe(this.observed);
   }
 
   /** Releases what would prevent garbage collection, such as the native HTTP parsers. */
   dispose(): void {
     this.end ??= { code: 0 };
     this.dropQueues();
-    this.talkative = [];
+    this.pendingOutput = [];
     for (const socket of this.sockets.values()) {
       const { parser } = socket as { parser?: { close?(): void } | null };
       parser?.close?.();

@@ -3,7 +3,7 @@
 /**
  * After this many clock reads in one tick, each read advances time, so that busy-wait loops end.
  */
-const LOOKS = 10_000;
+const FREE_CLOCK_READS = 10_000;
 
 export class Machine {
   /** Milliseconds since 1970 on the wall clock, which may jump. */
@@ -12,7 +12,7 @@ export class Machine {
   steady = 0;
   started = 0;
   startedSteady = 0;
-  protected looks = 0;
+  protected clockReads = 0;
   private state: number;
 
   constructor(seed: number) {
@@ -30,15 +30,15 @@ export class Machine {
   }
 
   now(): number {
-    this.look();
+    this.countClockRead();
     return this.wall;
   }
   uptime(): number {
-    this.look();
+    this.countClockRead();
     return this.steady - this.startedSteady;
   }
-  private look(): void {
-    if (++this.looks <= LOOKS) return;
+  private countClockRead(): void {
+    if (++this.clockReads <= FREE_CLOCK_READS) return;
     this.wall += 0.01;
     this.steady += 0.01;
   }

@@ -86,7 +86,7 @@ class PerformanceObserver {
     running().own.changes++;
     timeline().observers.add(this);
     for (const entry of buffered === true ? recorded().getEntriesByType(type) : []) {
-      PerformanceObserver.tell(this, entry);
+      PerformanceObserver.notify(this, entry);
     }
   }
   disconnect(): void {
@@ -97,7 +97,7 @@ class PerformanceObserver {
   takeRecords(): PerformanceEntry[] {
     return this.#queue.splice(0);
   }
-  static tell(observer: PerformanceObserver, entry: PerformanceEntry): void {
+  static notify(observer: PerformanceObserver, entry: PerformanceEntry): void {
     if (!observer.#types.includes(entry.entryType) || observer.#queue.push(entry) > 1) return;
     setImmediate(() => {
       const entries = observer.takeRecords();
@@ -110,7 +110,7 @@ class PerformanceObserver {
 function record(entry: PerformanceEntry): PerformanceEntry {
   const { entries, observers } = timeline();
   if (entry.entryType !== 'function') entries.push(entry);
-  for (const observer of observers) PerformanceObserver.tell(observer, entry);
+  for (const observer of observers) PerformanceObserver.notify(observer, entry);
   return entry;
 }
 const clear = (type: string) => (name?: string) => {

@@ -25,7 +25,7 @@ export interface Running extends Machine {
   readonly harsh: Harsh;
   readonly timers: Timers;
   readonly immediates: Immediate[];
-  readonly talkative: { flush(): void }[];
+  readonly pendingOutput: { flush(): void }[];
   readonly sockets: Map<string, OpenSocket>;
   readonly servers: Map<string, Listening>;
   readonly holding: Set<Holding>;

@@ -2,7 +2,7 @@
 import dgram from 'node:dgram';
 import dns from 'node:dns';
 import net, { type AddressInfo, type Socket } from 'node:net';
-import { heard, pause, type Cases } from './case.ts';
+import { nextEvent, pause, type Cases } from './case.ts';
 
 const codeOf = (error: unknown) => (error as { code?: string } | null | undefined)?.code;
 const portOf = (server: { address(): unknown }) => (server.address() as AddressInfo).port;
@@ -17,7 +17,7 @@ function thrown(call: () => unknown): string | undefined {
 }
 
 async function listening(server: net.Server, host = '127.0.0.1'): Promise<number> {
-  await heard(server.listen(0, host), 'listening');
+  await nextEvent(server.listen(0, host), 'listening');
   return portOf(server);
 }
 
@@ -29,10 +29,10 @@ export const addresses: Cases = {
     });
     const port = await listening(server, '127.0.0.2');
     say({ ...(server.address() as AddressInfo), port: 0 });
-    say(codeOf(await heard(net.connect(port, '127.0.0.1'), 'error')));
-    await heard(net.connect(port, '127.0.0.2').resume(), 'close');
+    say(codeOf(await nextEvent(net.connect(port, '127.0.0.1'), 'error')));
+    await nextEvent(net.connect(port, '127.0.0.2').resume(), 'close');
     const beside = net.createServer();
-    await heard(beside.listen(port, '127.0.0.3'), 'listening');
+    await nextEvent(beside.listen(port, '127.0.0.3'), 'listening');
     say(thrown(() => beside.listen(port)));
     beside.close();
     server.close();
@@ -42,7 +42,7 @@ export const addresses: Cases = {
       const accepted: Socket[] = [];
       const server = net.createServer({ pauseOnConnect: true }, (one) => accepted.push(one));
       const port = await listening(server);
-      if (how === 'refused') await heard(server.close(), 'close');
+      if (how === 'refused') await nextEvent(server.close(), 'close');
       const client = net.connect(port, '127.0.0.1').on('error', () => {});
       client.write(Buffer.alloc(12_000_000), (error) => say(how, 'first', codeOf(error)));
       client.write('x', (error) => say(how, 'second', codeOf(error)));
@@ -56,7 +56,10 @@ export const addresses: Cases = {
   async 'onread, lookup and signal have their effect'(say) {
     const stop = new AbortController();
     const server = net.createServer((socket) => socket.end('hello'));
-    await heard(server.listen({ port: 0, host: '127.0.0.1', signal: stop.signal }), 'listening');
+    await nextEvent(
+      server.listen({ port: 0, host: '127.0.0.1', signal: stop.signal }),
+      'listening',
+    );
     const client = net.connect({
       port: portOf(server),
       host: 'localhost',
@@ -73,12 +76,12 @@ export const addresses: Cases = {
         },
       },
     });
-    await heard(client, 'close');
+    await nextEvent(client, 'close');
     stop.abort();
     say(server.listening);
   },
   async 'a path without a socket'(say) {
-    say(((await heard(net.connect('/tmp/no-such.sock'), 'error')) as Error).message);
+    say(((await nextEvent(net.connect('/tmp/no-such.sock'), 'error')) as Error).message);
   },
   async 'datagram sockets'(say) {
     const [server, client] = [dgram.createSocket('udp4'), dgram.createSocket('udp4')];
@@ -86,15 +89,15 @@ export const addresses: Cases = {
       thrown(() => client.address()),
       thrown(() => client.remoteAddress()),
     );
-    await heard(server.bind(0, '127.0.0.1'), 'listening');
+    await nextEvent(server.bind(0, '127.0.0.1'), 'listening');
     say(
       server.address().address,
       thrown(() => server.bind()),
     );
     client.connect(portOf(server), '127.0.0.1');
-    await heard(client, 'connect');
+    await nextEvent(client, 'connect');
     client.send(Buffer.from('hello'), 1, 3);
-    say(String(await heard(server, 'message')));
+    say(String(await nextEvent(server, 'message')));
     say(codeOf(await new Promise((done) => client.send(Buffer.alloc(70_000), done))));
     say(thrown(() => client.send('x', 0, 1, 1, '127.0.0.1')));
     client.disconnect();

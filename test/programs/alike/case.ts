@@ -6,7 +6,7 @@ export type Say = (...given: unknown[]) => void;
 export type Cases = Readonly<Record<string, (say: Say) => Promise<unknown> | void>>;
 
 /** Resolves when the event is emitted. Unlike `events.once`, it ignores `error` events. */
-export const heard = (
+export const nextEvent = (
   emitter: { once(name: string, call: (value?: unknown) => void): unknown },
   name: string,
 ): Promise<unknown> => new Promise((resolve) => emitter.once(name, resolve));
@@ -14,7 +14,7 @@ export const heard = (
 export const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
 
 /** Prints what `work` returns or throws. */
-export function told(say: Say, work: () => unknown): void {
+export function sayResult(say: Say, work: () => unknown): void {
   try {
     say(work());
   } catch (error) {

@@ -2,13 +2,13 @@
 import http, { type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { heard, pause, type Cases } from './case.ts';
+import { nextEvent, pause, type Cases } from './case.ts';
 
 type Listener = (request: IncomingMessage, response: ServerResponse) => void;
 async function serve(listener: Listener): Promise<[Server, number]> {
   const server = http.createServer(listener);
   server.listen(0, '127.0.0.1');
-  await heard(server, 'listening');
+  await nextEvent(server, 'listening');
   return [server, (server.address() as AddressInfo).port];
 }
 async function stop(server: Server): Promise<void> {
@@ -31,7 +31,7 @@ export const clients: Cases = {
     request.setHeader('X-Two', 'c');
     request.write('first ');
     request.end('second');
-    const response = (await heard(request, 'response')) as IncomingMessage;
+    const response = (await nextEvent(request, 'response')) as IncomingMessage;
     const { date, ...headers } = response.headers;
     say(response.statusCode, response.statusMessage, headers, typeof date);
     say(await text(response));
@@ -66,10 +66,10 @@ export const clients: Cases = {
       }
     });
     const lost = http.get({ port, host: '127.0.0.1', path: '/none' });
-    const error = (await heard(lost, 'error')) as Error & { code?: string };
+    const error = (await nextEvent(lost, 'error')) as Error & { code?: string };
     say(error.code, error.message);
     const half = http.get({ port, host: '127.0.0.1', path: '/half' });
-    const response = (await heard(half, 'response')) as IncomingMessage;
+    const response = (await nextEvent(half, 'response')) as IncomingMessage;
     await text(response).catch((problem: Error & { code?: string }) =>
       say(problem.code, problem.message, response.complete),
     );
@@ -80,10 +80,10 @@ export const clients: Cases = {
       setTimeout(() => response.end('late'), 60);
     });
     const request = http.get({ port, host: '127.0.0.1', timeout: 20 });
-    await heard(request, 'timeout');
+    await nextEvent(request, 'timeout');
     say('waited too long', request.destroyed);
     request.destroy();
-    const error = (await heard(request, 'error')) as Error & { code?: string };
+    const error = (await nextEvent(request, 'error')) as Error & { code?: string };
     say(error.code, error.message);
     await fetch(`http://127.0.0.1:${port}`, { signal: AbortSignal.timeout(20) }).catch(
       (error: Error) => say(error.name, error.message),

@@ -5,14 +5,14 @@ import http2, {
   type Http2Server,
 } from 'node:http2';
 import type { AddressInfo } from 'node:net';
-import { heard, type Cases, type Say } from './case.ts';
+import { nextEvent, type Cases, type Say } from './case.ts';
 
 async function talk(server: Http2Server, work: (session: ClientHttp2Session) => Promise<unknown>) {
-  await heard(server.listen(0, '127.0.0.1'), 'listening');
+  await nextEvent(server.listen(0, '127.0.0.1'), 'listening');
   const session = http2.connect(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
   await work(session);
   session.close();
-  await heard(server.close(), 'close');
+  await nextEvent(server.close(), 'close');
 }
 
 async function tell(stream: ClientHttp2Stream, say: Say): Promise<void> {
@@ -20,7 +20,7 @@ async function tell(stream: ClientHttp2Stream, say: Say): Promise<void> {
   stream.on('response', (headers) => say(headers[':status'], headers['set-cookie']));
   stream.on('trailers', ({ sum }) => say('trailers', sum));
   stream.on('error', ({ message }) => say(message));
-  await heard(
+  await nextEvent(
     stream.setEncoding('utf8').on('data', (text) => (body += text)),
     'close',
   );
@@ -45,9 +45,9 @@ export const http2Cases: Cases = {
       server.once('stream', (stream) => stream.on('error', () => {}).close(7));
       await tell(session.request(), say);
       const asked = session.request();
-      const taken = (await heard(server, 'stream')) as http2.ServerHttp2Stream;
+      const taken = (await nextEvent(server, 'stream')) as http2.ServerHttp2Stream;
       asked.close(http2.constants.NGHTTP2_CANCEL);
-      await heard(taken, 'close');
+      await nextEvent(taken, 'close');
       say(taken.aborted, taken.rstCode, await new Promise((done) => session.ping(done)));
     });
   },

@@ -8,7 +8,7 @@ import { StringDecoder } from 'node:string_decoder';
 import url from 'node:url';
 import util from 'node:util';
 import zlib from 'node:zlib';
-import { told, type Cases } from './case.ts';
+import { sayResult, type Cases } from './case.ts';
 
 type Callback = (error: Error | null, value?: unknown) => void;
 const called = (work: (callback: Callback) => void): Promise<unknown> =>
@@ -38,7 +38,7 @@ export const modules: Cases = {
     await called((done) => zlib.inflate(Buffer.from('nonsense'), done)).catch(
       (error: Error & { code?: string }) => say(error.code, error.message),
     );
-    told(say, () => zlib.inflateSync(Buffer.from('x')));
+    sayResult(say, () => zlib.inflateSync(Buffer.from('x')));
   },
   async 'crypto with fixed input'(say) {
     say(crypto.createHash('sha256').update('a').digest('hex'));
@@ -52,19 +52,19 @@ export const modules: Cases = {
     const digest = await crypto.webcrypto.subtle.digest('SHA-256', Buffer.from('a'));
     say(Buffer.from(digest).toString('hex'));
     say(crypto.randomBytes(8).length, crypto.randomUUID().length, crypto.randomInt(1));
-    told(say, () => crypto.createHash('none'));
+    sayResult(say, () => crypto.createHash('none'));
   },
   'errors of Node have their names and codes'(say) {
-    told(say, () => Buffer.alloc(-1));
-    told(say, () => new URL('nonsense'));
-    told(say, () => path.join(1 as never));
-    told(say, () => new util.TextDecoder('none'));
-    told(say, () => structuredClone(() => 1));
-    told(say, () => queueMicrotask(7 as never));
-    told(say, () => JSON.parse('{'));
-    told(say, () => assert.deepStrictEqual({ a: [1] }, { a: [2] }));
-    told(say, () => assert.deepStrictEqual({ a: [1] }, structuredClone({ a: [1] })));
-    told(say, () => process.nextTick(1 as never));
+    sayResult(say, () => Buffer.alloc(-1));
+    sayResult(say, () => new URL('nonsense'));
+    sayResult(say, () => path.join(1 as never));
+    sayResult(say, () => new util.TextDecoder('none'));
+    sayResult(say, () => structuredClone(() => 1));
+    sayResult(say, () => queueMicrotask(7 as never));
+    sayResult(say, () => JSON.parse('{'));
+    sayResult(say, () => assert.deepStrictEqual({ a: [1] }, { a: [2] }));
+    sayResult(say, () => assert.deepStrictEqual({ a: [1] }, structuredClone({ a: [1] })));
+    sayResult(say, () => process.nextTick(1 as never));
   },
   async 'assertions about promises'(say) {
     await assert.rejects(Promise.reject(new TypeError('no')), TypeError);

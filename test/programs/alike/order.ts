@@ -3,7 +3,7 @@ import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
 import { EventEmitter, on, once } from 'node:events';
 import timers from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { heard, pause, type Cases } from './case.ts';
+import { nextEvent, pause, type Cases } from './case.ts';
 
 export const order: Cases = {
   async 'ticks, promises, immediates and timers'(say) {
@@ -111,7 +111,7 @@ export const order: Cases = {
   async 'messages between ports are copies'(say) {
     const { port1, port2 } = new MessageChannel();
     const sent = { list: [1, 2] };
-    const arrived = heard(port2, 'message');
+    const arrived = nextEvent(port2, 'message');
     port1.postMessage(sent);
     sent.list.push(3);
     say(await arrived);

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import module from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
-import { pause, told, type Cases } from './case.ts';
+import { pause, sayResult, type Cases } from './case.ts';
 
 export const processCases: Cases = {
   'the working directory'(say) {
@@ -24,9 +24,9 @@ export const processCases: Cases = {
     fs.rmSync(folder, { recursive: true });
   },
   async warnings(say) {
-    const heard = ({ name, code, detail }: Error & Record<string, unknown>) =>
+    const received = ({ name, code, detail }: Error & Record<string, unknown>) =>
       say(name, code, detail);
-    process.on('warning', heard as never);
+    process.on('warning', received as never);
     process.emitWarning('one', { type: 'Mine', code: 'M1', detail: 'more' });
     process.emitWarning('two', 'Other');
     clearTimeout(setTimeout(() => {}, 2 ** 31));
@@ -34,21 +34,21 @@ export const processCases: Cases = {
     const emitter = new EventEmitter().setMaxListeners(1);
     emitter.on('x', say).on('x', say);
     await pause(1);
-    process.off('warning', heard);
-    told(say, () => process.emitWarning(1 as never));
+    process.off('warning', received);
+    sayResult(say, () => process.emitWarning(1 as never));
   },
   async 'a signal to itself arrives later'(say) {
     const keepAlive = setTimeout(() => {}, 1000);
-    const heard = once(process, 'SIGUSR2');
+    const received = once(process, 'SIGUSR2');
     say(process.kill(process.pid, 'SIGUSR2'), process.kill(process.pid, 'SIGWINCH'));
-    say((await heard)[0]);
+    say((await received)[0]);
     clearTimeout(keepAlive);
-    told(say, () => process.kill(process.pid, 'SIGNONE'));
+    sayResult(say, () => process.kill(process.pid, 'SIGNONE'));
   },
   'wrong arguments of process'(say) {
-    told(say, () => process.exit('one'));
-    told(say, () => process.hrtime(1 as never));
-    told(say, () => process.chdir(1 as never));
+    sayResult(say, () => process.exit('one'));
+    sayResult(say, () => process.hrtime(1 as never));
+    sayResult(say, () => process.chdir(1 as never));
   },
   'state of the process'(say) {
     const mask = process.umask('077');

@@ -1,11 +1,11 @@
 /** TCP as application code sees it, on the loopback address. */
 import net, { type AddressInfo, type Server, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { heard, pause, type Cases, type Say } from './case.ts';
+import { nextEvent, pause, type Cases, type Say } from './case.ts';
 
 async function listening(server: Server): Promise<number> {
   server.listen(0, '127.0.0.1');
-  await heard(server, 'listening');
+  await nextEvent(server, 'listening');
   return (server.address() as AddressInfo).port;
 }
 function follow(say: Say, name: string, socket: Socket): void {
@@ -28,7 +28,7 @@ export const sockets: Cases = {
     const client = net.connect(port, '127.0.0.1');
     follow(say, 'client', client);
     client.write('hello');
-    await heard(client, 'close');
+    await nextEvent(client, 'close');
     await pause(50);
     say(client.bytesRead, client.bytesWritten, client.readyState, client.destroyed);
     await closed(server);
@@ -55,7 +55,7 @@ export const sockets: Cases = {
     const client = net.connect({ port, host: '127.0.0.1', allowHalfOpen: true });
     client.end('question');
     say(await text(client));
-    await heard(client, 'close');
+    await nextEvent(client, 'close');
     await closed(server);
   },
   async 'without allowHalfOpen a FIN closes both directions'(say) {
@@ -74,7 +74,7 @@ export const sockets: Cases = {
     const client = net.connect(port, '127.0.0.1');
     client.resume();
     client.end();
-    await heard(client, 'close');
+    await nextEvent(client, 'close');
     await pause(50);
     await closed(server);
   },
@@ -84,10 +84,10 @@ export const sockets: Cases = {
     });
     const port = await listening(server);
     const client = net.connect(port, '127.0.0.1');
-    await heard(client, 'connect');
+    await nextEvent(client, 'connect');
     await pause(20);
     client.resetAndDestroy();
-    await heard(client, 'close');
+    await nextEvent(client, 'close');
     await pause(50);
     await closed(server);
   },
@@ -100,7 +100,7 @@ export const sockets: Cases = {
     for (const name of ['lookup', 'connect', 'error', 'close', 'end']) {
       client.on(name, () => events.push(name));
     }
-    const error = (await heard(client, 'error')) as Error & Record<string, unknown>;
+    const error = (await nextEvent(client, 'error')) as Error & Record<string, unknown>;
     await pause(20);
     say(error.message.replace(String(port), 'port'), error['code'], error['syscall']);
     say(error['errno'], error['address'], error['port'] === port, events);
@@ -110,9 +110,9 @@ export const sockets: Cases = {
     const port = await listening(server);
     const client = net.connect(port, '127.0.0.1');
     client.setTimeout(30, () => say('time is over', client.destroyed, client.timeout));
-    await heard(client, 'timeout');
+    await nextEvent(client, 'timeout');
     client.destroy();
-    await heard(client, 'close');
+    await nextEvent(client, 'close');
     await closed(server);
   },
   async 'a reader that does not read makes the writer wait'(say) {
@@ -130,14 +130,14 @@ export const sockets: Cases = {
     const port = await listening(server);
     const client = net.connect(port, '127.0.0.1');
     client.resume();
-    await heard(client, 'connect');
+    await nextEvent(client, 'connect');
     say(client.write(big));
     await pause(20);
     say('still waits', client.writableNeedDrain);
-    await heard(client, 'drain');
+    await nextEvent(client, 'drain');
     say('drained', client.writableLength);
     client.end();
-    await heard(client, 'close');
+    await nextEvent(client, 'close');
     await closed(server);
   },
   async 'a server counts and limits its connections, and closes after the last one'(say) {
@@ -147,12 +147,12 @@ export const sockets: Cases = {
     server.on('close', () => say('server close'));
     const port = await listening(server);
     const first = net.connect(port, '127.0.0.1');
-    await heard(first, 'connect');
+    await nextEvent(first, 'connect');
     await pause(20);
     const second = net.connect(port, '127.0.0.1');
     second.on('error', (error: Error & { code?: string }) => say(error.code));
     second.resume();
-    await heard(second, 'close');
+    await nextEvent(second, 'close');
     server.getConnections((_error, count) => say('connections', count));
     await pause(20);
     server.close(() => say('closed'));
@@ -166,7 +166,7 @@ export const sockets: Cases = {
     const port = await listening(first);
     const second = net.createServer();
     second.listen(port, '127.0.0.1');
-    const error = (await heard(second, 'error')) as Error & Record<string, unknown>;
+    const error = (await nextEvent(second, 'error')) as Error & Record<string, unknown>;
     say(error.message.replace(String(port), 'port'), error['code'], error['syscall']);
     second.close((problem) => say((problem as Error & { code?: string }).code, problem?.message));
     await closed(first);
@@ -187,7 +187,7 @@ export const sockets: Cases = {
     });
     const port = await listening(server);
     const client = net.connect(port, '127.0.0.1');
-    await heard(client, 'connect');
+    await nextEvent(client, 'connect');
     client.write('last words');
     client.destroy();
     client.write('x', (error) => say((error as Error & { code?: string }).code));

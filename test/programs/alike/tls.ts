@@ -8,7 +8,7 @@ import { performance, PerformanceObserver } from 'node:perf_hooks';
 import readline from 'node:readline';
 import { Readable } from 'node:stream';
 import tls from 'node:tls';
-import { heard, told, type Cases } from './case.ts';
+import { nextEvent, sayResult, type Cases } from './case.ts';
 
 function der(tag: number, ...parts: Buffer[]): Buffer {
   const body = Buffer.concat(parts);
@@ -62,7 +62,7 @@ export const tlsCases: Cases = {
         say(socket.authorized, socket.authorizationError, socket.alpnProtocol, subject.CN);
       });
       socket.on('data', (bytes) => say(String(bytes))).on('error', (error) => say(codeOf(error)));
-      await heard(socket, 'close');
+      await nextEvent(socket, 'close');
     }
     server.close();
   },
@@ -83,7 +83,7 @@ export const tlsCases: Cases = {
       .connect(port)
       .on('error', () => {})
       .end('GET / HTTP/1.1\r\n\r\n');
-    say(codeOf(await heard(server, 'tlsClientError')));
+    say(codeOf(await nextEvent(server, 'tlsClientError')));
     server.close();
   },
   async 'events of a socket have the context in which it connected'(say) {
@@ -104,13 +104,13 @@ export const tlsCases: Cases = {
     });
     performance.mark('a', { startTime: 2 });
     say(performance.measure('b', { start: 'a', end: 7 }).duration, await seen);
-    told(say, () => performance.measure('c', 'none').name);
+    sayResult(say, () => performance.measure('c', 'none').name);
   },
   async 'lines across chunks, and arguments of crypto'(say) {
     const input = Readable.from(['a\r', '\nb\n', 'c']);
     for await (const line of readline.createInterface({ input, crlfDelay: Infinity })) say(line);
-    told(say, () => crypto.randomInt(3, 1));
-    told(say, () => crypto.pbkdf2('a', 'b', 1, 8, 'none', say));
+    sayResult(say, () => crypto.randomInt(3, 1));
+    sayResult(say, () => crypto.pbkdf2('a', 'b', 1, 8, 'none', say));
     say(
       crypto
         .randomFillSync(new Uint32Array(3), 1, 1)

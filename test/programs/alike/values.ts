@@ -10,7 +10,7 @@ import { finished, pipeline } from 'node:stream/promises';
 import timers from 'node:timers/promises';
 import util from 'node:util';
 import v8 from 'node:v8';
-import { pause, told, type Cases } from './case.ts';
+import { pause, sayResult, type Cases } from './case.ts';
 
 const nameOf = (error: Error) => error.name;
 
@@ -85,7 +85,7 @@ export const values: Cases = {
     say(await all.next(), await all.next());
     const target = new EventTarget();
     say(await once(target, 'x', { signal: AbortSignal.timeout(1) }).catch(nameOf));
-    told(say, () => on(source, 'x', { signal: 1 as never }));
+    sayResult(say, () => on(source, 'x', { signal: 1 as never }));
     await new Promise((done) => events.addAbortListener(AbortSignal.abort(), done));
     await util.aborted(AbortSignal.timeout(1), target);
   },

@@ -46,7 +46,7 @@ function randomUUID(): string {
 }
 
 /** Simulates thread-pool work: `work` runs at once, and the callback is called later. */
-function answered(work: Work, name = 'a call of crypto', factor?: number): Work {
+function withCallback(work: Work, name = 'a call of crypto', factor?: number): Work {
   return (...given) => {
     const callback = given.pop() as Callback;
     expectFunction('callback', callback);
@@ -69,8 +69,8 @@ function answered(work: Work, name = 'a call of crypto', factor?: number): Work 
   };
 }
 /** For functions such as randomBytes, which are asynchronous only if given a callback. */
-function either(work: Work): Work {
-  const later = answered(work);
+function withOptionalCallback(work: Work): Work {
+  const later = withCallback(work);
   return (...given) => (typeof given.at(-1) === 'function' ? later(...given) : work(...given));
 }
 
@@ -134,26 +134,30 @@ export const cryptoModule: Record<string, unknown> = {
   subtle,
   getRandomValues: fill,
   randomUUID,
-  randomBytes: either(randomBytes),
-  pseudoRandomBytes: either(randomBytes),
-  prng: either(randomBytes),
-  rng: either(randomBytes),
+  randomBytes: withOptionalCallback(randomBytes),
+  pseudoRandomBytes: withOptionalCallback(randomBytes),
+  prng: withOptionalCallback(randomBytes),
+  rng: withOptionalCallback(randomBytes),
   fips: 0,
   ...refusing('crypto', 'setEngine setFips', 'it would change the real process'),
   ...refusing('crypto', 'createCipher createDecipher', 'use createCipheriv and createDecipheriv'),
-  randomInt: either(randomInt),
+  randomInt: withOptionalCallback(randomInt),
   randomFillSync: fill,
-  randomFill: answered(fill as Work),
+  randomFill: withCallback(fill as Work),
   createSign,
-  generateKey: answered(generateKeySync),
+  generateKey: withCallback(generateKeySync),
   generateKeySync,
   generateKeyPair,
   generateKeyPairSync,
-  sign: either(sign as Work),
-  verify: either(crypto.verify as Work),
+  sign: withOptionalCallback(sign as Work),
+  verify: withOptionalCallback(crypto.verify as Work),
 };
 for (const name of ['pbkdf2', 'scrypt', 'hkdf', 'checkPrime']) {
-  cryptoModule[name] = answered(real[`${name}Sync`] as Work, `crypto.${name}`, cost.keyDerivation);
+  cryptoModule[name] = withCallback(
+    real[`${name}Sync`] as Work,
+    `crypto.${name}`,
+    cost.keyDerivation,
+  );
 }
 for (const name of ['generatePrime', 'generatePrimeSync']) {
   cryptoModule[name] = () => {

@@ -42,7 +42,7 @@ export class Session extends EventEmitter {
     socket.on('error', (error) => this.destroy(error));
     socket.on('timeout', () => this.emit('timeout'));
     socket.on('end', () => socket.end());
-    socket.on('close', () => this.wasCut());
+    socket.on('close', () => this.onSocketClose());
     const connected = () => this.emit('connect', this, socket);
     if (socket.connecting) socket.once(this.encrypted ? 'secureConnect' : 'connect', connected);
     else process.nextTick(connected);
@@ -70,7 +70,7 @@ export class Session extends EventEmitter {
     process.nextTick(() => stream.emit('ready'));
     return options.signal === undefined ? stream : addAbortSignal(options.signal, stream);
   }
-  settings(settings: object, callback?: (...told: unknown[]) => void): void {
+  settings(settings: object, callback?: (...args: unknown[]) => void): void {
     this.localSettings = { ...this.localSettings, ...settings };
     this.send({ type: 'SETTINGS', settings }, () => callback?.(null, this.localSettings, 0));
   }
@@ -136,10 +136,10 @@ export class Session extends EventEmitter {
     this.lastId = id;
     return stream;
   }
-  private wasCut(): void {
-    if (this.frames.length > 0) return void setImmediate(() => this.wasCut());
+  private onSocketClose(): void {
+    if (this.frames.length > 0) return void setImmediate(() => this.onSocketClose());
     this.closed = true;
-    for (const stream of this.streams.values()) stream.wasClosed(constants.NGHTTP2_CANCEL);
+    for (const stream of this.streams.values()) stream.markClosed(constants.NGHTTP2_CANCEL);
     this.destroy();
   }
   private read(text: string): void {
@@ -170,7 +170,7 @@ export class Session extends EventEmitter {
       this.emit('goaway', code, id, data === '' ? undefined : Buffer.from(data, 'latin1'));
       if (code !== 0) return this.destroy(code);
       for (const stream of this.streams.values()) {
-        if (stream.id > id) stream.wasClosed(constants.NGHTTP2_REFUSED_STREAM);
+        if (stream.id > id) stream.markClosed(constants.NGHTTP2_REFUSED_STREAM);
       }
       this.close();
     } else {

@@ -89,7 +89,7 @@ export class Stream extends Duplex {
       return;
     }
     this.session.send({ type: 'RST_STREAM', id: this.id, code });
-    this.wasClosed(code);
+    this.markClosed(code);
   }
 
   private send(frame: Frame, done?: Done): void {
@@ -99,7 +99,7 @@ export class Stream extends Duplex {
     if (frame.isLast !== true) return;
     this.hasSentAll = true;
     process.nextTick(() => {
-      if (this.hasGotAll) this.wasClosed(NGHTTP2_NO_ERROR);
+      if (this.hasGotAll) this.markClosed(NGHTTP2_NO_ERROR);
       else if (this.isIgnored) this.close();
     });
   }
@@ -109,23 +109,23 @@ export class Stream extends Duplex {
   }
   receive({ type, fields = [], data, isLast = false, code = 0 }: Frame): void {
     this.idle?.refresh();
-    if (type === 'RST_STREAM') return this.wasClosed(code);
+    if (type === 'RST_STREAM') return this.markClosed(code);
     if (data !== undefined) this.push(Buffer.from(data, 'latin1'));
     if (type !== 'DATA') {
       const flags = constants.NGHTTP2_FLAG_END_HEADERS | Number(isLast);
-      const told = [headersOf(fields), flags, fields.flat()];
+      const args = [headersOf(fields), flags, fields.flat()];
       this.endAfterHeaders = isLast && type === 'HEADERS';
-      if (type === 'TRAILERS') this.emit('trailers', ...told);
-      else if (this.session.isServer) this.session.emit('stream', this, ...told);
-      else this.emit('response', ...told);
+      if (type === 'TRAILERS') this.emit('trailers', ...args);
+      else if (this.session.isServer) this.session.emit('stream', this, ...args);
+      else this.emit('response', ...args);
     }
     if (!isLast) return;
     this.hasGotAll = true;
     this.push(null);
-    if (this.hasSentAll) this.wasClosed(NGHTTP2_NO_ERROR);
+    if (this.hasSentAll) this.markClosed(NGHTTP2_NO_ERROR);
   }
   /** Stops sending and receiving. After a close without error, buffered data can still be read. */
-  wasClosed(code: number): void {
+  markClosed(code: number): void {
     if (this.isClosed) return;
     this.isClosed = true;
     this.rstCode = code;
@@ -163,7 +163,7 @@ export class Stream extends Duplex {
     const failed = error?.name === 'AbortError' ? NGHTTP2_CANCEL : NGHTTP2_INTERNAL_ERROR;
     const code = error === null ? NGHTTP2_NO_ERROR : failed;
     if (!this.isClosed) this.session.send({ type: 'RST_STREAM', id: this.id, code });
-    this.wasClosed(code);
+    this.markClosed(code);
     done(error);
   }
 }

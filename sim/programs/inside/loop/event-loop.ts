@@ -57,7 +57,7 @@ export abstract class EventLoop extends Machine {
   begin(wall: number, steady: number, act: () => void): void {
     this.wall = Math.max(wall, 0);
     this.steady = Math.max(steady, this.steady);
-    this.looks = 0;
+    this.clockReads = 0;
     this.act = act;
     this.isPaused = this.areTimersNext = false;
     if (this.immediates.length === 0) this.pause = null;

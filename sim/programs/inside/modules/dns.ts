@@ -18,7 +18,7 @@ interface Options {
   readonly family?: number | string;
   readonly order?: string;
 }
-type Question = (name: string, options?: never) => object;
+type Query = (name: string, options?: never) => object;
 
 const ORDERS: readonly unknown[] = ['verbatim', 'ipv4first', 'ipv6first'];
 const SERVICES: Readonly<Record<number, string>> = { 22: 'ssh', 80: 'http', 443: 'https' };
@@ -45,7 +45,7 @@ function nameOf(address: string, syscall: string): string {
 }
 
 /** The functions that use the system's resolver. A `Resolver` object does not have them. */
-const lookups: Record<string, Question> = {
+const lookups: Record<string, Query> = {
   lookup(name, given?: Options | number | null) {
     const options: Options = typeof given === 'number' ? { family: given } : (given ?? {});
     if (!name) return options.all === true ? [] : { address: null, family: 4 };
@@ -61,7 +61,7 @@ const lookups: Record<string, Question> = {
   }),
 };
 
-const questions: Record<string, Question> = {
+const queries: Record<string, Query> = {
   resolve: (name, type: string = 'A') => [
     query(name, type.slice(0, 1) + type.slice(1).toLowerCase()),
   ],
@@ -83,7 +83,7 @@ for (const record of [
   'Srv',
   'Txt',
 ]) {
-  questions[`resolve${record}`] = (name) => [query(name, record === '6' ? 'Aaaa' : record)];
+  queries[`resolve${record}`] = (name) => [query(name, record === '6' ? 'Aaaa' : record)];
 }
 
 /** Invalid arguments throw synchronously, even in the promise forms. */
@@ -101,7 +101,7 @@ function checkArguments(call: string, name: unknown, second: unknown): void {
   }
 }
 
-const withPromise = (ask: Question) => (name: string, options?: never) =>
+const withPromise = (ask: Query) => (name: string, options?: never) =>
   promisedWork(`the DNS lookup of ${name}`, () => ask(name, options), cost.lookup);
 
 type Answer = (name: string, options?: never) => Promise<object>;
@@ -120,11 +120,11 @@ function withCallback(promised: Answer): unknown {
 }
 
 /** A resolver counts how often it was cancelled. */
-type Asker = { readonly cancels?: number } | undefined;
+type Caller = { readonly cancels?: number } | undefined;
 
-function answerTo(call: string, ask: Question): Answer {
+function answerTo(call: string, ask: Query): Answer {
   const promised = withPromise(ask);
-  return function (this: Asker, name, options) {
+  return function (this: Caller, name, options) {
     checkArguments(call, name, options);
     const before = this?.cancels;
     if (before === undefined) return promised(name, options);
@@ -143,7 +143,7 @@ function checkedServers(servers: readonly string[]): string[] {
 }
 
 function moduleOf(form: (answer: Answer) => unknown): object {
-  const callsOf = (all: Record<string, Question>) =>
+  const callsOf = (all: Record<string, Query>) =>
     Object.fromEntries(Object.entries(all).map(([call, ask]) => [call, form(answerTo(call, ask))]));
   class Resolver {
     cancels = 0;
@@ -162,11 +162,11 @@ function moduleOf(form: (answer: Answer) => unknown): object {
       expectType('ipv4', 'string', address);
     }
   }
-  Object.assign(Resolver.prototype, callsOf(questions));
+  Object.assign(Resolver.prototype, callsOf(queries));
   const constants = Object.entries(dns).filter(([name]) => name === name.toUpperCase());
   return {
     ...Object.fromEntries(constants),
-    ...callsOf({ ...lookups, ...questions }),
+    ...callsOf({ ...lookups, ...queries }),
     Resolver,
     getDefaultResultOrder: () => settings().order,
     setDefaultResultOrder(order: string) {

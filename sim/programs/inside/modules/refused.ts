@@ -7,7 +7,7 @@ import { refusal } from '../refusal.ts';
 import { refusals } from './refusals.ts';
 
 /** The values that these modules have in a process that has started no workers. */
-const calm: Readonly<Record<string, unknown>> = {
+const idleValues: Readonly<Record<string, unknown>> = {
   isPrimary: true,
   isMaster: true,
   isMainThread: true,
@@ -42,7 +42,7 @@ export function refusedModule(name: string): object | undefined {
     function () {
       throw refusal(`${name}.${member} cannot run in a simulation: ${refusals[name]}`);
     };
-  const known = { ...Object.fromEntries(members.map((one) => [one, refuse(one)])), ...calm };
+  const known = { ...Object.fromEntries(members.map((one) => [one, refuse(one)])), ...idleValues };
   return new Proxy(known, {
     get(target, key): unknown {
       if (typeof key === 'symbol' || key in target) return Reflect.get(target, key);

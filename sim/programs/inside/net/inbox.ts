@@ -15,7 +15,7 @@ type Entry = string | null | Error;
 interface Reader {
   readonly peer: string;
   /** Returns false if the reader wants no more data for now. */
-  give(entry: Entry): boolean;
+  deliverEntry(entry: Entry): boolean;
 }
 
 export class Inbox {
@@ -127,7 +127,7 @@ export class Inbox {
         entries[0] = entry.slice(length);
         entry = entry.slice(0, length);
       } else entries.shift();
-      if (!this.reader.give(entry)) this.isPaused = true;
+      if (!this.reader.deliverEntry(entry)) this.isPaused = true;
     }
   }
 
@@ -140,13 +140,13 @@ export class Inbox {
     const how = `in two chunks${gapMs === 0 ? '' : ` ${gapMs} ms apart`}, cut after ${first}`;
     occasion.report(`${length} bytes from ${this.reader.peer} arrived ${how}`);
     this.isBetweenChunks = true;
-    const goOn = () => {
+    const deliverRest = () => {
       this.isBetweenChunks = false;
       this.gap = null;
       this.deliver();
     };
-    if (gapMs === 0) setImmediate(goOn);
-    else this.gap = running().timers.set(goOn, gapMs).unref();
+    if (gapMs === 0) setImmediate(deliverRest);
+    else this.gap = running().timers.set(deliverRest, gapMs).unref();
     return first;
   }
 }

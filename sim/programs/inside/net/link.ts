@@ -24,13 +24,13 @@ export class Link {
   peer: NodeId = '';
   private isOpener = false;
   /** The items to send at the end of this tick. */
-  private fresh: Item[] = [];
-  private isTalkative = false;
+  private queued: Item[] = [];
+  private isFlushScheduled = false;
   private sent = 0;
   /** How many of the sent bytes the peer has read. */
-  private taken = 0;
+  private readByPeer = 0;
   private read = 0;
-  private told = 0;
+  private acknowledged = 0;
   /** The part of a write for which the buffers have no room yet. */
   private blocked: { bytes: string; readonly done: Done } | null = null;
   /** The peer's FIN has arrived, though the socket may not have read up to it. */
@@ -65,28 +65,28 @@ export class Link {
     const it = running();
     it.checkLimit('connections', it.sockets.size + 1);
     it.sockets.set(this.name, this.socket);
-    if (isOpener) this.say(opening);
-    else if (opening.isAccepted !== true) this.say(true);
+    if (isOpener) this.enqueue(opening);
+    else if (opening.isAccepted !== true) this.enqueue(true);
   }
-  private say(item: Item): void {
-    const last = this.fresh.length - 1;
-    const before = this.fresh[last];
-    if (typeof item === 'string' && typeof before === 'string') this.fresh[last] = before + item;
-    else this.fresh.push(item);
-    this.speakLater();
+  private enqueue(item: Item): void {
+    const last = this.queued.length - 1;
+    const before = this.queued[last];
+    if (typeof item === 'string' && typeof before === 'string') this.queued[last] = before + item;
+    else this.queued.push(item);
+    this.scheduleFlush();
   }
-  private speakLater(): void {
-    if (this.isTalkative) return;
-    this.isTalkative = true;
-    running().talkative.push(this);
+  private scheduleFlush(): void {
+    if (this.isFlushScheduled) return;
+    this.isFlushScheduled = true;
+    running().pendingOutput.push(this);
   }
   /** Sends the queued items at the end of the tick. */
   flush(): void {
-    this.isTalkative = false;
+    this.isFlushScheduled = false;
     if (this.failure !== null) return;
-    const items = this.fresh;
-    this.fresh = [];
-    this.told = this.read;
+    const items = this.queued;
+    this.queued = [];
+    this.acknowledged = this.read;
     transmit(this.peer, { key: this.key, up: this.isOpener, items, got: this.read });
   }
   /** Sends a keep-alive probe. Returns false if the connection is gone. */
@@ -105,10 +105,10 @@ export class Link {
   private fillWindow(): void {
     const { blocked } = this;
     if (blocked === null) return;
-    const bytes = blocked.bytes.slice(0, WINDOW - (this.sent - this.taken));
+    const bytes = blocked.bytes.slice(0, WINDOW - (this.sent - this.readByPeer));
     blocked.bytes = blocked.bytes.slice(bytes.length);
     this.sent += bytes.length;
-    if (bytes !== '') this.say(bytes);
+    if (bytes !== '') this.enqueue(bytes);
     if (blocked.bytes !== '') return;
     this.blocked = null;
     blocked.done();
@@ -117,7 +117,7 @@ export class Link {
   finish(): void {
     if (!this.isOpen || this.hasFinished || this.failure !== null) return;
     this.hasFinished = true;
-    this.say(null);
+    this.enqueue(null);
   }
 
   /** From now on, the events of the socket have the current async context. */
@@ -127,7 +127,7 @@ export class Link {
   receive: (part: Part) => void = (part) => this.handle(part);
   private handle(part: Part): void {
     if (part.reset === true) return this.fail(part.hasTimedOut === true);
-    this.taken = Math.max(this.taken, part.got);
+    this.readByPeer = Math.max(this.readByPeer, part.got);
     const { items, nextInMs } = part;
     if (items.length === 0 && !this.isClosed) this.inbox.poke(nextInMs);
     for (const item of items) this.take(item, item === items.at(-1) ? nextInMs : undefined);
@@ -136,7 +136,7 @@ export class Link {
     if (this.isClosed && this.hasEnded) this.forget();
   }
   private take(item: Item, nextInMs: number | undefined): void {
-    if (item === true) return this.isClosed ? undefined : this.socket.wasAccepted();
+    if (item === true) return this.isClosed ? undefined : this.socket.markAccepted();
     if (typeof item === 'object' && item !== null) return;
     if (item === null) this.hasEnded = true;
     if (!this.isClosed) this.inbox.add(item, nextInMs);
@@ -150,19 +150,19 @@ export class Link {
     this.forget();
     const { socket, blocked, inbox } = this;
     if (this.isClosed) return;
-    if (socket.connecting) socket.wasRefused();
+    if (socket.connecting) socket.markRefused();
     else if (blocked !== null && (this.hasEnded || !inbox.isReading)) {
       this.blocked = null;
       blocked.done(networkError(this.failure, 'write'));
     } else if (!this.hasEnded) inbox.add(networkError(code, 'read'));
   }
   /** Called by the inbox to pass an entry to the socket. */
-  give(entry: string | null | Error): boolean {
+  deliverEntry(entry: string | null | Error): boolean {
     const { socket } = this;
     if (typeof entry === 'string') {
       this.read += entry.length;
-      if (this.read - this.told >= WINDOW / 4) this.speakLater();
-      return socket.gave(Buffer.from(entry, 'latin1'));
+      if (this.read - this.acknowledged >= WINDOW / 4) this.scheduleFlush();
+      return socket.deliverBytes(Buffer.from(entry, 'latin1'));
     }
     this.hasReadEnd = true;
     if (entry !== null) socket.destroy(entry);
@@ -176,7 +176,7 @@ export class Link {
   /** Sends any queued data, and then a reset. */
   reset(): void {
     if (!this.isOpen || this.failure !== null) return;
-    if (this.fresh.length > 0) this.flush();
+    if (this.queued.length > 0) this.flush();
     this.failure = 'EPIPE';
     this.forget();
     const { key, isOpener: up, read: got } = this;
@@ -206,7 +206,7 @@ export class Link {
   hangUp(): void {
     if (this.inbox.hasUnread) this.reset();
     else this.finish();
-    if (this.fresh.length > 0) this.flush();
+    if (this.queued.length > 0) this.flush();
   }
   toStream(): OpenStream {
     const { key, isOpener: up, peer } = this;

@@ -27,7 +27,7 @@ export interface Server extends EventEmitter, Listening, Accepting {
   maxConnections?: number;
   closeIdleConnections?: () => void;
   address(): Binding['address'] | null;
-  welcome(socket: Socket): void;
+  acceptConnection(socket: Socket): void;
 }
 
 /** Gives a server simulated `listen` and related methods. Also works on Node's real http server. */
@@ -94,7 +94,7 @@ export function makeListener(server: Server): void {
       server.holds = false;
       return server;
     },
-    welcome(socket: Socket) {
+    acceptConnection(socket: Socket) {
       const { localAddress, localPort, localFamily, remotePort, remoteFamily } = socket;
       const { remoteAddress: address } = socket;
       if (address && server.blockList?.check(address, familyOf(address).toLowerCase())) {
@@ -162,7 +162,7 @@ export function receive(from: NodeId, part: Part): void {
   const server =
     opening === null ? undefined : (findListener(it.servers, opening) as Server | undefined);
   if (opening !== null && server !== undefined) {
-    welcome(server, from, part, opening);
+    acceptConnection(server, from, part, opening);
   } else if (needsReset(part)) {
     // Nothing listens on the port, or the connection belonged to an earlier process on this node.
     transmit(from, { key: part.key, up: !part.up, reset: true, items: [], got: 0 });
@@ -171,7 +171,7 @@ export function receive(from: NodeId, part: Part): void {
 
 receiveHere(receive);
 
-function welcome(server: Server, from: NodeId, part: Part, opening: Opening): void {
+function acceptConnection(server: Server, from: NodeId, part: Part, opening: Opening): void {
   const { allowHalfOpen = false, highWaterMark, keepAliveInitialDelay: seconds = 0 } = server;
   const socket = new Socket({
     allowHalfOpen,
@@ -180,7 +180,7 @@ function welcome(server: Server, from: NodeId, part: Part, opening: Opening): vo
   socket.accept(from, part.key, opening, endsOf(server, from, opening));
   if (server.keepAlive) socket.setKeepAlive(true, seconds * 1000);
   if (server.pauseOnConnect) socket.pause().link.inbox.pause();
-  server.welcome(socket);
+  server.acceptConnection(socket);
   if (!server.pauseOnConnect) socket.read(0);
   socket.link.receive(part);
 }

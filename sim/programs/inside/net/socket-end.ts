@@ -5,8 +5,8 @@ import type { OpenSocket } from '../running.ts';
 export interface SocketEnd extends OpenSocket, Pick<Duplex, 'push' | 'read' | 'destroy'> {
   readonly pending: boolean;
   readonly connecting: boolean;
-  wasAccepted(): void;
-  wasRefused(): void;
+  markAccepted(): void;
+  markRefused(): void;
   /** Receives bytes. Returns false if the socket wants no more for now. */
-  gave(bytes: Buffer): boolean;
+  deliverBytes(bytes: Buffer): boolean;
 }

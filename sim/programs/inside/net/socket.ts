@@ -100,7 +100,7 @@ export class Socket extends Duplex {
   }
 
   /** Called when the peer has accepted the connection. */
-  wasAccepted(): void {
+  markAccepted(): void {
     if (!this.connecting) return;
     this.connecting = false;
     this.pending = false;
@@ -115,10 +115,10 @@ export class Socket extends Duplex {
     this.pending = false;
     this.link.open(peer, key, opening, false);
   }
-  wasRefused(): void {
+  markRefused(): void {
     this.dialer?.failed('ECONNREFUSED');
   }
-  gave(bytes: Buffer): boolean {
+  deliverBytes(bytes: Buffer): boolean {
     this.bytesRead += bytes.length;
     this.touch();
     const { onread } = this;

@@ -24,14 +24,14 @@ export async function* chunks(
 ): AsyncGenerator {
   let wake: (() => void) | null = null;
   let end: { readonly error: Error | null } | null = null;
-  const stir = () => {
+  const notify = () => {
     wake?.();
     wake = null;
   };
-  readable.on('readable', stir);
+  readable.on('readable', notify);
   const off = stream.finished(readable, { writable: false }, (error) => {
     end = { error: error ?? null };
-    stir();
+    notify();
   });
   const ended = () => end;
   try {
@@ -48,7 +48,7 @@ export async function* chunks(
       }
     }
   } finally {
-    readable.removeListener('readable', stir);
+    readable.removeListener('readable', notify);
     const over = ended();
     // An early exit follows `destroyOnReturn`. At the end of the stream, `autoDestroy` decides.
     const isWanted = over === null ? destroyOnReturn : destroysItself(readable);

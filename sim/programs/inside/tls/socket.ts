@@ -65,12 +65,12 @@ export class TLSSocket extends Wrapper<Message> {
     const { servername, ALPNProtocols } = this.options;
     this.servername ||= servername || false;
     const [{ versions }, protocols] = [this.context, protocolsOf(ALPNProtocols)];
-    this.say({ servername: this.servername || undefined, versions, protocols });
+    this.sendHandshake({ servername: this.servername || undefined, versions, protocols });
   }
-  protected hear(message: Message, next: () => void): void {
+  protected onHandshake(message: Message, next: () => void): void {
     if (message.alert !== undefined) return void this.destroy(sslError(message.alert));
     if (this.options.isServer === true && message.chain === undefined)
-      return this.greet(message, next);
+      return this.onClientHello(message, next);
     this.peer = message.chain ?? [];
     const error = this.options.isServer === true ? this.checkClient() : this.checkServer(message);
     if (error !== null) return void this.destroy(error);
@@ -85,7 +85,10 @@ export class TLSSocket extends Wrapper<Message> {
     this.destroy(Object.assign(error, { code: 'ECONNRESET' }));
   }
 
-  private greet({ servername, versions = [], protocols = [] }: Message, next: () => void): void {
+  private onClientHello(
+    { servername, versions = [], protocols = [] }: Message,
+    next: () => void,
+  ): void {
     const { SNICallback, ALPNProtocols, ALPNCallback, requestCert = false } = this.options;
     this.servername = servername ?? false;
     const answer = (error: Error | null, context?: SecureContext) => {
@@ -102,7 +105,7 @@ export class TLSSocket extends Wrapper<Message> {
         return this.refuse('no application protocol', 'no application protocol');
       }
       const chosen = this.alpnProtocol === false ? [] : [this.alpnProtocol];
-      this.say({
+      this.sendHandshake({
         versions: [this.version],
         protocols: chosen,
         chain,
@@ -114,7 +117,7 @@ export class TLSSocket extends Wrapper<Message> {
     else SNICallback(servername, answer);
   }
   private refuse(alert: string, reason: string): void {
-    this.say({ alert: `tlsv1 alert ${alert}` });
+    this.sendHandshake({ alert: `tlsv1 alert ${alert}` });
     this.destroy(sslError(reason));
   }
   private checkServer({ versions, protocols, wantsCertificate }: Message): Error | null {
@@ -131,8 +134,9 @@ export class TLSSocket extends Wrapper<Message> {
     const { NODE_TLS_REJECT_UNAUTHORIZED: rejects } = running().own.process[
       'env'
     ] as NodeJS.ProcessEnv;
-    const failure = this.judge(error, options.rejectUnauthorized ?? rejects !== '0');
-    if (failure === null) this.say({ chain: wantsCertificate === true ? context.chain : [] });
+    const failure = this.authorize(error, options.rejectUnauthorized ?? rejects !== '0');
+    if (failure === null)
+      this.sendHandshake({ chain: wantsCertificate === true ? context.chain : [] });
     return failure;
   }
   private checkClient(): Error | null {
@@ -140,9 +144,12 @@ export class TLSSocket extends Wrapper<Message> {
     if (options.requestCert !== true) return null;
     const error =
       peer.length > 0 ? verify(peer, context) : sslError('peer did not return a certificate');
-    return this.judge(error, options.rejectUnauthorized !== false);
+    return this.authorize(error, options.rejectUnauthorized !== false);
   }
-  private judge(error: NodeJS.ErrnoException | null | undefined, rejects: boolean): Error | null {
+  private authorize(
+    error: NodeJS.ErrnoException | null | undefined,
+    rejects: boolean,
+  ): Error | null {
     this.authorized = !error;
     this.authorizationError = error ? (error.code ?? error.message) : null;
     return error && rejects ? error : null;

@@ -45,10 +45,10 @@ export abstract class Wrapper<Message> extends Duplex {
     transport.on('close', () => transport.readableEnded || this.destroy());
   }
   /** Handles a handshake message. `next` continues with the following one. */
-  protected abstract hear(message: Message, next: () => void): void;
+  protected abstract onHandshake(message: Message, next: () => void): void;
   protected abstract hangUp(): void;
 
-  protected say(message: Message): void {
+  protected sendHandshake(message: Message): void {
     this.transport.write(`${MARK}${JSON.stringify(message)}\n`);
   }
   private arrive(bytes: Buffer): void {
@@ -75,7 +75,7 @@ export abstract class Wrapper<Message> extends Duplex {
     if (end < 0) return;
     this.unread = unread.slice(end + 1);
     this.isWaiting = true;
-    this.hear(JSON.parse(unread.slice(MARK.length, end)) as Message, () => {
+    this.onHandshake(JSON.parse(unread.slice(MARK.length, end)) as Message, () => {
       this.isWaiting = false;
       this.readHandshake();
     });

@@ -28,6 +28,7 @@ export interface Connection {
 
 /** On the real server a statement takes up to this long, so that the next one may overtake it. */
 const STATEMENT_MS = 16;
+const UNUSED_CHANNEL = 'nobody';
 const CLEAN_UP = 'CLOSE ALL; SELECT pg_advisory_unlock_all(); DISCARD TEMP';
 const RESET_SETTINGS =
   'SET SESSION AUTHORIZATION DEFAULT; RESET ROLE; RESET ALL; DISCARD SEQUENCES';
@@ -170,7 +171,7 @@ export class Session {
     const own = (name: string) => (name === '' ? '' : `c${connection.id}_${name}`);
     if (type === 'Q' && /^\s*unlisten\b/i.test(textAt(body).text)) {
       // Other connections may still be listening, so make this a no-op.
-      return encode(type, 'UNLISTEN nobody');
+      return encode(type, `UNLISTEN ${UNUSED_CHANNEL}`);
     }
     if (type === 'P') {
       const { text, end } = textAt(body);

@@ -4,7 +4,7 @@ const LANGUAGE = 'en-US';
 type Method = (this: unknown, ...given: unknown[]) => unknown;
 
 /** Makes these the defaults of every Intl class. */
-function settleIntl(): void {
+function setIntlDefaults(): void {
   const table = Intl as unknown as Record<
     string,
     (new (...given: unknown[]) => object) | undefined
@@ -29,7 +29,7 @@ function settleIntl(): void {
 }
 
 /** Sets the defaults of a method whose arguments are a locale and options. */
-function settle(owner: object, name: string, options?: object): void {
+function setDefaults(owner: object, name: string, options?: object): void {
   const methods = owner as Record<string, Method>;
   const real = methods[name] as Method;
   const settled: Record<string, Method> = {
@@ -44,14 +44,14 @@ function settle(owner: object, name: string, options?: object): void {
   Object.defineProperty(owner, name, { value: settled[name], writable: true, configurable: true });
 }
 
-settleIntl();
+setIntlDefaults();
 for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString']) {
-  settle(Date.prototype, name, { timeZone: 'UTC' });
+  setDefaults(Date.prototype, name, { timeZone: 'UTC' });
 }
-settle(Number.prototype, 'toLocaleString');
-settle(BigInt.prototype, 'toLocaleString');
-settle(String.prototype, 'toLocaleUpperCase');
-settle(String.prototype, 'toLocaleLowerCase');
+setDefaults(Number.prototype, 'toLocaleString');
+setDefaults(BigInt.prototype, 'toLocaleString');
+setDefaults(String.prototype, 'toLocaleUpperCase');
+setDefaults(String.prototype, 'toLocaleLowerCase');
 
 const { localeCompare } = String.prototype;
 Object.defineProperty(String.prototype, 'localeCompare', {
