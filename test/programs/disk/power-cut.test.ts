@@ -73,7 +73,7 @@ test('each sector is one that the file had since its last completed sync (seed 1
 const slot = fc.record({ directory: fc.constantFrom(ROOT, 3), name: fc.constantFrom('a', 'b') });
 const nameStep = fc.tuple(fc.constantFrom('create', 'rename', 'unlink', 'sync'), slot, slot);
 
-test('each name points to an inode that it had at or after the last sync of its directory (seed 1)', () => {
+test('each name has an inode that it had since the last sync of its directory (seed 1)', () => {
   const property = fc.property(fc.array(nameStep, { maxLength: 25 }), fc.nat(), (steps, seed) => {
     const disk = newDisk();
     const syncs = new Syncs({ disk, world: { persist() {} } });

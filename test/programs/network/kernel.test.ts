@@ -102,7 +102,7 @@ describe('a paused process', () => {
   });
 });
 
-test('the kernel buffers 4 MB for a peer that does not read, and a kill loses the rest', async () => {
+test('the kernel buffers 4 MB for a stalled reader, and a kill loses the rest', async () => {
   const server = serve(`let size = 0;
     at(2000, () => socket.on('data', (data) => (size += data.length)));
     socket.on('end', () => say(size));`);

@@ -59,7 +59,7 @@ test('subscribers receive what is published to their channels and patterns', asy
   });
 });
 
-test('a client that sends malformed data gets an error, is logged and is disconnected', async () => {
+test('malformed data is logged, and its sender gets an error and is disconnected', async () => {
   const complaint = vi.spyOn(console, 'error').mockReturnValue();
   try {
     await withRedis(async ({ port, redis }) => {
