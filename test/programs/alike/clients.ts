@@ -174,7 +174,7 @@ export const clients: Cases = {
       const answerMs = request.url === '/slow-answer' ? 1000 : 0;
       request.resume().on('end', () => setTimeout(() => response.end(), answerMs));
     });
-    await heard(server.listen(0, '127.0.0.1'), 'listening');
+    await nextEvent(server.listen(0, '127.0.0.1'), 'listening');
     const { connect } = await import('node:net');
     const statuses = async (first: string, later = '') => {
       const socket = connect((server.address() as AddressInfo).port, '127.0.0.1');
