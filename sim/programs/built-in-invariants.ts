@@ -1,11 +1,11 @@
-/** What is asked of programs without a line of the user's. */
+/** The invariants that are checked for all programs, without any rule from the user. */
 import type { Finding, Invariant, Monitor, NodeView, WorldView } from '../engine/index.ts';
 import type { End } from './inside/part.ts';
 import type { ProgramState } from './protocol.ts';
 
 const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
 
-/** An invariant that looks at the node to which something has happened. */
+/** An invariant that checks only the node on which the last event ran. */
 function atNode(
   about: Pick<Invariant, 'id' | 'title' | 'source'>,
   judge: (state: ProgramState, id: string, event: number) => Finding | null,
@@ -25,7 +25,7 @@ function atNode(
   };
 }
 
-/** An error that nobody catches ends a process, in life as here. */
+/** An uncaught error ends a simulated process, as it ends a real one. */
 export const endsWell = atNode(
   {
     id: 'programs/no-uncaught-error',
@@ -44,7 +44,9 @@ export const endsWell = atNode(
   },
 );
 
-/** A stand-in shows under `misuse` what the real service would not have understood. */
+/**
+ * A stand-in sets `misuse` in its observed state when a client sends what the real service rejects.
+ */
 export const misusesNothing = atNode(
   {
     id: 'programs/no-misuse',
@@ -57,22 +59,22 @@ export const misusesNothing = atNode(
   },
 );
 
-/** So long a program has after the last fault, at least. */
+/** The minimum time that a program gets to recover after the last fault. */
 const PATIENCE_US = 1_000_000;
 
-/** The lives of a node that have failed since the last fault. */
+/** A node's failed incarnations since the last fault. */
 interface Failures {
   readonly count: number;
   readonly last: End;
   readonly lastAt: number;
-  /** The longest time from one of them to the next. */
+  /** The longest time between two of these failures. */
   readonly longestUs: number;
 }
 
-/** The first failure may be the fault's, and one more bad luck. */
+/** The fault may cause the first failure, and the second may be a coincidence. */
 const LOOP = 3;
 
-/** A node is in a crash loop until it lasts twice as long as it did between two failures. */
+/** A node is in a crash loop until it stays up for twice the longest time between its failures. */
 class CrashLoops implements Monitor {
   judged = false;
   private failures: ReadonlyMap<number, Failures> = new Map();
@@ -82,7 +84,7 @@ class CrashLoops implements Monitor {
     if (last === null || last.code === 0) return null;
     const before = this.failures.get(node);
     const restartUs = 1000 * (stateOf(nodes[node])?.restartMs ?? Infinity);
-    // What arrives while it waits for its supervisor finds the same end.
+    // Events that arrive before the supervisor restarts the program see the same failure again.
     if (before !== undefined && now - before.lastAt < Math.max(restartUs, 1)) return null;
     const goesOn = before !== undefined && before.lastAt >= lastFaultAt;
     const count = goesOn ? before.count + 1 : 1;
@@ -113,7 +115,7 @@ class CrashLoops implements Monitor {
   }
 }
 
-/** Asked at the end: a supervisor that starts a program again and again helps nobody. */
+/** Checked at the end of a run: a program must not be in a crash loop. */
 export const comesBack: Invariant = {
   id: 'programs/comes-back',
   title: 'a program that a supervisor starts again runs when faults are over',

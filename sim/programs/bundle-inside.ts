@@ -1,30 +1,33 @@
-/** The simulator's own code for the realm, as texts that can be evaluated there. */
+/** Bundles the code of `inside/`, so that it can be evaluated in the realm. */
 import { build, type Plugin } from 'esbuild';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cached } from './code/bundle-cache.ts';
 
-/** A text in CommonJS, and the name under which its frames stand in stacks. */
+/** CommonJS source, and the file name that its stack frames show. */
 export interface Bundle {
   readonly code: string;
   readonly file: string;
-  /** Line by line, where the code comes from. */
+  /** The source map. */
   readonly map?: string;
-  /** Where its files lie on this machine. */
+  /** The real folders that contain its files. */
   readonly folders?: readonly string[];
 }
 
 export interface InsideBundle extends Bundle {
-  /** Large parts that few programs need, by their names. */
+  /** Large parts that few programs need, by name. */
   readonly parts: ReadonlyMap<string, Bundle>;
 }
 
-/** The sources run as they are in a checkout; a package has what was compiled from them. */
+/** A checkout runs the TypeScript sources, and an installed package runs the compiled files. */
 const ending = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
 const pathOf = (name: string) =>
   fileURLToPath(new URL(`./inside/${name}.${ending}`, import.meta.url));
 
-/** There is one `turn` in the process, and undici's coarse clock gives way to that of programs. */
+/**
+ * Keeps `runtime.ts` out of the bundle, because the host and the realm must share one instance.
+ * Replaces undici's coarse timers with simulated ones.
+ */
 const own: Plugin = {
   name: 'own',
   setup({ onResolve }) {
@@ -39,7 +42,7 @@ const own: Plugin = {
   },
 };
 
-/** readable-stream works on Node's real classes and ticks in the place of its copies of them. */
+/** Makes readable-stream use Node's own stream classes and `nextTick` instead of its copies. */
 const realClasses: Plugin = {
   name: 'real classes',
   setup({ onResolve, onLoad }) {
@@ -70,7 +73,8 @@ async function bundleOne(name: string): Promise<Bundle> {
 async function codeOf(name: string): Promise<{ value: string; files: readonly string[] }> {
   const { outputFiles, metafile } = await build({
     entryPoints: [pathOf(name)],
-    // Its default is the directory at the time when esbuild was loaded, which `resolve` is not.
+    // The default is the working directory when esbuild was loaded, but `resolve` uses the current
+    // one.
     absWorkingDir: process.cwd(),
     bundle: true,
     metafile: true,

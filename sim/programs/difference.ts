@@ -1,6 +1,6 @@
 /**
- * Whether programs do the same when they are given the same: each life of a run is told once more,
- * and the first thing that a program does otherwise is named.
+ * Checks that programs are deterministic. It replays the inputs of each incarnation, and describes
+ * the first output that differs.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { NodeId } from '../engine/index.ts';
@@ -13,7 +13,9 @@ interface ProgramNode {
   readonly state: unknown;
 }
 
-/** `worker-1, at 30 ms, when …`; null: they all do the same. */
+/**
+ * Returns a text such as `worker-1, at 30 ms, when …`, or null if all programs are deterministic.
+ */
 export function differenceIn(nodes: readonly ProgramNode[]): string | null {
   for (const { id, state } of nodes) {
     const retold = (state as ProgramState | null)?.life.retell() ?? null;
@@ -51,7 +53,7 @@ function occasion(input: Input): string {
   }
 }
 
-/** What is different, in words for each of the two. */
+/** The first difference, with one description for each of the two runs. */
 function firstDifference(first: Outputs, second: Outputs): readonly [string, string] {
   const most = Math.max(first.said.length, second.said.length);
   for (let i = 0; i < most; i++) {
@@ -93,7 +95,7 @@ function differentActs([first, second]: readonly [Act | undefined, Act | undefin
   return [actName(first), actName(second)];
 }
 
-/** What is said in a part or a datagram; undefined: it is neither. */
+/** The data of a chunk, datagram or write to stdout; undefined for other actions. */
 function textOf(act: Act | undefined): string | undefined {
   if (act?.kind === 'datagram') return act.datagram.data;
   if (act?.kind === 'stdout') return act.text;
@@ -111,7 +113,7 @@ function actName(act: Act | undefined): string {
 
 type Pair = readonly [string | undefined, string | undefined];
 
-/** Both texts from shortly before the place at which they part. */
+/** Quotes both texts, starting shortly before their first difference. */
 function inWords(texts: Pair, did: string, didNot: string): readonly [string, string] {
   const [first = '', second = ''] = texts;
   let place = 0;
@@ -127,7 +129,7 @@ function inWords(texts: Pair, did: string, didNot: string): readonly [string, st
 const BEFORE = 12;
 const SHOWN = 40;
 
-/** Text in quotes; anything else byte by byte. */
+/** Quotes text, and shows binary data in hexadecimal. */
 function quote(text: string): string {
   if (/^[\s\u{20}-\u{7e}]*$/u.test(text)) return JSON.stringify(text);
   return `the bytes ${Buffer.from(text.slice(0, SHOWN / 2), 'latin1').toString('hex')}`;

@@ -1,6 +1,6 @@
 /**
- * Programs whose turn never ends. Steps of a run are taken in slices with a time limit; when one is
- * over, the turn that was under way is played once more before a profiler, which says where it is.
+ * Detects infinite loops in programs. The steps of a run execute in slices with a time limit. If a
+ * slice times out, the tick in progress runs again under a profiler, which locates the loop.
  */
 import { executionAsyncId } from 'node:async_hooks';
 import { Session, type Profiler } from 'node:inspector';
@@ -10,7 +10,9 @@ import { abandonBuild } from './code/index.ts';
 import { watchAllocation } from './limits/allocation.ts';
 import { runtime } from './runtime.ts';
 
-/** Real milliseconds. A slice ends by itself after `slice`; a step may take `patience` longer. */
+/**
+ * In real milliseconds. A slice ends after `slice`, and its last step may take `patience` longer.
+ */
 export const limits = { slice: 1000, patience: 30_000, profile: 1000 };
 
 const slot = Symbol.for('schism.slice');
@@ -18,7 +20,9 @@ const host = globalThis as unknown as Record<symbol, (() => void) | undefined>;
 const script = new vm.Script(`globalThis[Symbol.for('schism.slice')]()`);
 let isLimited = false;
 
-/** Whether `work` came to its end within so many milliseconds; if not, it was cut off anywhere. */
+/**
+ * Returns whether `work` finished within `ms`. If not, it was interrupted at an arbitrary point.
+ */
 function endsWithin(ms: number, work: () => void): boolean {
   const before = runtime.current;
   const { settling } = runtime;
@@ -37,8 +41,8 @@ function endsWithin(ms: number, work: () => void): boolean {
 }
 
 /**
- * Code that was cut off has not left its async context, and Node aborts when it finds that out. It
- * leaves all contexts in one case only: after an uncaught error that somebody has taken.
+ * Interrupted code has not left its async context, and Node aborts when it detects that. Node
+ * clears all contexts only after an uncaught error that was handled, so this fakes one.
  */
 function leaveAsyncContexts(error: unknown): void {
   const isTaken = process.hasUncaughtExceptionCaptureCallback();
@@ -47,7 +51,7 @@ function leaveAsyncContexts(error: unknown): void {
   if (!isTaken) process.setUncaughtExceptionCaptureCallback(null);
 }
 
-/** Takes steps until one answers false. `explain` says what was under way when time was over. */
+/** Calls `step` until it returns false. On a timeout, `explain` describes the tick in progress. */
 export function takeStepsInTime(step: () => boolean, explain: () => string): void {
   if (isLimited) {
     while (step());
@@ -55,7 +59,7 @@ export function takeStepsInTime(step: () => boolean, explain: () => string): voi
   }
   isLimited = true;
   watchAllocation();
-  // The caller's ticks are put off once for all steps, not anew after each turn.
+  // Defer the caller's `nextTick` callbacks once for all steps, not again for each tick.
   const { settling } = runtime;
   runtime.settling = true;
   try {
@@ -84,7 +88,10 @@ function cutOff(explain: () => string): NotSimulatedError {
   );
 }
 
-/** Where `work`, which does not end, spends its time: `worker.ts:12`; null: in no program. */
+/**
+ * Profiles `work`, which never ends. Returns a place such as `worker.ts:12`, or null if none is in
+ * the user's code.
+ */
 export function placeOfLoop(work: () => void): string | null {
   const session = new Session();
   session.connect();
@@ -102,7 +109,7 @@ export function placeOfLoop(work: () => void): string | null {
   return profile === null ? null : busiest(profile);
 }
 
-/** The line of people's own files in or below which most samples lie. */
+/** The line of the user's code with the most samples, including those of its callees. */
 function busiest({ nodes }: Profiler.Profile): string | null {
   const byId = new Map(nodes.map((node) => [node.id, node]));
   const below = (node: Profiler.ProfileNode): number =>
@@ -115,15 +122,15 @@ function busiest({ nodes }: Profiler.Profile): string | null {
     const { url, lineNumber, columnNumber } = node.callFrame;
     const file = url.replace(/^file:\/\//, '');
     const [line] = (node.positionTicks ?? []).toSorted((a, b) => b.ticks - a.ticks);
-    // A function that only calls others is known by its beginning.
+    // A function without samples of its own is located by its first line.
     const at = line === undefined ? [lineNumber + 1, columnNumber + 1] : [line.line, LAST_COLUMN];
     const place = runtime.sourcePlace(file, at[0] as number, at[1] as number);
     if (place === null || place.startsWith('node_modules')) continue;
     places.push({ place: place.replace(/:\d+$/, ''), ticks: below(node) });
   }
-  // Of calls within each other the innermost comes last.
+  // Among nested calls, the innermost comes last.
   const most = Math.max(0, ...places.map(({ ticks }) => ticks));
   return places.findLast(({ ticks }) => ticks * 2 > most)?.place ?? null;
 }
-/** Samples have a line only; the last mapping on it is that of its own text. */
+/** Samples have no column. The last source mapping on the line belongs to that line's own code. */
 const LAST_COLUMN = 10_000;

@@ -1,4 +1,4 @@
-/** The programs of a scenario as an entry of the catalogue: all that runs protocols runs them. */
+/** Turns the programs of a scenario into a catalogue entry, so that they run like any protocol. */
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { z, type ZodType } from 'zod';
@@ -31,14 +31,14 @@ import { standIns } from './stand-ins/index.ts';
 
 export interface Cluster {
   readonly programs: ProgramsConfig;
-  /** Has the variables, commands and options of those programs that are its services. */
+  /** The Compose file that supplies variables, commands and options for its services. */
   readonly compose?: ComposeConfig | undefined;
-  /** From where the files of the programs are named. */
+  /** The folder that the paths of programs are relative to. */
   readonly folder: string;
   readonly always: TimedRules;
   readonly eventually: TimedRules;
   readonly sometimes?: TimedRules;
-  /** Judges what programs record of what they saw as clients. */
+  /** Checks the operations that programs record as clients. */
   readonly histories: Invariant;
   /** The ids of the invariants that the scenario names. */
   readonly named?: readonly string[];
@@ -50,7 +50,7 @@ export interface Cluster {
   readonly finally?: Finally | undefined;
   /** Whether faults wait until the programs are ready. */
   readonly hasPhases?: boolean;
-  /** Makes the nodes out of one seat for each program, in place of `count`. */
+  /** Builds the nodes from one seat for each program, in place of `count`. */
   readonly arrange?: (seats: readonly Seat[]) => Seat[];
 }
 
@@ -61,7 +61,7 @@ interface Runnable {
   readonly engine?: string | undefined;
 }
 
-/** A file of the user's, or a stand-in with its options as its first argument. */
+/** Resolves a program to a user's file, or to a stand-in with its options as the first argument. */
 function runnable(
   config: ProgramConfig,
   { folder, programs, client }: Cluster,
@@ -111,7 +111,9 @@ async function resolved(cluster: Cluster, setup: SetupProgram | undefined): Prom
 
 const services = new Map<string, Promise<Ready>>();
 
-/** Stand-ins do not change, and some take seconds to load: once for all scenarios of a process. */
+/**
+ * Each stand-in is loaded once per process, because it never changes and may take seconds to load.
+ */
 function standInReady(file: string): Promise<Ready> {
   const ready =
     services.get(file) ?? makeReady(file).then((made): Ready => ({ ...made, isStandIn: true }));
@@ -119,13 +121,13 @@ function standInReady(file: string): Promise<Ready> {
   return ready;
 }
 
-/** Services come with a supervisor: that one ends, on a full disk, is no fault of the user's. */
+/** Stand-ins restart by default, because their exit (on a full disk, say) is not the user's bug. */
 function restartOf({ run, restart }: ProgramConfig): number | null {
   if (restart !== undefined) return restart / 1000;
   return isFilePath(run) || isCommand(run) || run === CLIENT ? null : 1000;
 }
 
-/** Bundles every program; what is wrong with one of them is thrown as a `BundleError`. */
+/** Compiles every program. Throws a `BundleError` if one of them is invalid. */
 export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   const { folder } = cluster;
   const setup =
@@ -135,7 +137,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   const names = Object.keys(programs);
   const seats: Seat[] = [];
   const engines = new Set<string>();
-  // One after the other: the realm evaluates packages.
+  // Sequential, because all programs evaluate their packages in the same realm.
   for (const [program, config] of Object.entries(all)) {
     const ids = hostNames({ [program]: config });
     const { file, args, engine } = runnable(config, { ...cluster, programs }, ids[0] ?? program);
@@ -152,7 +154,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
       const last = command?.at(-1);
       if (config.run === CLIENT) versions.push(asClient(await makeReady(version)));
       else if (command !== undefined && last !== undefined) {
-        // A later version takes the place of the command's last file.
+        // A later version replaces the command's last file.
         const later = { ...last, file: version };
         versions.push(
           await commandReady(version === file ? command : [...command.slice(0, -1), later]),

@@ -10,11 +10,11 @@ const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as Program
 export const isHeldUp = ({ nodes, network }: World): boolean =>
   network.inForce.length > 0 || nodes.some(({ status }) => status === 'paused');
 
-/** No fault is in force or still to come. */
+/** No fault is active or still to come. */
 export const isCalm = (world: World): boolean =>
   world.faultsPending === 0 && !isHeldUp(world) && world.nodes.every((one) => one.state);
 
-/** A search lets a run go on if an operation has been open for this long at its end. */
+/** A search extends a run if an operation has been open for this long at its end. */
 const SLOW_US = 1_000_000;
 /** Then the operation gets this long, which is more than the usual timeouts of 30 and 60 s. */
 const OVERTIME_US = 90_000_000;
@@ -35,7 +35,7 @@ interface Calls {
   readonly open: readonly Call[];
 }
 
-/** An empty queue or a lock that is held may keep these waiting for ever. */
+/** These operations may legitimately block for ever, on an empty queue or a held lock. */
 const BLOCKING: readonly unknown[] = ['dequeue', 'acquire'];
 const mayBlock = (input: Plain) => BLOCKING.includes((input as { type?: unknown }).type);
 
@@ -76,7 +76,7 @@ class OpenOperations implements Monitor {
     });
   }
 
-  /** Since when an operation has been open without a fault to excuse it; Infinity: none is. */
+  /** Since when an operation has been open with no fault active; Infinity if there is none. */
   private stalledSince(world: World): number {
     const oldest = Math.min(...this.waiting(world).map(({ at }) => at));
     return isCalm(world) ? Math.max(oldest, world.lastFaultAt) : Infinity;
@@ -95,7 +95,7 @@ class OpenOperations implements Monitor {
   atEnd(world: World): Finding | null {
     const { now, lastFaultAt } = world;
     const waiting = this.waiting(world);
-    // It grows with the run, so that a longer duration gives long timeouts their time.
+    // The bound grows with the run, so that a longer duration allows for longer timeouts.
     const boundUs = Math.max(LEAST_HANG_US * world.network.lossFactor, now / 3);
     const hadTime = isCalm(world) && now - lastFaultAt >= boundUs;
     this.judged = hadTime || waiting.length === 0;
@@ -126,7 +126,7 @@ interface Stop {
   readonly process: object;
   readonly at: number;
   readonly event: number;
-  /** Infinity: this stop is not judged. */
+  /** Infinity if this stop is not checked. */
   readonly graceUs: number;
 }
 
@@ -138,7 +138,7 @@ class Shutdowns implements Monitor {
     this.stops = stops;
   }
 
-  /** A run that ends within a grace period cannot tell. */
+  /** A run that ends within a grace period is inconclusive. */
   get judged(): boolean {
     return this.stops.every((stop) => stop === null);
   }
@@ -184,7 +184,7 @@ class Shutdowns implements Monitor {
   }
 }
 
-/** A grace period that the `for` of a timeline has cut short is no promise of the program's. */
+/** The grace period to check. It is not checked if the `for` of a timeline has cut it short. */
 function grantedUs(world: World): number {
   const fault = world.lastFault as { kind: string; graceUs: number; forUs?: number } | null;
   if (fault?.kind !== 'stop' || isHeldUp(world)) return Infinity;

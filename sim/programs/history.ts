@@ -1,7 +1,7 @@
 /**
- * What a program was given, one input after the other, and what it did each time. Runs that begin
- * alike share these entries: who gives a known history a known input is told what is known to
- * follow, and no program runs.
+ * Caches the inputs of each program and the outputs that they caused. Runs with a common prefix
+ * share these entries: a known input after a known history returns the recorded outputs, and the
+ * program does not run.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { AnyMessage, Effects, LogEvent, NodeId, Plain } from '../engine/index.ts';
@@ -15,7 +15,7 @@ import type { Datagram, End, HarshReport, Item, Part, World } from './inside/par
 import type { Note, Report } from './operations.ts';
 import { NO_REQUESTS, type Request } from './service/requests.ts';
 
-/** All that can happen to a program. */
+/** Everything that can happen to a program. */
 export type Input =
   | { readonly kind: 'start' | 'wake' | 'synced' | 'hang up' }
   | { readonly kind: 'part'; readonly from: NodeId; readonly part: Part }
@@ -25,7 +25,7 @@ export type Input =
   | { readonly kind: 'ask'; readonly name: string; readonly given: readonly Plain[] }
   | { readonly kind: 'signal'; readonly name: string };
 
-/** When it happened, by the two clocks of the node. */
+/** The node's two clocks, and the faults of its disk and DNS, when an input arrives. */
 export interface Moment {
   readonly wall: number;
   readonly steady: number;
@@ -35,7 +35,7 @@ export interface Moment {
 
 const diskErrors = { full: 'ENOSPC', failing: 'EIO' } as const;
 
-/** `setupMs`: how long the setup took. The wall clock of a run goes on from there. */
+/** `setupMs` is the duration of the setup. The wall clock of a run continues from there. */
 export function momentOf(effects: Effects<AnyMessage, string>, setupMs = 0): Moment {
   const wall = effects.now();
   const refusal = effects.diskRefusal?.() ?? null;
@@ -48,7 +48,7 @@ export function momentOf(effects: Effects<AnyMessage, string>, setupMs = 0): Mom
   };
 }
 
-/** A part of a connection as the engine delivers it. */
+/** A chunk of a connection as the engine delivers it. */
 interface PartMessage {
   readonly type: string;
   readonly stream: Omit<Part, 'items' | 'got'>;
@@ -56,35 +56,35 @@ interface PartMessage {
   readonly got: number;
 }
 
-/** What leaves the program, in the order in which it does. */
+/** An action that is visible outside the program. The order of actions is preserved. */
 export type Act =
   | { readonly kind: 'part'; readonly to: NodeId; readonly message: PartMessage }
   | { readonly kind: 'datagram'; readonly to: NodeId; readonly datagram: Datagram }
   | { readonly kind: 'stdout'; readonly text: string }
   | { readonly kind: 'disk'; readonly synced: StoredDisk; readonly waiting: StoredDisk | null };
 
-/** What a program did in one turn. */
+/** What a program did in one tick. */
 export class Outputs implements World {
   readonly acts: Act[] = [];
   readonly said: string[] = [];
-  /** What it did as a client. */
+  /** The operations that it started or finished as a client. */
   readonly notes: Note[] = [];
   readonly reports: Report[] = [];
-  /** Whether it listens as its `StartOptions.readyPort` asks. */
+  /** Whether it listens on `StartOptions.readyPort`. */
   isListening = false;
   hasServer = false;
   requests: readonly Request[] = NO_REQUESTS;
   readonly harsh: HarshReport[] = [];
   readonly logs: LogEvent[] = [];
-  /** When it wants to run again; null: as it said before. */
+  /** When its next timer is due; null if that has not changed. */
   wakeAt: number | null = null;
   end: End | null = null;
   shown: Readonly<Record<string, Plain>> | null = null;
-  /** The digest of its disk after the turn. */
+  /** The digest of its disk after the tick. */
   diskDigest: number | null = null;
-  /** The turn never ends: where it is, in a sentence. */
+  /** If the tick never ends, the message that locates the loop. */
   endless: string | null = null;
-  /** What the simulation has refused to do for the program, in this turn or before. */
+  /** The first unsupported call that the program made, in this tick or before. */
   refused: string | null = null;
 
   send(to: NodeId, part: Part): void {
@@ -130,17 +130,17 @@ export class Outputs implements World {
 }
 
 export interface Entry {
-  /** Null: the program has yet to be given its first input. */
+  /** Null for the root, before the first input. */
   readonly before: Entry | null;
   readonly number: number;
   readonly input: Input;
   readonly moment: Moment;
   readonly outputs: Outputs;
-  /** What was given next, in all runs so far. */
+  /** The entries that followed this one, in all runs so far. */
   readonly next: Entry[];
-  /** The program that has come so far and no further. */
+  /** The instance that has processed exactly the inputs up to this entry. */
   it: Instance | null;
-  /** Two hashes of all inputs up to here, once somebody has asked. */
+  /** Two hashes of all inputs up to here, computed on demand. */
   lanes: readonly [number, number] | null;
 }
 
@@ -156,7 +156,7 @@ export function entryOf(
   return { before, number, input, moment, outputs, next: [], it: null, lanes: null };
 }
 
-/** What is known to follow when this is given at this moment, or null. */
+/** The cached entry for this input at this moment, or null. */
 export function known({ next }: Entry, input: Input, moment: Moment): Entry | null {
   for (const entry of next) {
     const { wall, steady, diskError, dns } = entry.moment;
@@ -166,7 +166,7 @@ export function known({ next }: Entry, input: Input, moment: Moment): Entry | nu
   return null;
 }
 
-/** Plain data: every field is the same, and so are the fields of those. */
+/** Deep equality of plain data. */
 function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
@@ -180,9 +180,11 @@ function isSame(a: unknown, b: unknown): boolean {
   return keys.every((key) => key in second && isSame(first[key], second[key]));
 }
 
-/** So many entries are remembered of runs that are over: each may have hundreds of bytes. */
+/** The number of entries after which the cache is cleared. Each may take hundreds of bytes. */
 const MOST_ENTRIES = 50_000;
-/** So many programs stand where they were left, for somebody may go on from there. */
+/**
+ * The number of idle instances that are kept, because a later run may continue from their state.
+ */
 const SPARE_PROGRAMS = 200;
 
 interface Root {
@@ -196,7 +198,7 @@ export class Memory {
   private entries = 0;
   private readonly standing = new Set<Entry>();
   private readonly mostPrograms: number;
-  /** The turn that is being played, for somebody who wants to know why it takes so long. */
+  /** Describes the tick in progress, if it times out. */
   underWay: (() => string) | null = null;
   readonly heap = new HeapWatch();
   /** The programs that have read the stack of an error in any run. */
@@ -206,7 +208,7 @@ export class Memory {
     this.mostPrograms = 2 * nodes + SPARE_PROGRAMS;
   }
 
-  /** The beginning of a life: a known one when a program was born just so before. */
+  /** The root entry of an incarnation. Incarnations with the same start options share it. */
   begin(startOptions: StartOptions): Root {
     const { id, incarnation, seed, harsh } = startOptions;
     const key = `${id} ${incarnation} ${seed} ${JSON.stringify(harsh)}`;
@@ -222,7 +224,9 @@ export class Memory {
     return root;
   }
 
-  /** Remembers what followed; too much, and only present runs keep what they have. */
+  /**
+   * Caches an entry. When the cache is full it is cleared, but runs in progress keep their entries.
+   */
   add(entry: Entry): void {
     entry.before?.next.push(entry);
     if (++this.entries < MOST_ENTRIES) return;
@@ -230,7 +234,9 @@ export class Memory {
     this.roots.clear();
   }
 
-  /** A program has come so far; the one that has been left alone the longest has to go. */
+  /**
+   * Parks an instance at an entry. If there are too many, the least recently used is disposed of.
+   */
   leave(it: Instance, at: Entry): void {
     at.it = it;
     this.standing.add(at);
@@ -238,7 +244,7 @@ export class Memory {
     const [oldest] = this.standing as Iterable<Entry> as [Entry];
     this.pickUp(oldest)?.dispose();
   }
-  /** The program that stands here goes on; null: there is none. */
+  /** Takes the instance that is parked at an entry; null if there is none. */
   pickUp(at: Entry): Instance | null {
     const { it } = at;
     if (it === null) return null;

@@ -1,4 +1,4 @@
-/** The one realm of this process, and programs that have been made ready for it. */
+/** Creates the single realm of this process, and prepares programs to run in it. */
 import type { Step } from '../compose/index.ts';
 import { bundleInside } from './bundle-inside.ts';
 import { codeOf, cwdIn, noteOpened, type Code, type Command } from './code/index.ts';
@@ -19,19 +19,19 @@ export interface Ready extends Pick<
   'program' | 'shared' | 'file' | 'folders' | 'isStandIn' | 'cwd'
 > {
   readonly realm: Realm;
-  /** The variables and arguments that a command gives it, in place of those of its seat. */
+  /** The variables and arguments from its command, which replace those of its seat. */
   readonly given?: Pick<StartOptions, 'env' | 'args'>;
   /** The processes that its command runs before it, as in `migrate && start`. */
   readonly before?: readonly (Ready & { readonly onFailure: number | undefined })[];
-  /** Whether it records what it does as a client of others. */
+  /** Whether it records operations as a client. */
   readonly isClient: boolean;
   /** Whether it may observe the state of a Raft server. */
   readonly mayBeRaft: boolean;
-  /** What its own files import although it cannot run, each with its place and remedy. */
+  /** Imports in its own files that cannot run in a simulation, each with its place and remedy. */
   readonly obstacles: readonly string[];
 }
 
-/** Compiles a file, and evaluates the packages that its lives share: with these `settings`. */
+/** Compiles a file. Evaluates the packages that its incarnations share, using `settings`. */
 export async function makeReady(
   path: string,
   settings: Partial<Pick<StartOptions, 'env' | 'args'>> = {},
@@ -71,7 +71,7 @@ export async function commandReady(steps: readonly Step[]): Promise<Ready> {
   return { ...(all.pop() as Ready), before: all, isClient, obstacles };
 }
 
-/** Loads what a program imports, and answers the packages that can be shared, dependents first. */
+/** Loads a program's imports, and returns the packages that can be shared, dependents first. */
 function share(host: Realm, code: Code, shared: Shared): string[] {
   const keeper = shared.keeper as Instance;
   const alone = new Set([...STATEFUL, ...alonePackages()]);
@@ -92,7 +92,7 @@ function share(host: Realm, code: Code, shared: Shared): string[] {
         host.inside.load(source, code.main.place);
       } catch (error) {
         if (source.package === null) throw error;
-        // The program hears of it, if it ever asks for this package.
+        // The program gets the error if it ever loads this package.
         alone.add(source.package);
       }
     });
@@ -103,7 +103,7 @@ function share(host: Realm, code: Code, shared: Shared): string[] {
   return keeper.end === null ? [...loaded].filter((name) => !unshared.has(name)).reverse() : [];
 }
 
-/** A text that changes whenever code takes or leaves something that belongs to one process. */
+/** Returns a fingerprint that changes whenever code reads or changes the state of a process. */
 function footprintOf(it: Instance): () => string {
   const { id, own } = it;
   let uses = 0;
@@ -114,7 +114,7 @@ function footprintOf(it: Instance): () => string {
       return id;
     },
   });
-  // Every timer, tick and immediate passes `bound`.
+  // Every timer, `nextTick` callback and immediate goes through `bound`.
   for (const name of ['random32', 'now', 'uptime', 'bound'] as const) {
     const real = it[name].bind(it) as (given: unknown) => unknown;
     const counted = (given: unknown) => {

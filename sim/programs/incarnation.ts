@@ -1,7 +1,6 @@
 /**
- * One life of a program as a value: the history of all that it was given. The running program is a
- * cache of it: whoever goes on from a place where no program stands starts one and gives it the
- * same again, for a program that runs cannot be copied.
+ * One incarnation of a program, represented by the list of its inputs. The running instance is only
+ * a cache. It cannot be cloned, so a fork starts a new instance and replays the recorded inputs.
  */
 import type { Readable } from 'node:stream';
 import { isDeepStrictEqual } from 'node:util';
@@ -21,10 +20,10 @@ import { silentWorld, type Realm } from './realm.ts';
 import { reviewRequests } from './service/requests.ts';
 import { runtime } from './runtime.ts';
 
-/** Clocks of programs begin on the first of January 2026. */
+/** The wall clocks of programs start on 1 January 2026. */
 const EPOCH = Date.UTC(2026, 0, 1);
 
-/** What all copies of a life have in common. */
+/** What all forks of an incarnation share. */
 interface Origin {
   readonly realm: Realm;
   readonly memory: Memory;
@@ -61,14 +60,14 @@ export class Incarnation implements Forkable {
     }
     return lanes[lane === 0 ? 0 : 1];
   }
-  /** The first call that the simulation has refused; null: none. */
+  /** The first unsupported call that the program made; null if there was none. */
   get refused(): string | null {
     return this.last.outputs.refused;
   }
   get lastTick(): Outputs {
     return this.last.outputs;
   }
-  /** The turn in which a copy of this process has most recently ended. */
+  /** The tick in which a fork of this process most recently exited. */
   get finalTick(): Outputs | undefined {
     return this.origin.finalTick;
   }
@@ -76,7 +75,7 @@ export class Incarnation implements Forkable {
     return { inputs: this.version };
   }
 
-  /** Gives the program an input, and tells what it does with it. */
+  /** Gives the program an input, and returns its outputs. */
   take(input: Input, moment: Moment): Outputs {
     const found = runtime.isInspected ? null : known(this.last, input, moment);
     if (found !== null) {
@@ -91,7 +90,7 @@ export class Incarnation implements Forkable {
     const outputs = tryPlay(this.origin, it, input, moment);
     memory.underWay = null;
     if (outputs === null) {
-      // It has read a stack that was not captured: the turn is played again, with stacks.
+      // The program read a stack that was not captured. Repeat the tick with stacks.
       memory.stackReaders.add(this.origin.startOptions.program);
       it.dispose();
       return this.take(input, moment);
@@ -103,22 +102,22 @@ export class Incarnation implements Forkable {
     return outputs;
   }
 
-  /** Its disk with all that has been written, synced or not. */
+  /** Its disk, including unsynced writes. */
   written(): Disk {
     const { disk } = this.origin.startOptions;
-    // Looking may have to run the program again.
+    // Avoid `withInstance` if possible, because it may have to replay the program.
     const isUnchanged = (this.last.outputs.diskDigest ?? disk.digest) === disk.digest;
     return isUnchanged ? disk : this.look((it) => ({ ...it.disk }));
   }
 
-  /** What listens, by address and port. */
+  /** Its listening servers, by address and port. */
   servers(): ReadonlyMap<string, unknown> {
     return this.look(({ servers }) => servers);
   }
 
   /** The connections that it has open. */
   streams(): OpenStream[] {
-    // What a program says to itself is on no network.
+    // Loopback connections are not on the simulated network.
     return this.look(({ id, sockets }) =>
       [...sockets.values()]
         .filter(({ link }) => link.peer !== id)
@@ -127,8 +126,8 @@ export class Incarnation implements Forkable {
   }
 
   /**
-   * Starts the program once more and gives it the same: the first input with which it does
-   * something else than it did, and what; null: it does the same to the end.
+   * Replays all inputs on a new instance. Returns the first tick whose outputs differ from the
+   * recorded ones, or null if there is none.
    */
   retell(): Retold | null {
     const it = this.create();
@@ -145,7 +144,7 @@ export class Incarnation implements Forkable {
     }
   }
 
-  /** The same for all copies of this life, and for no other life. */
+  /** The same object for all forks of this incarnation, and for no other incarnation. */
   get id(): object {
     return this.origin;
   }
@@ -179,11 +178,12 @@ export class Incarnation implements Forkable {
     }
   }
 
-  /** Says where a turn is that has no end, and remembers it. */
+  /** Locates the infinite loop of a tick, and caches the message. */
   private explainLoop(input: Input, moment: Moment): string {
     const { memory, startOptions, realm } = this.origin;
     let place: string | null = null;
-    // The profiler does not know code that became fast within a loop before it was there.
+    // Retry, because the profiler misses code that V8 optimized inside a loop before profiling
+    // began.
     for (let tries = 0; place === null && tries < 3; tries++) {
       const it = realm.create(startOptions, silentWorld);
       for (const entry of since(null, this.last)) play(this.origin, it, entry.input, entry.moment);
@@ -219,7 +219,9 @@ export class Incarnation implements Forkable {
     return it;
   }
 
-  /** The program, at the place of this life: the nearest one behind it is brought here. */
+  /**
+   * The instance at this incarnation's last entry. Replays the inputs since the nearest parked one.
+   */
   private goOn(): Instance {
     const { memory } = this.origin;
     let at: Entry | null = this.last;
@@ -237,13 +239,13 @@ export class Incarnation implements Forkable {
   }
 }
 
-/** A turn that went another way than the first time. */
+/** A tick whose outputs differed in a replay. */
 export interface Retold {
   readonly entry: Entry;
   readonly outputs: Outputs;
 }
 
-/** What was given after `from`, up to `to`; null: from the beginning. */
+/** The entries after `from`, up to `to`. If `from` is null, all of them. */
 function since(from: Entry | null, to: Entry): Entry[] {
   const entries: Entry[] = [];
   let entry: Entry | null = to;
@@ -253,7 +255,9 @@ function since(from: Entry | null, to: Entry): Entry[] {
   return entries.reverse();
 }
 
-/** Null if the program has missed a stack: what it did then, or threw, does not count. */
+/**
+ * Returns null if the program read a stack that was not captured. The tick's result is then void.
+ */
 function tryPlay(origin: Origin, it: Instance, input: Input, moment: Moment): Outputs | null {
   try {
     const outputs = play(origin, it, input, moment);
@@ -272,7 +276,7 @@ function play({ realm, memory }: Origin, it: Instance, input: Input, moment: Mom
   beginTick();
   if (input.kind === 'wake') it.woke();
   else realm.run(it, EPOCH + moment.wall, moment.steady, () => give(realm, it, input));
-  // Node may read once before a timer that is overdue, but no more, in whatever order events come.
+  // Whatever the order of events, Node handles at most one read before an overdue timer.
   if (input.kind === 'wake' || it.timers.next < moment.steady - 1) fire(realm, it, moment);
   endTick();
   it.plan();
@@ -304,7 +308,7 @@ function give({ inside }: Realm, it: Instance, input: Input): void {
   else it.hangUp({ code: 137 });
 }
 
-/** All timers that are due, in order, each with what follows from it. */
+/** Fires all due timers in order, each followed by its microtasks. */
 function fire(realm: Realm, it: Instance, { wall, steady }: Moment): void {
   // The engine counts in microseconds, and rounds.
   const now = steady + 0.002;

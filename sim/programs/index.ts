@@ -1,4 +1,4 @@
-/** People's own programs as nodes of a simulated cluster. */
+/** Runs the user's programs as nodes of a simulated cluster. */
 export { BundleError } from './code/build.ts';
 export { takeCheck } from './code/checked.ts';
 export { rulesModule } from './code/rules-module.ts';

@@ -1,6 +1,6 @@
 /**
- * Lets a debugger stop a program in its own file, at the first line that runs from some input on.
- * The inspector listens on the loopback address only.
+ * Lets a debugger pause a program at the first line of its own code that a given input runs. The
+ * inspector listens on the loopback address only.
  */
 import inspector from 'node:inspector';
 import { runtime } from './runtime.ts';
@@ -8,25 +8,25 @@ import { runtime } from './runtime.ts';
 const LOOPBACK = '127.0.0.1';
 const PORT = 9229;
 
-/** What a breakpoint asks, in the realm, before it stops. */
+/** The global function in the realm that is the condition of every breakpoint. */
 const QUESTION = '__schismStops';
 
 export interface Inspection {
-  /** The program of this node stops at the next line of its own that runs. */
+  /** Pauses this node's program at the next line of its own code. */
   stop(node: string): void;
   end(): void;
 }
 
 /**
- * Waits for a debugger; Node.js itself prints where. To be called before programs are compiled:
- * from then on they bring their source maps.
+ * Waits for a debugger. Node.js prints the address. Call this before programs are compiled, so that
+ * they include their source maps.
  */
 export function inspectPrograms(port = PORT): Inspection {
   inspector.open(port, LOOPBACK);
-  // Another process may have the usual port.
+  // Another process may be using the default port.
   if (inspector.url() === undefined) inspector.open(0, LOOPBACK);
   if (inspector.url() === undefined) throw new Error('the inspector of Node.js cannot be opened');
-  // At once: a debugger that is faster would not say a second time that it is there.
+  // Wait at once: a debugger that attaches earlier would not announce itself again.
   inspector.waitForDebugger();
   runtime.isInspected = true;
   const own: string[] = [];
@@ -55,7 +55,7 @@ export function inspectPrograms(port = PORT): Inspection {
   };
 }
 
-/** Nobody knows which line an input will reach: each asks whether it is the one. */
+/** It is unknown which line an input will reach, so every line gets a conditional breakpoint. */
 function breakEverywhere(session: inspector.Session, scriptId: string): void {
   const start = { scriptId, lineNumber: 1, columnNumber: 0 };
   session.post('Debugger.getPossibleBreakpoints', { start }, (error, found) => {

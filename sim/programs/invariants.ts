@@ -1,4 +1,4 @@
-/** What is asked of programs: without a line of the user's, and with one. */
+/** Turns the user's `always`, `eventually` and `sometimes` rules into invariants. */
 import { types } from 'node:util';
 import { finish, hashPlain } from '../engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, NodeView, WorldView } from '../engine/index.ts';
@@ -6,28 +6,28 @@ import { nearest } from '../scenario/index.ts';
 import type { ProgramState } from './protocol.ts';
 import { nonVacuous, programsMissed, valuesMissed } from './values-read.ts';
 
-/** What one running node shows by `observe`, and its host name as `id`. */
+/** The state that one running node has passed to `observe`, and its host name as `id`. */
 export type Shown = { readonly id: string } & Readonly<Record<string, unknown>>;
-/** By the names of the programs; what is down shows nothing. */
+/** The observed states, by program name. Nodes that are down are absent. */
 export type Programs = Readonly<Record<string, readonly Shown[]>>;
 /** Virtual time, in milliseconds. */
 export interface RuleTime {
   /** Since the run began. */
   readonly nowMs: number;
-  /** Since the last fault ended; 0 while a fault is in force or still to come. */
+  /** Since the last fault ended; 0 while a fault is active or still to come. */
   readonly sinceFaultMs: number;
 }
-/** True: it holds. False, or a sentence that says why not: it does not. */
+/** Returns true if the rule holds. Otherwise it returns false, or a message that says why not. */
 export type TimedRule = (programs: Programs, time: RuleTime) => boolean | string;
 /** A rule that does not read the time. */
 export type Rule = (programs: Programs) => boolean | string;
-/** Rules by the sentences that they check. */
+/** Rules by their titles. */
 export type Rules = Readonly<Record<string, Rule>>;
 export type TimedRules = Readonly<Record<string, TimedRule>>;
 
 const SOURCE = 'the rules of the scenario';
 
-/** A rule that returns nothing has forgotten to: that says nothing about the programs. */
+/** Evaluates a rule. Any result but a boolean or a string is a bug in the rule, not a violation. */
 function ask(
   rule: TimedRule,
   world: WorldView,
@@ -52,7 +52,7 @@ function ask(
 }
 
 const stateOf = ({ state }: NodeView) => state as ProgramState | null;
-/** Who is done still shows what it came to. */
+/** A program that has exited with code 0 keeps its last observed state. */
 const isRunning = (state: ProgramState | null): state is ProgramState =>
   state !== null && (state.ended === null || state.ended.code === 0);
 
@@ -66,13 +66,13 @@ function seen(world: WorldView, names: readonly string[]): Programs {
   return Object.fromEntries(programs);
 }
 
-/** Remembers since which event each node shows what it shows: the facts of a violation. */
+/** Tracks each node's observed state and the event that set it, for the facts of a violation. */
 class Memory {
   private shown: readonly unknown[] = [];
   private since: readonly number[] = [];
-  /** The time at which the rule last read the clock; null: its answer does not depend on it. */
+  /** The time at which the rule last read the clock; null if its result does not depend on it. */
   private clockReadAt: number | null = null;
-  /** Every `program.field` that was shown in this run. Replaced, never changed: forks share it. */
+  /** Every `program.field` observed in this run. Replaced, never changed: forks share it. */
   private fields: ReadonlySet<string> = new Set();
 
   /** The clock for the next call of the rule. */
@@ -94,7 +94,7 @@ class Memory {
   isClockStale({ now }: WorldView): boolean {
     return this.clockReadAt !== null && this.clockReadAt !== now;
   }
-  /** Whether there is anything new to look at. */
+  /** Updates the observed states. Returns whether the rule must be evaluated again. */
   look(world: WorldView): boolean {
     const shown = world.nodes.map((node) => {
       const state = stateOf(node);
@@ -116,7 +116,10 @@ class Memory {
     this.shown = shown;
     return true;
   }
-  /** What was shown, and what the rule reads in vain: another run may show that. */
+  /**
+   * The fields that were observed, and the missing ones that the rule read. Another run may have
+   * those.
+   */
   tallied(rule: TimedRule, programs: Programs, time: RuleTime): string[] {
     const asked = (watched: Programs) => rule(watched, time);
     const names = [...programsMissed(asked, programs), ...valuesMissed(asked, programs)];
@@ -187,7 +190,7 @@ abstract class RuleMonitor {
   }
 }
 
-/** It is never violated: it counts as tested once it was true. */
+/** Never violated. It counts as tested once it has been true. */
 class Sometimes extends RuleMonitor implements Monitor {
   reached = 0;
   private isTrue = false;
@@ -232,19 +235,19 @@ class Always extends RuleMonitor implements Monitor {
 }
 
 /**
- * It must hold at some moment in the second half of the time after the last fault: before that, a
- * program may still show what was so until the fault.
+ * The rule must hold at some moment in the second half of the time after the last fault. Earlier, a
+ * program's observed state may still date from before the fault.
  */
 class Eventually extends RuleMonitor implements Monitor {
   judged = false;
-  /** When it last ceased to hold. */
+  /** The last time at which the rule held. */
   private heldUntil = -1;
   private said: boolean | string = false;
 
   afterEvent(world: WorldView): null {
     if (!this.memory.look(world)) return null;
     if (this.said === true) this.heldUntil = world.now;
-    // A program that a fault keeps down owes nothing; one that has failed by itself does.
+    // Skip a program that a fault keeps down, but not one that has failed by itself.
     const rule = nonVacuous(this.rule, (program) =>
       world.nodes.some((node) => stateOf(node)?.program === program),
     );
@@ -275,7 +278,7 @@ class Eventually extends RuleMonitor implements Monitor {
   }
 }
 
-/** So long programs have after the last fault, at least, before anything is held against them. */
+/** The minimum time that programs get to recover after the last fault. */
 const PATIENCE_US = 1_000_000;
 
 const slug = (title: string) =>
@@ -284,7 +287,7 @@ const slug = (title: string) =>
     .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
     .replace(/^-|-$/g, '');
 
-/** Titles that differ only in their signs, `a < b` and `a > b`, get a number behind their ids. */
+/** Titles that differ only in punctuation, such as `a < b` and `a > b`, get numbered ids. */
 function invariantsOf(kind: string, Judge: typeof Always | typeof Eventually | typeof Sometimes) {
   return (rules: TimedRules, names: readonly string[]): Invariant[] => {
     const taken = new Set<string>();

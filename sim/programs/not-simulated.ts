@@ -4,7 +4,7 @@ import type { Ready } from './host.ts';
 import type { End } from './inside/part.ts';
 import type { Incarnation } from './incarnation.ts';
 
-/** A stand-in may also end as its service does, on a full disk. These errors are our bugs. */
+/** These errors in a stand-in are bugs in Schism. Other exits, as on a full disk, are realistic. */
 const BUG = /^(?:Type|Range|Reference)Error\b.*/;
 
 interface Process {
@@ -15,7 +15,7 @@ interface Process {
 /** The obstacles of all programs of a cluster, by the files of each program. */
 const obstacles = new WeakMap<object, readonly string[]>();
 
-/** Returns what the programs import although it cannot run, and keeps that for later errors. */
+/** Returns the imports that cannot run in a simulation, and keeps them for later error messages. */
 export function collectObstacles(
   seats: readonly { readonly program: string; readonly versions: readonly Ready[] }[],
 ): string[] {
@@ -29,7 +29,7 @@ export function collectObstacles(
   return all;
 }
 
-/** One error names them all, so that the user does not meet them one at a time. */
+/** Lists all obstacles in one error, so that the user does not meet them one at a time. */
 function others({ shared }: Incarnation, refused: string): string {
   const all = (shared && obstacles.get(shared)) ?? [];
   if (all.every((line) => line.endsWith(refused))) return '';

@@ -1,17 +1,17 @@
 /**
- * For programs that run in a simulation now and then: what they show here, rules can look at. In
- * production all of this does nothing.
+ * Lets a program expose its state and operations to the rules of a simulation. In production these
+ * functions have no effect.
  */
 
-/** What a simulated program finds under this name on its global object. */
+/** The interface to the simulation, which a simulated program finds at `globalThis[DOOR]`. */
 export interface Door {
   observe(view: object): void;
-  /** An operation begins; its number. */
+  /** Starts an operation and returns its id. */
   begin(input: Input): number;
   end(id: number, outcome: 'ok' | 'fail' | 'info', output: unknown): void;
 }
 
-/** What a client asks: `{ type: 'write', key: 'x', value: 1 }`. */
+/** A client's request: `{ type: 'write', key: 'x', value: 1 }`. */
 export interface Input {
   readonly type: string;
   readonly [field: string]: unknown;
@@ -23,7 +23,7 @@ const door = (): Door | undefined => (globalThis as { [DOOR]?: Door })[DOOR];
 /** Whether this program runs in a simulation. */
 export const isSimulated = (): boolean => door() !== undefined;
 
-/** Shows something of the program's state, until it shows something else under the same names. */
+/** Exposes state to rules. Each field keeps its value until a later call sets it again. */
 export function observe(view: object): void {
   door()?.observe(view);
 }
@@ -31,9 +31,9 @@ export function observe(view: object): void {
 type Call<Result> = () => Result | Promise<Result>;
 
 /**
- * Does what `call` does, and records what this client asked and saw, so that a history checker can
- * judge it. The words are those of the checkers: `read`, `write`, `cas`, `enqueue`, `dequeue`,
- * `add`, … A call that throws may have had its effect or not: nobody knows.
+ * Runs `call` and records the request and its result for a history checker. Use the checkers'
+ * operation types: `read`, `write`, `cas`, `enqueue`, `dequeue`, `add`, … If the call throws, the
+ * operation is recorded as indeterminate: it may or may not have taken effect.
  */
 export function operation<Result>(input: Input, call: Call<Result>): Promise<Result>;
 export function operation<Result>(type: string, key: string, call: Call<Result>): Promise<Result>;
@@ -69,7 +69,9 @@ interface Answer {
   clone(): { text(): Promise<string> };
 }
 
-/** What a caller sees of a result; of an answer to `fetch` its status and what is in it. */
+/**
+ * The outcome and output of a result. Those of a `fetch` response come from its status and body.
+ */
 async function seen(
   result: unknown,
 ): Promise<{ outcome: 'ok' | 'fail' | 'info'; output: unknown }> {

@@ -1,15 +1,15 @@
-/** What programs did as clients of others, by `operation`: a growing record, shared by forks. */
+/** An append-only log of the operations that programs record with `operation`. Forks share it. */
 import { finish, mix, type Forkable, type Plain } from '../engine/index.ts';
 
-/** One operation begins, or ends with what its caller saw. */
+/** The start of an operation, or its end with the result. */
 export interface Note {
-  /** Numbers the operations of one life of a program. */
+  /** Unique within one incarnation. */
   readonly id: number;
-  /** What was asked; null: this note ends it. */
+  /** The request; null if this note ends the operation. */
   readonly input: Plain;
   readonly outcome: 'ok' | 'fail' | 'info';
   readonly output: Plain;
-  /** Why the answer could not be kept. */
+  /** Why the result could not be recorded. */
   readonly noData?: string;
 }
 
@@ -37,7 +37,7 @@ export class Operations<Item = Note> implements Forkable {
     this.last = { note, before: this.last };
     this.version++;
   }
-  /** The notes behind the first `count`, oldest first. */
+  /** The notes after the first `count`, oldest first. */
   since(count: number): Item[] {
     const fresh: Item[] = [];
     for (let link = this.last; link !== null && fresh.length < this.version - count;) {
@@ -49,7 +49,7 @@ export class Operations<Item = Note> implements Forkable {
   fork(): Operations<Item> {
     return new Operations(this.last, this.version);
   }
-  /** What was noted follows from the program's inputs, which count already. */
+  /** The notes follow from the program's inputs, which are already hashed. */
   hash(lane: number): number {
     return finish(mix(lane, this.version));
   }

@@ -1,7 +1,7 @@
 /**
- * Node's own modules serve the whole process. The few places in which they reach time, threads or
- * promises of the host are replaced once; each asks whose turn it is, and is as before for all
- * others. Last, the doors to the real world are shut.
+ * Node's own modules are shared by the whole process. This file patches the few places where they
+ * use the host's time, threads or promises. Each patch checks whether a program is running, and
+ * otherwise behaves like the original. It also blocks real I/O from programs.
  */
 import { AsyncResource } from 'node:async_hooks';
 import childProcess from 'node:child_process';
@@ -43,8 +43,8 @@ export function patchHost(
 }
 
 /**
- * Settling runs the caller's own ticks, too, and reports promises that the caller is about to
- * catch, in the middle of its code: both wait until it is done.
+ * Settling a program's promises would also run the caller's `nextTick` callbacks, and report
+ * rejections that the caller is about to catch. Both are deferred until the caller's code is done.
  */
 function patchTicks(OwnPromise: typeof Promise, hostPromise: symbol): void {
   const { emit } = process;
@@ -64,7 +64,7 @@ function patchTicks(OwnPromise: typeof Promise, hostPromise: symbol): void {
     }
   };
   const hold = (call: () => void) => held.push(AsyncResource.bind(call));
-  // The caller's ticks come when its own code is done, in front of its promises.
+  // The caller's `nextTick` callbacks run after its own code and before its promises.
   const goOn = () => {
     if (!runtime.settling) for (const call of held.splice(0)) nextTick.call(process, call);
   };
@@ -86,12 +86,12 @@ function patchTicks(OwnPromise: typeof Promise, hostPromise: symbol): void {
     configurable: true,
     enumerable: true,
     get: () => ours,
-    // Vitest puts the one that it knows back into its place, now and then.
+    // Vitest sometimes restores the `nextTick` that it saved.
     set(next: typeof process.nextTick) {
       if (next !== ours) nextTick = next;
     },
   });
-  // `instanceof` would take the promises of the host for the realm's, too.
+  // `instanceof` would also match the promises of the host.
   const isOwn = (promise: unknown) =>
     Object.prototype.isPrototypeOf.call(OwnPromise.prototype, promise as object);
   const tell = (it: Running | null, event: string, value: unknown) => {
@@ -105,7 +105,7 @@ function patchTicks(OwnPromise: typeof Promise, hostPromise: symbol): void {
         runtime.last?.rejected(reason, promise);
         return true;
       }
-      // Whoever awaited it has been told.
+      // The code that awaited this promise has already got an error.
       if (hostPromise in Object(reason) || hostPromise in Object(promise)) return true;
       if (runtime.settling) {
         late.set(promise, reason);
@@ -116,7 +116,7 @@ function patchTicks(OwnPromise: typeof Promise, hostPromise: symbol): void {
     if (event === 'rejectionHandled' && late.delete(reason)) return true;
     if (event === 'rejectionHandled' && isOwn(reason)) return tell(runtime.last, event, reason);
     if (event === 'warning' && runtime.current !== null) {
-      // Node gives most other warnings once in a process, so they would not repeat.
+      // Node emits most other warnings once per process, so they would be nondeterministic.
       const { name } = reason as Error;
       return name !== 'MaxListenersExceededWarning' || tell(runtime.current, event, reason);
     }
@@ -125,8 +125,7 @@ function patchTicks(OwnPromise: typeof Promise, hostPromise: symbol): void {
 }
 
 /**
- * Promises of the host stand still inside a turn: these are the places where they come into
- * being.
+ * The host's promises cannot settle during a tick. This replaces the functions that create them.
  */
 function patchPromises(ours: Promises): void {
   during(Promise.prototype, 'then', () => ours.refuseThen);
@@ -159,14 +158,16 @@ function patchPromises(ours: Promises): void {
 
 let ourCwd: unknown;
 
-/** Before every turn: spies replace it, and graceful-fs gives its first answer to everybody. */
+/**
+ * Called before every tick, because spies replace `cwd` and graceful-fs caches its first result.
+ */
 export function patchCwd(): void {
   if (process.cwd === ourCwd) return;
   swap(process, 'cwd', () => running().own.cwd);
   ourCwd = process.cwd;
 }
 
-/** `path.resolve`, `pathToFileURL` and `parseArgs` ask the real process. */
+/** `path.resolve`, `pathToFileURL` and `parseArgs` read the real `process`. */
 function patchProcess(): void {
   patchCwd();
   const { parseArgs } = util;
@@ -174,14 +175,11 @@ function patchProcess(): void {
     const args = (running().own.process['argv'] as string[]).slice(2);
     return parseArgs({ args, ...(config as object) });
   });
-  // Programs have no terminal, whatever the simulator has.
+  // Programs have no terminal, even if the simulator has one.
   swap(util, 'styleText', (_format, text) => text);
 }
 
-/**
- * Every function of the host has its `constructor`, which would compile code in the real global
- * scope.
- */
+/** The `constructor` of a host function would compile code in the real global scope. */
 function patchConstructors(context: Context): void {
   for (const text of [
     'function () {}',
@@ -195,7 +193,7 @@ function patchConstructors(context: Context): void {
   }
 }
 
-/** Stacks of errors, and the times of events. */
+/** Patches the stacks of errors and the timestamps of events. */
 function patchStacks({ getStackWriter, setStackWriter }: typeof Inside): void {
   during(Error, 'prepareStackTrace', getStackWriter, setStackWriter);
   const stamp = Object.getOwnPropertyDescriptor(Event.prototype, 'timeStamp')?.get;
@@ -209,8 +207,7 @@ function patchStacks({ getStackWriter, setStackWriter }: typeof Inside): void {
 }
 
 /**
- * zlib works on threads: the same native object does it at once, and the answer follows
- * later.
+ * zlib normally works on a thread pool. For programs it works synchronously, and calls back later.
  */
 function patchCompression(afterWork: (typeof Inside)['afterWork']): void {
   const after = Symbol('after');
@@ -235,7 +232,7 @@ function patchCompression(afterWork: (typeof Inside)['afterWork']): void {
   }
 }
 
-/** What finds its way to the real world in spite of all is stopped here, and ends the program. */
+/** The last line of defence: a call that reaches real I/O throws and ends the program. */
 function blockRealIo(): void {
   const guarded = (open: Work, name: string): Work => {
     const guard: Work = function (this: unknown, ...given: unknown[]) {

@@ -1,6 +1,4 @@
-/**
- * Ordinary programs as a protocol of the engine: each node runs one, and is named like its host.
- */
+/** Runs programs as a protocol of the engine. Each node runs one, and its id is its host name. */
 import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../engine/index.ts';
 import type { Observation, Plain, PowerLoss } from '../engine/index.ts';
 import type { MachinePlan } from '../scenario/index.ts';
@@ -24,41 +22,43 @@ import type { PhaseState, Role } from './phases/state.ts';
 import { beforeSync, serverObservation, type BeforeSync } from './raft/servers.ts';
 import { shortText } from './decoders/index.ts';
 
-/** What runs on one node. */
+/** The configuration of the program on one node. */
 export interface Seat {
   readonly id: NodeId;
-  /** The name of the program, of which there may be several. */
+  /** The name of the program. Several nodes may run the same program. */
   readonly program: string;
   /** Its versions, oldest first: an update starts the next one. */
   readonly versions: readonly Ready[];
-  /** A supervisor starts it again after so many milliseconds; null: nobody does. */
+  /** The delay after which a supervisor restarts it; null if it has no supervisor. */
   readonly restartMs: number | null;
   readonly env: Readonly<Record<string, string>>;
   readonly args: readonly string[];
   readonly hosts: Hosts;
-  /** Absent in a scenario without phases: it starts at once, and no one waits for it. */
+  /**
+   * Absent in a scenario without phases: the program then starts at once, and nothing waits for it.
+   */
   readonly role?: Role;
-  /** Reads its standard output; left out: that is logged. */
+  /** Receives its standard output. Without this, the output is logged. */
   pipe?(this: void, state: ProgramState, text: string, effects: Effects<AnyMessage, string>): void;
 }
 
-/** A node's state; what the program itself holds, nobody can look at. */
+/** A node's state. The program's own memory is not visible here. */
 export interface ProgramState extends PhaseState {
   life: Incarnation;
   readonly program: string;
-  /** A supervisor starts it again so long after its end; null: nobody does. */
+  /** The delay after which a supervisor restarts it; null if it has no supervisor. */
   readonly restartMs: number | null;
   /** Its disk at the last sync, or when the node started. */
   disk: StoredDisk;
   /** What a crash before the start of this process has done to the disk. */
   losses: readonly string[];
-  /** What the program shows by `observe`. */
+  /** The state that the program has passed to `observe`. */
   shown: Readonly<Record<string, Plain>>;
-  /** What it printed in its last turn. */
+  /** What it printed in its last tick. */
   said: readonly string[];
-  /** What it did as a client of others. */
+  /** The operations that it recorded as a client. */
   readonly operations: Operations;
-  /** Syncs for which it would stand still, and the operations that end only after each. */
+  /** Synchronous syncs in flight, each with the operations that complete only after it. */
   blocked: {
     readonly token: number;
     readonly disk: StoredDisk;
@@ -66,13 +66,11 @@ export interface ProgramState extends PhaseState {
     readonly before?: BeforeSync;
   }[];
   ended: End | null;
-  /** It has been asked to end: when it does, its node is down. */
+  /** It has received SIGTERM. When it exits, its node is down. */
   isStopping?: true;
 }
 
-/**
- * A part of a connection or a datagram; a reset by the machine of a process that is gone is bare.
- */
+/** A chunk of a connection, or a datagram. A reset on behalf of a dead process has neither. */
 type Message = AnyMessage & {
   readonly items?: Part['items'];
   readonly got?: number;
@@ -195,7 +193,7 @@ export function writeToInput(state: ProgramState, text: string, effects: Actions
   take(state, { kind: 'stdin', text }, effects);
 }
 
-/** Messages have the names of what they say, and one handler takes them all. */
+/** A message is named after its content (`GET`, `EVALSHA`), so one handler serves every name. */
 function handlersOfEveryName(
   handler: typeof onMessage,
 ): Readonly<Record<string, typeof onMessage>> {
@@ -214,12 +212,12 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
     const nextInMs = effects.nextPartInMs ?? Infinity;
     take(state, { kind: 'part', from, part: { key, up, reset, items, got, nextInMs } }, effects);
   } else if (stream !== undefined && stream.reset !== true && needsReset({ items, got })) {
-    // The process has ended, and its machine says so.
+    // The process has exited, so its kernel resets the connection.
     effects.send(from, { type: 'Reset', stream: { key: stream.key, up: !stream.up, reset: true } });
   }
 }
 
-/** Gives a program an input, and lets the engine do what follows from it. */
+/** Gives a program an input, and applies its outputs as effects of the engine. */
 function take(state: ProgramState, input: Input, effects: Actions): void {
   if (state.ended !== null || state.phase === 'waiting') return;
   const moment = momentOf(effects, state.setupMs);
@@ -258,7 +256,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
       return replace(state, next, effects);
     }
     state.ended = end;
-    // Nobody starts again what has done all that it had to do.
+    // A program that has finished its work successfully is not restarted.
     const isOver = input.kind !== 'hang up' && (end.isDone !== true || end.code !== 0);
     if (state.isStopping === true) effects.exit?.();
     else if (isOver && state.restartMs !== null) {

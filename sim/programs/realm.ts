@@ -1,6 +1,6 @@
 /**
- * A context with a microtask queue of its own, into which Node's real built-in modules are handed.
- * Its promises settle whenever a script of it ends, also while the host is inside a promise itself.
+ * The realm: a `vm` context with its own microtask queue, which uses Node's real built-in modules.
+ * Its promises settle whenever one of its scripts ends, even while the host is inside a promise.
  */
 import { createRequire } from 'node:module';
 import { inspect } from 'node:util';
@@ -20,7 +20,8 @@ import * as runtimeModule from './runtime.ts';
 import { runtime } from './runtime.ts';
 
 /**
- * Binary types have no literals: taken from the host, they agree with its Buffer, zlib and http.
+ * Binary types have no literals, so the host's can be used. They then work with Buffer, zlib and
+ * http.
  */
 const binary = ['ArrayBuffer', 'SharedArrayBuffer', 'DataView', 'Atomics', 'Uint8Array'];
 binary.push('Uint8ClampedArray', 'Uint16Array', 'Uint32Array', 'Int8Array', 'Int16Array');
@@ -28,20 +29,22 @@ binary.push('Int32Array', 'Float32Array', 'Float64Array', 'BigInt64Array', 'BigU
 binary.push('TextEncoder', 'TextDecoder', 'URL', 'URLSearchParams', 'atob', 'btoa', 'Buffer');
 binary.push('AbortController', 'AbortSignal', 'EventTarget', 'Event', 'DOMException');
 binary.push('CustomEvent');
-/** Nor have errors: with the host's classes, those of Node's modules have the same constructors. */
+/** The host's error classes are used too, so that errors from Node's modules match them. */
 const errors = ['Error', 'TypeError', 'RangeError', 'SyntaxError', 'ReferenceError', 'EvalError'];
 errors.push('URIError', 'AggregateError');
-/** A context's global object is slow to ask: the language's own names are parameters, too. */
+/** Lookups on a context's global object are slow, so built-ins are passed as parameters too. */
 const language = ['Object', 'Function', 'Array', 'Number', 'Boolean', 'String', 'Symbol'];
 language.push('Promise', 'Map', 'Set', 'WeakMap', 'WeakSet', 'Math', 'JSON', 'Reflect', 'Proxy');
 language.push('BigInt', 'RegExp', 'Intl', 'parseInt');
 language.push('parseFloat', 'isNaN', 'isFinite', 'encodeURIComponent', 'decodeURIComponent');
 language.push('encodeURI', 'decodeURI', 'escape', 'unescape');
 
-/** What a bundle is given each time that it is evaluated. */
+/** The parameters that a bundle gets each time it is evaluated. */
 const given = ['exports', 'require', 'module', '__filename', '__dirname', '__loader'];
 
-/** Frames of Node, whose number differs between versions, must not push out those of programs. */
+/**
+ * Enough that Node's frames, whose number differs between versions, do not displace a program's.
+ */
 const FRAMES = 100;
 const NOTHING = new vm.Script('');
 
@@ -52,7 +55,7 @@ export { silentWorld };
 
 export class Realm {
   private readonly context = vm.createContext({}, { microtaskMode: 'afterEvaluate' });
-  /** V8 reads the depth of the stacks of its own errors from this class. */
+  /** V8 reads `stackTraceLimit` from this class for the errors that it throws. */
   private readonly OwnError = vm.runInContext('Error', this.context) as ErrorConstructor;
   readonly inside: typeof Inside;
   /** Names that are parameters of each bundle. */
@@ -84,7 +87,7 @@ export class Realm {
     runtime.loadPart = this.partLoader(inside);
     const step = () => runtime.current?.step();
     context['__step'] = step;
-    // A lexical name is found at once, a property of the global object is not.
+    // A lexical name is faster to look up than a property of the global object.
     vm.runInContext('const __turn = __step; delete globalThis.__step;', context);
     this.script = new vm.Script('__turn()', { filename: 'schism:turn' });
     patchHost(this.inside, context, own);
@@ -109,7 +112,7 @@ export class Realm {
   private factory(code: string, file: string, names: readonly string[], end = ''): Factory {
     // The innermost function lets a file declare names that it is also given.
     const text = `return (${given.join()}) => function () {${code}\n}.bind(exports)${end}`;
-    // Unlike a script this lets no promise settle, which matters in the middle of a turn.
+    // Unlike a script, this does not run microtasks, which matters in the middle of a tick.
     const how = { filename: file, parsingContext: this.context };
     const outer = vm.compileFunction(text, [...names], how) as Factory;
     return (...values) => {
@@ -118,7 +121,7 @@ export class Realm {
     };
   }
 
-  /** Compiles a text once; it may be evaluated anew for each life of a program. */
+  /** Compiles a bundle once. Each incarnation of a program may evaluate it again. */
   compile(bundle: Bundle): Program {
     const { names, compiled } = this;
     const name = scriptName(bundle);
@@ -129,7 +132,7 @@ export class Realm {
     compiled.set(name, program);
     return program;
   }
-  /** A life on no node, for code that is evaluated once for many. */
+  /** Creates a keeper: an instance on no node, which evaluates the code that incarnations share. */
   createKeeper(startOptions: Partial<StartOptions> = {}): Instance {
     const hosts = { address: () => null, node: () => null };
     const who = { id: 'packages', program() {}, shared: null, seed: 1, hosts, env: {}, args: [] };
@@ -144,7 +147,7 @@ export class Realm {
     const parts = new Map<string, unknown>();
     return (name) => {
       if (!parts.has(name)) {
-        // While it is evaluated it may look whether its own names are there: they are not yet.
+        // During its evaluation a part may check for its own globals, which must not load it again.
         parts.set(name, null);
         runtimeModule.asHost(() => {
           runtime.current = this.createKeeper();
@@ -160,7 +163,7 @@ export class Realm {
     return new this.inside.Instance(startOptions, world);
   }
 
-  /** Lets a program do `act` at a moment of its clocks, and all that follows from it. */
+  /** Runs one tick of a program at the given clock times: `act`, and all callbacks that follow. */
   run(it: Instance, wall: number, steady: number, act: () => void): void {
     if (it.end === null) isolated(() => this.runTick(it, wall, steady, act));
   }
@@ -177,7 +180,7 @@ export class Realm {
         this.script.runInContext(this.context);
         if (it.own.contexts.length > 0) this.settleContexts(it.own.contexts);
         if (it.hasTicks || !it.isBusy) continue;
-        // An immediate is next.
+        // An immediate is next, and Node reports unhandled rejections before it.
         runtime.current = before;
         this.findRejections();
         runtime.current = it;
@@ -192,7 +195,7 @@ export class Realm {
     if (it.isBusy || it.pendingOutput.length > 0) this.run(it, wall, steady, () => {});
     else if (it.isDone) this.run(it, wall, steady, () => it.leave());
   }
-  /** A reaction in one context may queue one in another: goes round until none has run. */
+  /** A reaction in one context may queue one in another, so this loops until none has run. */
   private settleContexts(contexts: readonly vm.Context[]): void {
     let hasRun = true;
     const stop = promiseHooks.onBefore(() => (hasRun = true)) as () => void;
@@ -205,7 +208,7 @@ export class Realm {
       stop();
     }
   }
-  /** Node looks for unhandled rejections whenever ticks and microtasks have run out. */
+  /** Node looks for unhandled rejections whenever its `nextTick` and microtask queues are empty. */
   private findRejections(): void {
     const before = runtime.settling;
     runtime.settling = true;

@@ -1,33 +1,38 @@
 /**
- * Whose turn it is. Node's own modules serve the whole process; where they reach time, chance or
- * the network they ask here on whose behalf, and so does all code that several programs share.
+ * Tracks which program is running. Node's own modules and shared packages serve all programs. When
+ * they need time, randomness or the network, they look up the current program here.
  */
 import type { Context } from 'node:vm';
 import type { Running } from './inside/running.ts';
 import type { TakeStep } from './stand-ins/bridge.ts';
 
 interface Runtime {
-  /** The program that runs at this moment; null: nobody's, the host's own code. */
+  /** The program that is running; null while the host's own code runs. */
   current: Running | null;
-  /** The one that ran last: a promise that nobody caught is found after its turn. */
+  /** The program that ran last. Its unhandled rejections are detected only after its tick. */
   last: Running | null;
-  /** Node is made to look for such promises; the caller's own ticks wait until that is over. */
+  /**
+   * True while Node looks for unhandled rejections. The caller's `nextTick` callbacks wait
+   * meanwhile.
+   */
   settling: boolean;
-  /** Called when that is over. */
+  /** Called when `settling` ends. */
   settled: () => void;
-  /** A debugger looks on: programs bring source maps, and run though it is known what follows. */
+  /**
+   * A debugger is attached. Programs include source maps, and run even if their outputs are cached.
+   */
   isInspected: boolean;
-  /** The realm in which programs live. */
+  /** The context of the realm. */
   context: Context;
-  /** Large parts of the realm, evaluated when somebody first needs them. */
+  /** Evaluates a large part of the realm on first use. */
   loadPart: (name: string) => unknown;
   /** Gives a step to the real server behind a stand-in; see `servers/`. */
   takeStep: TakeStep | null;
-  /** Prototypes, classes and modules on which each program's changes are kept apart. */
+  /** Prototypes, classes and modules on which each program's changes are isolated. */
   sharedObjects: WeakSet<object>;
   watch: (module: unknown) => void;
   asKeeper: (keeper: Running, work: () => void) => void;
-  /** Where a place of a bundle is in people's own files. */
+  /** Maps a position in compiled code to the user's source file. */
   sourcePlace: (file: string, line: number, column: number) => string | null;
   /** Called when a program connects or writes to a socket; set only while `waits.ts` replays. */
   onSocketUse: ((link: { readonly key: string }) => void) | null;
@@ -54,14 +59,14 @@ export const runtime: Runtime = {
   onExit: null,
 };
 
-/** The program that asks. Only code of programs calls this. */
+/** The program that is running. Only code of programs calls this. */
 export function running(): Running {
   const { current } = runtime;
   if (current === null) throw new Error('no program runs at this moment');
   return current;
 }
 
-/** Work of the simulator in the middle of a turn: Node's modules are the real ones for it. */
+/** Runs simulator code in the middle of a tick, with Node's modules unpatched. */
 export function asHost<Result>(work: () => Result): Result {
   const { current } = runtime;
   runtime.current = null;

@@ -1,14 +1,14 @@
 /**
- * Packages are evaluated once for all programs, but for those that keep something between turns:
- * through them one node would change what another one does. This process and the threads that it
- * starts remember which ones have been found.
+ * Packages are evaluated once for all programs, except those that keep state between ticks. Through
+ * that state, one node could affect another. This process and its threads remember which packages
+ * have been found to be stateful.
  */
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 
 const ALONE = 'schism: packages that are not shared';
 const CHECKED = 'schism: scenarios that repeat';
 
-/** Among the names of packages, this one stands for all. */
+/** A wildcard among package names. */
 export const EVERY_PACKAGE = '*';
 
 /**
@@ -22,7 +22,7 @@ function remembered(key: string): ReadonlySet<string> {
   return new Set((getEnvironmentData(key) as unknown as readonly string[] | undefined) ?? []);
 }
 
-/** Packages that each life of a program evaluates for itself. */
+/** Packages that each incarnation of a program evaluates for itself. */
 export function alonePackages(): ReadonlySet<string> {
   return process.env['SCHISM_SHARE'] === '0' ? new Set([EVERY_PACKAGE]) : remembered(ALONE);
 }
@@ -30,7 +30,7 @@ export function setAlonePackages(names: Iterable<string>): void {
   setEnvironmentData(ALONE, [...names]);
 }
 
-/** Whether this scenario's programs are known to do the same each time. */
+/** Whether this scenario's programs have passed the determinism check. */
 export function isKnownToRepeat(scenario: string): boolean {
   return remembered(CHECKED).has(scenario);
 }

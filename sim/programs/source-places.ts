@@ -1,4 +1,4 @@
-/** From places in compiled code to places in the files that people wrote. */
+/** Maps positions in compiled code to positions in the user's source files. */
 import { SourceMap } from 'node:module';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -7,15 +7,17 @@ import { placeOf } from './code/located.ts';
 import { runtime } from './runtime.ts';
 
 interface Script extends Bundle {
-  /** Parsed when somebody first asks: few programs throw. */
+  /** Parsed on first use, because few programs throw. */
   parsed?: SourceMap;
   readonly places: Map<string, string>;
 }
 const scripts = new Map<string, Script>();
-/** Sources that are no files: the bundler has written them. */
+/** Matches the virtual sources that the bundler generates. */
 const NO_FILE = /^[\w-]{2,}:|<stdin>$/;
 
-/** The name of a text's script: its place, with a number when another project has that one. */
+/**
+ * The script name of a bundle: its simulated path, numbered if other code already has that path.
+ */
 export function scriptName(bundle: Bundle): string {
   for (let count = 1; ; count++) {
     const name = count === 1 ? bundle.file : `${bundle.file}~${count}`;
@@ -26,7 +28,7 @@ export function scriptName(bundle: Bundle): string {
   }
 }
 
-/** The end of a script that tells debuggers of the files of which it is made; '' if nobody asks. */
+/** The inline source map to append to a script; empty unless a debugger is attached. */
 export function mapForDebuggers({ map, folders: [root = ''] = [] }: Bundle): string {
   if (map === undefined || !runtime.isInspected) return '';
   const data = JSON.parse(map) as { sources: string[] };
@@ -37,7 +39,7 @@ export function mapForDebuggers({ map, folders: [root = ''] = [] }: Bundle): str
   return `\n//# sourceMappingURL=data:application/json;base64,${text}`;
 }
 
-/** `worker.ts:12:26`; null: the place is in no file of a program. */
+/** Returns a place such as `worker.ts:12:26`, or null if it is not in a program's file. */
 export function sourcePlace(name: string, line: number, column: number): string | null {
   const script = scripts.get(name);
   if (script?.folders === undefined) return null;

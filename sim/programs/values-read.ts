@@ -1,12 +1,13 @@
 /**
- * Finds out which values a rule reads, to tell a rule that holds from one that sees nothing. For
- * missed names it is called once more, at the end of a run: proxies at every event would be slow.
+ * Finds out which values a rule reads, to distinguish a rule that holds from one that is vacuous.
+ * To find missing names, the rule is called once more at the end of a run, because proxies at every
+ * event would be slow.
  */
 
 type Lists = Readonly<Record<string, readonly object[]>>;
 type Rule = (programs: never) => unknown;
 
-/** The fields that the rule asks for and does not get, as `program.field`. */
+/** The fields that the rule reads and that are missing, as `program.field`. */
 export function valuesMissed(rule: Rule, programs: Lists): string[] {
   const missed = new Set<string>();
   const lists = Object.entries(programs).map(([program, list]) => [
@@ -17,7 +18,7 @@ export function valuesMissed(rule: Rule, programs: Lists): string[] {
   return [...missed];
 }
 
-/** The names that the rule asks for and that no program has. */
+/** The program names that the rule reads and that do not exist. */
 export function programsMissed(rule: Rule, programs: Lists): string[] {
   const missed = new Set<string>();
   tryRule(
@@ -28,8 +29,8 @@ export function programsMissed(rule: Rule, programs: Lists): string[] {
 }
 
 /**
- * `every` is true of an empty list, so a rule would come true just because a program is down. The
- * returned rule says so instead, for the programs that `isNeeded` selects.
+ * `every` is true of an empty list, so a rule would hold just because a program is down. For the
+ * programs that `isNeeded` selects, the returned rule fails with a message instead.
  */
 export function nonVacuous<Programs extends Lists, Time>(
   rule: (programs: Programs, time: Time) => boolean | string,

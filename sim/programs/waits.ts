@@ -41,12 +41,12 @@ interface Await extends Wait, Frame {
 
 /** The creation of a promise, or a use of a socket. */
 interface Mark {
-  /** Counts the marks of a replay. */
+  /** Its position among the marks of a replay. */
   readonly number: number;
   readonly since: number;
-  /** Empty unless its stack was asked for. */
+  /** Empty unless its stack was captured. */
   readonly sites: readonly NodeJS.CallSite[];
-  /** Of an `await` or `then`: what it waits for, or null if that has settled already. */
+  /** For an `await` or `then`: what it waits for, or null if that has already settled. */
   awaits?: Mark | null;
 }
 
@@ -126,14 +126,14 @@ function ownAwait({ sites, since, awaits }: Mark): Await[] {
 const firstFrame = (sites: readonly NodeJS.CallSite[]): Frame | undefined =>
   sites.map(frameOf).find((frame) => frame !== null);
 
-/** Leaves out recent waits and their callers: `await main()` is old but not stuck. */
+/** Removes recent waits and their callers: `await main()` is old but not stuck. */
 function stuckAwaits(all: readonly Await[], before: number): Await[] {
   const alive = new Set(all.filter(({ since }) => since > before));
   // The loop also visits what it adds.
   for (const { owner } of alive) {
     for (const caller of all) if (caller.callee === owner) alive.add(caller);
   }
-  // Within one tick the innermost `await` comes first, and it says the most.
+  // Within one tick the innermost `await` comes first, and it is the most informative.
   return all.filter((one) => !alive.has(one)).sort((a, b) => b.since - a.since);
 }
 

@@ -1,15 +1,15 @@
-/** Who called: what a test names by a relative path is seen from its file. */
+/** Finds the calling test file, against which relative paths are resolved. */
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-/** The file in which `entry` was called; null: in none (a console, or text that was evaluated). */
+/** The file that called `entry`; null for a call from the REPL or from evaluated code. */
 export function callerOf(entry: (...given: never[]) => unknown): string | null {
   const before = Object.getOwnPropertyDescriptor(Error, 'prepareStackTrace');
   const { stackTraceLimit } = Error;
   const held: { stack?: unknown } = {};
   try {
-    // Test runners rewrite the text of a stack; the calls themselves have the files' names.
-    // Defined, not assigned: who has made a setter of it would keep what it is given.
+    // Test runners rewrite the text of a stack, so read the file names from the call sites. Define
+    // the property instead of assigning it, because an existing setter would keep the value.
     const value = (_error: unknown, calls: readonly NodeJS.CallSite[]) =>
       calls.map((call) => call.getFileName());
     Object.defineProperty(Error, 'prepareStackTrace', { value, configurable: true });
@@ -24,7 +24,7 @@ export function callerOf(entry: (...given: never[]) => unknown): string | null {
   }
 }
 
-/** Loaders put a query behind the names of what they have loaded. */
+/** Loaders may append a query to the name of a file. */
 function pathOf(name: string | null | undefined): string | null {
   if (typeof name !== 'string' || name.startsWith('node:')) return null;
   const path = name.startsWith('file:') ? fileURLToPath(name) : name.replace(/[?#].*$/, '');

@@ -5,7 +5,7 @@ import { SimulationError } from './error.ts';
 import { mistakes, type ProgramOptions, type SimulateOptions } from './options.ts';
 
 export interface ComposeOptions extends Omit<SimulateOptions, 'programs'> {
-  /** A Compose file, seen from the test. Its services become the programs. */
+  /** A Compose file, relative to the test. Its services become the programs. */
   readonly compose: string | ComposeFiles;
   /** Changes to the services of the file, and further programs. */
   readonly programs?: Readonly<Record<string, Partial<ProgramOptions>>>;
@@ -16,9 +16,9 @@ interface ComposeFiles {
   readonly file: string | readonly string[];
   /** The variables for substitution; default `.env` beside the file. */
   readonly env_file?: string;
-  /** The profiles that are on. */
+  /** The profiles to enable. */
   readonly profiles?: readonly string[];
-  /** Services to leave out. */
+  /** Services to omit. */
   readonly without?: readonly string[];
 }
 
@@ -30,7 +30,7 @@ const keys = z.looseObject({
 /** Each summary is printed once in a process, however many tests use the file. */
 const printed = new Set<string>();
 
-/** Options without a valid `compose` are returned as they are, for `readOptions` to judge. */
+/** Options without a valid `compose` are returned unchanged, and `readOptions` validates them. */
 export async function withServices(
   options: unknown,
   folder: string,

@@ -1,4 +1,4 @@
-/** Why a test fails: a rule was broken, or its options have a mistake. */
+/** The error that a test fails with: a rule was violated, or its options are invalid. */
 import { maskSecrets } from '../io/index.ts';
 
 export class SimulationError extends Error {
@@ -7,10 +7,10 @@ export class SimulationError extends Error {
   }
 }
 
-/** What it took to find a failure, and how long its shrunk run is. */
+/** The cost of finding a failure, and the size of its shrunk run. */
 export interface FoundCost {
   readonly runs: number;
-  /** Processor time up to the find, without loading and shrinking. */
+  /** Processor time until the failure was found, without loading and shrinking. */
   readonly cpuMs: number;
   readonly events: number;
   readonly faults: number;

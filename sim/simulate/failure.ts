@@ -63,8 +63,8 @@ export function againText(seed: string): string {
 }
 
 /**
- * The scenario with the name of the test and a copy of its rules, so that `run`, `replay` and
- * `shrink` judge the same. It lists the rules that cannot be copied.
+ * Adds the name of the test and a copy of its rules to the scenario, so that `run`, `replay` and
+ * `shrink` check the same rules. The scenario lists the rules that cannot be copied.
  */
 async function namingTest(subject: Subject, test: Test, place: Place): Promise<Subject> {
   const { always, eventually } = test.options;
@@ -82,7 +82,7 @@ async function namingTest(subject: Subject, test: Test, place: Place): Promise<S
   return subjectOf(text, subject.file, subject.catalogue);
 }
 
-/** A client function was written to a cache, which does not travel with the trace. */
+/** Copies a client function out of the cache, which is not shared along with the trace. */
 function copyOfClient({ scenario: { client } }: Subject, place: Place): Edit[] {
   if (client === undefined || !client.includes('node_modules/.cache/')) return [];
   const path = `./${join(dirname(stemOf(place)), basename(client)).replaceAll('\\', '/')}`;
@@ -99,7 +99,7 @@ function tryToWrite(path: string, text: string): boolean {
   }
 }
 
-/** Files that this process has written: two tests may find something under the same seed. */
+/** File names that this process has used, because two tests may fail with the same seed. */
 const taken = new Set<string>();
 
 export function fileNameOf(caller: string | null, seed: number): string {

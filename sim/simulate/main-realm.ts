@@ -10,7 +10,7 @@ const main = runInThisContext('({ Object, process })') as {
   process: NodeJS.Process;
 };
 
-/** `own`, or in a sandbox the main context's instance of the built module `file` of this folder. */
+/** Returns `own`. In a sandbox, it loads the built module `file` in the main context instead. */
 export function inMainRealm<Module>(file: string, own: Module): Module {
   if (main.Object === Object) return own;
   return main.process.getBuiltinModule('module').createRequire(import.meta.url)(file) as Module;

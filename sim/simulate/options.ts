@@ -1,4 +1,4 @@
-/** What `simulate` is given: its shape, what is filled in, and everything that is wrong with it. */
+/** The options of `simulate`: their types, defaults and validation. */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
 import { z } from 'zod';
@@ -27,18 +27,20 @@ import { duration } from '../values/index.ts';
 import { SimulationError } from './error.ts';
 
 export interface ProgramOptions {
-  /** A file, seen from the test (`./worker.ts`), a command (`npm start`), or a stand-in. */
+  /** A file relative to the test (`./worker.ts`), a command (`npm start`), or a stand-in. */
   readonly run: string | StandIn;
-  /** The folder in which it runs, seen from the test. */
+  /** Its working directory, relative to the test. */
   readonly cwd?: string;
-  /** Other names of its machine. With `'localhost'`, others reach it on their loopback. */
+  /**
+   * Aliases for its host. With `'localhost'`, other programs reach it on their loopback address.
+   */
   readonly hosts?: readonly string[];
   /** How many machines run it; default 1. Two workers are the hosts worker-1 and worker-2. */
   readonly count?: number;
-  /** Its environment; nothing of this machine gets in. */
+  /** Its environment variables. It inherits none from the real machine. */
   readonly env?: Readonly<Record<string, string | number | boolean>>;
   readonly args?: readonly (string | number | boolean)[];
-  /** A supervisor starts it again, so long after it ended by itself: `'1s'`. */
+  /** The delay after which a supervisor restarts it when it exits, such as `'1s'`. */
   readonly restart?: string;
   /** Later versions of it: each `'upgrade'` starts the next one. */
   readonly next?: readonly string[];
@@ -49,8 +51,8 @@ export interface ProgramOptions {
 }
 
 /**
- * What the running machines of each program show by `observe`, each with its host name as `id`.
- * True: it holds; false, or a sentence that says why not: it does not.
+ * Gets the state that each running node has passed to `observe`, with its host name as `id`.
+ * Returns true if the rule holds. Otherwise it returns false, or a message that says why not.
  */
 type RuleOf<Name extends string> = (
   programs: Readonly<Record<Name, readonly Shown[]>>,
@@ -63,7 +65,7 @@ export type Faults<Name extends string = string> =
   | { readonly [Kind in FaultName]?: boolean | readonly (Name | `${Name}-${number}`)[] };
 
 export interface SimulateOptions<Name extends string = string> {
-  /** By their host names. */
+  /** The programs, by host name. */
   readonly programs: Readonly<Record<Name, ProgramOptions>>;
   /**
    * The only faults that are injected: kinds, `['kill', 'pause']`, or kinds with the programs that
@@ -71,8 +73,9 @@ export interface SimulateOptions<Name extends string = string> {
    */
   readonly faults?: Faults<NoInfer<Name>>;
   /**
-   * Harsh behaviours of a real machine, such as TCP writes that arrive in several chunks. Default
-   * `'harsh'`: each run draws some. `'mild'`: none. `{ split_writes: false }` decides for one.
+   * Harsh behaviours of a real machine, such as TCP writes that arrive in several chunks. With the
+   * default, `'harsh'`, each run enables some at random. `'mild'` enables none. `{ split_writes:
+   * false }` sets a single one.
    */
   readonly machine?: 'harsh' | 'mild' | { readonly [Behaviour in MachineBehaviour]?: boolean };
   /**
@@ -81,8 +84,8 @@ export interface SimulateOptions<Name extends string = string> {
    */
   readonly setup?: string;
   /**
-   * The load: a function, or a module that exports one. Each client calls it again and again. The
-   * function is passed as text, so it cannot use variables or imports of the test.
+   * The workload: a function, or a module that exports one. Each client calls it in a loop. The
+   * function is passed as source text, so it cannot use variables or imports of the test.
    */
   readonly client?: string | ((tools: ClientTools) => unknown);
   /** How many clients run, each on a machine that faults do not hit; default 2. */
@@ -94,29 +97,29 @@ export interface SimulateOptions<Name extends string = string> {
   readonly finally?: (tools: FinalTools<NoInfer<Name>>) => unknown;
   /** The virtual time between the last calls of the clients and `finally`; default `'5s'`. */
   readonly quiet?: string;
-  /** What has to be so at every moment, by the sentence that says it. */
+  /** Rules that must hold at every moment (safety), by title. */
   readonly always?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
-  /** What has to come true after the last fault. */
+  /** Rules that must become true after the last fault (liveness), by title. */
   readonly eventually?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
-  /** What has to be true at some moment of at least one run; otherwise the test is inconclusive. */
+  /** Rules that must be true at some moment of at least one run, or the test is inconclusive. */
   readonly sometimes?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
-  /** What the history that programs record by `operation` is held to; default linearizable. */
+  /** The consistency model for the history that `operation` records; default linearizable. */
   readonly consistency?: ScenarioInput['consistency_requirement'];
   /** Checks for HTTP services that need no rule; `schism try` uses all four. */
   readonly checks?: readonly ServiceCheck[];
   /** Ids of built-in checks to turn off, such as `'programs/no-uncaught-error'`. */
   readonly skip?: readonly string[];
   /**
-   * How long it may search and shrink, in real time; loading does not count. Left out:
-   * SCHISM_TIME, or up to 4s, because Vitest stops a test after 5.
+   * The real time for searching and shrinking, not counting loading. Default: SCHISM_TIME, or up to
+   * 4s, because Vitest stops a test after 5s.
    */
   readonly time?: string;
-  /** How many runs at most; default: as many as there is time for. */
+  /** The maximum number of runs; default: as many as fit into `time`. */
   readonly runs?: number;
   /** How long each run lasts, in virtual time; default `'10s'`, or `'20s'` with `stop`. */
   readonly duration?: string;
   /**
-   * The seed of the first run; the next ones follow. Left out: SCHISM_SEED, or another each time.
+   * The seed of the first run. Later runs count up from it. Default: SCHISM_SEED, or a random one.
    */
   readonly seed?: number;
   /** One strategy in place of the portfolio, such as `'timelines'`. */
@@ -125,9 +128,9 @@ export interface SimulateOptions<Name extends string = string> {
   readonly signal?: AbortSignal;
 }
 
-/** The same, checked, with everything filled in. */
+/** The validated options, with defaults. */
 export interface CheckedOptions {
-  /** As a scenario has them: as text, and as it is read. */
+  /** The programs in the syntax of a scenario file. `programs` has them parsed. */
   readonly written: NonNullable<ScenarioInput['programs']>;
   readonly programs: ProgramsConfig;
   readonly compose?: ComposeConfig | undefined;
@@ -196,7 +199,7 @@ const schema = z.strictObject({
   signal: z.instanceof(AbortSignal).optional(),
 });
 
-/** `folder`: from where files are named. Throws with all that is wrong, each with its place. */
+/** Paths are relative to `folder`. Throws one error that lists all problems with their places. */
 export function readOptions(options: unknown, folder: string): CheckedOptions {
   const read = schema.safeParse(options);
   const problems = [
@@ -255,7 +258,7 @@ function eachProgram<From, To>(all: Readonly<Record<string, From>>, change: (one
 
 type StandInName = keyof typeof standIns;
 
-/** A scenario has a stand-in as a word, and beside it those options that are not the usual ones. */
+/** Converts a stand-in to the syntax of a scenario: its name, and its non-default options. */
 function withWord<Program extends { readonly run: string | StandIn }>(program: Program) {
   const { run } = program;
   if (typeof run === 'string') return { ...program, run };
@@ -270,7 +273,7 @@ function placeOf(path: readonly (string | number)[]): string {
   return path.length === 0 ? '' : `${path.join('.')}: `;
 }
 
-/** Programs that are nowhere, with the name that is nearest. */
+/** Reports programs whose files do not exist, and suggests the closest name. */
 function missingFiles(options: unknown, folder: string): string[] {
   const shape = z.object({ programs: z.record(z.string(), z.unknown()) }).safeParse(options);
   return Object.entries(shape.data?.programs ?? {}).flatMap(([name, program]) => {

@@ -18,7 +18,7 @@ interface PhaseKeys {
 
 const QUIET_US = 5_000_000;
 
-/** Files are named from `folder`. */
+/** Paths are relative to `folder`. */
 export async function phasesOf(options: CheckedOptions, folder: string): Promise<PhaseKeys> {
   const { setup, client, clients, quiet = options.finally && QUIET_US } = options;
   return {
@@ -38,7 +38,7 @@ async function clientPath(client: NonNullable<CheckedOptions['client']>, folder:
   return path.startsWith('../') ? path : `./${path}`;
 }
 
-/** A note that is always empty may be what the test wants, but not if the client lacks its name. */
+/** A note that is always empty may be intended, but not if the client's source lacks its name. */
 export function misspeltNotes({ client }: Scenario, tally: Readonly<Tally>): string[] {
   const checked = (tally['runs'] ?? 0) - (tally[`open ${FINAL_CHECK}`] ?? 0);
   const empty = Object.entries(countsOf(tally, 'unnoted')).filter(([, runs]) => runs === checked);
@@ -49,8 +49,8 @@ export function misspeltNotes({ client }: Scenario, tally: Readonly<Tally>): str
 }
 
 /**
- * Adds `ready` to the servers of a test without phases that listen only after its last fault. Null:
- * there is none, and the test keeps its runs.
+ * For a test without phases: adds `ready` to the servers that would listen only after its last
+ * fault. Returns null if there are none.
  */
 export function withLateServers(options: CheckedOptions, subject: Subject): CheckedOptions | null {
   const late = lateServersOf(subject);

@@ -1,17 +1,17 @@
-/** `search`: the command of that name as one line of a test. */
+/** `search`: the `schism search` command as a function for tests. */
 import { dirname, relative, resolve } from 'node:path';
 import { callerOf } from './caller.ts';
 import { inMainRealm } from './main-realm.ts';
 import type { Searched, SearchOptions } from './searched.ts';
 
 /**
- * Plays many schedules of a scenario file, which is named relative to the calling file. Rejects
- * unless the scenario's `expect` is met: with the story of the shrunk run, its replay command and
- * its page.
+ * Runs many schedules of a scenario file, whose path is relative to the calling file. Rejects
+ * unless the scenario's `expect` is met. The error has the story of the shrunk run, its replay
+ * command and the path of its HTML report.
  */
 export async function search(scenario: string, options: SearchOptions = {}): Promise<Searched> {
   const file = relative('.', resolve(dirname(callerOf(search) ?? '.'), scenario));
-  // Loaded only now: whoever imports the package for something else does not wait for it.
+  // Loaded lazily, so that other uses of the package do not pay for it.
   const { searched } = inMainRealm('./searched.js', await import('./searched.ts'));
   return searched(file, options);
 }

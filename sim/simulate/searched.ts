@@ -1,4 +1,4 @@
-/** The work of `search()`: gives a scenario file to the pipeline, and words the outcome. */
+/** Implements `search()`: passes a scenario file to the pipeline, and formats the outcome. */
 import { z } from 'zod';
 import { chooseSeed, decodeText, plainStyle, readBytes, UsageError } from '../io/index.ts';
 import {
@@ -90,15 +90,15 @@ async function open(file: string): Promise<Subject> {
 
 /** The budget of a search; each field is the flag of `schism search` with the same name. */
 export interface SearchOptions {
-  /** How many runs at most. Default 20,000; with `time`, no limit. */
+  /** The maximum number of runs. Default 20,000; with `time`, no limit. */
   readonly runs?: number;
-  /** How long at most, such as `30s`; what is found then depends on the machine. */
+  /** A limit in real time, such as `30s`. The result then depends on the machine's speed. */
   readonly time?: string;
   /** Overrides the seed of the scenario. */
   readonly seed?: number | string;
   /** Worker threads; the result is the same for any number. Default 1. */
   readonly jobs?: number;
-  /** Where trace, scenario and page of a violation go. Default `out/`. */
+  /** The folder for the trace, scenario and HTML report of a violation. Default `out/`. */
   readonly out?: string;
   /** The fault model, in place of the scenario's: `{ kill: ['worker'], partition: true }`. */
   readonly faults?: Faults;

@@ -1,10 +1,10 @@
-/** `simulate`: people's own programs under faults, as one line of a test. */
+/** `simulate`: runs the user's programs under faults, from a test. */
 import { requestsText } from '../run/index.ts';
 import { count } from '../story/index.ts';
 import { callerOf } from './caller.ts';
 import type { ComposeOptions } from './compose.ts';
 import type { SimulateOptions } from './options.ts';
-// Loaded with the test's file, not within the few seconds that a runner gives to the test.
+// Loaded with the test file, so that loading does not count towards the test's timeout.
 import { simulated, type Simulated } from './simulated.ts';
 import { SimulationError } from './error.ts';
 import { inMainRealm } from './main-realm.ts';
@@ -13,9 +13,9 @@ const work = inMainRealm('./simulated.js', { simulated });
 const errors = inMainRealm('./error.js', { SimulationError });
 
 /**
- * Plays many runs of the programs, each with other faults at other times, until a rule is broken or
- * the time is over. Rejects with the story of the shortest run that was found, its seed, and where
- * its trace and its page are (in the folder `out`).
+ * Runs the programs many times, with different faults at different times, until a rule is violated
+ * or the time is up. On a violation it rejects with the story of the shrunk run, its seed, and the
+ * paths of its trace and HTML report in the folder `out`.
  */
 export function simulate(options: ComposeOptions): Promise<Simulated>;
 export function simulate<const Name extends string>(
@@ -32,7 +32,7 @@ export async function simulate(options: unknown): Promise<Simulated> {
     return passed;
   } catch (error) {
     if (error instanceof errors.SimulationError) {
-      // It points to the line of the test.
+      // Make the stack point to the line of the test.
       const calls = (asked.stack ?? '').split('\n').filter((line) => /^ +at /.test(line));
       error.stack = [`Error: ${error.message}`, ...calls].join('\n');
     }

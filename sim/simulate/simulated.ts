@@ -1,4 +1,4 @@
-/** The work of `simulate`: turns its options into a scenario, and gives that to the pipeline. */
+/** Implements `simulate`: turns its options into a scenario, and passes that to the pipeline. */
 import { randomInt } from 'node:crypto';
 import { dirname, relative } from 'node:path';
 import { recordedHistory } from '../../invariants/history/index.ts';
@@ -29,7 +29,7 @@ import { againText, failureError, fileNameOf, MORE_TIME, type Reported } from '.
 import { mistakes, readOptions, type CheckedOptions } from './options.ts';
 import { misspeltNotes, phasesOf, withLateServers } from './phases.ts';
 
-/** What was done while nothing was found. */
+/** The result of a test that found no violation. */
 export interface Simulated {
   readonly runs: number;
   /** The seed of the first run. */
@@ -37,9 +37,9 @@ export interface Simulated {
   readonly covered: Covered;
 }
 
-/** What the files of a run take at most. */
+/** The time that is reserved for writing the files of a failure. */
 const FOR_FILES_MS = 300;
-/** A test that passes with fewer runs is told that it has not looked far. */
+/** A test that passes with fewer runs gets a warning. */
 const FEW_RUNS = 20;
 
 /** For a caller that reports a test in its own way, as `schism try` does. */
@@ -74,7 +74,7 @@ export async function simulated(
   const asWritten = await scenarioOf(options, folder, caller);
   const patient = withLateServers(options, asWritten);
   const subject = patient === null ? asWritten : await scenarioOf(patient, folder, caller);
-  // The setup runs now at the latest, so that it does not count as time of the search.
+  // Run the setup now at the latest, so that it does not count as search time.
   subject.prepare(String(seed));
   const warning = obstacleWarning(subject);
   if (warning !== null) console.warn(warning);
@@ -101,7 +101,7 @@ export async function simulated(
     throw await failureError(shortest, test, (failure) => watcher.onFailure?.(failure));
   }
   signal?.throwIfAborted();
-  // The test has not asked for each of the default faults.
+  // The test did not ask for the default faults, so an unused one does not make it inconclusive.
   const { allowed_faults: _, ...unasked } = subject.scenario;
   const asked = options.hasOwnFaults ? subject : { ...subject, scenario: unasked };
   const doubts = inconclusiveSearchReasons({ ...target, subject: asked }, ledger);
@@ -136,17 +136,17 @@ function withSeed(error: unknown, target: Target, caller: string | null): never 
   throw new SimulationError(failed, { cause: cause.cause });
 }
 
-/** The environment decides where the test says nothing: a night may search longer than a day. */
+/** SCHISM_TIME applies only if the test sets no `time`. It lets a nightly job search longer. */
 function withTime(options: unknown, time: string): unknown {
   return typeof options === 'object' && options !== null ? { time, ...options } : options;
 }
 
-/** As on the command line; a seed that was not chosen differs from run to run. */
+/** Parses SCHISM_SEED as the command line does. Without it, the seed is random. */
 function seedOf(word: string | undefined): number {
   return word === undefined || word === '' ? randomInt(2 ** 31) : integerSeed(word) >>> 0;
 }
 
-/** The programs as a scenario. Files are named from where tests run. */
+/** Builds a scenario from the options. Its paths are relative to the working directory. */
 async function scenarioOf(
   options: CheckedOptions,
   folder: string,
@@ -192,10 +192,10 @@ async function scenarioOf(
     );
     throw problems.length > 0 ? mistakes(problems) : new SimulationError(subject);
   };
-  // A seed is worth something only if programs do the same when they are given the same.
+  // A seed reproduces a run only if the programs are deterministic.
   const opened = await openRepeatable(await open(), open).catch((error: unknown) => {
     if (!(error instanceof ModuleError)) throw error;
-    // This rule throws before any fault. The search meets that too, and has a seed to report.
+    // A rule throws before any fault. The search hits the same error, and reports it with a seed.
     return open().then((subject) => ({ ok: true, open: subject }) as const);
   });
   if (opened.ok) return opened.open;

@@ -1,27 +1,29 @@
-/** What all calls of esbuild have in common. */
+/** Options and error handling that all calls of esbuild share. */
 import { buildSync, stop, type BuildFailure, type BuildOptions, type Message } from 'esbuild';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** A text is wrong or asks for what is not there: the user's mistake, told by file and line. */
+/** A user's file has a syntax error or an unresolved import. The message has the file and line. */
 export class BundleError extends Error {
   override readonly name = 'BundleError';
 }
 
-/** A file as CommonJS, and from where its lines come. */
+/** A file compiled to CommonJS, with its source map. */
 export interface Text {
   readonly code: string;
   readonly map?: string;
 }
 
-/** Programs of a checkout have no package of that name beside them. */
+/**
+ * The target of `schism` imports. Programs in a checkout have no installed package of that name.
+ */
 export const observePath = fileURLToPath(
   new URL(`../observe.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url),
 );
 
 let isBuilding = false;
 
-/** `buildSync` for calls within a program's turn, which the limit on a turn's time may cut off. */
+/** `buildSync` for calls during a tick, which the tick's time limit may interrupt. */
 export const build: typeof buildSync = (options) => {
   isBuilding = true;
   try {
@@ -31,7 +33,10 @@ export const build: typeof buildSync = (options) => {
   }
 };
 
-/** Whether a build was cut off. esbuild would give its answer to the next call, so it is reset. */
+/**
+ * Returns whether a build was interrupted. If so, it resets esbuild, which would otherwise return
+ * the stale result to the next call.
+ */
 export function abandonBuild(): boolean {
   if (!isBuilding) return false;
   isBuilding = false;
@@ -48,12 +53,12 @@ export const optionsIn = (root: string) =>
     platform: 'node',
     target: 'node20',
     logLevel: 'silent',
-    // As Node chooses among the files of a package: not those that are meant for bundlers.
+    // Resolve a package's files as Node does, ignoring the variants for bundlers.
     conditions: ['node'],
     ignoreAnnotations: true,
   }) satisfies BuildOptions;
 
-/** For what is to run. The first line is left to the function around it. */
+/** Options for code that will run. The first line is reserved for the wrapper function. */
 export const toRun = {
   sourcemap: 'external',
   supported: { 'dynamic-import': false },
@@ -61,8 +66,9 @@ export const toRun = {
 } as const satisfies BuildOptions;
 
 /**
- * esbuild takes all that `require` answers for CommonJS, but an ES module has its own default. And
- * it writes `import()` as `require`, for which a package may have another file.
+ * Corrects two conversions of esbuild. It treats every result of `require` as CommonJS, although an
+ * ES module has its own default export. It also turns `import()` into `require`, which may resolve
+ * to another file of the package.
  */
 export const withInterop = (code: string): string =>
   code
@@ -85,7 +91,7 @@ export function errorsOf(error: unknown): readonly Message[] {
   return errors;
 }
 
-/** esbuild's own words, with file and line. */
+/** Turns esbuild's messages into one error, with files and lines. */
 export function refusalOf(errors: readonly Message[], root: string): BundleError {
   const lines = errors.map(({ text, location }) =>
     location === null

@@ -1,4 +1,4 @@
-/** Several files as one text: those that wait at their top, and the stand-ins. */
+/** Bundles several files into one: those with top-level await, and the stand-ins. */
 import { build, type BuildOptions, type Loader, type Plugin } from 'esbuild';
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -10,12 +10,16 @@ interface Bundled extends Text {
   readonly inputs: readonly string[];
 }
 
-/** A stand-in with all that it imports: calls within one text are faster than between modules. */
+/**
+ * Bundles a stand-in with all its imports. Calls within a bundle are faster than between modules.
+ */
 export function bundleWhole(file: string, folders: Folders): Promise<Bundled> {
   return bundle(folders, { entryPoints: [file], format: 'cjs', external: ['*.node'] });
 }
 
-/** The files for which `isInside` holds, as the body of a function that answers a promise. */
+/**
+ * Bundles the files for which `isInside` holds, as the body of a function that returns a promise.
+ */
 export async function bundleWaiting(
   file: string,
   folders: Folders,
@@ -43,7 +47,7 @@ export async function bundleWaiting(
     keepNames: true,
     plugins: [others],
   });
-  // Few functions have lost their names, and to name one is slow.
+  // Setting a function's name is slow, so do it only for the few that were renamed.
   const code = text.code.replace(/^var __name = \((\w+), (\w+)\) => /m, '$&$1.name === $2 ? $1 : ');
   return { ...text, code: `return (async () => { ${code}\n})();` };
 }
@@ -72,10 +76,12 @@ async function bundle(folders: Folders, options: BuildOptions): Promise<Bundled>
 }
 
 const ASKS = /\b__(?:dir|file)name\b|\bimport\.meta\b/;
-/** Comments and directives stay the first of a file. */
+/** Leading comments and directives, which must stay at the start of a file. */
 const HEAD = /^(?:#!.*|\s+|\/\/.*|\/\*[^]*?\*\/|'use \w+'(?:;|(?=\s))|"use \w+"(?:;|(?=\s)))*/;
 
-/** Each file of a bundle has a place of its own: some read others that lie beside them. */
+/**
+ * Gives each bundled file its own `__dirname` and `import.meta`, because some read nearby files.
+ */
 function located(folders: Folders): Plugin {
   return {
     name: 'located',

@@ -1,6 +1,6 @@
 /**
- * The check that programs repeat starts each of them several times, which takes seconds for a large
- * service. Its result stays on disk until the scenario, the code or Schism changes.
+ * Caches the determinism check. It starts each program several times, which takes seconds for a
+ * large service. The result stays on disk until the scenario, the code or Schism changes.
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ export interface Checked {
   readonly remarks: readonly string[];
 }
 
-/** Checks that take less are not worth a file. */
+/** Faster checks are not cached. */
 const MIN_MS = 500;
 const opened = new Map<string, Code>();
 

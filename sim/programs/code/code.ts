@@ -1,6 +1,6 @@
 /**
- * The code of one program: its files and those of its packages, each a module as in Node. What its
- * text names is made ready at once, what it names while it runs is looked up then.
+ * The code of one program: its own files and those of its packages, each a separate module as in
+ * Node. Static imports are compiled up front. Dynamic ones are resolved at run time.
  */
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -21,13 +21,13 @@ import { packageOf, pathOf, placeOf, type Folders } from './located.ts';
 import { listObstacles } from './obstacles.ts';
 
 const standInsPath = fileURLToPath(new URL('../stand-ins/', import.meta.url));
-/** Node takes a file without an extension, such as `bin/www`, for JavaScript. */
+/** Node treats a file without an extension, such as `bin/www`, as JavaScript. */
 const SCRIPT = /\.[cm]?[jt]sx?$|[\\/][^.\\/]+$/;
 /** NestJS and the ORMs load these on demand, too late for them to be shared. */
 const LOADED_LATE = new Set<string | null>(['express', 'pg']);
 const made = new Map<string, Code>();
 
-/** The same answer until somebody changes one of the files. */
+/** Returns the same `Code` until one of its files changes. */
 export async function codeOf(file: string, realm: Realm, command?: Command): Promise<Code> {
   const key = JSON.stringify([file, command?.cwd, command?.preloads]);
   const known = made.get(key);
@@ -43,17 +43,17 @@ export class Code implements Sources {
   readonly folders: Folders;
   isClient = false;
   mayBeRaft = false;
-  /** What its own files import although it cannot run. */
+  /** Imports in the program's own files that cannot run in a simulation. */
   obstacles: readonly string[] = [];
-  /** The files of packages that the program's own files name. */
+  /** The package files that the program's own files import. */
   readonly imported = new Set<Source>();
-  /** Which package names which. */
+  /** Dependencies between packages, as pairs of importer and imported package. */
   private readonly needs: (readonly [string, string])[] = [];
   private readonly preloaded: readonly string[];
   readonly file: string;
   readonly readAt: number = Date.now();
   private readonly realm: Realm;
-  /** Files of the simulator that serve every life. */
+  /** Schism's own files, which all incarnations share. */
   private readonly ours = new Set([observePath]);
   private waiting = new Set<string>();
   private readonly listed = new Map<string, Listed>();
@@ -72,27 +72,27 @@ export class Code implements Sources {
   get main(): Source {
     return this.sourceAt(this.file);
   }
-  /** Each with whether its code returns a promise, because of a top-level await. */
+  /** Each preload, and whether its code returns a promise because of a top-level await. */
   get preloads(): (readonly [Source, boolean])[] {
     return this.preloaded.map((path) => [this.sourceAt(path), this.waiting.has(path)]);
   }
   get isCurrent(): boolean {
     return [...this.changed].every(([path, time]) => changeOf(path) === time);
   }
-  /** The files that it has named so far, and the folders in which it may find more of its own. */
+  /** The files resolved so far, and the folders in which the program may find more of its own. */
   get files(): string[] {
     const paths = [...this.sources.keys()];
     const own = paths.filter((path) => packageOf(path, this.folders) === null);
     return [...paths, ...own.map((path) => dirname(path))];
   }
-  /** These packages, and all that name one of them. */
+  /** These packages, and all that depend on one of them. */
   withDependents(packages: Iterable<string>): Set<string> {
     return withDependents(packages, this.needs);
   }
 
   async prepare(): Promise<void> {
     const { file, folders, listed, texts } = this;
-    // A stand-in keeps its state in what `start` makes.
+    // All state of a stand-in is created by `start`, so its code can be shared.
     const starts = file.startsWith(standInsPath) ? [file.replace(/main(?=\.\w+$)/, 'start')] : [];
     const key = `program ${[file, ...this.preloaded].join()} ${folders.join()}`;
     const built = await cached(key, () => this.build(starts));
@@ -156,7 +156,7 @@ export class Code implements Sources {
     );
   }
 
-  /** Converts a file and all that it names; answers those that wait at their top. */
+  /** Converts a file and all that it imports. Returns the files that have a top-level await. */
   private discover(file: string, external: readonly string[] = []): string[] {
     const { files, isClient, mayBeRaft } = graphOf(file, this.folders, external);
     this.isClient ||= isClient;
@@ -196,7 +196,7 @@ export class Code implements Sources {
     if (simulated !== null && !simulated.startsWith('/app/')) return null;
     const name = simulated === null || written.startsWith('.') ? written : real(simulated);
     const imported = () => importedPath(name, from, this.folders[0]);
-    // The metadata of decorators imports what the graph took for a type.
+    // Decorator metadata imports names that the import graph treated as types.
     const isImport = written !== asked || (listed?.isModern === true && /\.m?tsx?$/.test(from));
     const first = isImport && simulated === null ? imported() : null;
     try {
@@ -241,7 +241,7 @@ export class Code implements Sources {
     const value = valueOf(extname(path), bytes);
     if (value !== null) return { code: `module.exports = ${value};` };
     const code = bytes.toString().replace(/^#!/, '//');
-    // Node takes any unknown extension for CommonJS, as in .sequelizerc.
+    // Node treats any unknown extension as CommonJS, as in .sequelizerc.
     if (!SCRIPT.test(path)) return { code };
     const isListed = this.listed.has(path);
     const mayImport = isListed
@@ -254,7 +254,7 @@ export class Code implements Sources {
     try {
       if (!isListed) this.discover(path);
     } catch (error) {
-      // What it names in vain is told when it asks for it.
+      // An unresolved import is reported when the program loads it.
       if (!(error instanceof BundleError)) throw error;
     }
     try {
@@ -270,7 +270,7 @@ export class Code implements Sources {
 
 const changeOf = (path: string) => statSync(path, { throwIfNoEntry: false })?.mtimeMs;
 
-/** An expression for a file of data; null: it is code. */
+/** The expression that a data file exports; null for a file of code. */
 function valueOf(ending: string, bytes: Buffer): string | null {
   if (ending === '.json') return `JSON.parse(${JSON.stringify(bytes.toString().trim())})`;
   if (ending === '.txt') return JSON.stringify(bytes.toString());

@@ -3,7 +3,7 @@ import { realpathSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { foldersOf, placeOf, type Folders } from './located.ts';
 
-/** What a command line adds to an entry file. All are paths of this machine. */
+/** What a command line adds to an entry file. These are real paths, not simulated ones. */
 export interface Command {
   readonly cwd: string;
   /** Modules that are evaluated before the entry file. */

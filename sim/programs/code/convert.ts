@@ -1,11 +1,11 @@
-/** TypeScript and ES modules as CommonJS, file by file. */
+/** Converts TypeScript and ES modules to CommonJS, file by file. */
 import type { BuildOptions } from 'esbuild';
 import { readFileSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { build, errorsOf, optionsIn, refusalOf, toRun, withInterop, type Text } from './build.ts';
 import { withMetadata } from './decorators.ts';
 
-/** Files with `await` at their top cannot be converted: they are missing from the answer. */
+/** Files with a top-level await cannot be converted, and are missing from the result. */
 export function convert(paths: readonly string[], root: string): Map<string, Text> {
   const texts = convertWith({}, paths, root);
   // Keeping names slows every evaluation down, so only files that need it pay for it.
@@ -44,7 +44,7 @@ function convertWith(options: BuildOptions, paths: readonly string[], root: stri
   return texts;
 }
 
-/** The outputs of `inputs` are named by their positions. */
+/** `inputs` must name each output file after the index of its input. */
 function fill(
   texts: Map<string, Text>,
   paths: readonly string[],
@@ -58,7 +58,7 @@ function fill(
       ...optionsIn(root),
       ...toRun,
       format: 'cjs',
-      // Only with this do imports move in front of all other statements.
+      // Without this option, esbuild does not hoist imports above other statements.
       treeShaking: true,
       define: { 'import.meta': '__loader.meta' },
     });

@@ -1,6 +1,6 @@
 /**
- * Frameworks that inject by type read the types of constructors from metadata, which only a
- * compiler of TypeScript writes: the one that the user's own project has.
+ * Dependency injection frameworks read constructor types from decorator metadata. Only the
+ * TypeScript compiler emits it, so this uses the compiler of the user's project.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -14,7 +14,7 @@ interface Compiler {
 
 const OPTION = /(?:^|[{,])\s*"emitDecoratorMetadata"\s*:\s*(true|false)/m;
 
-/** Whether a tsconfig, or else the one that it extends, asks for metadata. */
+/** Whether a tsconfig, or the one that it extends, sets `emitDecoratorMetadata`. */
 function asks(config: string): boolean {
   const text = readFileSync(config, 'utf8');
   const said = OPTION.exec(text)?.[1];
@@ -24,12 +24,12 @@ function asks(config: string): boolean {
   try {
     return asks(createRequire(config).resolve(extended));
   } catch {
-    // The bundler tells of a tsconfig that is not there.
+    // The bundler reports a missing tsconfig.
     return false;
   }
 }
 
-/** The text with the metadata of its decorators; null: it needs none. */
+/** Compiles the source with decorator metadata. Returns null if it needs none. */
 export function withMetadata(path: string, text: string): string | null {
   if (!/\.[cm]?tsx?$/.test(path) || !/^\s*@\w/m.test(text)) return null;
   const [folder] = foldersWith('tsconfig.json', path);
@@ -53,7 +53,7 @@ function compilerFor(path: string): Compiler {
   try {
     compiler = createRequire(path)('typescript') as Compiler;
   } catch {
-    // Said below.
+    // Reported below.
   }
   if (compiler.transpileModule !== undefined) return compiler;
   throw new BundleError(

@@ -1,4 +1,4 @@
-/** Which files a file imports, as far as its text says it. */
+/** The static import graph of a file. */
 import type { Message } from 'esbuild';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -7,13 +7,13 @@ import { packageOf, type Folders } from './located.ts';
 
 export interface Listed {
   readonly isModern: boolean;
-  /** From names as they are written to paths; those of `import()` begin with `import:`. */
+  /** Paths by import specifier. The specifiers of `import()` have the prefix `import:`. */
   readonly imports: ReadonlyMap<string, string>;
 }
 
 export interface Graph {
   readonly files: ReadonlyMap<string, Listed>;
-  /** Whether anything in it calls `operation`. */
+  /** Whether any of its files calls `operation`. */
   readonly isClient: boolean;
   /** Whether it calls `observe` and has the word `commitIndex`. */
   readonly mayBeRaft: boolean;
@@ -26,7 +26,7 @@ const following = {
   alias: { schism: observePath, 'schism/observe': observePath },
 } as const;
 
-/** What is `external` is not followed. */
+/** Imports that match `external` are not followed. */
 export function graphOf(file: string, folders: Folders, external: readonly string[]): Graph {
   const [root] = folders;
   try {
@@ -62,12 +62,13 @@ export function graphOf(file: string, folders: Folders, external: readonly strin
   }
 }
 
-/** esbuild writes the attributes of an import behind its path. */
+/** esbuild appends the attributes of an import to its path. */
 const pathIn = (root: string, input: string) => resolve(root, input.replace(/ with \{.*\}$/, ''));
 
 /**
- * Packages ask for others that need not be there, and have files that no bundler takes: what is
- * wrong with those is told when somebody loads them.
+ * Returns the import or file to skip because of an error, or null if the error is fatal. Packages
+ * have optional dependencies and files that cannot be bundled. These errors are reported only if
+ * the program loads the file.
  */
 function leftToNode({ text, location }: Message, folders: Folders): string | null {
   if (location === null) return null;
@@ -81,7 +82,7 @@ function leftToNode({ text, location }: Message, folders: Folders): string | nul
   return isConditional || hasAliases(folders) ? name : null;
 }
 
-/** Whether the project finds modules in ways that are known only when it runs. */
+/** Whether the project resolves modules in ways that are known only at run time. */
 function hasAliases([root]: Folders): boolean {
   const manifest = resolve(root, 'package.json');
   return existsSync(manifest) && /module-alias|NODE_PATH/.test(readFileSync(manifest, 'utf8'));
@@ -89,7 +90,7 @@ function hasAliases([root]: Folders): boolean {
 
 const endings = ['.js', '.mjs', '.cjs', '.jsx', '.ts', '.mts', '.cts', '.tsx', '.json'];
 
-/** What `import` of that name means in a file; null: nothing. */
+/** Resolves `import(name)` in a file. Returns null if there is no such module. */
 export function importedPath(name: string, from: string, root: string): string | null {
   try {
     const { metafile } = build({
@@ -106,7 +107,7 @@ export function importedPath(name: string, from: string, root: string): string |
   }
 }
 
-/** `some`, and all that need one of them, however indirectly. */
+/** `some`, and all that depend on one of them directly or indirectly. */
 export function withDependents(
   some: Iterable<string>,
   needs: Iterable<readonly [who: string, what: string]>,

@@ -73,7 +73,7 @@ export function callHasher(path: string, { name, args, key, salt }: HashCall): U
   const known = results.get(id);
   if (known !== undefined) return known;
   if (name === null && crashesOnLoad(path)) return serialize({ error: { message: 'it crashes' } });
-  // The time limit of a turn has cut the last call off.
+  // The time limit of a tick interrupted the last call.
   if (thread?.done[0] === 0) void thread.worker.terminate();
   if (thread?.done[0] !== 1) thread = startThread();
   const { port, done } = thread;

@@ -1,4 +1,4 @@
-/** From the files of a project to texts that the realm can evaluate. */
+/** Compiles the files of a project to code that the realm can evaluate. */
 export { BundleError } from './build.ts';
 export { codeOf, type Code } from './code.ts';
 export { abandonBuild } from './build.ts';

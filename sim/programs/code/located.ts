@@ -1,13 +1,13 @@
-/** Where files are, as programs see it: no path of this machine gets into a run. */
+/** Maps real paths to the paths that programs see, so that no real path affects a run. */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 
-/** The project, which programs know as `/app`, and the folders above it that have packages. */
+/** The project, which programs see as `/app`, and its ancestors that have a `node_modules`. */
 export type Folders = readonly [root: string, ...above: string[]];
 
 const between = (from: string, to: string) => relative(from, to).replaceAll(sep, '/');
 
-/** The folders above a path in which there is something of that name, the nearest first. */
+/** The ancestors of `path` that contain an entry `name`, nearest first. */
 export function foldersWith(name: string, path: string): string[] {
   const folder = dirname(path);
   if (folder === path) return [];
@@ -19,15 +19,15 @@ export function foldersOf(file: string): Folders {
   return [root, ...foldersWith('node_modules', root)];
 }
 
-/** The installed package to which a file belongs; null: it is the user's own. */
+/** The installed package that contains a file; null for the user's own files. */
 export function packageOf(path: string, [root]: Folders): string | null {
   const way = between(root, path);
-  // A project that is installed itself has its packages beside it.
+  // If the project is itself an installed package, its dependencies are its siblings.
   const whole = way.startsWith('../') ? path.replaceAll(sep, '/') : `/${way}`;
   return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(whole)?.[1] ?? null;
 }
 
-/** `/app/src/worker.ts`, `/app/node_modules/redlock/index.js` */
+/** The simulated path of a file: `/app/src/worker.ts`, `/app/node_modules/redlock/index.js`. */
 export function placeOf(path: string, folders: readonly string[]): string {
   const ways = folders.map((folder) => between(folder, path));
   const [own = ''] = ways;
@@ -36,7 +36,7 @@ export function placeOf(path: string, folders: readonly string[]): string {
   return `/app/${installed ?? linked(path) ?? own.replace(/^(?:\.\.\/)+/, '')}`;
 }
 
-/** Another package of a workspace is seen where the link to it is. */
+/** Another package of a workspace appears at its symbolic link in `node_modules`. */
 function linked(path: string): string | null {
   for (const folder of foldersWith('package.json', path)) {
     const manifest = readFileSync(join(folder, 'package.json'), 'utf8');
@@ -46,7 +46,7 @@ function linked(path: string): string | null {
   return null;
 }
 
-/** The other way round: where a place below /app is on this machine. */
+/** The inverse of `placeOf`: the real path of a simulated path under /app. */
 export function pathOf(place: string, folders: Folders): string {
   const way = place.slice('/app/'.length);
   const paths = way.startsWith('node_modules/') ? folders.map((one) => join(one, way)) : [];

@@ -1,4 +1,4 @@
-/** What a program's own files import although it cannot run in a simulation. */
+/** Finds imports in a program's own files that cannot run in a simulation. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { refusals } from '../inside/modules/refusals.ts';

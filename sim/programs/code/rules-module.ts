@@ -37,7 +37,7 @@ const FREE = '__schism_free_variable__';
 
 interface Standalone {
   readonly expression: string;
-  /** The names that it uses and that are neither its own nor part of the language. */
+  /** The free variables of the function, except JavaScript's built-ins. */
   readonly free: readonly string[];
 }
 
@@ -49,7 +49,7 @@ export async function asExpression(source: string): Promise<Standalone | null> {
   const names = [...new Set(words)].filter((word) => isFree(word) && isName(word));
   // esbuild replaces a name only where no declaration binds it.
   const define = Object.fromEntries(names.map((name, i) => [name, `${FREE}${i}_`]));
-  // A method, `rule(programs) {}`, is no expression by itself.
+  // A method, `rule(programs) {}`, is not an expression by itself.
   for (const expression of [source, `Object.values({ ${source} })[0]`]) {
     const result = await transform(`export default (${expression});`, { define }).catch(() => null);
     if (result === null) continue;

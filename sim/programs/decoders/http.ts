@@ -1,4 +1,4 @@
-/** HTTP/1: a request by method, path and body, a response by status and body. */
+/** Decodes HTTP/1: the method, path and body of a request, the status and body of a response. */
 import { bytesText, joined, LONGEST_BODY, shortText, type Reader } from './message.ts';
 
 const LONGEST_PATH = 80;

@@ -1,4 +1,4 @@
-/** HTTP/2 as it is simulated. Answers come in any order, so each frame is told with its stream. */
+/** Decodes simulated HTTP/2. Responses come in any order, so each frame shows its stream. */
 import { LONGEST_BODY, shortText, type Reader, type DecodedMessage } from './message.ts';
 
 const FRAME = /^\{"type":"(SETTINGS|HEADERS|DATA|TRAILERS|RST_STREAM|PING|PONG|GOAWAY)",/;

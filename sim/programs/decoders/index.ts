@@ -1,3 +1,3 @@
-/** What a text on a connection says, by the protocols that people know best. */
+/** Decodes the data on a connection, for the most common wire protocols. */
 export { shortText, type DecodedMessage } from './message.ts';
 export { StreamDecoder } from './stream.ts';

@@ -1,4 +1,4 @@
-/** What people would say of a piece of a conversation between two programs. */
+/** A decoded message between two programs, and the helpers that all decoders share. */
 import type { Statement } from '../stand-ins/postgres-server/statements.ts';
 
 export interface DecodedMessage {
@@ -12,25 +12,25 @@ export interface DecodedMessage {
    * which stored schedules refer to, it is free to change.
    */
   readonly text: () => string;
-  /** An `ask` waits for an `answer`, a `notice` for nothing. */
+  /** An `ask` expects an `answer`. A `notice` expects no reply. */
   readonly part: 'ask' | 'answer' | 'notice';
-  /** It serves the connection and nobody's purpose: greetings, pings, receipts. */
+  /** It only maintains the connection: a handshake, ping or acknowledgement. */
   readonly isRoutine?: boolean;
-  /** Of a request to Postgres. */
+  /** The SQL statement of a request to Postgres. */
   readonly statement?: Statement;
-  /** An answer that refuses. */
+  /** Whether it is an error reply. */
   readonly isError?: boolean;
 }
 
 /**
- * Reads what one end has said in one turn; `up`: it is the end that connected. Null: this is no
- * text of the protocol. At most `most` decoded are read.
+ * Decodes at most `most` messages from the data that one side sent in one tick. `up` is true if the
+ * client sent it. Returns null if the data is not in this reader's protocol.
  */
 export type Reader = (data: string, up: boolean, most: number) => readonly DecodedMessage[] | null;
 
 const decoder = new TextDecoder('utf-8', { fatal: true });
 
-/** Bytes, given as latin1, as the text that they are; null: they are none. */
+/** Decodes a latin1 string of bytes as UTF-8, on one line. Returns null for binary data. */
 export function textOf(bytes: string): string | null {
   if (/^[\x20-\x7e]*$/.test(bytes)) return bytes;
   let text: string;
@@ -46,7 +46,7 @@ export function bytesText(length: number): string {
   return length === 1 ? '1 byte' : `${length} bytes`;
 }
 
-/** A text on one line, at most so many characters long; what is no text, by its length. */
+/** The text on one line, cut to `most` characters. Binary data is shown as its length. */
 export function shortText(bytes: string, most: number): string {
   const text = textOf(bytes);
   if (text === null) return bytesText(bytes.length);
@@ -61,14 +61,14 @@ export const joined = (...parts: string[]): string => parts.filter((one) => one 
 
 export function cut(text: string, most: number): string {
   if (text.length <= most) return text;
-  // Half of a character is none.
+  // Do not split a surrogate pair.
   return `${text
     .slice(0, most)
     .replace(/[\uD800-\uDBFF]$/, '')
     .trimEnd()}…`;
 }
 
-/** The number that so many bytes make, the most important first. */
+/** Reads an unsigned big-endian integer. */
 export function numberAt(data: string, place: number, bytes: number): number {
   let value = 0;
   for (let i = 0; i < bytes; i++) value = value * 256 + data.charCodeAt(place + i);

@@ -22,7 +22,7 @@ const names: readonly string[] = [
 ];
 const fromClients = ['CONNECT', 'SUBSCRIBE', 'UNSUBSCRIBE', 'PINGREQ'];
 const fromServers = ['CONNACK', 'SUBACK', 'UNSUBACK', 'PINGRESP'];
-/** Flags that the standard fixes: whatever has others is no packet. */
+/** The standard fixes the flags: 2 for these types, and 0 for all others except PUBLISH. */
 const flagged = ['PUBREL', 'SUBSCRIBE', 'UNSUBSCRIBE'];
 
 export const readMqtt: Reader = (data, up, most) => {
@@ -50,7 +50,7 @@ function packetAt(data: string, place: number, up: boolean) {
   return saying === null ? null : { saying, next };
 }
 
-/** Seven bits in each byte, the least important first. */
+/** Reads a variable-length integer: seven bits in each byte, least significant first. */
 function lengthAt(data: string, place: number): { value: number; next: number } | null {
   let value = 0;
   for (let i = 0; i < 4 && place + i < data.length; i++) {
@@ -97,7 +97,7 @@ function decodeOne(name: string, body: string, flags: number): DecodedMessage | 
     case 'PINGRESP':
       return body === '' ? say('notice', '', true) : null;
     default:
-      // Receipts are short; what is long is no packet, but text that looks like one.
+      // Acknowledgements are short, so a long one is other data that only looks like MQTT.
       return body.length > 4 ? null : say('notice', '', name === 'AUTH');
   }
 }
@@ -138,7 +138,7 @@ function stringAt(body: string, place: number): string | null {
   return shortText(bytes, 60);
 }
 
-/** Behind the packet's number; version 5 has properties between the two. */
+/** The topics follow the packet id. In version 5, properties come between the two. */
 function topicsOf(body: string, options: number): string[] | null {
   const properties = lengthAt(body, 2);
   return (

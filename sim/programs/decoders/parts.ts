@@ -1,4 +1,4 @@
-/** What a part of a connection says, in words: the name of its event, and what stands behind. */
+/** The name and description of the event that delivers a chunk of a connection. */
 import { PROBE, type Item, type Part } from '../inside/part.ts';
 import { redisName } from './redis.ts';
 import type { DecodedMessage } from './message.ts';
@@ -20,13 +20,13 @@ export function nameOfPart({ items, up, reset, got }: Said): string {
   return last === true ? 'Accept' : 'Connect';
 }
 
-/** What the part says, without the name that its event has already. */
+/** Describes a chunk, without repeating the name of its event. */
 export function describePart(part: Said): string {
   const name = nameOfPart(part);
   const decoded = part.items.flatMap((item) => decodeAll(item, part.up));
   const [first] = decoded;
   if (decoded.length === 1 && first?.name === name) return first.words;
-  // An acceptance or an end beside something that was said is no news.
+  // Omit Connect, Accept and End if the chunk also has data.
   const told = decoded.filter((one) => one.name === name || !handshakes.includes(one.name));
   const texts = told.map((one, i) =>
     i === 0 && one.name === name ? one.words : `${one.name} ${one.words}`.trimEnd(),
@@ -36,7 +36,7 @@ export function describePart(part: Said): string {
 
 const handshakes: readonly string[] = ['Connect', 'Accept', 'End'];
 
-/** All that one item says. */
+/** All messages in one item. */
 function decodeAll(item: Item, up: boolean): readonly DecodedMessage[] {
   if (typeof item === 'string') return decodeMessages(item, up) ?? [unknownMessage(item, up)];
   const routine = { part: 'notice', isRoutine: true, text: () => '' } as const;

@@ -20,7 +20,7 @@ export class PostgresStream {
     else this.results.get(context.statement)?.push(context as StatementResult);
   });
   private readonly begun: Statement[] = [];
-  /** By the number of each statement that has no reply yet. */
+  /** The results so far of each statement that has no reply yet, by its number. */
   private readonly results = new Map<number, StatementResult[]>();
 
   /** `up`: the client sent it. */
@@ -71,7 +71,7 @@ export class PostgresStream {
         const text = () => joined('notification', channel.text, payload).replaceAll(/\p{C}/gu, ' ');
         decoded.push({ name: 'Notification', words: '', text, part: 'notice' });
       } else if (type === 'E' && !told.has(errorField(body, 'C'))) {
-        // An error of no statement: a refused login, a timeout, a failure to prepare.
+        // An error outside any statement: a refused login, a timeout, a failure to prepare.
         const error = { code: errorField(body, 'C'), message: errorField(body, 'M') };
         const text = () => resultText({ error, rows: [] });
         const part = isLogin ? 'answer' : 'notice';

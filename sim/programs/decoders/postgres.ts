@@ -1,4 +1,4 @@
-/** The protocol of Postgres (version 3): queries by their text, answers by what they did. */
+/** Decodes version 3 of the Postgres protocol: the text of queries and the results of replies. */
 import { bytesText, cut, joined, LONGEST_BODY, numberAt, shortText, textOf } from './message.ts';
 import type { Reader, DecodedMessage } from './message.ts';
 
@@ -20,7 +20,7 @@ export const readPostgres: Reader = (data, up) => {
   return answer(messages(data, fromServers));
 };
 
-/** All messages in a text that is nothing else; null: it is. */
+/** Splits the data into messages. Returns null unless it consists of whole, valid messages. */
 function messages(data: string, tags: string): Message[] | null {
   const all: Message[] = [];
   let place = 0;
@@ -71,7 +71,7 @@ function queryText(body: string): string {
   return text === null ? bytesText(body.length) : cut(text, LONGEST_QUERY);
 }
 
-/** `[7, Ada]`: what stands in the places of $1 and $2. */
+/** The values of the parameters $1, $2, …, as in `[7, Ada]`. */
 function boundValues(body: string): string {
   const portal = body.indexOf('\0');
   let place = body.indexOf('\0', portal + 1) + 1;
@@ -125,7 +125,7 @@ function answer(all: readonly Message[] | null): DecodedMessage[] | null {
   return [{ name: 'Ready', words: '', text: () => 'ready', part, isRoutine: true }];
 }
 
-/** `SELECT 3` is 3 rows; all else stands as it is. */
+/** Shows the command tag `SELECT 3` as `3 rows`, and other tags unchanged. */
 function resultText(body: string): string {
   const text = shortText(body.replace(/\0$/, ''), 40);
   const rows = /^SELECT (\d+)$/.exec(text)?.[1];

@@ -1,4 +1,4 @@
-/** Tells which protocol some bytes speak, and reads what they say. */
+/** Detects the protocol of some bytes and decodes them. */
 import { readHttp } from './http.ts';
 import { readHttp2 } from './http2.ts';
 import { readMqtt } from './mqtt.ts';
@@ -16,7 +16,7 @@ const readers: readonly Reader[] = [
   readWebSocket,
 ];
 
-/** Null: no protocol that is known here; `up`: said by the end that connected. */
+/** Returns null if the protocol is unknown. `up` is true if the client sent the data. */
 export function decodeMessages(
   data: string,
   up: boolean,
@@ -29,7 +29,7 @@ export function decodeMessages(
   return null;
 }
 
-/** Texts of other protocols by their first line, all else by its length. */
+/** Data of an unknown protocol: text is shown as its first line, binary data as its length. */
 export function unknownMessage(data: string, up: boolean): DecodedMessage {
   const [line = ''] = data.split(/\r?\n/, 1);
   const isText = textOf(data) !== null;

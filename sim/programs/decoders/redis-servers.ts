@@ -6,7 +6,7 @@ import type { DecodedMessage } from './message.ts';
 export const isFromRedisServer = (data: string): boolean =>
   /\r\n(?:PSYNC|__sentinel__:hello)\r\n/.test(data);
 
-/** What they say every second, whatever their clients do. */
+/** Periodic traffic that does not depend on what clients do. */
 const CHATTER = /^(?:PING|REPLCONF|SELECT|MULTI|EXEC|PUBLISH __sentinel__:hello)\b/;
 
 const notice = (name: string, text: string): DecodedMessage => ({

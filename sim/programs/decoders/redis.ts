@@ -1,17 +1,17 @@
-/** The protocol of Redis (RESP 2 and 3): commands as they are typed, answers by their value. */
+/** Decodes RESP 2 and 3: commands as they are typed, and the values of replies. */
 import { bytesText, cut, joined, LONGEST_BODY, shortText, textOf } from './message.ts';
 import type { Reader, DecodedMessage } from './message.ts';
 
 const LONGEST_WORD = 24;
 const LONGEST_VALUE = 40;
 const MOST_WORDS = 9;
-/** What clients say of themselves when they connect, and to see whether somebody is there. */
+/** Commands for the handshake and for health checks. */
 const routine = new Set(['CLIENT', 'HELLO', 'AUTH', 'INFO', 'PING', 'COMMAND']);
 
 export const readRedis: Reader = (data, up, most) =>
   up ? commands(data, most) : replies(data, most);
 
-/** Every event needs its name, few their words: the name alone, where a glance tells it. */
+/** A fast path that finds only the name. Every event needs its name, but few need the rest. */
 export function redisName(data: string, up: boolean): string | undefined {
   if (up) return /^\*[1-9]\d?\r\n\$\d\d?\r\n(\w{1,30})\r\n/.exec(data)?.[1]?.toUpperCase();
   return /^(?::\d+|\+OK|\$-1)\r\n/.test(data) ? 'Reply' : undefined;
@@ -43,7 +43,7 @@ function commandAt(data: string, place: number): [string[], number] {
   return [words, next];
 }
 
-/** The number behind a sign, and where its line ends; -1: there is none. */
+/** The number after a type prefix (-1 if there is none), and the start of the next line. */
 function headAt(data: string, place: number, sign: string): [number, number] {
   const end = data.indexOf('\r\n', place);
   const digits = data.slice(place + 1, end);
@@ -62,13 +62,13 @@ function decodeOne(command: string, given: readonly string[]): DecodedMessage {
 
 function argumentsText(name: string, given: readonly string[], longest: number): string {
   const shown = given.slice(0, MOST_WORDS).map((word) => shortWord(word, longest));
-  // The text of a script says less than its keys.
+  // The keys of a script are more informative than its source.
   if (name === 'EVAL' && shown.length > 0) shown[0] = '…';
   if (given.length > MOST_WORDS) shown.push(`… ${given.length - MOST_WORDS} more`);
   return shown.join(' ');
 }
 
-/** Tokens and digests are known by their first letters. */
+/** Tokens and digests are cut to their first four characters. */
 function shortWord(word: string, longest: number): string {
   if (/^[\da-f]{20,}$/i.test(word)) return word.slice(0, 4);
   return word === '' ? '""' : shortText(word, longest);
@@ -155,7 +155,7 @@ function listAt(
   let next = start;
   for (let i = 0; i < count; i++) {
     const value = valueAt(data, next, depth, longest);
-    // The rest is still on its way, or deeper than anybody reads.
+    // The rest has not arrived yet, or is nested too deeply.
     if (value === null) {
       next = data.length;
       break;

@@ -13,7 +13,7 @@ const SHOWN_PARAMETERS = ['prefix', 'partNumber'];
 export class S3Stream {
   private operation = '';
 
-  /** Data that begins no message is the rest of a body, which the call's line stands for. */
+  /** Data that starts no message is the rest of a body, and gets no line of its own. */
   read(sent: string, up: boolean): readonly DecodedMessage[] {
     const data = sent.replace(/^HTTP\/1\.1 100 [^]*?\r\n\r\n/, '');
     const [saying] = readHttp(data, up, 1) ?? [];

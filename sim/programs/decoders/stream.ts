@@ -1,4 +1,4 @@
-/** Decodes one connection for a story. Earlier data tells how to read what follows. */
+/** Decodes one connection for a story. Earlier data determines how later data is read. */
 import { bodyText, headAndBody, isUpgrade, readHttp } from './http.ts';
 import { opensPostgres, PostgresStream } from './postgres-stream.ts';
 import { decodeMessages } from './read.ts';
@@ -44,14 +44,14 @@ export class StreamDecoder {
         // What cannot be decoded is the rest of a long message.
         return decodeMessages(data, up, ALL) ?? [];
       case 'unknown':
-        // Nothing says which message answers which, so each line is a message of its own.
+        // Requests and replies cannot be matched, so each line is a separate message.
         return (textOf(data) === null ? [data] : data.split('\n')).flatMap((line) =>
           notice(shortText(line, LONGEST_BODY)),
         );
     }
   }
 
-  /** The lines of a simulated TLS handshake say nothing about the protocol above it. */
+  /** Removes the lines of a simulated TLS handshake, which would hide the protocol above it. */
   private withoutHandshake(data: string, up: boolean): string {
     if (!this.inHandshake.delete(up) && !data.startsWith('\x16TLS')) return data;
     const end = data.indexOf('\n');

@@ -52,7 +52,7 @@ function frameAt(data: string, place: number, up: boolean) {
   const first = data.charCodeAt(place);
   const second = data.charCodeAt(place + 1);
   const opcode = first & 15;
-  // Only who has connected masks what it says; the first reserved bit means that it is compressed.
+  // Only a client masks its frames. The first reserved bit marks compression, and is allowed.
   if (!(opcode in opcodes) || (first & 0x30) !== 0 || second >= 128 !== up) return null;
   const short = second & 127;
   const extra = short === 126 ? 2 : short === 127 ? 8 : 0;

@@ -27,9 +27,9 @@ export interface Inode {
   readonly shipped: string | null;
   /** The last change that gave it a name or removed one; 0: none. */
   readonly namedBy: number;
-  /** Of a symbolic link. */
+  /** The target of a symbolic link. */
   readonly target: string;
-  /** Of a file. */
+  /** The content of a file. */
   readonly data: FileData;
   /** Of a directory: its entries by a hash of their names, and its changes that are not durable. */
   readonly entries: Table<readonly Entry[]>;
@@ -146,7 +146,7 @@ export function entryOf({ entries }: Inode, name: string): Entry | undefined {
   return get(entries, bucketOf(name))?.find((entry) => entry.name === name);
 }
 
-/** Those of removed names included. */
+/** Includes the entries of removed names. */
 export function entriesIn({ entries }: Inode): Entry[] {
   return entriesOf(entries).flatMap(([, bucket]) => bucket);
 }

@@ -1,4 +1,4 @@
-/** The disk of a node at the two moments when no program runs: a start, and a power cut. */
+/** What happens to a node's disk at a start and at a power cut, while no program runs. */
 import type { Effects, AnyMessage, PowerLoss } from '../../engine/index.ts';
 import { Harsh, type HostPlan } from '../inside/harsh.ts';
 import { silentWorld, type HarshReport } from '../inside/part.ts';
@@ -16,7 +16,7 @@ export function withoutDiskBehaviours(plan: HostPlan): HostPlan {
   return others;
 }
 
-/** On a mild machine the end of a process syncs all that it wrote. */
+/** Without `strict_sync`, everything that the previous process wrote counts as synced. */
 export function diskAtStart(disk: Disk, plan: HostPlan): Disk {
   if (plan.strict_sync !== undefined) return disk;
   const copy = { ...disk };

@@ -87,7 +87,7 @@ function forget(disk: Disk, { directory, name }: Edit, change: number): void {
   }
 }
 
-/** Like that of files, write-back of directories is applied late and needs no event. */
+/** As for files, write-back of directories is applied lazily and needs no event. */
 export function writeBackNames(disk: Disk, now: number): void {
   for (; disk.oldestChange <= disk.lastChange; disk.oldestChange++) {
     const change = get(disk.changes, disk.oldestChange);

@@ -1,4 +1,4 @@
-/** What a machine finds on its disk after it has lost power. */
+/** Computes the contents of a disk after a power cut. */
 import { shortText } from '../decoders/index.ts';
 import { BLOCK, bytesOf, SECTOR, type Content } from './content.ts';
 import { inodeOf, pathsOf, record, ROOT, updateInode, type Disk, type Inode } from './disk.ts';
@@ -84,7 +84,7 @@ function keepSomeNames(disk: Disk, cut: PowerCut): void {
     commitNames(disk, pending);
     return;
   }
-  // A change takes along those that it depends on, so only long odds leave an early state.
+  // A change also commits those that it depends on, so an early state needs a low probability.
   const odds = [1, 2, pending.length + 1][cut.draw(3)] as number;
   for (const number of pending.toReversed()) {
     const survivor = cut.survivor(odds);
@@ -95,7 +95,7 @@ function keepSomeNames(disk: Disk, cut: PowerCut): void {
   }
 }
 
-/** Null: nothing is lost. */
+/** Returns null if nothing was lost. */
 function lossText({ written, left, hasFailedSync }: FileOutcome): string | null {
   const sizes = `${left.size} of ${written.size} bytes are on disk`;
   const isOlder = left.size > written.size;
@@ -111,7 +111,7 @@ function lossText({ written, left, hasFailedSync }: FileOutcome): string | null 
   return parts.length === 0 ? null : parts.join('; ');
 }
 
-/** A short file shows where it ends. */
+/** The last bytes of a file whose size has changed. */
 function tail({ written, left }: FileOutcome): string {
   if (left.size === 0 || left.size === written.size) return '';
   const text = bytesOf(left, Math.max(left.size - 60, 0)).toString('latin1');
@@ -136,7 +136,7 @@ function differingRanges(a: Content, b: Content): [from: number, to: number][] {
   return ranges;
 }
 
-/** Of many, the first two and the last two. */
+/** A long list shows only the first two and the last two. */
 function lostNamesText(texts: readonly string[]): string {
   const all = texts.map((text) => `the ${text}`);
   const shown = all.length > 5 ? all.toSpliced(2, all.length - 4, `${all.length - 4} others`) : all;

@@ -7,7 +7,7 @@ import type { Version } from './file-data.ts';
 const NEW_DISK = newDisk();
 
 export class StoredDisk implements Forkable {
-  /** Private, so that a comparison of two turns looks at the digest and not at every block. */
+  /** Private, so that a comparison of two ticks uses the digest and not every block. */
   #disk: Disk;
   /** The digest of the disk. */
   version: number;

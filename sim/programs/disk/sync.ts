@@ -15,7 +15,7 @@ type Effect = (disk: Disk) => void;
 export class Syncs {
   private readonly process: Process;
   private readonly callbacks: ((() => void) | null)[] = [];
-  /** Of the latest syncs: those that have not changed the disk yet. */
+  /** The effects of the latest syncs, which have not been applied to the disk yet. */
   private readonly effects: Effect[] = [];
 
   constructor(process: Process) {
@@ -27,7 +27,7 @@ export class Syncs {
 
   /**
    * Syncs a file or a directory and, unless `isStrict`, every other directory. Without `done` the
-   * sync is synchronous: the program goes on at once, as if all syncs so far had completed.
+   * sync is synchronous: the program continues at once, as if all syncs so far had completed.
    */
   begin(inode: number, isStrict: boolean, done: (() => void) | null): void {
     const { disk, world } = this.process;

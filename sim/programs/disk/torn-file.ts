@@ -6,10 +6,12 @@ import { get } from './table.ts';
 /** An integer in [0, bound). */
 export type Draw = (bound: number) => number;
 
-/** The size of any version, and in each sector the bytes of any version, or of none. */
+/**
+ * Picks the size of a random version, and fills each sector from a random version or with old data.
+ */
 export function anyState(data: FileData, draw: Draw): Content {
   const versions = [data.durable, ...data.dirty];
-  // The latest writes are those that a program has not protected yet.
+  // Prefer the latest versions, because programs most often fail to protect their latest writes.
   const back = draw(2) === 0 ? draw(2) : draw(versions.length);
   const version = versions.at(-1 - back) as Version;
   if (draw(2) === 0) return writable(data, version.content);
@@ -50,7 +52,7 @@ export function prefixState(data: FileData, draw: Draw): Content {
   return cut > first ? withBytes(base, first, bytes.subarray(first, cut)) : base;
 }
 
-/** The durable bytes that the writes of a version lie over. */
+/** The durable bytes that the writes of a version overwrite. */
 function beneath({ durable }: FileData, version: Version): Content {
   return version === durable ? durable.content : withSize(durable.content, version.uncut);
 }

@@ -1,8 +1,8 @@
 /**
- * Stops a loop that allocates without end within one tick, before Node aborts. No code of this
- * thread runs during such a loop, so a second thread watches the memory of the process. When it
- * grows within one tick, that thread interrupts the loop through the inspector and calls
- * `inspect`. An interrupt cannot throw into the loop, so it can only say why and end the process.
+ * Stops a loop that allocates without end within one tick, before Node aborts. No other code of
+ * this thread runs during such a loop, so a second thread watches the memory of the process. When
+ * it grows within one tick, that thread interrupts the loop through the inspector and calls
+ * `inspect`. An interrupt cannot throw into the loop, so it prints the reason and ends the process.
  */
 import { writeSync } from 'node:fs';
 import { isMainThread, Worker } from 'node:worker_threads';
@@ -10,7 +10,7 @@ import { heap, used, usedAfterCollecting, usedAfterLastTick } from './heap.ts';
 import { asHost, runtime } from '../runtime.ts';
 
 const MB = 1024 * 1024;
-/** Below the 900 MB at which an array that grows makes Node abort, whatever the heap's limit. */
+/** Below 900 MB, at which a growing array makes Node abort whatever the heap's limit is. */
 const MAX_PER_TICK = 512 * MB;
 /** The growth after which the watcher interrupts. */
 const STEP = 64 * MB;
@@ -48,7 +48,7 @@ let isWatched = false;
 /** The host may have allocated much since the last tick. */
 let usedBeforeSteps = 0;
 
-/** A worker thread needs none: when its heap is full, the main thread repeats its runs. */
+/** A worker thread needs no watcher: when its heap is full, the main thread repeats its runs. */
 export function watchAllocation(): void {
   usedBeforeSteps = used();
   if (isWatched || !isMainThread || !process.features.inspector) return;

@@ -1,23 +1,23 @@
 /**
- * Programs share the heap of this process, and Node aborts when it is full. So it is looked at
- * between turns, and a run ends while there is still room to say why.
+ * Programs share the heap of this process, and Node aborts when it is full. So the heap is checked
+ * between ticks, and a run ends while there is still enough memory to report it.
  */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
 const MB = 1024 * 1024;
-/** Node's limit includes the young generation, in which nothing can be kept. */
+/** Node's limit includes the young generation, which holds no long-lived objects. */
 const YOUNG = 200 * MB;
-/** Real milliseconds between two looks: one for each short turn would slow runs down. */
+/** Real milliseconds between two checks. A check after every short tick would slow runs down. */
 const PAUSE = 2;
 
 const { heap_size_limit: whole } = getHeapStatistics();
-/** Bytes, those of buffers included. */
+/** The limit in bytes, including buffers. */
 export const heap = { most: Math.max(whole / 2, 0.8 * (whole - YOUNG)) };
 
 let lookedAt = 0;
 let usedThen = 0;
-/** What was left by the last collection that found room. */
+/** The live bytes after the last collection that got below the limit. */
 let alive = 0;
 
 export function used(): number {
@@ -30,17 +30,17 @@ export const usedAfterLastTick = (): number => usedThen;
 export function usedAfterCollecting(): number {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
-  // Buffers are counted as free only by the collection after the one that found them unused.
+  // Buffers count as free only after a second collection.
   collect();
   collect();
   return used();
 }
 
-/** Whose turns made the heap grow, in one cluster. */
+/** Tracks which nodes of a cluster made the heap grow. */
 export class HeapWatch {
   private readonly grown = new Map<string, number>();
 
-  /** Call it after each turn. Says what is wrong when the heap is nearly full; else null. */
+  /** Call this after each tick. Returns an error message if the heap is nearly full, else null. */
   afterTick(id: string): string | null {
     const now = performance.now();
     if (now - lookedAt < PAUSE) return null;
@@ -49,7 +49,7 @@ export class HeapWatch {
     const growth = usedThen === 0 ? 0 : Math.max(0, bytes - usedThen);
     this.grown.set(id, (this.grown.get(id) ?? 0) + growth);
     usedThen = bytes;
-    // The margin keeps a heap just below the limit from being collected after every turn.
+    // The margin keeps a heap just below the limit from being collected after every tick.
     if (bytes <= Math.max(heap.most, alive + heap.most / 20)) return null;
     usedThen = usedAfterCollecting();
     alive = usedThen <= heap.most ? usedThen : 0;

@@ -1,4 +1,4 @@
-/** What Linux does for a program's connections while the program does nothing. */
+/** The part of TCP that the Linux kernel handles without the program. */
 import type { AnyMessage, Kernel, StreamPart } from '../../engine/index.ts';
 import type { MachinePlan } from '../../scenario/index.ts';
 import { planFor } from '../inside/harsh.ts';
@@ -44,7 +44,9 @@ export const kernel: Kernel = {
   },
 };
 
-/** What tells a socket that its kernel has given up on this direction of its connection. */
+/**
+ * The chunk that notifies a socket that its kernel has timed out this direction of the connection.
+ */
 export function timeoutOf(direction: string): Part {
   const [key, up] = [direction.slice(0, -1), direction.endsWith('<')];
   return { key, up, reset: true, hasTimedOut: true, items: [], got: 0 };

@@ -1,16 +1,16 @@
 /**
- * What a program changes on shared prototypes and modules is in place only during its own turns.
- * Looking for changes costs as much as many turns. So it is done after a program's first turns and
- * at the end of each run, and after every turn only for a program that was seen to need it.
+ * A program's changes to shared prototypes and modules are in place only during its own ticks.
+ * Scanning for changes costs as much as many ticks. So it is done after a program's first ticks and
+ * at the end of each run. Only a program that is known to make changes is scanned after every tick.
  */
 import { EventEmitter } from 'node:events';
 import { getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
 import type { Running } from '../inside/running.ts';
 import { acceptChanges, exchange, undoChanges, type Patch } from './watched.ts';
 
-/** A turn that runs the program's file from its top, or any other. */
+/** The tick that evaluates the program's entry file, or any later one. */
 type Kind = 'start' | 'later';
-/** The number of turns of each kind that are still to be checked. */
+/** The number of ticks of each kind that are still to be checked. */
 type Checks = Record<Kind, number>;
 
 /** Settings that Node keeps in variables: the two high-water marks, and the limit of listeners. */
@@ -25,15 +25,15 @@ interface Changes {
   kind: Kind;
 }
 
-/** Those of Node 20: later versions let a writer buffer more. */
+/** The defaults of Node 20. Later versions let a writer buffer more. */
 const DEFAULTS: Settings = [16_384, 16, 10];
 
 const changes = new WeakMap<Running, Changes>();
 const checks = new WeakMap<object, Checks>();
-/** The processes that have taken a turn since the last check. */
+/** The processes that have run a tick since the last check. */
 const unchecked = new Set<Running>();
 let isIsolated = false;
-/** False until the simulator next awaits something: only then can the user's test go on. */
+/** False until the simulator next awaits something, because only then can the user's test run. */
 let mayHostHaveRun = true;
 
 function changesOf(it: Running): Changes {
@@ -97,7 +97,7 @@ export function leave(it: Running, isChecked = false): void {
   if (isChecked || it === it.startOptions.shared?.keeper || checksOf(it)[kind]-- > 0) check(kind);
 }
 
-/** Gives what has changed since the last check to the processes that may have changed it. */
+/** Attributes the changes since the last check to the processes that may have made them. */
 function check(kind: Kind): void {
   const patches = undoChanges();
   for (const it of patches.length > 0 ? unchecked : []) {
@@ -109,7 +109,7 @@ function check(kind: Kind): void {
   unchecked.clear();
 }
 
-/** Evaluates a shared file in the middle of a turn: its changes hold for all that share it. */
+/** Evaluates a shared file during a tick. Its changes apply to all processes that share it. */
 export function asKeeper(keeper: Running, work: () => void): void {
   const it = entered;
   if (it === null || it === keeper) return work();
@@ -124,7 +124,7 @@ export function asKeeper(keeper: Running, work: () => void): void {
   }
 }
 
-/** Turns are taken within this. The host finds the shared objects as it left them. */
+/** All ticks run inside this call. Afterwards the shared objects are as the host left them. */
 export function isolated<Result>(work: () => Result): Result {
   if (isIsolated) return work();
   if (mayHostHaveRun) acceptChanges();

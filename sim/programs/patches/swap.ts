@@ -1,9 +1,9 @@
-/** Replaces members of the host's objects: during a turn they are ours, otherwise unchanged. */
+/** Replaces members of the host's objects during a tick, and leaves them unchanged otherwise. */
 import { runtime } from '../runtime.ts';
 
 export type Work = (this: unknown, ...given: unknown[]) => unknown;
 
-/** Replaces a property of the host: during a turn its value is ours. */
+/** Replaces a property of the host: during a tick its value comes from `ours`. */
 export function during(
   owner: object,
   name: PropertyKey,
@@ -30,7 +30,7 @@ export function during(
   });
 }
 
-/** Replaces a function of the host: it does our work during a turn. */
+/** Replaces a function of the host: during a tick it calls `ours`. */
 export function swap(owner: object, name: PropertyKey, ours: Work): void {
   const before = Object.getOwnPropertyDescriptor(owner, name);
   const real = (before?.value ?? before?.get?.call(owner)) as Work | undefined;
@@ -53,7 +53,7 @@ export function swap(owner: object, name: PropertyKey, ours: Work): void {
   });
 }
 
-/** Like `swap`, for work that calls the real function. */
+/** Like `swap`, for a replacement that calls the real function. */
 export function wrap(owner: object, name: PropertyKey, around: (real: Work) => Work): void {
   swap(owner, name, around(Reflect.get(owner, name) as Work));
 }

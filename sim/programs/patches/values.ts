@@ -1,6 +1,7 @@
 /**
- * Arrays and objects that Node's modules make have the prototypes of the host, so validators and
- * `deepStrictEqual` would tell them from literals. Those that reach programs get the realm's.
+ * Arrays and objects from Node's modules have the host's prototypes, so validators and
+ * `deepStrictEqual` would distinguish them from literals. Those that reach programs get the realm's
+ * prototypes instead.
  */
 import crypto from 'node:crypto';
 import { EventEmitter } from 'node:events';
@@ -40,7 +41,7 @@ const { Url } = url as unknown as { readonly Url: new () => object };
 
 let prototypes = new Map<unknown, object>();
 
-/** Changes a value in place. It does not look into objects that are of the realm already. */
+/** Changes a value in place. It skips objects that already belong to the realm. */
 function adopt<Value>(value: Value, seen?: Set<unknown>): Value {
   if (typeof value !== 'object' || value === null) return value;
   const before = Object.getPrototypeOf(value) as unknown;

@@ -1,4 +1,4 @@
-/** The classes, prototypes and modules that all programs share, and how they were left. */
+/** Snapshots of the classes, prototypes and modules that all programs share. */
 import { types } from 'node:util';
 import { asHost, runtime } from '../runtime.ts';
 
@@ -8,7 +8,7 @@ type Property = PropertyDescriptor | undefined;
 export interface Patch {
   readonly owner: object;
   readonly key: PropertyKey;
-  /** What is not in place at the moment: the program's between turns, the original in a turn. */
+  /** The inactive property: the program's between ticks, the original during a tick. */
   other: Property;
 }
 
@@ -122,7 +122,7 @@ function visit(module: object, depth: number): void {
   watchOne(module);
 }
 
-/** Watches a module with its classes and namespaces, from when a program can reach it. */
+/** Watches a module with its classes and namespaces. Called as soon as a program can reach it. */
 export function watch(module: unknown): void {
   if (Object(module) !== module || visited.has(module as object)) return;
   asHost(() => visit(module as object, 1));

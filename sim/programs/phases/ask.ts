@@ -1,4 +1,4 @@
-/** Puts questions to a copy of a stand-in. The run does not notice, and its trace has none. */
+/** Queries a fork of a stand-in. This does not affect the run or appear in its trace. */
 import type { Effects, AnyMessage, Plain, World } from '../../engine/index.ts';
 import { momentOf, type Input, type Moment } from '../history.ts';
 import type { Incarnation } from '../incarnation.ts';
@@ -6,7 +6,7 @@ import { checkSimulated } from '../not-simulated.ts';
 import { isolated } from '../patches/isolation.ts';
 import type { ProgramState } from '../protocol.ts';
 
-/** The test has asked for something wrong, such as a table that does not exist. */
+/** A mistake in the test's query, such as a table that does not exist. */
 export class QuestionError extends Error {}
 
 const PATIENCE_MS = 30_000;
@@ -27,7 +27,7 @@ export class Asked {
     this.moment = { ...momentOf(actions.of(node), state.setupMs), diskError: null };
   }
 
-  /** Virtual time passes for the copy until it has answered. */
+  /** Advances the fork's virtual time until it has answered. */
   ask(name: string, ...given: Plain[]): unknown {
     const until = this.moment.steady + PATIENCE_MS;
     let [input, wakeAt]: [Input, number] = [{ kind: 'ask', name, given }, this.moment.steady];
@@ -40,7 +40,7 @@ export class Asked {
       const [kind, text = ''] = outputs.reports.at(-1) ?? [];
       if (kind === 'answer') return JSON.parse(text);
       if (kind === 'refusal') throw new QuestionError(`${this.id}: ${text}`);
-      // After a wake-up a process always says when it wants the next one, unless it wants none.
+      // After a wake-up, a process reports its next timer if it has one.
       wakeAt = outputs.wakeAt ?? (input.kind === 'wake' ? Infinity : wakeAt);
       input = { kind: 'wake' };
     }

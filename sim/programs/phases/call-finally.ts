@@ -1,4 +1,6 @@
-/** Calls `finally` with the stand-ins of a run that has ended, and words what it throws. */
+/**
+ * Calls `finally` with the stand-ins of a finished run, and turns what it throws into a finding.
+ */
 import { relative } from 'node:path';
 import { inspect, stripVTControlCharacters } from 'node:util';
 import { NotSimulatedError, type Fact, type Finding, type World } from '../../engine/index.ts';
@@ -7,11 +9,11 @@ import type { ProgramState } from '../protocol.ts';
 import { Asked, QuestionError } from './ask.ts';
 import { hasView, viewOf, type StandInView } from './views.ts';
 
-/** The names in a Compose file are unknown to the compiler; these need no check for `undefined`. */
+/** TypeScript cannot know the names in a Compose file. These need no check for `undefined`. */
 type UsualName =
   'postgres' | 'db' | 'database' | 'redis' | 'cache' | 'maildev' | 'mailhog' | 'mailpit' | 'minio';
 
-/** Like parsed JSON, a note has whatever type the test takes it for. */
+/** Like parsed JSON, a noted value is untyped. */
 type Noted = ReturnType<typeof JSON.parse>;
 
 /** Each stand-in under its host name, and the values that clients recorded with `note`. */
@@ -41,7 +43,7 @@ export async function callFinally(
     );
     const notes = reports.filter(([kind, text]) => kind === 'note' && text === name);
     if (notes.length === 0) unnoted.add(name);
-    // The copy is of this realm and not frozen, as strict comparisons and `sort` need.
+    // Strict comparisons and `sort` need a copy that belongs to this realm and is not frozen.
     return notes.map(([, , value]) => JSON.parse(JSON.stringify(value ?? null)) as unknown);
   };
   const tools = new Proxy<Record<string | symbol, unknown>>(
@@ -75,7 +77,7 @@ function viewsIn(world: World, programs: ProgramsConfig): Record<string, object>
   return Object.fromEntries(views);
 }
 
-/** Under Jest an error comes from another realm, so `instanceof` says nothing. */
+/** Under Jest an error comes from another realm, so `instanceof` does not work. */
 const nameOf = (error: unknown) => (Object(error) as Partial<Error>).name;
 
 const LONGEST = 1000;
@@ -98,7 +100,7 @@ function findingOf(error: unknown): Finding {
   const place = placeOf(thrown.stack ?? '');
   const texts = [...values, place === null ? '' : `finally fails at ${place}`];
   const facts = texts.filter((one) => one !== '').map((one): Fact => ({ text: one }));
-  // A shrink must keep to the same assertion.
+  // The witness makes the shrinker keep the same failing assertion.
   return { message: first, facts, ...(place !== null && { witness: place }) };
 }
 

@@ -33,7 +33,7 @@ const AWAITER = `(self, given, _, make) => (${AS_ASYNC})(make).apply(self, given
 const AS_MODULE = '(all) => (all.__esModule ? all : { ...all, default: all })';
 const COUNTERS = '({ s: {}, f: {}, b: new Proxy({}, { get: () => [] }) })';
 
-/** What TypeScript, Babel, SWC, esbuild and coverage tools put into a function, by its name. */
+/** Replacements for the helpers that compilers and coverage tools insert into a function. */
 const HELPERS: readonly (readonly [RegExp, string])[] = [
   [/^__name$/, '(value) => value'],
   [/^cov_\w+$/, `() => ${COUNTERS}`],
@@ -46,7 +46,7 @@ const HELPERS: readonly (readonly [RegExp, string])[] = [
 
 const USE_A_FILE = "move the function to a file: client: './client.ts'";
 
-/** The path of the module, or what is wrong with the function. */
+/** Returns the path of the module, or a list of problems with the function. */
 export async function clientFile(source: string, folder: string): Promise<string | string[]> {
   const text = source.replaceAll(/\b__vite_ssr_dynamic_import__\(/g, 'import(');
   const parsed = await asExpression(text);

@@ -1,4 +1,4 @@
-/** Makes a program of a module that exports a client function. */
+/** Turns a module that exports a client function into a program. */
 import type { Ready } from '../host.ts';
 import type { Shared } from '../inside/running.ts';
 

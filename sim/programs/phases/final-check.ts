@@ -1,7 +1,7 @@
 /**
- * The `finally` of a test as an invariant. Runs are synchronous and `finally` is not: a run that
- * has ended queues its check, the pipeline awaits `settle`, and then asks the monitors again.
- * Outcomes are kept by end state, so a run that is repeated for its trace needs no second call.
+ * The `finally` of a test as an invariant. Runs are synchronous and `finally` is not. So a finished
+ * run queues its check, and the pipeline awaits `settle` and then calls the monitors again.
+ * Outcomes are cached by end state, so a run that is repeated for its trace needs no second call.
  */
 import { FINAL_CHECK, ModuleError, NotSimulatedError, run } from '../../engine/index.ts';
 import type { Finding, Invariant, Monitor, World } from '../../engine/index.ts';
@@ -10,7 +10,7 @@ import { isCalm } from '../hangs.ts';
 import type { ProgramState } from '../protocol.ts';
 import { callFinally, type Called, type Finally } from './call-finally.ts';
 
-/** Before a failure counts, retries and lease timeouts of 30 and 60 s get their time. */
+/** Extra time before a failure counts, so that retries and leases of 30 and 60 s can expire. */
 const SECOND_CHANCE_US = 90_000_000;
 const MOST_EVENTS = 200_000;
 

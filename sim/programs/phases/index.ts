@@ -1,4 +1,4 @@
-/** The phases of a run, as parts of the entry that runs the programs. */
+/** Adds setup and readiness to the catalogue entry of the programs. */
 import { ModuleError, NotSimulatedError, type WorldConfig } from '../../engine/index.ts';
 import { drawMachine, type ProtocolEntry, type Scenario } from '../../scenario/index.ts';
 import type { Seat } from '../protocol.ts';
@@ -14,7 +14,7 @@ interface Learned {
   readonly error?: Error;
 }
 
-/** A test opens its programs several times, to check that they repeat. The setup runs once. */
+/** A test opens its programs several times for the determinism check, but the setup runs once. */
 const learned = new WeakMap<object, Learned>();
 
 export function phasesOf(

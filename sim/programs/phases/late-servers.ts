@@ -8,7 +8,7 @@ import { listens } from '../inside/net/ports.ts';
 import type { ProgramState } from '../protocol.ts';
 import { plainWorld } from './index.ts';
 
-/** Most tests have no such server, and must not pay much for the question. */
+/** The limit on events until a connection is refused. It keeps the check cheap for most tests. */
 const WITHOUT_REFUSAL = 200;
 const MOST_EVENTS = 20_000;
 const LIMIT_US = 180_000_000;

@@ -10,7 +10,7 @@ import type { StartOptions } from '../inside/running.ts';
 import { Incarnation } from '../incarnation.ts';
 import { readyPortOf, type Role } from './state.ts';
 
-/** The part of a seat that decides what starts. */
+/** The fields of a seat that determine what starts. */
 interface Seat extends Pick<StartOptions, 'id' | 'env' | 'args' | 'hosts'> {
   readonly versions: readonly Ready[];
   readonly role?: Role;
@@ -24,7 +24,7 @@ interface Place {
   readonly step: number;
 }
 
-/** By the id of a life, because a state holds only data. */
+/** Keyed by the id of an incarnation, because a node's state may hold only data. */
 const places = new WeakMap<object, Place & { readonly before: NonNullable<Ready['before']> }>();
 
 export const placeOf = (life: Incarnation): Place => places.get(life.id) as Place;

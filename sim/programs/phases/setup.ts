@@ -1,6 +1,6 @@
 /**
- * Runs jobs and `setup` once, in a world of their own without faults. What they leave on the disks
- * is the start of every run.
+ * Runs jobs and `setup` once, in a separate world without faults. Every run starts from the disks
+ * that they leave.
  */
 import { EventKind, NotSimulatedError, timed, World } from '../../engine/index.ts';
 import type { Observer, WorldConfig } from '../../engine/index.ts';
@@ -19,10 +19,10 @@ const LIMITS = { untilUs: 3_600_000_000, events: 1_000_000 };
 const roleOf = ({ role }: Seat) => role as Role;
 const isStandIn = ({ versions }: Seat) => versions[0]?.isStandIn === true;
 
-/** A program that the setup has connected to, although it was not started. */
+/** Thrown when the setup connects to a program that was not started. The message is its name. */
 class Needed extends Error {}
 
-/** By host. `setup` is not among the `seats`; `plain` is a world of the seats. */
+/** Returns the result by host. `setup` is not among the `seats`; `plain` configures their world. */
 export function runSetup(
   seats: readonly Seat[],
   setup: Seat | undefined,
@@ -37,7 +37,7 @@ export function runSetup(
   const isEarly = (program: string) => isJob(program) || seatsOf(program).every(isStandIn);
   const early = Object.keys(order).filter((name) => [...awaitedBy(order, name)].every(isEarly));
   if (setup === undefined && !early.some(isJob)) return new Map();
-  // A service may need its tables in order to start, so it runs only if the setup asks for it.
+  // A service may need its tables in order to start, so it runs only if the setup connects to it.
   const started = new Set(early);
   for (;;) {
     try {
@@ -52,7 +52,7 @@ export function runSetup(
 
 function castOf(seats: readonly Seat[], setup: Seat | undefined, started: ReadonlySet<string>) {
   const cast = seats.map((seat): Seat => {
-    // Like a client, it waits until all others are ready, and then this world is over.
+    // As a client it waits until all others are ready. This world ends then, so it never starts.
     if (!started.has(seat.program)) return { ...seat, role: { ready: 'client', after: [] } };
     return roleOf(seat).ready === 'exit' ? { ...seat, restartMs: null } : seat;
   });

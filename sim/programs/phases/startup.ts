@@ -1,4 +1,4 @@
-/** Starts programs in their order, and decides when all of them are ready. */
+/** Starts programs in dependency order, and decides when all of them are ready. */
 import { EventKind, ModuleError, NotSimulatedError } from '../../engine/index.ts';
 import { takeSteps, timed, World } from '../../engine/index.ts';
 import type { PendingEvent, WorldConfig } from '../../engine/index.ts';
@@ -6,7 +6,7 @@ import { formatDuration } from '../../values/index.ts';
 import type { ProgramState, Seat } from '../protocol.ts';
 import type { Role } from './state.ts';
 
-/** A program that has run this long without listening is taken to be no server. */
+/** A program that has run this long without listening is assumed not to be a server. */
 const PATIENCE_US = 60_000_000;
 const MOST_TRIAL_EVENTS = 20_000;
 const LIMITS = { untilUs: 180_000_000, events: 200_000 };
@@ -23,7 +23,10 @@ export class Startup {
     this.excused = excused;
   }
 
-  /** Starts the programs whose turn has come. True when all are ready; then the clients start. */
+  /**
+   * Starts the programs whose dependencies are ready. Once all are, starts the clients and returns
+   * true.
+   */
   advance(world: World): boolean {
     const unready = this.unready(world);
     const isReady = unready.length === 0;
@@ -96,7 +99,7 @@ function runWhileStarting(world: World, { untilUs, events }: typeof LIMITS): boo
   return isOver();
 }
 
-/** Finds out by a trial which programs never listen, so that runs do not wait for them. */
+/** Uses a trial run to find the programs that never listen, so that runs do not wait for them. */
 export function neverListening(seats: readonly Seat[], plain: WorldConfig): Set<string> {
   const excused = new Set<string>();
   const isUndecided = ({ role, versions }: Seat) =>
@@ -117,7 +120,7 @@ export function neverListening(seats: readonly Seat[], plain: WorldConfig): Set<
       for (const i of startup.unready(world)) {
         const life = runningLife(stateAt(world, i));
         const seat = seats[i] as Seat;
-        // A program that keeps failing is waited for, so that a run reports its error.
+        // Keep waiting for a program that keeps failing, so that a run reports its error.
         if (isUndecided(seat) && life !== null && life === before[i]) excused.add(seat.program);
       }
       if (startup.advance(world)) break;

@@ -1,4 +1,4 @@
-/** Where a node is in its start-up: waiting for others, starting, or ready. */
+/** The start-up phase of a node: waiting for others, starting, or ready. */
 import { CLIENT, type ProgramConfig } from '../../scenario/index.ts';
 import type { StoredDisk } from '../disk/stored.ts';
 import type { Outputs } from '../history.ts';
@@ -19,7 +19,7 @@ export interface Prepared {
   /** How long the setup took. */
   readonly setupMs: number;
   readonly disk?: StoredDisk;
-  /** In place of its own. */
+  /** Replace the seat's own arguments. */
   readonly args?: readonly string[];
   /** It is a job that has run in the setup, and does not run again. */
   readonly isDone?: boolean;

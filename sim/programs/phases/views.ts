@@ -1,4 +1,4 @@
-/** What `finally` gets for each stand-in. A view asks the handlers in `stand-ins/questions.ts`. */
+/** The objects that `finally` gets for the stand-ins. They call `stand-ins/questions.ts`. */
 import type { Plain } from '../../engine/index.ts';
 import { QuestionError } from './ask.ts';
 import { s3View, smtpView, type S3View, type SmtpView } from './mail-and-s3-views.ts';
@@ -28,7 +28,7 @@ interface RedisView {
   readonly ttl: Command<number>;
 }
 
-/** A name does not tell its stand-in, so this type has the members of all. */
+/** A host name does not determine its stand-in, so this type has the members of all of them. */
 export type StandInView = PostgresView & S3View & RedisView & SmtpView;
 
 function redisView(ask: Ask): object {

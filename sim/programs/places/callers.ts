@@ -1,6 +1,7 @@
 /**
  * Finds the lines of the user's code that made a program's requests. Libraries rarely write to a
- * socket with their caller on the stack, so a replay follows the caller through promises and ticks.
+ * socket with their caller on the stack, so a replay tracks the caller through promises and
+ * callbacks.
  */
 import { promiseHooks } from 'node:v8';
 import type { Call } from '../inside/timer-queue.ts';
@@ -24,11 +25,11 @@ const FRAMES = 30;
 const MOST_STACKS = 40_000;
 const NONE: Callers = [];
 
-/** One entry for each input of the life, in order. */
+/** Returns one entry for each input of the incarnation, in order. */
 export function findCallers(life: Incarnation): InputCallers[] {
   const inputs: InputCallers[] = [];
   const origins = new WeakMap<Promise<unknown>, Callers>();
-  /** The origin of the promise reaction, tick or timer that is running. */
+  /** The origin of the promise reaction, `nextTick` callback or timer that is running. */
   let context = NONE;
   let isDirect = true;
   let stacks = 0;
@@ -40,7 +41,7 @@ export function findCallers(life: Incarnation): InputCallers[] {
     for (const site of callSites(above, FRAMES)) {
       // A pool that gets a connection back runs the next caller's request on this stack.
       if (callers.length === 0 && /^_?release$/.test(site.getFunctionName() ?? '')) return NONE;
-      // An `await` further out says less than the call that began this work.
+      // The call that started this work is more informative than an outer `await`.
       if (callers.length === 0 && context !== NONE && site.isAsync()) break;
       const frame = frameOf(site);
       if (isOwn(frame)) callers.push(frame.place);

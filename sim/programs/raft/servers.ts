@@ -1,4 +1,4 @@
-/** Programs that observe `{ role, term, commitIndex, log }` are servers of Raft. */
+/** Treats programs that observe `{ role, term, commitIndex, log }` as Raft servers. */
 import {
   anyRaft,
   isRaftState,
@@ -11,8 +11,8 @@ import { ModuleError, type Forkable, type Plain, type WorldView } from '../../en
 type Shown = Readonly<Record<string, Plain>>;
 
 /**
- * What a server had observed when a blocking sync began. Its code runs on at once here, but in
- * production it would wait: until the sync ends, a crash may undo all that it observes after it.
+ * A server's observed state when a blocking sync began. In the simulation its code continues at
+ * once, but in production it would wait. Until the sync ends, a crash may undo all later state.
  */
 export class BeforeSync implements Forkable {
   readonly version = 0;
@@ -24,7 +24,7 @@ export class BeforeSync implements Forkable {
   fork(): BeforeSync {
     return this;
   }
-  /** It follows from the program's inputs, which count already. */
+  /** It follows from the program's inputs, which are already hashed. */
   hash(): number {
     return 0;
   }
@@ -33,7 +33,7 @@ export class BeforeSync implements Forkable {
   }
 }
 
-/** Other programs have nothing to hold back. */
+/** Only Raft servers need their earlier state. */
 export function beforeSync(shown: Shown): { readonly before?: BeforeSync } {
   return isRaftState(shown) ? { before: new BeforeSync(shown) } : {};
 }
@@ -46,7 +46,7 @@ interface Process {
 
 const known = new WeakMap<Shown, ServerObservation | string>();
 
-/** Null: it is no running server. A string says what is wrong with its observation. */
+/** Returns null unless it is a running server. A string describes an invalid observation. */
 function read(state: Process, isServer: (shown: Shown) => boolean) {
   const shown = state.blocked[0]?.before?.shown ?? state.shown;
   if (state.ended !== null || !isServer(shown)) return null;
@@ -60,7 +60,7 @@ export function serverObservation(state: Process): ServerObservation | null {
   return typeof seen === 'string' ? null : seen;
 }
 
-/** `isNamed`: the scenario names one of them, so an incomplete observation is a mistake. */
+/** `isNamed`: the scenario names a Raft invariant, so an incomplete observation is an error. */
 export function raftInvariants(isDefault: boolean, isNamed: boolean): ReturnType<typeof anyRaft> {
   return anyRaft(isDefault, {
     isGuess: !isNamed,

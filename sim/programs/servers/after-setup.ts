@@ -12,7 +12,7 @@ export const setups = new Map<string, Setup>();
 interface Node {
   readonly id: string;
   readonly args: readonly string[];
-  /** Those of a real primary; other nodes have none. */
+  /** The steps of a real primary; other nodes have none. */
   readonly steps: readonly string[] | null | undefined;
 }
 

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 const top = import.meta.url.endsWith('.ts') ? '../../../' : '../../../../';
 const inPackage = (path: string) => fileURLToPath(new URL(top + path, import.meta.url));
 
-/** A problem of this machine or of the options; the message has its remedy. */
+/** A problem with this machine or with the options. The message includes the remedy. */
 export class ServerError extends Error {}
 
 export const hash = (value: unknown): string =>

@@ -20,7 +20,7 @@ interface Choice {
   readonly engine: string;
 }
 
-/** A replica is a copy of its primary, so it takes these from there. */
+/** A replica is a copy of its primary, so it inherits these options. */
 const INHERITED = ['schema', 'engine', 'bin', 'extensions', 'databases', 'settings'] as const;
 const SERVER_ONLY = ['bin', 'extensions', 'databases', 'settings', 'replica_of'] as const;
 const PROMOTE_AFTER_MS = 1000;

@@ -19,7 +19,9 @@ export const HOW_TO_INSTALL =
 
 const found = new Map<string, Installation | string>();
 
-/** The server in `bin`, or else this machine's first one; a sentence says why there is none. */
+/**
+ * The server in `bin`, or else the first one on this machine. A string explains why there is none.
+ */
 export function findInstallation(bin?: string): Installation | string {
   const key = `${bin} ${process.env['PATH']}`;
   const known = found.get(key) ?? search(bin);

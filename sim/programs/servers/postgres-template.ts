@@ -1,4 +1,4 @@
-/** The empty cluster from which every server starts, and who may do what in it. */
+/** The empty cluster from which every server starts, with its roles and permissions. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -16,7 +16,7 @@ export interface Setup {
   readonly extensions: readonly string[];
   readonly databases: readonly string[];
   readonly settings: Readonly<Record<string, string | number | boolean>>;
-  /** What the programs of a setup did to it. Throws unless the server gives the same replies. */
+  /** Repeats the steps of the setup. Throws unless the server gives the same replies. */
   readonly replay?: (server: Server) => void;
 }
 
@@ -88,7 +88,7 @@ export class PostgresServer implements Server {
     return outcome;
   }
 
-  /** Any user and database may connect: a name that does not exist stands for the owner's. */
+  /** Any user and database may connect. A name that does not exist is replaced by the owner's. */
   private open(command: Command): Reply {
     const greeting = Buffer.from(command.bytes ?? '', 'latin1');
     if (isCancelRequest(greeting)) return this.supervisor.send(command);
@@ -134,7 +134,7 @@ export class PostgresServer implements Server {
     this.control({ kind: 'freeze' });
   }
 
-  /** `connection` 1: it is going to be frozen. */
+  /** `connection` is 1 if this server is going to be frozen. */
   private bootWarm(connection: 0 | 1): void {
     this.control({ kind: 'boot', connection });
     // The first connection writes caches that make all later ones faster.
@@ -149,7 +149,7 @@ export class PostgresServer implements Server {
     return reply;
   }
 
-  /** Runs SQL on a connection of its own. */
+  /** Runs SQL on a new connection. */
   private run(user: string, sql: string, failure: string): void {
     const greeting = startupMessage(Object.entries({ user, database: OWNER }));
     const bytes = Buffer.concat([greeting, encode('Q', sql), encode('X')]).toString('latin1');

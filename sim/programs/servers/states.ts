@@ -1,15 +1,15 @@
 /**
- * A database is the list of its steps, and a real server is a cache of it. Known steps are answered
- * from memory. Before a new one, the server is brought to the state before it, if need be by a
- * reset, and has to repeat every answer on the way.
+ * A database is represented by the list of its steps, and a real server is only a cache. Known
+ * steps are answered from memory. Before a new step, the earlier ones are replayed on the server,
+ * after a reset if necessary. The server must give the same replies again.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Outcome, State, Step, TakeStep } from '../stand-ins/bridge.ts';
 import { EndlessRequest } from './supervisor.ts';
 
-/** A program that answers the same list of steps in the same way. */
+/** A program that gives the same replies to the same list of steps. */
 export interface Server {
-  /** Back to the state before the first step, in which a new server is, too. */
+  /** Returns to the state before the first step, which is also the state of a new server. */
   reset(): void;
   take(step: Step): Outcome;
   close(): void;
@@ -27,7 +27,7 @@ interface Live {
 }
 
 export const limits = { knownBytes: 64 << 20, servers: 8 };
-/** An estimate of what the objects of one state take. */
+/** The estimated memory of one state's objects. */
 const STATE_BYTES = 400;
 
 const starters = new Map<string, () => Server>();
@@ -62,7 +62,7 @@ export const takeStep: TakeStep = (setup, host, state, step) => {
   let next: Known;
   try {
     const one = liveServer(name, starters.get(setup));
-    // If this call is cut off in the middle, the server is not used again.
+    // If this call is interrupted, the server is not used again.
     live.delete(name);
     interrupted?.server.close();
     interrupted = one;

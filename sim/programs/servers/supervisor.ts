@@ -30,7 +30,7 @@ export const serverUser = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 
 
 export interface Command {
   readonly kind: (typeof COMMANDS)[number];
-  /** For `boot`, 1 says that this server is going to be frozen. */
+  /** For `boot`, 1 means that this server is going to be frozen. */
   readonly connection?: number;
   readonly wall: number;
   readonly steady: number;
@@ -66,7 +66,7 @@ export class Supervisor {
     this.commands = inFolder('commands', 'w');
     this.replies = inFolder('replies', 'r');
     const log = inFolder('log', 'a');
-    // By a descriptor, the cache is readable for a user who cannot enter the folders above it.
+    // Through a descriptor, a user who cannot enter its parent folders can still read the cache.
     const cache = openSync(dirname(library), 'r');
     const passed = [inFolder('commands', 'r'), inFolder('replies', 'w'), cache];
     if (serverUser !== null) chownSync(this.folder, serverUser.uid, serverUser.gid);
@@ -112,7 +112,7 @@ export class Supervisor {
       const body = this.read(head.readInt32LE(8));
       const last = outputs.at(-1);
       if (kind === 'data') {
-        // Where the kernel has cut the bytes must not show.
+        // Merge adjacent data, so that the kernel's chunk boundaries do not affect the run.
         const isMore = last?.kind === 'data' && last.connection === connection;
         const bytes = (isMore ? last.bytes : '') + body.toString('latin1');
         outputs[outputs.length - Number(isMore)] = { kind, connection, bytes };

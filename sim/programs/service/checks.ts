@@ -29,7 +29,7 @@ class NoExit extends ServiceMonitor {
   }
 }
 
-/** A search lets a run go on if a request has been open for this long at its end. */
+/** A search extends a run if a request has been open for this long at its end. */
 const SLOW_US = 1_000_000;
 
 class NoHang extends ServiceMonitor {
@@ -39,7 +39,7 @@ class NoHang extends ServiceMonitor {
     return null;
   }
 
-  /** The oldest open request, and since when no fault has excused it. */
+  /** The oldest open request, and since when it has been open with no fault active. */
   private oldest(world: World) {
     const all = [...this.processes].flatMap(([node, { open }]) =>
       open.map((request) => ({ ...request, node: world.nodeIds[node] as string })),
@@ -69,7 +69,9 @@ class NoHang extends ServiceMonitor {
   }
 }
 
-/** A service that gives up on a request after this long has a deadline for its shutdown. */
+/**
+ * A request that is dropped this long after SIGTERM is put down to a deliberate shutdown deadline.
+ */
 const DRAIN_US = 5_000_000;
 
 class GracefulShutdown extends ServiceMonitor {

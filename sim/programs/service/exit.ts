@@ -1,4 +1,4 @@
-/** Finds out which line of the user's code is behind the end of a process, by replaying it. */
+/** Replays a process to find the line of the user's code that caused its exit. */
 import { EventEmitter } from 'node:events';
 import type { Incarnation } from '../incarnation.ts';
 import { runtime } from '../runtime.ts';

@@ -1,4 +1,4 @@
-/** The base of the service checks: follows each process of the user's and its open requests. */
+/** The base class of the service checks. It tracks each user process and its open requests. */
 import type { Finding, Monitor, NodeView, World } from '../../engine/index.ts';
 import type { Incarnation } from '../incarnation.ts';
 import type { ProgramState } from '../protocol.ts';

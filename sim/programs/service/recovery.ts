@@ -17,8 +17,8 @@ interface Route {
 }
 
 /**
- * Many services answer 500 to a duplicate or a missing record, and go on doing so. A 500 therefore
- * counts only for a GET whose path has no id.
+ * Many services always answer 500 to a duplicate or a missing record. A 500 therefore counts only
+ * for a GET whose path has no id.
  */
 function isOutage({ text, outcome }: Seen): boolean {
   if (typeof outcome !== 'number') return true;
@@ -30,7 +30,7 @@ export class Recovery extends ServiceMonitor {
   judged = false;
   /** Replaced, never changed: forks share them. */
   private routes: ReadonlyMap<string, Route> = new Map();
-  /** For each node that has listened: since when it does not, or null while it does. */
+  /** For each node that has ever listened: when it stopped listening, or null while it listens. */
   private deafSince: ReadonlyMap<number, number | null> = new Map();
 
   protected afterTick({ now }: World, node: NodeView, requests: readonly Seen[]): null {

@@ -1,9 +1,9 @@
-/** What became of the HTTP requests that a program received, looked up after each of its turns. */
+/** The outcomes of the HTTP requests that a program received, updated after each of its ticks. */
 import type { ServerResponse } from 'node:http';
 import type { Running } from '../inside/running.ts';
 
 export interface Request {
-  /** Numbers the requests of one process. */
+  /** Unique within one process. */
   readonly id: number;
   /** `GET /orders?page=2` */
   readonly text: string;
@@ -13,7 +13,7 @@ export interface Request {
 
 export const NO_REQUESTS: readonly Request[] = Object.freeze([]);
 
-/** The requests that were open before the turn or arrived in it. Forgets those that are over. */
+/** The requests that were open before the tick or arrived in it. Forgets those that have ended. */
 export function reviewRequests({ own, end }: Running): readonly Request[] {
   if (own.received.length === 0) return NO_REQUESTS;
   const requests: Request[] = [];

@@ -17,7 +17,7 @@ static Client clients[MAX_PROCESSES];
 void reply(enum reply kind, int connection, const void *bytes, size_t size) {
   int32_t head[] = {kind, connection, size};
   struct iovec parts[] = {{head, sizeof head}, {(void *)bytes, size}};
-  /* If Node is gone, the next read of a command says so. */
+  /* If Node is gone, the next read of a command detects it. */
   if (writev(REPLIES, parts, 2) < 0) return;
 }
 
@@ -88,7 +88,7 @@ static void report_blockers(Client *client, const Process *process) {
   memcpy(client->blockers, pids, sizeof pids);
 }
 
-/* Relays what a process did in its turn; answers the number of bytes. */
+/* Relays what a process did in its turn, and returns the number of bytes. */
 size_t read_output(Process *process) {
   static char bytes[1 << 16];
   Client *client = process->connection ? find_client(process->connection) : NULL;

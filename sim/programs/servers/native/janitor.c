@@ -1,4 +1,4 @@
-/* The first process only waits for the supervisor. However that ends, it removes what is left. */
+/* The first process only waits for the supervisor. When that ends in any way, it cleans up. */
 #include "shared.h"
 #include <grp.h>
 #include <limits.h>

@@ -1,5 +1,5 @@
 /* Takes over the server's process before its `main`, and carries out Node's commands. A boot is a
- * fork that goes on into `main`. It ends when Node closes the channel, or dies. */
+ * fork that continues into `main`. It ends when Node closes the channel, or dies. */
 #include "clients.h"
 #include <fcntl.h>
 #include <poll.h>
@@ -62,7 +62,7 @@ static int64_t deadline(const Process *process) {
   return alarm_at && (!wake_at || alarm_at < wake_at) ? alarm_at : wake_at;
 }
 
-/* Which of several runnable processes goes first is drawn from the seed. */
+/* The seed decides which of several runnable processes goes first. */
 static Process *pick_process(void) {
   Process *picked = NULL;
   int count = 0;
@@ -120,7 +120,7 @@ static void stop_processes(void) {
 
 static const char *socket_path(void) { return machine->uses_arena ? "frozen" : "booted"; }
 
-/* Answers true in the new process. */
+/* Returns true in the new process. */
 static bool boot(bool uses_arena) {
   stop_processes();
   unlink("data/postmaster.pid");
@@ -153,7 +153,7 @@ static bool reset(void) {
 }
 
 static void set_clocks(const Command *command) {
-  /* Readings have moved the clock on. It goes back only if the node's clock does. */
+  /* Each reading has advanced the clock. It goes back only if the node's clock does. */
   bool is_set_back = command->wall < machine->given_wall;
   if (is_set_back || command->wall > machine->wall) machine->wall = command->wall;
   machine->given_wall = command->wall;

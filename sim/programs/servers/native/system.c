@@ -89,7 +89,7 @@ REPLACES pid_t fork(void) {
   machine->connecting = 0;
   if (!child) return fail(EAGAIN);
   pid_t real_pid = REAL(fork)();
-  /* The server would carry on without the process, and the run would not repeat. */
+  /* The server would carry on without the process, and the run would not be reproducible. */
   if (real_pid < 0) abort();
   if (real_pid > 0) {
     child->real_pid = real_pid;
@@ -224,7 +224,7 @@ REPLACES void uuid_generate_time(unsigned char *id) {
   mark_uuid(id, 1);
 }
 
-/* Syncs go to the simulated disk, through the stand-in; the real disk is not asked. */
+/* Syncs go to the simulated disk, through the stand-in; the real disk is not synced. */
 
 REPLACES int fsync(int file) { return machine->has_synced = true, 0; }
 REPLACES int fdatasync(int file) { return fsync(file); }
